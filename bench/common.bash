@@ -1,9 +1,10 @@
-# Sourced by the commands of this directory: how a server is built, started, measured and stopped.
+# Builds, starts, measures and stops servers. The scripts of this directory source this file.
 # shellcheck shell=bash
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
+source "$here/summary.bash"
 rounds=${ROUNDS:-5}
 seconds=${SECONDS_PER_ROUND:-10}
 warmup=${WARMUP_SECONDS:-5}
@@ -13,11 +14,13 @@ java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 
 work=$(mktemp -d "${BENCH_DIR:-${TMPDIR:-/tmp}}/goto-bench.XXXXXX")
 pid=
+declare -A paused=() # the process IDs of further servers, by name
 
-# Asks the server to end, and after 15 seconds makes it.
+# Stops the server, and kills it if that takes more than 15 seconds.
 stop() {
   [[ -n $pid ]] || return 0
   kill "$pid" 2>/dev/null || true
+  kill -CONT "$pid" 2>/dev/null || true
   for _ in {1..150}; do
     kill -0 "$pid" 2>/dev/null || break
     sleep 0.1
@@ -26,7 +29,15 @@ stop() {
   wait "$pid" 2>/dev/null || true
   pid=
 }
-trap 'stop; rm -rf "$work"' EXIT
+
+stop_all() {
+  stop
+  for pid in "${paused[@]}"; do
+    stop
+  done
+  paused=()
+}
+trap 'stop_all; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 
 die() { echo "bench: $*" >&2; exit 1; }
@@ -38,11 +49,20 @@ need() {
   done
 }
 
-build_peers() {
+# build_goto CHECKOUT: builds the jar and the startup cache now, so that no round includes them.
+build_goto() {
+  "$1/goto" prepare && return
+  "$1/goto" help >/dev/null || die "$1/goto does not build"
+  echo "bench: $1/goto starts without its cache" >&2
+}
+
+build_original() {
   (cd "$here/peers/goto-original" && GOCACHE="$work/gocache" go build -o "$work/goto-original" .)
-  # Builds what is to be measured now, if it is not built, and not within the first round.
-  [[ $ours != goto ]] || "$root/goto" help >/dev/null || die "goto does not build"
-  [[ $ours != goto ]] || "$root/goto" prepare || echo "bench: goto starts without its cache" >&2
+}
+
+build_peers() {
+  build_original
+  [[ $ours != goto ]] || build_goto "$root"
 }
 
 free_port() {
@@ -109,16 +129,15 @@ cpu_ticks() {
   echo "${12} ${13}"
 }
 
-# drive SCRIPT [PREFIX...]: one round of wrk; sets rate, user, sys and cpu (microseconds a request), bad, p50, p99.
+# drive SCRIPT [PREFIX...]: one round of wrk; sets requests, rate, bad, p50, p99, and user, sys and cpu (µs per request).
 drive() {
   local script=$1 line user_before sys_before user_after sys_after
   shift
   read -r user_before sys_before < <(cpu_ticks)
   line=$("$@" wrk --threads "$wrk_threads" --connections "$connections" --duration "${seconds}s" \
-    --script "$here/$script" "$url" -- "$work/keys" "$RANDOM" ${asks_as:+"$asks_as"} | tee "$data/wrk" | grep '^RESULT ') ||
+    --script "$here/$script" "$url" -- "$work/keys" "$RANDOM" ${headers:+"$headers"} | tee "$data/wrk" | grep '^RESULT ') ||
     die "wrk failed: $(cat "$data/wrk")"
   read -r user_after sys_after < <(cpu_ticks)
-  local requests
   read -r _ requests rate bad p50 p99 <<<"$line"
   ((requests > 0)) || die "wrk had no answer"
   user=$(per_request $((user_after - user_before)) "$requests")
@@ -131,15 +150,11 @@ per_request() {
   awk -v ticks="$1" -v hertz="$(getconf CLK_TCK)" -v n="$2" 'BEGIN { printf "%.2f", ticks * 1e6 / hertz / n }'
 }
 
-median() { sort -n "$1" | awk '{ v[NR] = $1 } END { print (NR % 2) ? v[(NR + 1) / 2] : (v[NR / 2] + v[NR / 2 + 1]) / 2 }'; }
-
-ratio() { awk -v a="$1" -v b="$2" 'BEGIN { printf "%.2f", a / b }'; }
-
 machine() {
-  printf '%s, %s cores, Linux %s, %s, %s; %s rounds of %s s, medians\n' \
+  printf '%s, %s cores, Linux %s, %s; %s rounds of %s s, medians\n' \
     "$(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -n 1)" "$(nproc)" "$(uname -r)" \
     "$(cd "$root/target" && printf '%s\n' goto-tree-java-*.aot | sed 's/.*-java-\(.*\)\.aot/JDK \1/')" \
-    "$(go version | cut -d' ' -f3)" "$rounds" "$seconds"
+    "$rounds" "$seconds"
 }
 
 # record SERVER: keeps the figures of one round.

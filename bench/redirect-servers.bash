@@ -1,0 +1,169 @@
+# The servers that bench/redirect compares. Each one serves the same links on one core.
+# shellcheck shell=bash disable=SC2154 # common.bash and bench/redirect set the variables
+
+# missing SERVER: prints what is needed to run this server, or nothing if it can run.
+missing() {
+  local tool
+  case $1 in
+    goto | goto-without-clicks | goto-rules) return ;;
+    goto-baseline)
+      [[ -x ${BASELINE:-}/goto ]] || echo "BASELINE, the directory of another checkout"
+      return
+      ;;
+    nginx | nginx-log) tool=nginx ;;
+    goto-original) tool=go ;;
+    h2o) tool=h2o ;;
+    epoll) tool=gcc ;;
+    *) die "unknown server \"$1\"; see bench/README.md" ;;
+  esac
+  command -v "$tool" >/dev/null || echo "$tool"
+}
+
+is_goto() { [[ $1 == goto* && $1 != goto-original ]]; }
+
+# Creates the links once, with the oldest version of Goto in the run. Each server gets a copy.
+store_links() {
+  local root=$root
+  [[ " ${servers[*]} " != *' goto-baseline '* ]] || root=$BASELINE
+  build_goto "$root"
+  start goto
+  add_links "$links" "$target" "$work/keys.goto"
+  stop
+  mv "$data" "$work/stored.goto"
+}
+
+# The same targets, each with two rules that the visitors do not match.
+store_links_with_rules() {
+  start goto
+  awk -v t="$target" -v n="$links" 'BEGIN {
+    for (i = 0; i < n; i++) printf "{\"longUrl\":\"%s%d\",\"rules\":[" \
+      "{\"longUrl\":\"https://example.com/linux\",\"conditions\":[{\"type\":\"device\",\"value\":\"linux\"}]}," \
+      "{\"longUrl\":\"https://example.com/fi\",\"conditions\":[{\"type\":\"language\",\"value\":\"fi\"}]}]}\n", t, i
+  }' >"$work/rows"
+  curl -fsS -X POST -T "$work/rows" -H 'Content-Type: application/x-ndjson' -H 'Expect:' -o "$work/answers" \
+    -H "Authorization: Bearer $(<"$data/links/admin-secret")" "$url/-/api/v1/links"
+  sed -n 's/.*"shortCode":"\([^"]*\)".*/\1/p' "$work/answers" >"$work/keys.goto-rules"
+  (($(wc -l <"$work/keys.goto-rules") == links)) || die "a link with rules was not created: $(head -n 1 "$work/answers")"
+  stop
+  mv "$data" "$work/stored.goto-rules"
+}
+
+store_original_links() {
+  build_original
+  start goto-original
+  add_links "$links" "$target" "$work/keys.goto-original"
+  sleep 1 # It saves links after it has responded.
+  stop
+  mv "$data" "$work/stored.goto-original"
+}
+
+# nginx_conf ACCESS_LOG LISTEN_OPTIONS
+nginx_conf() {
+  cat <<END
+daemon off;
+master_process off;
+pid $data/pid;
+error_log $data/out;
+worker_rlimit_nofile 16384;
+events { worker_connections 8192; }
+http {
+  access_log $1;
+  keepalive_requests 1000000000;
+  keepalive_timeout 1h;
+  server_tokens off;
+  map_hash_max_size 65536;
+  map_hash_bucket_size 128;
+  map \$uri \$target {
+$(awk -v t="$target" '{ print "\"/" $1 "\" \"" t NR - 1 "\";" }' "$keys")
+  }
+  client_body_temp_path $data; proxy_temp_path $data; fastcgi_temp_path $data; uwsgi_temp_path $data; scgi_temp_path $data;
+  server {
+    listen 127.0.0.1:$port $2;
+    ${tls:+ssl_certificate $work/cert.pem; ssl_certificate_key $work/key.pem; ssl_protocols TLSv1.3;}
+    return 302 \$target;
+  }
+}
+END
+}
+
+h2o_conf() {
+  cat <<END
+num-threads: 1
+listen:
+  host: 127.0.0.1
+  port: $port
+$([[ -z $tls ]] || printf '  ssl:\n    certificate-file: %s\n    key-file: %s\n    minimum-version: TLSv1.2\n' "$work/cert.pem" "$work/key.pem")
+http1-request-timeout: 3600
+hosts:
+  default:
+    paths:
+$(awk -v t="$target" '{ print "      \"/" $1 "\":\n        redirect:\n          status: 302\n          internal: NO\n          url: \"" t NR - 1 "\"" }' "$keys")
+END
+}
+
+# launch SERVER: starts the server on $port with its files in $data, and sets pid.
+launch() {
+  local command at log=off options=${tls:+ssl} checkout=$root
+  case $1 in
+    goto-original)
+      [[ -d $work/stored.$1 ]] || (store_original_links)
+      cp -a "$work/stored.$1/." "$data"
+      command=(env GOMAXPROCS=1 "$work/$1" -http "127.0.0.1:$port" -host "localhost:$port" -file "$data/store.gob")
+      ;;
+    goto*)
+      [[ $1 != goto-rules || -d $work/stored.$1 ]] || (store_links_with_rules)
+      [[ $1 != goto-baseline ]] || checkout=$BASELINE
+      cp -a "$work/stored.$(links_of "$1")/." "$data"
+      at=(-http "127.0.0.1:$port")
+      [[ -z $tls ]] || at=(-https "127.0.0.1:$port" -tls-cert "$work/cert.pem" -tls-key "$work/key.pem")
+      [[ $1 != goto-without-clicks ]] || at+=(-clicks off)
+      free_port >"$data/admin-port"
+      # shellcheck disable=SC2206 # the flags are split into words on purpose
+      command=(env "GOTO_JAVA_OPTS=${JAVA_FLAGS:-}" "$checkout/goto" "${at[@]}" -host "localhost:$port"
+        -file "$data/links" -trust-proxy 127.0.0.1 -admin "127.0.0.1:$(<"$data/admin-port")" $GOTO_FLAGS)
+      ;;
+    nginx | nginx-log)
+      [[ $1 == nginx ]] || log="$data/access.log combined buffer=64k flush=1s"
+      [[ $mode != h2 ]] || options=http2
+      nginx_conf "$log" "$options" >"$data/conf"
+      command=(nginx -e "$data/out" -c "$data/conf")
+      ;;
+    h2o)
+      h2o_conf >"$data/conf"
+      command=(h2o -c "$data/conf")
+      ;;
+    epoll)
+      gcc -O2 -o "$data/epoll" "$here/peers/epoll/epoll.c"
+      command=("$data/epoll" "$port")
+      ;;
+  esac
+  taskset -c "$server_core" "${command[@]}" >"$data/out" 2>&1 &
+  pid=$!
+}
+
+# links_of SERVER: prints the name of the set of links that it serves.
+links_of() {
+  case $1 in
+    goto-rules | goto-original) echo "$1" ;;
+    *) echo goto ;;
+  esac
+}
+
+# await_redirect SERVER: waits until it redirects its last link correctly.
+await_redirect() {
+  local answer expected="302 $target$((links - 1))"
+  [[ $1 != epoll ]] || expected="302 ${target}1234"
+  for _ in {1..300}; do
+    answer=$(request -o "$work/body" -w '%{http_code} %{redirect_url}' "$url/$(tail -n 1 "$keys")" || true)
+    [[ $answer != "$expected" ]] || return 0
+    kill -0 "$pid" 2>/dev/null || break
+    sleep 0.05
+  done
+  die "$1 responds with \"$answer\" instead of \"$expected\": $(tail -n 5 "$data/out")"
+}
+
+# request ARGUMENT...: runs curl with the protocol of the mode.
+request() {
+  [[ $mode != h2 ]] || set -- --http2-prior-knowledge "$@"
+  curl -s -k "$@"
+}
