@@ -104,8 +104,9 @@ public final class ClickRecorder {
   }
 
   public void recordFastPath(FastPathRequest request, Peer peer, HandlerResult.Now result) {
-    if (!request.isHead()) {
-      recordWithoutQuery(request, peer, result);
+    ClickedLink clicked = result.clicked();
+    if (clicked != null && !request.isHead()) {
+      record(request, peer, clicked, request.query(), "");
     }
   }
 
@@ -118,7 +119,7 @@ public final class ClickRecorder {
     if (clicks == null) {
       return;
     }
-    InetAddress address = peer.clientAddress(request::header);
+    InetAddress address = clientAddress(request, peer);
     if (isExcluded(address) || !clicks.begin(clicked.number(), clicked.position(), millis())) {
       return;
     }
@@ -146,6 +147,12 @@ public final class ClickRecorder {
     clicks.optional(OptionalField.PATH, unknownPath);
     clicks.optional(OptionalField.COUNTRY, peer.country(request::header));
     clicks.end(address == null ? NOTHING : address.getAddress());
+  }
+
+  private static @Nullable InetAddress clientAddress(HeaderLookup request, Peer peer) {
+    return peer.trusted() && request instanceof FastPathRequest parsed
+        ? peer.forwardedAddress(parsed.forwardedFor())
+        : peer.clientAddress(request::header);
   }
 
   private boolean isExcluded(@Nullable InetAddress address) {

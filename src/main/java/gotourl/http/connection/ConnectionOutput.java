@@ -36,7 +36,7 @@ public final class ConnectionOutput {
   public ByteBuf buffer(ChannelHandlerContext ctx) {
     ByteBuf buffer = collected;
     if (buffer == null) {
-      buffer = loop.outBuffer().take(ctx.alloc());
+      buffer = loop.flushBatch().takeBuffer(ctx.alloc());
       collected = buffer;
     }
     return buffer;

@@ -31,19 +31,13 @@ public final class EventLoopContext {
    */
   static final int BATCH_SIZE = 64;
 
-  /**
-   * The initial size of the output buffer. It is large enough for a redirect unless the target URL
-   * is unusually long.
-   */
-  private static final int OUT_BYTES_FIRST = 512;
-
   private final Set<TimedConnection> connections = new HashSet<>();
 
   /** The connections still to be checked in this timer tick, including any that have closed. */
   private final Queue<TimedConnection> due = new ArrayDeque<>();
 
   private final SharedReceiveAllocator readBuffer = new SharedReceiveAllocator();
-  private final ReusableBuffer outBuffer = new ReusableBuffer(OUT_BYTES_FIRST);
+  private final FlushBatch flushBatch;
   private final FastPathRequest fastPathRequest = new FastPathRequest();
   private final ConnectionMemory memory;
   private final RequestStats stats;
@@ -59,6 +53,7 @@ public final class EventLoopContext {
       RequestStats stats, RequestLog log, ClickRecorder clicks, ConnectionMemory memory) {
     this.memory = memory;
     this.stats = stats;
+    this.flushBatch = new FlushBatch(stats);
     this.log = log;
     this.clicks = clicks;
     updateClock();
@@ -92,8 +87,8 @@ public final class EventLoopContext {
     return readBuffer;
   }
 
-  public ReusableBuffer outBuffer() {
-    return outBuffer;
+  public FlushBatch flushBatch() {
+    return flushBatch;
   }
 
   public FastPathRequest fastPathRequest() {
@@ -187,7 +182,7 @@ public final class EventLoopContext {
   /** Releases the buffers. No connection may read or write afterwards. */
   public void release() {
     readBuffer.release();
-    outBuffer.release();
+    flushBatch.release();
   }
 
   private void updateClock() {

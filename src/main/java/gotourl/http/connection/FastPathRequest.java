@@ -1,6 +1,16 @@
 package gotourl.http.connection;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static gotourl.http.connection.FastPathHeader.BODY;
+import static gotourl.http.connection.FastPathHeader.BRANDS;
+import static gotourl.http.connection.FastPathHeader.CONNECTION;
+import static gotourl.http.connection.FastPathHeader.FORWARDED_FOR;
+import static gotourl.http.connection.FastPathHeader.HOST;
+import static gotourl.http.connection.FastPathHeader.LANGUAGES;
+import static gotourl.http.connection.FastPathHeader.MOBILE;
+import static gotourl.http.connection.FastPathHeader.PLATFORM;
+import static gotourl.http.connection.FastPathHeader.REFERRER;
+import static gotourl.http.connection.FastPathHeader.SIGNAL;
+import static gotourl.http.connection.FastPathHeader.USER_AGENT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import gotourl.accesslog.RequestRing;
@@ -10,24 +20,21 @@ import gotourl.http.message.BrowserSignals;
 import gotourl.http.message.ConnectionLimits;
 import gotourl.http.message.HeaderLookup;
 import gotourl.http.message.RequestCheck;
+import gotourl.http.proxy.Peer;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.DomainList;
 import io.netty.buffer.ByteBuf;
-import io.netty.util.AsciiString;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Parses simple requests directly from the bytes just read, without the HTTP decoder: GET or HEAD
- * without a query, a body or unusual headers.
+ * without a body or unusual headers.
  *
  * <pre>
- *   ("GET" | "HEAD") /PATH HTTP/1.1 CRLF  *( NAME ":" VALUE CRLF )  CRLF
+ *   ("GET" | "HEAD") /PATH [?QUERY] HTTP/1.1 CRLF  *( NAME ":" VALUE CRLF )  CRLF
  *
- *   PATH   letters, digits and the punctuation of codes; no escape, no query, not absolute
+ *   PATH   letters, digits and the punctuation of codes; no escape, not absolute
+ *   QUERY  printable ASCII without spaces
  *   NAME   a token; exactly one is Host, and none affects framing or the connection
  *   VALUE  printable ASCII; for Host, a plain name or IPv4 address with an optional port
  * </pre>
@@ -47,45 +54,35 @@ public final class FastPathRequest implements HeaderLookup {
   private static final byte[] GET = "GET /".getBytes(US_ASCII);
   private static final byte[] HEAD = "HEAD /".getBytes(US_ASCII);
   private static final byte[] VERSION = " HTTP/1.1\r\n".getBytes(US_ASCII);
-  private static final byte[] HOST = "host".getBytes(US_ASCII);
-  private static final byte[] CONNECTION = "connection".getBytes(US_ASCII);
   private static final byte[] KEEP_ALIVE = "keep-alive".getBytes(US_ASCII);
-  private static final byte[] CONTENT = "content-".getBytes(US_ASCII);
-  private static final byte[] EXPECT = "expect".getBytes(US_ASCII);
-  private static final byte[] WEBSOCKET = "sec-websocket-".getBytes(US_ASCII);
-  private static final byte[] TRAILER = "trailer".getBytes(US_ASCII);
-  private static final byte[] TRANSFER_ENCODING = "transfer-encoding".getBytes(US_ASCII);
-
-  private static final byte[] REFERRER = "referer".getBytes(US_ASCII);
-  private static final byte[] USER_AGENT = "user-agent".getBytes(US_ASCII);
-  private static final byte[] LANGUAGES = "accept-language".getBytes(US_ASCII);
-  private static final byte[] BRANDS = BrowserSignals.BRANDS.toByteArray();
-  private static final byte[] PLATFORM = BrowserSignals.PLATFORM.toByteArray();
-  private static final byte[] MOBILE = BrowserSignals.MOBILE.toByteArray();
-  private static final byte[][] SIGNALS =
-      BrowserSignals.HEADERS.stream().map(AsciiString::toByteArray).toArray(byte[][]::new);
 
   private static final int IN_PATH = 1;
   private static final int IN_NAME = 2;
   private static final int IN_HOST = 4;
   private static final int IN_PORT = 8;
+  private static final int IN_QUERY = 16;
   private static final byte[] CLASSES = classes();
 
   private static final int UNUSUAL = -1;
 
-  private static final VarHandle EIGHT_BYTES =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  /** The headers that only the decoder handles if they are repeated, as it joins their values. */
+  private static final int SINGLE =
+      bit(HOST)
+          | bit(REFERRER)
+          | bit(USER_AGENT)
+          | bit(LANGUAGES)
+          | bit(BRANDS)
+          | bit(PLATFORM)
+          | bit(MOBILE);
 
-  /** The value 1 in each of the eight bytes. */
-  private static final long EACH = 0x0101_0101_0101_0101L;
-
-  /** The request bytes, padded so that an eight-byte read can start at the final byte. */
+  /** The request bytes, followed by the zero byte and the padding that {@link AsciiWords} needs. */
   private final byte[] bytes = new byte[MAX_BYTES + Long.BYTES];
 
   private int length;
   private int start;
   private int pathStart;
   private int pathEnd;
+  private int targetEnd;
   private int end;
   private boolean head;
 
@@ -97,39 +94,15 @@ public final class FastPathRequest implements HeaderLookup {
 
   private int fields;
 
-  // The header values that are needed later are located once, during parsing.
-  private final Value host = new Value();
-  private final Value referrer = new Value();
-  private final Value userAgent = new Value();
-  private final Value languages = new Value();
-  private final Value brands = new Value();
-  private final Value platform = new Value();
-  private final Value mobile = new Value();
+  /** The kinds of headers that the request has, with one bit for each index. */
+  private int present;
 
-  /** Whether the request has a prefetch or tracking opt-out header, with any value. */
-  private boolean hasSignal;
+  /** The kinds of headers that the request has more than once. */
+  private int repeated;
 
-  /** The byte range of a header value. The range is empty if the header is missing. */
-  private static final class Value {
-    private boolean exists;
-    private int start;
-    private int end;
-
-    void clear() {
-      exists = false;
-      start = 0;
-      end = 0;
-    }
-
-    /** Sets the position, and returns false if the header is a duplicate. */
-    boolean set(int from, int to) {
-      boolean isFirst = !exists;
-      exists = true;
-      start = from;
-      end = to;
-      return isFirst;
-    }
-  }
+  // The byte range of the last value of each kind of header, without surrounding spaces.
+  private final int[] valueStarts = new int[FastPathHeader.values().length];
+  private final int[] valueEnds = new int[FastPathHeader.values().length];
 
   private static byte[] classes() {
     byte[] classes = new byte[0x100];
@@ -141,7 +114,8 @@ public final class FastPathRequest implements HeaderLookup {
               ((common || "-_.~!$&'()*,;=+/".indexOf(c) >= 0 ? IN_PATH : 0)
                   | (common || "!#$%&'*+-.^_`|~".indexOf(c) >= 0 ? IN_NAME : 0)
                   | (common || "-.".indexOf(c) >= 0 ? IN_HOST : 0)
-                  | (digit ? IN_PORT : 0));
+                  | (digit ? IN_PORT : 0)
+                  | (c != ' ' ? IN_QUERY : 0));
     }
     return classes;
   }
@@ -150,6 +124,7 @@ public final class FastPathRequest implements HeaderLookup {
   public void load(ByteBuf read) {
     length = Math.min(read.readableBytes(), MAX_BYTES);
     read.getBytes(read.readerIndex(), bytes, 0, length);
+    bytes[length] = 0;
     end = 0;
   }
 
@@ -163,34 +138,81 @@ public final class FastPathRequest implements HeaderLookup {
       return false;
     }
     int path = end + (head ? HEAD.length : GET.length);
-    int version = skip(path, IN_PATH);
+    int query = skip(path, IN_PATH);
+    int version = bytes[query] == '?' ? skip(query, IN_QUERY) : query;
     if (!isAt(version, VERSION)) {
       return false;
     }
-    host.clear();
-    referrer.clear();
-    userAgent.clear();
-    languages.clear();
-    brands.clear();
-    platform.clear();
-    mobile.clear();
-    hasSignal = false;
-    int at = version + VERSION.length;
-    for (fields = 0; fields <= ConnectionLimits.MAX_HEADER_FIELDS; fields++) {
+    int headersEnd = parseHeaders(version + VERSION.length);
+    if (headersEnd == UNUSUAL || !isPlain()) {
+      return false;
+    }
+    start = end;
+    pathStart = path;
+    pathEnd = query;
+    targetEnd = version;
+    end = headersEnd + 2;
+    return true;
+  }
+
+  /** Parses the header lines. Returns the start of the empty line, or {@link #UNUSUAL}. */
+  private int parseHeaders(int first) {
+    present = 0;
+    repeated = 0;
+    int at = first;
+    for (fields = 0; fields <= ConnectionLimits.MAX_HEADER_FIELDS && at != UNUSUAL; fields++) {
       lines[fields] = at;
       if (isLineEnd(at)) {
-        start = end;
-        pathStart = path;
-        pathEnd = version;
-        end = host.exists ? at + 2 : end;
-        return host.exists;
+        return at;
       }
-      at = field(at);
-      if (at == UNUSUAL) {
-        return false;
-      }
+      at = parseHeader(at);
     }
-    return false;
+    return UNUSUAL;
+  }
+
+  /** Parses one header line. Returns the start of the next, or {@link #UNUSUAL}. */
+  private int parseHeader(int line) {
+    int colon = AsciiWords.skipLettersAndHyphens(bytes, line);
+    if (bytes[colon] != ':') {
+      colon = skip(colon, IN_NAME);
+    }
+    int lineEnd = AsciiWords.skipPrintable(bytes, colon);
+    if (colon == line || bytes[colon] != ':' || !isLineEnd(lineEnd)) {
+      return UNUSUAL;
+    }
+    colons[fields] = colon;
+    FastPathHeader header = FastPathHeader.of(bytes, line, colon);
+    repeated |= present & bit(header);
+    present |= bit(header);
+    valueStarts[header.index()] = skipSpaces(colon + 1);
+    valueEnds[header.index()] = trimmed(valueStarts[header.index()], lineEnd);
+    return lineEnd + 2;
+  }
+
+  /** Returns whether the headers are complete and have no effect on framing or the connection. */
+  private boolean isPlain() {
+    return (repeated & (SINGLE | bit(CONNECTION))) == 0
+        && !has(BODY)
+        && has(HOST)
+        && isHost(start(HOST), end(HOST))
+        && (!has(CONNECTION) || isKeepAlive(start(CONNECTION), end(CONNECTION)));
+  }
+
+  private static int bit(FastPathHeader header) {
+    return 1 << header.index();
+  }
+
+  private boolean has(FastPathHeader header) {
+    return (present & bit(header)) != 0;
+  }
+
+  /** Returns the start of a header's value. The range is empty if the header is missing. */
+  private int start(FastPathHeader header) {
+    return has(header) ? valueStarts[header.index()] : 0;
+  }
+
+  private int end(FastPathHeader header) {
+    return has(header) ? valueEnds[header.index()] : 0;
   }
 
   public boolean isHead() {
@@ -208,36 +230,54 @@ public final class FastPathRequest implements HeaderLookup {
   }
 
   public String path() {
-    return new String(bytes, pathStart, pathEnd - pathStart, ISO_8859_1);
+    return text(pathStart, pathEnd);
+  }
+
+  /** Returns the undecoded query without the {@code ?}, or an empty string. */
+  public String query() {
+    return pathEnd == targetEnd ? "" : text(pathEnd + 1, targetEnd);
+  }
+
+  /** Returns the X-Forwarded-For header, without searching for it as {@link #header} does. */
+  String forwardedFor() {
+    return (repeated & bit(FORWARDED_FOR)) == 0
+        ? text(start(FORWARDED_FOR), end(FORWARDED_FOR))
+        : header(Peer.FORWARDED_FOR);
+  }
+
+  @SuppressWarnings(
+      "deprecation") // This constructor decodes Latin-1, and is small enough to inline.
+  private String text(int from, int to) {
+    return new String(bytes, 0, from, to - from);
   }
 
   public DomainKey domain(DomainList domains, LastHostCache cache) {
-    return cache.of(domains, bytes, host.start, host.end);
+    return cache.of(domains, bytes, start(HOST), end(HOST));
   }
 
   public boolean isPrefetch() {
-    return hasSignal && BrowserSignals.isPrefetch(this);
+    return has(SIGNAL) && BrowserSignals.isPrefetch(this);
   }
 
   boolean hasOptedOut() {
-    return hasSignal && BrowserSignals.hasOptedOut(this);
+    return has(SIGNAL) && BrowserSignals.hasOptedOut(this);
   }
 
   /** Writes the request line, referrer and user agent to the access log. */
   void logFields(RequestRing ring) {
-    ring.field(bytes, start, pathEnd + VERSION.length - 2);
-    ring.field(bytes, referrer.start, referrer.end);
-    ring.field(bytes, userAgent.start, userAgent.end);
+    ring.field(bytes, start, targetEnd + VERSION.length - 2);
+    ring.field(bytes, start(REFERRER), end(REFERRER));
+    ring.field(bytes, start(USER_AGENT), end(USER_AGENT));
   }
 
   /** Writes the referrer, user agent, languages and client hints to the click buffer. */
   void recordFields(ClickRing ring) {
-    ring.field(bytes, referrer.start, referrer.end);
-    ring.field(bytes, userAgent.start, userAgent.end);
-    ring.field(bytes, languages.start, languages.end);
-    ring.optional(OptionalField.BRANDS, bytes, brands.start, brands.end);
-    ring.optional(OptionalField.PLATFORM, bytes, platform.start, platform.end);
-    ring.optional(OptionalField.MOBILE, bytes, mobile.start, mobile.end);
+    ring.field(bytes, start(REFERRER), end(REFERRER));
+    ring.field(bytes, start(USER_AGENT), end(USER_AGENT));
+    ring.field(bytes, start(LANGUAGES), end(LANGUAGES));
+    ring.optional(OptionalField.BRANDS, bytes, start(BRANDS), end(BRANDS));
+    ring.optional(OptionalField.PLATFORM, bytes, start(PLATFORM), end(PLATFORM));
+    ring.optional(OptionalField.MOBILE, bytes, start(MOBILE), end(MOBILE));
   }
 
   /** Returns a header of the last parsed request. Multiple values are joined by commas. */
@@ -271,12 +311,12 @@ public final class FastPathRequest implements HeaderLookup {
 
   private String value(int from, int to) {
     int start = skipSpaces(from);
-    return new String(bytes, start, trimmed(start, to) - start, ISO_8859_1);
+    return text(start, trimmed(start, to));
   }
 
   private int skipSpaces(int start) {
     int at = start;
-    while (at < length && bytes[at] == ' ') {
+    while (bytes[at] == ' ') {
       at++;
     }
     return at;
@@ -299,82 +339,13 @@ public final class FastPathRequest implements HeaderLookup {
     return end;
   }
 
-  /** Parses one header line; returns the start of the next, or {@link #UNUSUAL}. */
-  private int field(int start) {
-    int colon = skip(start, IN_NAME);
-    if (colon == start || colon >= length || bytes[colon] != ':') {
-      return UNUSUAL;
-    }
-    colons[fields] = colon;
-    int value = skipSpaces(colon + 1);
-    int valueEnd = skipPrintable(value);
-    if (!isLineEnd(valueEnd) || !isPlain(start, colon, value, valueEnd)) {
-      return UNUSUAL;
-    }
-    return valueEnd + 2;
-  }
-
-  /**
-   * Returns whether the header has no effect on framing or the connection, and records the header
-   * values that are needed later. The Upgrade and TE headers have no effect unless the Connection
-   * header lists them. Returns false for a duplicate of a recorded header, so that the HTTP decoder
-   * can join the values.
-   */
-  private boolean isPlain(int name, int colon, int value, int valueEnd) {
-    return switch (lower(bytes[name])) {
-      case 'a' -> !is(LANGUAGES, name, colon) || remember(languages, value, valueEnd);
-      case 'c' ->
-          begins(CONNECTION, name, colon)
-              ? colon - name == CONNECTION.length && isKeepAlive(value, valueEnd)
-              : !begins(CONTENT, name, colon);
-      case 'e' -> !begins(EXPECT, name, colon);
-      case 'h' -> !is(HOST, name, colon) || (host.set(value, valueEnd) && isHost(value, valueEnd));
-      case 'r' -> !is(REFERRER, name, colon) || remember(referrer, value, valueEnd);
-      case 't' -> !begins(TRAILER, name, colon) && !begins(TRANSFER_ENCODING, name, colon);
-      case 'u' -> !is(USER_AGENT, name, colon) || remember(userAgent, value, valueEnd);
-      case 'd', 'p', 's', 'x' -> {
-        Value hint = hint(name, colon);
-        if (hint != null) {
-          yield remember(hint, value, valueEnd);
-        }
-        hasSignal |= isSignal(name, colon);
-        yield !begins(WEBSOCKET, name, colon);
-      }
-      default -> true;
-    };
-  }
-
   /** Checks for "keep-alive", which browsers send although it is the default in HTTP/1.1. */
   private boolean isKeepAlive(int value, int valueEnd) {
-    return valueEnd - value == KEEP_ALIVE.length && begins(KEEP_ALIVE, value, valueEnd);
-  }
-
-  /** Returns the position of the client hint with this name, or null for any other header. */
-  private @Nullable Value hint(int name, int colon) {
-    if (is(BRANDS, name, colon)) {
-      return brands;
+    boolean isSame = valueEnd - value == KEEP_ALIVE.length;
+    for (int i = 0; isSame && i < KEEP_ALIVE.length; i++) {
+      isSame = lower(bytes[value + i]) == KEEP_ALIVE[i];
     }
-    if (is(PLATFORM, name, colon)) {
-      return platform;
-    }
-    return is(MOBILE, name, colon) ? mobile : null;
-  }
-
-  private boolean isSignal(int name, int colon) {
-    for (byte[] signal : SIGNALS) {
-      if (is(signal, name, colon)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean remember(Value into, int value, int valueEnd) {
-    return into.set(value, trimmed(value, valueEnd));
-  }
-
-  private boolean is(byte[] lower, int start, int limit) {
-    return limit - start == lower.length && begins(lower, start, limit);
+    return isSame;
   }
 
   private boolean isHost(int start, int valueEnd) {
@@ -388,39 +359,12 @@ public final class FastPathRequest implements HeaderLookup {
     return at == valueEnd;
   }
 
-  /** Whether the bytes begin with this lower-case prefix, ignoring case. */
-  private boolean begins(byte[] lower, int start, int limit) {
-    if (limit - start < lower.length) {
-      return false;
-    }
-    for (int i = 0; i < lower.length; i++) {
-      if (lower(bytes[start + i]) != lower[i]) {
-        return false;
-      }
-    }
-    return true;
-  }
-
   private int skip(int start, int members) {
     int at = start;
-    while (at < length && (CLASSES[bytes[at] & 0xff] & members) != 0) {
+    while ((CLASSES[bytes[at] & 0xff] & members) != 0) {
       at++;
     }
     return at;
-  }
-
-  /** Skips printable ASCII, eight bytes at a time. */
-  private int skipPrintable(int start) {
-    for (int at = start; at < length; at += Long.BYTES) {
-      long eight = (long) EIGHT_BYTES.get(bytes, at);
-      // Sets the high bit of each byte below 0x20 or above 0x7e. The first match is exact, because
-      // printable bytes never carry or borrow.
-      long others = (eight | (eight + EACH) | (eight - EACH * ' ')) & (EACH << 7);
-      if (others != 0) {
-        return Math.min(at + Long.numberOfTrailingZeros(others) / Byte.SIZE, length);
-      }
-    }
-    return length;
   }
 
   private boolean isAt(int at, byte[] expected) {
@@ -429,6 +373,6 @@ public final class FastPathRequest implements HeaderLookup {
   }
 
   private boolean isLineEnd(int at) {
-    return at + 1 < length && bytes[at] == '\r' && bytes[at + 1] == '\n';
+    return bytes[at] == '\r' && bytes[at + 1] == '\n';
   }
 }

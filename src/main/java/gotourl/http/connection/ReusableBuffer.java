@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  * caller needs it. If the buffer is still in use, for example because a request is incomplete or a
  * client is not reading, the current caller keeps it and the next caller gets a new buffer.
  */
-public final class ReusableBuffer {
+final class ReusableBuffer {
+
+  /** A buffer that has grown beyond this size is not reused, because each event loop has many. */
+  private static final int MAX_KEPT_BYTES = 16 << 10;
 
   private final int bytesFirst;
 
@@ -21,9 +24,9 @@ public final class ReusableBuffer {
   }
 
   /** Returns an empty buffer, which the caller must release. */
-  public ByteBuf take(ByteBufAllocator alloc) {
+  ByteBuf take(ByteBufAllocator alloc) {
     ByteBuf mine = buffer;
-    if (mine == null || mine.refCnt() != 1) {
+    if (mine == null || mine.refCnt() != 1 || mine.capacity() > MAX_KEPT_BYTES) {
       release();
       mine = alloc.directBuffer(bytesFirst);
       buffer = mine;

@@ -1,5 +1,6 @@
 package gotourl.http.handler;
 
+import gotourl.http.message.HeaderLookup;
 import gotourl.http.proxy.ClientAddress;
 import gotourl.http.proxy.Peer;
 import java.net.InetAddress;
@@ -71,26 +72,20 @@ public final class ClientRateLimiter {
   }
 
   /**
-   * Returns whether this peer might be rate limited, in which case the fast path must not serve it.
-   * While no client is out of tokens, this costs a single field read.
+   * Returns whether the client of this request is out of tokens, in which case the fast path must
+   * not serve it. While no client is out of tokens, this costs a single field read.
    */
-  public boolean mayRefuse(Peer peer) {
-    return outUntil.get() != NOBODY && mayBeOut(peer);
+  public boolean isRefused(Peer peer, HeaderLookup request) {
+    return outUntil.get() != NOBODY && isOut(peer, request);
   }
 
-  private boolean mayBeOut(Peer peer) {
+  private boolean isOut(Peer peer, HeaderLookup request) {
     long until = outUntil.get();
     if (now() > until) {
       outUntil.compareAndSet(until, NOBODY);
       return false;
     }
-    // For a trusted proxy, the client's IP address is in a header that is not available here, so
-    // assume that the client may be limited.
-    return peer.trusted() || waitNanos(peer.client(ClientRateLimiter::noHeader)) > 0;
-  }
-
-  private static String noHeader(CharSequence name) {
-    throw new AssertionError("unexpected header lookup for an untrusted peer: " + name);
+    return waitNanos(peer.client(request::header)) > 0;
   }
 
   /** Returns how long until this client has a token, or 0 if it has one now. */

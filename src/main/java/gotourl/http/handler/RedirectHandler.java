@@ -203,22 +203,22 @@ public final class RedirectHandler {
   }
 
   /**
-   * Redirects a GET or HEAD request that has no query string and is not a prefetch, if a link with
-   * exactly this code on the default domain is in memory. Returns {@code null} if {@link #answer}
-   * must handle the request.
+   * Redirects a GET or HEAD request that is not a prefetch, if a link with exactly this code on the
+   * default domain is in memory. Returns {@code null} if {@link #answer} must handle the request.
    */
-  HandlerResult.@Nullable Redirect redirect(String code, HeaderLookup fields, Peer peer) {
-    return redirect(defaultDomain, code, fields, peer);
+  HandlerResult.@Nullable Redirect redirect(
+      String code, String query, HeaderLookup fields, Peer peer) {
+    return redirect(defaultDomain, code, query, fields, peer);
   }
 
-  /** Like {@link #redirect(String, HeaderLookup, Peer)}, but for the given domain. */
+  /** Like {@link #redirect(String, String, HeaderLookup, Peer)}, but for the given domain. */
   HandlerResult.@Nullable Redirect redirect(
-      DomainKey domain, String code, HeaderLookup fields, Peer peer) {
+      DomainKey domain, String code, String query, HeaderLookup fields, Peer peer) {
     if (Key.parse(domain, code) instanceof Key.Valid(Key key)
         && store.peek(key) instanceof Peek.Found(Link link)) {
       return redirector.decidePlain(link).orElse(null) instanceof Follow(String target)
           ? plain(link, target)
-          : decideWithSettings(link, new RequestContext(visitors, peer, fields, ""));
+          : decideWithSettings(link, new RequestContext(visitors, peer, fields, query));
     }
     return null;
   }

@@ -100,9 +100,10 @@ public final class Router extends RequestHandler {
    * if {@link #route} must handle the request. The server's own paths are never valid codes, so
    * they cannot match.
    */
-  public HandlerResult.@Nullable Now redirect(String path, HeaderLookup fields, Peer peer) {
+  public HandlerResult.@Nullable Now redirect(
+      String path, String query, HeaderLookup fields, Peer peer) {
     try {
-      return redirects.redirect(path, fields, peer);
+      return redirects.redirect(path, query, fields, peer);
     } catch (RuntimeException | Error e) {
       return failed(e);
     }
@@ -110,9 +111,9 @@ public final class Router extends RequestHandler {
 
   /** Returns the fast-path redirect for a link in the given domain, or {@code null}. */
   public HandlerResult.@Nullable Now redirect(
-      DomainKey domain, String path, HeaderLookup fields, Peer peer) {
+      DomainKey domain, String path, String query, HeaderLookup fields, Peer peer) {
     try {
-      return redirects.redirect(domain, path, fields, peer);
+      return redirects.redirect(domain, path, query, fields, peer);
     } catch (RuntimeException | Error e) {
       return failed(e);
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The response is the same as on the normal path. The fast path applies if the connection is
  * between requests, the bytes form a {@link FastPathRequest} other than a prefetch, the link is in
- * memory, and the client cannot be rate limited. Otherwise the request and the bytes after it go to
+ * memory, and the client is not rate limited. Otherwise the request and the bytes after it go to
  * the decoder unchanged. {@link Http1Connection} writes fast path responses like all others, which
  * preserves ordering, limits and timeouts.
  */
@@ -50,7 +50,7 @@ public final class FastPathHandler extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext ctx, Object message) {
     ByteBuf bytes = (ByteBuf) message;
     stats.beginRead();
-    if (connection.isBetweenRequests() && !rateLimiter.mayRefuse(connection.peer())) {
+    if (connection.isBetweenRequests()) {
       bytes.skipBytes(answer(bytes));
     }
     if (bytes.isReadable()) {
@@ -64,13 +64,20 @@ public final class FastPathHandler extends ChannelInboundHandlerAdapter {
   private int answer(ByteBuf bytes) {
     int answered = 0;
     request.load(bytes);
-    while (connection.isBetweenRequests() && request.next() && !request.isPrefetch()) {
+    while (connection.isBetweenRequests()
+        && request.next()
+        && !request.isPrefetch()
+        && !rateLimiter.isRefused(connection.peer(), request)) {
       DomainList domains = router.domains();
       HandlerResult.@Nullable Now answer =
           domains.hasOnlyDefault()
-              ? router.redirect(request.path(), request, connection.peer())
+              ? router.redirect(request.path(), request.query(), request, connection.peer())
               : router.redirect(
-                  request.domain(domains, host), request.path(), request, connection.peer());
+                  request.domain(domains, host),
+                  request.path(),
+                  request.query(),
+                  request,
+                  connection.peer());
       if (answer == null) {
         return answered;
       }

@@ -87,6 +87,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
   private final RequestStats stats;
   private final RequestDecoder decoder;
   private final ConnectionMemory.Account account;
+  private final Runnable afterRead = this::flushAndLimitMemory;
   private Peer peer;
   private final Queue<HttpObject> waiting = new ArrayDeque<>(0);
 
@@ -197,10 +198,20 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
 
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
+    boolean isFastPathOnly = !reading && phase == Phase.IDLE;
     reading = false;
-    flush(ctx);
-    stats.endRead();
     startHeaderTimeout();
+    if (isFastPathOnly) {
+      loop.flushBatch().add(ctx.executor(), afterRead);
+    } else {
+      afterRead.run();
+      stats.endRead();
+    }
+  }
+
+  private void flushAndLimitMemory() {
+    ChannelHandlerContext ctx = context();
+    flush(ctx);
     limitMemory(ctx);
   }
 

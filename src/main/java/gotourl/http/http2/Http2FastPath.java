@@ -58,20 +58,19 @@ final class Http2FastPath implements HeaderLookup {
         || request.size() > ConnectionLimits.MAX_HEADER_FIELDS
         || request.contains(HttpHeaderNames.EXPECT)
         || !hasValidAuthority(request)
-        || rateLimiter.mayRefuse(peer)
         || loop.log().isOn()
         || !ctx.channel().isWritable()) {
       return null;
     }
     headers = request;
-    if (BrowserSignals.isPrefetch(this)) {
+    if (BrowserSignals.isPrefetch(this) || rateLimiter.isRefused(peer, this)) {
       return null;
     }
     String code = path.subSequence(1, path.length()).toString();
     DomainList domains = router.domains();
     return domains.hasOnlyDefault()
-        ? router.redirect(code, this, peer)
-        : router.redirect(host.of(domains, request.authority()), code, this, peer);
+        ? router.redirect(code, "", this, peer)
+        : router.redirect(host.of(domains, request.authority()), code, "", this, peer);
   }
 
   private boolean hasValidAuthority(Http2Headers request) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record Peer(
     @Nullable InetAddress address, boolean secure, boolean trusted, TrustedProxies proxies) {
 
-  private static final String FORWARDED_FOR = "X-Forwarded-For";
+  public static final String FORWARDED_FOR = "X-Forwarded-For";
   private static final String CLOUDFLARE_CLIENT = "CF-Connecting-IP";
   private static final String FORWARDED_PROTO = "X-Forwarded-Proto";
 
@@ -69,10 +69,11 @@ public record Peer(
    * Returns the client's IP address, or {@code null} if it has none, as on a Unix domain socket.
    */
   public @Nullable InetAddress clientAddress(Function<CharSequence, String> header) {
-    if (!trusted) {
-      return address;
-    }
-    String hops = header.apply(FORWARDED_FOR);
+    return trusted ? forwardedAddress(header.apply(FORWARDED_FOR)) : address;
+  }
+
+  /** Returns the client's IP address, given the X-Forwarded-For header of this trusted peer. */
+  public @Nullable InetAddress forwardedAddress(String hops) {
     InetAddress nearest = address;
     // Each proxy appends the address that it received the request from, so the client is the last
     // address that is not a trusted proxy. Earlier entries came from the client and cannot be

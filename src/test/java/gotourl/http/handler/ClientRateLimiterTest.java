@@ -95,23 +95,29 @@ class ClientRateLimiterTest {
       assertThat(free.spend(client("203.0.113.7"))).isZero();
     }
     assertThat(free.waitNanos(client("203.0.113.7"))).isZero();
-    assertThat(free.mayRefuse(peer("203.0.113.7", ""))).isFalse();
+    assertThat(free.isRefused(peer("203.0.113.7", ""), _ -> "")).isFalse();
   }
 
   @Test
-  void onlyWhoIsOutIsLookedAtWhileSomebodyIs() {
+  void onlyAClientWithoutTokensIsRefusedEvenBehindAProxy() {
     Peer out = peer("203.0.113.7", "");
     Peer other = peer("203.0.113.8", "");
     Peer proxy = peer("192.0.2.1", "192.0.2.1");
-    assertThat(guesses.mayRefuse(out)).isFalse();
-    assertThat(guesses.mayRefuse(proxy)).isFalse();
+    assertThat(isRefused(out, "")).isFalse();
+    assertThat(isRefused(proxy, "203.0.113.7")).isFalse();
     spendAll(client("203.0.113.7"));
-    assertThat(guesses.mayRefuse(out)).isTrue();
-    assertThat(guesses.mayRefuse(other)).isFalse();
-    assertThat(guesses.mayRefuse(proxy)).isTrue();
+    assertThat(isRefused(out, "")).isTrue();
+    assertThat(isRefused(other, "203.0.113.7")).isFalse();
+    assertThat(isRefused(proxy, "203.0.113.7")).isTrue();
+    assertThat(isRefused(proxy, "203.0.113.8")).isFalse();
     nanos.addAndGet(SECOND + 1);
-    assertThat(guesses.mayRefuse(proxy)).isFalse();
-    assertThat(guesses.mayRefuse(out)).isFalse();
+    assertThat(isRefused(proxy, "203.0.113.7")).isFalse();
+    assertThat(isRefused(out, "")).isFalse();
+  }
+
+  private boolean isRefused(Peer peer, String forwardedFor) {
+    return guesses.isRefused(
+        peer, name -> Peer.FORWARDED_FOR.contentEquals(name) ? forwardedFor : "");
   }
 
   @Test

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,8 @@ class FastPathHandlerTest {
 
   private static final String HEAD = "HEAD /go HTTP/1.1\r\nHost: a\r\n\r\n";
 
+  private static final String QUERY =
+      "GET /go?utm_source=a&qr=1 HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: 192.0.2.1\r\n\r\n";
   private static final String BROWSER =
       String.join(
           "\r\n",
@@ -69,6 +72,13 @@ class FastPathHandlerTest {
           PLAIN,
           BROWSER,
           HEAD,
+          QUERY,
+          "GET /go? HTTP/1.1\r\nHost: a\r\n\r\n",
+          "GET /go?a=%zz?#{}|\\ HTTP/1.1\r\nHost: a\r\n\r\n",
+          "GET /go HTTP/1.1\r\nHost: a:80 \r\n\r\n",
+          "GET /go HTTP/1.1\r\nHost: a\r\nX_1.y: z\r\nContent-Type: a/b\r\nTrailer: a\r\n\r\n",
+          "GET /go HTTP/1.1\r\nHost: a\r\nAccept-Languagx: de\r\nSec-CH-UA-Platforx: a\r\nRefere: a\r\n\r\n",
+          "GET /go HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: 192.0.2.1\r\nx-forwarded-for: 10.0.0.2\r\n\r\n",
           "HEAD /a/b HTTP/1.1\r\nHost: localhost:3000\r\nAccept: */*\r\n\r\n",
           "GET /x HTTP/1.1\r\nhOST:a\r\n\r\n",
           "GET /-._~!$&'()*,;= HTTP/1.1\r\nHost: a\r\n\r\n",
@@ -93,7 +103,9 @@ class FastPathHandlerTest {
           "GET /none HTTP/1.1\r\nHost: a\r\n\r\n",
           "GET /none HTTP/1.1\r\nHost: a\r\nAccept: text/html\r\n\r\n",
           "GET /go+ HTTP/1.1\r\nHost: a\r\n\r\n",
-          "GET /go?x HTTP/1.1\r\nHost: a\r\n\r\n",
+          "GET /go?x y HTTP/1.1\r\nHost: a\r\n\r\n",
+          "GET /go?\u00c3\u00bc HTTP/1.1\r\nHost: a\r\n\r\n",
+          "GET /none?utm_source=a HTTP/1.1\r\nHost: a\r\n\r\n",
           "GET /%67o HTTP/1.1\r\nHost: a\r\n\r\n",
           "GET /g\u00c3\u00bc HTTP/1.1\r\nHost: a\r\n\r\n",
           "GET http://a/go HTTP/1.1\r\nHost: a\r\n\r\n",
@@ -135,7 +147,6 @@ class FastPathHandlerTest {
           "GET /go HTTP/1.1\r\nHost:\r\n\r\n",
           "GET /go HTTP/1.1\r\nHost: a, b\r\n\r\n",
           "GET /go HTTP/1.1\r\nHost: [::1]:80\r\n\r\n",
-          "GET /go HTTP/1.1\r\nHost: a:80 \r\n\r\n",
           "GET /go HTTP/1.1\r\nHost: a\r\nX: y\r\n z\r\n\r\n",
           "GET /go HTTP/1.1\r\nHost: a\r\n X: y\r\n\r\n",
           "GET /go HTTP/1.1\r\nHost : a\r\n\r\n",
@@ -153,6 +164,9 @@ class FastPathHandlerTest {
           "GET /go HTTP/1.1\r\nHost: a\r\nX: " + "y".repeat(3_000) + "\r\n\r\n",
           "GET /go HTTP/1.1\r\nHost: a\r\nX: " + "y".repeat(17_000) + "\r\n\r\n",
           "GET /" + "x".repeat(300) + " HTTP/1.1\r\nHost: a\r\n\r\n");
+
+  private static final Peer PROXY =
+      Peer.of(address("10.0.0.1"), false, TrustedProxies.parse("10.0.0.0/8"));
 
   private final MemoryStore store = new MemoryStore();
   private final Shortener shortener;
@@ -236,6 +250,27 @@ class FastPathHandlerTest {
     }
   }
 
+  @Test
+  void aRateLimitedClientDoesNotSlowDownOthersBehindTheSameProxy() {
+    BaseUrl base = BaseUrl.parse("goto.example");
+    Router strict =
+        router(
+            base,
+            new UrlPolicy(new UrlPolicy.Options(base, Set.of())),
+            Optional.of(new Rate(1, Duration.ofHours(1))));
+    String request = "GET /%s HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: 203.0.113.%d\r\n\r\n";
+    try (InMemoryConnection limited = new InMemoryConnection(strict, encoder, loop, true, PROXY);
+        InMemoryConnection other = new InMemoryConnection(strict, encoder, loop, true, PROXY)) {
+      limited.hear(request.formatted("none", 7));
+      limited.hear(request.formatted("go", 7));
+      other.hear(request.formatted("go", 8));
+
+      assertThat(limited.said()).matches("(?s)HTTP/1.1 404 .*HTTP/1.1 429 .*<open>");
+      assertThat(other.said()).startsWith("HTTP/1.1 302 ");
+      assertThat(other.decodedBytes()).isZero();
+    }
+  }
+
   private static InetSocketAddress address(String text) {
     return new InetSocketAddress(TrustedProxiesTest.ip(text), 4711);
   }
@@ -252,13 +287,14 @@ class FastPathHandlerTest {
 
   @Test
   void everyReplacedInsertedOrDeletedByteIsAnsweredAlike() {
-    for (String request : List.of(PLAIN, BROWSER, HEAD)) {
+    for (String request : List.of(PLAIN, BROWSER, HEAD, QUERY)) {
       for (int at : EveryByte.offsets(0, request.length()).toArray()) {
         String before = request.substring(0, at);
         alike(before + request.substring(at + 1) + PLAIN);
         for (char c = 0; c < 0x100; c++) {
-          // The long one only with what means something to a parser.
-          if (!request.equals(BROWSER) || "\0\t\n\r :;,/?%+\u007f\u0080\u00ffAh".indexOf(c) >= 0) {
+          // Long requests get only the characters that mean something to a parser.
+          if (request.length() <= PLAIN.length()
+              || "\0\t\n\r :;,/?%+\u007f\u0080\u00ffAh".indexOf(c) >= 0) {
             alike(before + c + request.substring(at + 1) + PLAIN);
             alike(before + c + request.substring(at) + PLAIN);
           }
@@ -341,11 +377,13 @@ class FastPathHandlerTest {
         said.add(conversation.said());
       }
     }
-    clicks.take().forEach(click -> said.add(click.toString()));
+    for (var click : clicks.take()) {
+      said.add(click + " " + new TreeMap<>(clicks.lastOptional()));
+    }
     return said;
   }
 
   private InMemoryConnection conversation(boolean shortcut) {
-    return new InMemoryConnection(router, encoder, loop, shortcut);
+    return new InMemoryConnection(router, encoder, loop, shortcut, PROXY);
   }
 }

@@ -10,13 +10,11 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The columns of a click file, in stored order. Optional columns hold the details that are removed
  * from old clicks (see {@link #isKept}).
  */
-@SuppressWarnings("ImmutableEnumChecker") // The functions are stateless.
 public enum ClickColumn {
   LINK("link", ColumnType.LONG),
   /** The time rounded down to the minute, or to 15 minutes once the details are removed. */
@@ -25,26 +23,26 @@ public enum ClickColumn {
   SECOND("second", ColumnType.INTEGER, true),
   TARGET("target", ColumnType.INTEGER),
   BOT("bot", ColumnType.BOOLEAN),
-  REFERRER("referrer", Click::referrer),
-  REFERRER_PAGE("referrer_page", Click::referrerPage, true),
-  COUNTRY("country", Click::country),
-  LANGUAGE("language", Click::language),
-  BROWSER("browser", Click::browser),
-  SYSTEM("system", Click::system),
-  DEVICE("device", Click::device),
+  REFERRER("referrer", ColumnType.TEXT),
+  REFERRER_PAGE("referrer_page", ColumnType.TEXT, true),
+  COUNTRY("country", ColumnType.TEXT),
+  LANGUAGE("language", ColumnType.TEXT),
+  BROWSER("browser", ColumnType.TEXT),
+  SYSTEM("system", ColumnType.TEXT),
+  DEVICE("device", ColumnType.TEXT),
   VISITOR("visitor", ColumnType.UNSIGNED, true),
   /** Whether this is the visitor's first click on this link on this UTC day. */
   FIRST_ON_LINK("first_on_link", ColumnType.BOOLEAN),
   /** Whether this is the visitor's first click on any link on this UTC day. */
   FIRST_TODAY("first_today", ColumnType.BOOLEAN),
   QR("qr", ColumnType.BOOLEAN),
-  RULE("rule", Click::rule),
-  UTM_SOURCE("utm_source", click -> click.campaign().source()),
-  UTM_MEDIUM("utm_medium", click -> click.campaign().medium()),
-  UTM_CAMPAIGN("utm_campaign", click -> click.campaign().name()),
-  REGION("region", Click::region),
-  CITY("city", Click::city),
-  PATH("path", Click::path, true);
+  RULE("rule", ColumnType.TEXT),
+  UTM_SOURCE("utm_source", ColumnType.TEXT),
+  UTM_MEDIUM("utm_medium", ColumnType.TEXT),
+  UTM_CAMPAIGN("utm_campaign", ColumnType.TEXT),
+  REGION("region", ColumnType.TEXT),
+  CITY("city", ColumnType.TEXT),
+  PATH("path", ColumnType.TEXT, true);
 
   /** The columns of version 0 of the format. Later versions only add columns at the end. */
   public static final List<ClickColumn> VERSION_0 = List.copyOf(EnumSet.range(LINK, FIRST_TODAY));
@@ -54,7 +52,7 @@ public enum ClickColumn {
       List.copyOf(EnumSet.complementOf(EnumSet.copyOf(VERSION_0)));
 
   public static final List<ClickColumn> TEXTS =
-      Arrays.stream(values()).filter(column -> column.text != null).toList();
+      Arrays.stream(values()).filter(ClickColumn::isText).toList();
 
   public static final List<ParquetColumn> SCHEMA =
       Arrays.stream(values()).map(ClickColumn::column).toList();
@@ -63,7 +61,6 @@ public enum ClickColumn {
       Arrays.stream(values()).mapToInt(TEXTS::indexOf).toArray();
 
   private final ParquetColumn column;
-  private final @Nullable Function<Click, String> text;
 
   ClickColumn(String name, ColumnType type) {
     this(name, type, false);
@@ -71,16 +68,6 @@ public enum ClickColumn {
 
   ClickColumn(String name, ColumnType type, boolean isOptional) {
     this.column = new ParquetColumn(name, type, isOptional);
-    this.text = null;
-  }
-
-  ClickColumn(String name, Function<Click, String> text) {
-    this(name, text, false);
-  }
-
-  ClickColumn(String name, Function<Click, String> text, boolean isOptional) {
-    this.column = new ParquetColumn(name, ColumnType.TEXT, isOptional);
-    this.text = text;
   }
 
   public ParquetColumn column() {
@@ -99,7 +86,7 @@ public enum ClickColumn {
   }
 
   public boolean isText() {
-    return text != null;
+    return column.type() == ColumnType.TEXT;
   }
 
   /** Sets all strings of a click, given the value of each of the {@link #TEXTS}. */
@@ -123,10 +110,23 @@ public enum ClickColumn {
 
   /** Returns a click's value for this column, which must be one of {@link #TEXTS}. */
   public String text(Click click) {
-    if (text == null) {
-      throw new IllegalArgumentException(this + " is not a string column");
-    }
-    return text.apply(click);
+    return switch (this) {
+      case REFERRER -> click.referrer();
+      case REFERRER_PAGE -> click.referrerPage();
+      case COUNTRY -> click.country();
+      case LANGUAGE -> click.language();
+      case BROWSER -> click.browser();
+      case SYSTEM -> click.system();
+      case DEVICE -> click.device();
+      case RULE -> click.rule();
+      case UTM_SOURCE -> click.campaign().source();
+      case UTM_MEDIUM -> click.campaign().medium();
+      case UTM_CAMPAIGN -> click.campaign().name();
+      case REGION -> click.region();
+      case CITY -> click.city();
+      case PATH -> click.path();
+      default -> throw new IllegalArgumentException(this + " is not a string column");
+    };
   }
 
   /** Returns the column of a stored dimension. */

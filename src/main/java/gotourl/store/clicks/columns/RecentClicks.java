@@ -93,6 +93,7 @@ public final class RecentClicks {
 
   private volatile Columns columns = Columns.of(INITIAL_ROWS);
   private volatile int size;
+  private boolean areTextsFull;
 
   public RecentClicks(long position) {
     this.position = position;
@@ -114,9 +115,14 @@ public final class RecentClicks {
         + Arrays.stream(tables).mapToLong(StringDictionary::bytes).sum();
   }
 
+  /** Returns whether the block is full. Only the writing thread may call this. */
   public boolean isFull() {
+    return size >= MAX_ROWS || areTextsFull;
+  }
+
+  private boolean checkTextsFull() {
     int bytes = 0;
-    boolean isFull = size >= MAX_ROWS;
+    boolean isFull = false;
     for (StringDictionary table : tables) {
       bytes += table.bytes();
       isFull |= table.size() == StringDictionary.MAX_SIZE;
@@ -130,16 +136,23 @@ public final class RecentClicks {
     Columns now = columns;
     if (row == now.links.length) {
       now = now.grown();
+      columns = now;
     }
     now.links[row] = click.link();
     now.seconds[row] = (int) click.time().getEpochSecond();
     now.targets[row] = (char) click.target();
     now.flags[row] = (byte) ClickFlags.of(click);
+    boolean hasNewText = false;
     for (int i = 0; i < tables.length; i++) {
-      now.setText(i, row, tables[i].number(ClickColumn.TEXTS.get(i).text(click)));
+      int known = tables[i].size();
+      int number = tables[i].number(ClickColumn.TEXTS.get(i).text(click));
+      now.setText(i, row, number);
+      hasNewText |= number == known;
+    }
+    if (hasNewText) {
+      areTextsFull = checkTextsFull();
     }
     now.visitors[row] = click.visitor();
-    columns = now;
     size = row + 1;
   }
 

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A string dictionary with 16-bit indexes. One thread adds strings. Other threads may read any
@@ -19,6 +20,8 @@ final class StringDictionary {
   /** The heap overhead of an entry, excluding its characters. */
   private static final int ENTRY_BYTES = 100;
 
+  private static final int CACHE_SIZE = 64;
+
   private final Map<String, Integer> numbers = new HashMap<>();
   private volatile String[] texts = new String[16];
   private volatile int size;
@@ -26,15 +29,22 @@ final class StringDictionary {
   /** The approximate heap size of the strings. Only the writing thread uses it. */
   private int bytes;
 
-  /** The index that was looked up last. Many columns have the same value in every row. */
-  private int last;
+  /**
+   * A direct-mapped cache in front of {@link #numbers}. The strings of most clicks come from other
+   * caches, so a hit usually compares only references.
+   */
+  private final @Nullable String[] cachedTexts = new String[CACHE_SIZE];
+
+  private final char[] cachedNumbers = new char[CACHE_SIZE];
 
   int number(String text) {
-    if (size == 0 || !text.equals(texts[last])) {
+    int slot = text.hashCode() & (CACHE_SIZE - 1);
+    if (!text.equals(cachedTexts[slot])) {
       Integer known = numbers.get(text);
-      last = known == null ? add(text) : known;
+      cachedNumbers[slot] = (char) (known == null ? add(text) : known);
+      cachedTexts[slot] = text;
     }
-    return last;
+    return cachedNumbers[slot];
   }
 
   private int add(String text) {

@@ -26,13 +26,15 @@ final class BytesCache<V> {
 
   private final Function<String, V> parser;
   private final byte[] @Nullable [] keys;
+  private final int[] hashes;
   private final Object[] values;
-  private final CRC32C hash = new CRC32C();
+  private final CRC32C crc = new CRC32C();
 
   /** Creates a cache with 2^{@code sizeBits} entries. Headers are decoded as ISO 8859-1. */
   BytesCache(int sizeBits, Function<String, V> parser) {
     this.parser = parser;
     this.keys = new byte[1 << sizeBits][];
+    this.hashes = new int[1 << sizeBits];
     this.values = new Object[1 << sizeBits];
   }
 
@@ -40,17 +42,20 @@ final class BytesCache<V> {
     if (end - start > MAX_KEY_BYTES) {
       return parser.apply(text(bytes, start, end));
     }
-    hash.reset();
-    hash.update(bytes, start, end - start);
-    int set = (int) hash.getValue() * WAYS & (keys.length - 1);
+    crc.reset();
+    crc.update(bytes, start, end - start);
+    int hash = (int) crc.getValue();
+    int set = hash * WAYS & (keys.length - 1);
     for (int at = set; at < set + WAYS; at++) {
       byte[] key = keys[at];
-      if (key != null && Arrays.equals(key, 0, key.length, bytes, start, end)) {
-        return moveToFront(set, at, key, value(at));
+      if (hashes[at] == hash
+          && key != null
+          && Arrays.equals(key, 0, key.length, bytes, start, end)) {
+        return at == set ? value(at) : moveToFront(set, at, hash, key, value(at));
       }
     }
     V value = parser.apply(text(bytes, start, end));
-    return moveToFront(set, set + WAYS - 1, Arrays.copyOfRange(bytes, start, end), value);
+    return moveToFront(set, set + WAYS - 1, hash, Arrays.copyOfRange(bytes, start, end), value);
   }
 
   private static String text(byte[] bytes, int start, int end) {
@@ -58,11 +63,13 @@ final class BytesCache<V> {
   }
 
   /** Moves an entry to the front of its set, discarding the entry at {@code from}. */
-  private V moveToFront(int set, int from, byte[] key, V value) {
+  private V moveToFront(int set, int from, int hash, byte[] key, V value) {
     for (int at = from; at > set; at--) {
+      hashes[at] = hashes[at - 1];
       keys[at] = keys[at - 1];
       values[at] = values[at - 1];
     }
+    hashes[set] = hash;
     keys[set] = key;
     values[set] = value;
     return value;
