@@ -8,6 +8,10 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.channel.unix.Socket;
+import io.netty.channel.unix.UnixChannel;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +40,7 @@ public final class ConnectionOutput {
   public ByteBuf buffer(ChannelHandlerContext ctx) {
     ByteBuf buffer = collected;
     if (buffer == null) {
-      buffer = loop.flushBatch().takeBuffer(ctx.alloc());
+      buffer = loop.outBuffers().take(ctx.alloc());
       collected = buffer;
     }
     return buffer;
@@ -54,13 +58,32 @@ public final class ConnectionOutput {
     return buffer;
   }
 
+  /**
+   * Writes the buffered responses straight to the socket, if it is native and nothing is queued
+   * before them. What the socket does not accept stays buffered. This bypasses the pipeline, so the
+   * connection must not use TLS.
+   */
+  public void sendDirectly(Channel channel) throws IOException {
+    ByteBuf buffer = collected;
+    if (buffer != null
+        && channel instanceof UnixChannel unix
+        && unix.fd() instanceof Socket socket
+        && channel.isActive()
+        && heldBytes(channel) == 0) {
+      ByteBuffer bytes = buffer.internalNioBuffer(buffer.readerIndex(), buffer.readableBytes());
+      if (!buffer.skipBytes(socket.send(bytes, bytes.position(), bytes.limit())).isReadable()) {
+        release();
+      }
+    }
+  }
+
   /** Returns the size of the buffers that are not completely sent. */
   public static long heldBytes(Channel channel) {
     ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
     return buffer == null ? 0 : buffer.totalPendingWriteBytes();
   }
 
-  /** Drops the collected responses, because the connection is gone. */
+  /** Drops the buffered responses. */
   public void release() {
     if (collected != null) {
       collected.release();

@@ -31,13 +31,17 @@ public final class EventLoopContext {
    */
   static final int BATCH_SIZE = 64;
 
+  /** The initial size of an output buffer. It fits a redirect unless the target is very long. */
+  private static final int INITIAL_OUT_BYTES = 512;
+
   private final Set<TimedConnection> connections = new HashSet<>();
 
   /** The connections still to be checked in this timer tick, including any that have closed. */
   private final Queue<TimedConnection> due = new ArrayDeque<>();
 
   private final SharedReceiveAllocator readBuffer = new SharedReceiveAllocator();
-  private final FlushBatch flushBatch;
+  private final ReusableBuffers outBuffers = new ReusableBuffers(INITIAL_OUT_BYTES);
+  private final RequestBatch batch;
   private final FastPathRequest fastPathRequest = new FastPathRequest();
   private final ConnectionMemory memory;
   private final RequestStats stats;
@@ -53,7 +57,7 @@ public final class EventLoopContext {
       RequestStats stats, RequestLog log, ClickRecorder clicks, ConnectionMemory memory) {
     this.memory = memory;
     this.stats = stats;
-    this.flushBatch = new FlushBatch(stats);
+    this.batch = new RequestBatch(stats);
     this.log = log;
     this.clicks = clicks;
     updateClock();
@@ -87,8 +91,12 @@ public final class EventLoopContext {
     return readBuffer;
   }
 
-  public FlushBatch flushBatch() {
-    return flushBatch;
+  ReusableBuffers outBuffers() {
+    return outBuffers;
+  }
+
+  public RequestBatch batch() {
+    return batch;
   }
 
   public FastPathRequest fastPathRequest() {
@@ -182,7 +190,7 @@ public final class EventLoopContext {
   /** Releases the buffers. No connection may read or write afterwards. */
   public void release() {
     readBuffer.release();
-    flushBatch.release();
+    outBuffers.release();
   }
 
   private void updateClock() {

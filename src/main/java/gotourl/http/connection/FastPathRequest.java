@@ -100,9 +100,8 @@ public final class FastPathRequest implements HeaderLookup {
   /** The kinds of headers that the request has more than once. */
   private int repeated;
 
-  // The byte range of the last value of each kind of header, without surrounding spaces.
-  private final int[] valueStarts = new int[FastPathHeader.values().length];
-  private final int[] valueEnds = new int[FastPathHeader.values().length];
+  /** The last header line of each kind. */
+  private final int[] lastFields = new int[FastPathHeader.values().length];
 
   private static byte[] classes() {
     byte[] classes = new byte[0x100];
@@ -184,8 +183,7 @@ public final class FastPathRequest implements HeaderLookup {
     FastPathHeader header = FastPathHeader.of(bytes, line, colon);
     repeated |= present & bit(header);
     present |= bit(header);
-    valueStarts[header.index()] = skipSpaces(colon + 1);
-    valueEnds[header.index()] = trimmed(valueStarts[header.index()], lineEnd);
+    lastFields[header.index()] = fields;
     return lineEnd + 2;
   }
 
@@ -208,11 +206,11 @@ public final class FastPathRequest implements HeaderLookup {
 
   /** Returns the start of a header's value. The range is empty if the header is missing. */
   private int start(FastPathHeader header) {
-    return has(header) ? valueStarts[header.index()] : 0;
+    return has(header) ? valueStart(lastFields[header.index()]) : 0;
   }
 
   private int end(FastPathHeader header) {
-    return has(header) ? valueEnds[header.index()] : 0;
+    return has(header) ? valueEnd(lastFields[header.index()]) : 0;
   }
 
   public boolean isHead() {
@@ -287,7 +285,7 @@ public final class FastPathRequest implements HeaderLookup {
     boolean found = false;
     for (int field = 0; field < fields; field++) {
       if (isNamed(name, field)) {
-        String value = value(colons[field] + 1, lines[field + 1] - 2);
+        String value = text(valueStart(field), valueEnd(field));
         values = found ? values + "," + value : value;
         found = true;
       }
@@ -309,22 +307,18 @@ public final class FastPathRequest implements HeaderLookup {
     return true;
   }
 
-  private String value(int from, int to) {
-    int start = skipSpaces(from);
-    return text(start, trimmed(start, to));
-  }
-
-  private int skipSpaces(int start) {
-    int at = start;
-    while (bytes[at] == ' ') {
+  private int valueStart(int field) {
+    int at = colons[field] + 1;
+    int end = valueEnd(field);
+    while (at < end && bytes[at] == ' ') {
       at++;
     }
     return at;
   }
 
-  private int trimmed(int start, int end) {
-    int at = end;
-    while (at > start && bytes[at - 1] == ' ') {
+  private int valueEnd(int field) {
+    int at = lines[field + 1] - 2;
+    while (bytes[at - 1] == ' ') {
       at--;
     }
     return at;

@@ -5,15 +5,14 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 
 /**
- * Allocates the receive buffers of an event loop: all its connections read into the same {@link
- * ReusableBuffer}.
+ * Allocates the receive buffers of an event loop: its connections share {@link ReusableBuffers}.
  */
 public final class SharedReceiveAllocator extends DefaultMaxMessagesRecvByteBufAllocator {
 
   /** The buffer size, which fits a typical browser request. Larger requests take several reads. */
   static final int BYTES = 2048;
 
-  private final ReusableBuffer spare = new ReusableBuffer(BYTES);
+  private final ReusableBuffers spare = new ReusableBuffers(BYTES);
 
   @Override
   @SuppressWarnings("deprecation") // Netty offers no replacement for the deprecated Handle type.

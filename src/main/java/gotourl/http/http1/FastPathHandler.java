@@ -4,6 +4,7 @@ import gotourl.http.connection.ClickRecorder;
 import gotourl.http.connection.EventLoopContext;
 import gotourl.http.connection.FastPathRequest;
 import gotourl.http.connection.LastHostCache;
+import gotourl.http.connection.RequestBatch;
 import gotourl.http.connection.RequestLog;
 import gotourl.http.connection.RequestStats;
 import gotourl.http.handler.ClientRateLimiter;
@@ -13,6 +14,9 @@ import gotourl.link.domain.DomainList;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +28,13 @@ import org.jspecify.annotations.Nullable;
  * memory, and the client is not rate limited. Otherwise the request and the bytes after it go to
  * the decoder unchanged. {@link Http1Connection} writes fast path responses like all others, which
  * preserves ordering, limits and timeouts.
+ *
+ * <p>Without TLS, the bytes that start a request are handled in the event loop's {@link
+ * RequestBatch}. A later event of the same connection first handles them, so the order of events is
+ * unchanged.
  */
-public final class FastPathHandler extends ChannelInboundHandlerAdapter {
+public final class FastPathHandler extends ChannelInboundHandlerAdapter
+    implements RequestBatch.Member {
 
   private final Http1Connection connection;
   private final Router router;
@@ -36,7 +45,19 @@ public final class FastPathHandler extends ChannelInboundHandlerAdapter {
   private final ClickRecorder clicks;
   private final LastHostCache host = new LastHostCache();
 
+  private final RequestBatch batch;
+  private final boolean isBatched;
+  private @Nullable ChannelHandlerContext context;
+
+  /** The bytes that wait for the batch. */
+  private @Nullable ByteBuf deferred;
+
+  /** Whether the decoder has received bytes since it was last told that a read is complete. */
+  private boolean isDecoding;
+
   public FastPathHandler(Http1Connection connection, Router router, EventLoopContext loop) {
+    this.batch = loop.batch();
+    this.isBatched = !connection.peer().secure();
     this.connection = connection;
     this.router = router;
     this.request = loop.fastPathRequest();
@@ -47,21 +68,89 @@ public final class FastPathHandler extends ChannelInboundHandlerAdapter {
   }
 
   @Override
+  public void handlerAdded(ChannelHandlerContext ctx) {
+    context = ctx;
+  }
+
+  @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
-    ByteBuf bytes = (ByteBuf) message;
+    answer();
     stats.beginRead();
-    if (connection.isBetweenRequests()) {
-      bytes.skipBytes(answer(bytes));
+    deferred = (ByteBuf) message;
+    if (!isBatched || !connection.isBetweenRequests()) {
+      answer();
+    }
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext ctx) {
+    if (deferred != null) {
+      batch.add(ctx.executor(), this);
+    } else {
+      completeRead();
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    answer();
+    ctx.fireUserEventTriggered(event);
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext ctx) {
+    ReferenceCountUtil.release(deferred);
+    deferred = null;
+    ctx.fireChannelInactive();
+  }
+
+  @Override
+  public void answer() {
+    ByteBuf bytes = deferred;
+    if (bytes == null) {
+      return;
+    }
+    deferred = null;
+    try {
+      if (connection.isBetweenRequests()) {
+        bytes.skipBytes(serve(bytes));
+      }
+    } catch (RuntimeException e) {
+      bytes.clear();
+      context().fireExceptionCaught(e);
     }
     if (bytes.isReadable()) {
-      ctx.fireChannelRead(bytes);
+      isDecoding = true;
+      context().fireChannelRead(bytes);
     } else {
       bytes.release();
     }
   }
 
+  @Override
+  public void send() {
+    if (isDecoding) {
+      completeRead();
+      return;
+    }
+    try {
+      connection.sendFastPath();
+    } catch (IOException | RuntimeException e) {
+      context().fireExceptionCaught(e);
+    }
+  }
+
+  private void completeRead() {
+    isDecoding = false;
+    context().fireChannelReadComplete();
+  }
+
+  private ChannelHandlerContext context() {
+    return Objects.requireNonNull(context, "not yet in a pipeline");
+  }
+
   /** Serves as many requests as possible, and returns the number of bytes consumed. */
-  private int answer(ByteBuf bytes) {
+  private int serve(ByteBuf bytes) {
     int answered = 0;
     request.load(bytes);
     while (connection.isBetweenRequests()

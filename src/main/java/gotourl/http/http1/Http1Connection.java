@@ -36,6 +36,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -87,7 +88,6 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
   private final RequestStats stats;
   private final RequestDecoder decoder;
   private final ConnectionMemory.Account account;
-  private final Runnable afterRead = this::flushAndLimitMemory;
   private Peer peer;
   private final Queue<HttpObject> waiting = new ArrayDeque<>(0);
 
@@ -198,20 +198,10 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
 
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
-    boolean isFastPathOnly = !reading && phase == Phase.IDLE;
     reading = false;
-    startHeaderTimeout();
-    if (isFastPathOnly) {
-      loop.flushBatch().add(ctx.executor(), afterRead);
-    } else {
-      afterRead.run();
-      stats.endRead();
-    }
-  }
-
-  private void flushAndLimitMemory() {
-    ChannelHandlerContext ctx = context();
     flush(ctx);
+    stats.endRead();
+    startHeaderTimeout();
     limitMemory(ctx);
   }
 
@@ -265,6 +255,14 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
   void answerFastPath(HandlerResult.Now answer, boolean headOnly) {
     after = Http1Encoder.After.KEEP_OPEN;
     write(context(), answer, headOnly);
+  }
+
+  /** Ends a read of an unencrypted connection that had only fast path requests. */
+  void sendFastPath() throws IOException {
+    ChannelHandlerContext ctx = context();
+    output.sendDirectly(ctx.channel());
+    flush(ctx);
+    limitMemory(ctx);
   }
 
   /**

@@ -1,0 +1,62 @@
+package gotourl.http.connection;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+
+/**
+ * Handles the requests of several connections in three phases: the event loop reads all sockets
+ * that are ready, then answers all requests, and then sends all responses. Each phase runs the same
+ * code repeatedly. Alternating between them would evict that code from the CPU's caches for every
+ * request. A proxy on the same machine also wakes up once instead of for each response.
+ *
+ * <p>A batch never waits for more requests, so a single request is answered at once. Confined to
+ * its event loop.
+ */
+public final class RequestBatch {
+  /** The size at which a batch starts early. It then takes about a quarter of a millisecond. */
+  static final int MAX_CONNECTIONS = 32;
+
+  /** A connection with unanswered bytes. Its methods must handle their own errors. */
+  public interface Member {
+    /** Processes the bytes, and buffers the responses. */
+    void answer();
+
+    /** Sends the buffered responses. */
+    void send();
+  }
+
+  private final List<Member> members = new ArrayList<>();
+  private final RequestStats stats;
+  private final Runnable scheduledRun = this::runScheduled;
+  private boolean isScheduled;
+
+  RequestBatch(RequestStats stats) {
+    this.stats = stats;
+  }
+
+  public void add(Executor eventLoop, Member member) {
+    members.add(member);
+    if (members.size() == MAX_CONNECTIONS) {
+      run();
+    } else if (!isScheduled) {
+      isScheduled = true;
+      eventLoop.execute(scheduledRun);
+    }
+  }
+
+  private void runScheduled() {
+    isScheduled = false;
+    run();
+  }
+
+  private void run() {
+    try {
+      members.forEach(Member::answer);
+      members.forEach(Member::send);
+    } finally {
+      members.clear();
+      stats.endRead();
+    }
+  }
+}
