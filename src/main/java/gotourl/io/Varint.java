@@ -33,6 +33,18 @@ public final class Varint {
     out.put((byte) rest);
   }
 
+  /** Writes a number at this offset, and returns its end. */
+  public static int write(byte[] out, int at, long value) {
+    int end = at;
+    long rest = value;
+    while ((rest & ~0x7fL) != 0) {
+      out[end++] = (byte) (rest | 0x80);
+      rest >>>= 7;
+    }
+    out[end] = (byte) rest;
+    return end + 1;
+  }
+
   public static void write(ByteArrayOutputStream out, long value) {
     ByteBuffer bytes = ByteBuffer.allocate(MAX_LONG_BYTES);
     write(bytes, value);

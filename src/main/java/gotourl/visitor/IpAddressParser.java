@@ -70,7 +70,7 @@ public final class IpAddressParser {
    * used because it accepts legacy forms and is slower, which matters because this method runs on
    * every redirect behind a proxy.
    */
-  private static @Nullable InetAddress parseDotted(String text) {
+  public static @Nullable InetAddress parseDotted(String text) {
     byte[] bytes = new byte[4];
     int part = 0;
     int number = 0;

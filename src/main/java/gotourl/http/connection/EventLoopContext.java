@@ -47,6 +47,7 @@ public final class EventLoopContext {
   private final RequestStats stats;
   private final RequestLog log;
   private final ClickRecorder clicks;
+  private byte[] scratch = new byte[INITIAL_OUT_BYTES];
   private byte[] dateLine = {};
   private byte[] dateField = {};
   private long dateSecond;
@@ -101,6 +102,14 @@ public final class EventLoopContext {
 
   public FastPathRequest fastPathRequest() {
     return fastPathRequest;
+  }
+
+  /** Returns an array of at least this size, which the next caller will overwrite. */
+  public byte[] scratch(int bytes) {
+    if (bytes > scratch.length) {
+      scratch = new byte[bytes];
+    }
+    return scratch;
   }
 
   /** Returns {@link System#nanoTime} as of the last tick. */

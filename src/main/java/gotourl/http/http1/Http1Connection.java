@@ -438,11 +438,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
             || loop.draining()
             || (answer instanceof Response reply && reply.last());
     encoder.write(
-        output.buffer(ctx),
-        answer,
-        loop.dateLine(),
-        last ? Http1Encoder.After.CLOSE : after,
-        headOnly);
+        output.buffer(ctx), answer, loop, last ? Http1Encoder.After.CLOSE : after, headOnly);
     request = null;
     body.drop();
     if (last) {

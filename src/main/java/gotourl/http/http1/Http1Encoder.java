@@ -1,8 +1,8 @@
 package gotourl.http.http1;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import gotourl.http.connection.EventLoopContext;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Response;
 import gotourl.http.message.Status;
@@ -21,10 +21,8 @@ public final class Http1Encoder {
 
   static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(US_ASCII);
 
-  private static final byte[] CLOSE = "Connection: close\r\n\r\n".getBytes(US_ASCII);
-  private static final byte[] KEEP_ALIVE_LINE = "Connection: keep-alive\r\n\r\n".getBytes(US_ASCII);
   private static final byte[] CHUNKED = "Transfer-Encoding: chunked\r\n".getBytes(US_ASCII);
-  private static final short CRLF = '\r' << 8 | '\n';
+  private static final byte[] CRLF = {'\r', '\n'};
 
   private final byte[] redirectHead;
   private final byte[] extraLines;
@@ -32,10 +30,18 @@ public final class Http1Encoder {
   /** What happens to the connection after a response, and which header announces it. */
   enum After {
     /** The connection stays open. HTTP/1.1 needs no header for this. */
-    KEEP_OPEN,
+    KEEP_OPEN(""),
     /** An HTTP/1.0 client asked for keep-alive, which the Connection header must confirm. */
-    KEEP_ALIVE,
-    CLOSE
+    KEEP_ALIVE("Connection: keep-alive\r\n"),
+    CLOSE("Connection: close\r\n");
+
+    /** The header, if any, and the empty line that ends the head of the response. */
+    @SuppressWarnings("ImmutableEnumChecker") // The array is never modified.
+    private final byte[] lines;
+
+    After(String header) {
+      this.lines = (header + "\r\n").getBytes(US_ASCII);
+    }
   }
 
   public Http1Encoder(Status redirect) {
@@ -60,20 +66,36 @@ public final class Http1Encoder {
   }
 
   void write(
-      ByteBuf out, HandlerResult.Now answer, byte[] dateLine, After after, boolean headOnly) {
+      ByteBuf out, HandlerResult.Now answer, EventLoopContext loop, After after, boolean headOnly) {
     switch (answer) {
       case HandlerResult.Redirect(String target, _, Response special) -> {
         if (special == null) {
-          out.writeBytes(redirectHead);
-          out.writeBytes(target.getBytes(ISO_8859_1));
-          out.writeShort(CRLF);
-          end(out, dateLine, after);
+          writeRedirect(out, target, loop, after);
         } else {
-          write(out, special, dateLine, after, headOnly);
+          write(out, special, loop.dateLine(), after, headOnly);
         }
       }
-      case Response reply -> write(out, reply, dateLine, after, headOnly);
+      case Response reply -> write(out, reply, loop.dateLine(), after, headOnly);
     }
+  }
+
+  /** Assembles the response in an array first, because each write to a direct buffer is costly. */
+  @SuppressWarnings("deprecation") // The deprecated getBytes copies without allocating.
+  private void writeRedirect(ByteBuf out, String target, EventLoopContext loop, After after) {
+    byte[] date = loop.dateLine();
+    byte[] bytes =
+        loop.scratch(
+            redirectHead.length + target.length() + CRLF.length + date.length + after.lines.length);
+    int at = append(redirectHead, bytes, 0);
+    target.getBytes(0, target.length(), bytes, at);
+    at = append(CRLF, bytes, at + target.length());
+    at = append(date, bytes, at);
+    out.writeBytes(bytes, 0, append(after.lines, bytes, at));
+  }
+
+  private static int append(byte[] part, byte[] bytes, int at) {
+    System.arraycopy(part, 0, bytes, at, part.length);
+    return at + part.length;
   }
 
   private void write(ByteBuf out, Response reply, byte[] dateLine, After after, boolean headOnly) {
@@ -100,11 +122,6 @@ public final class Http1Encoder {
   }
 
   private static void end(ByteBuf out, byte[] dateLine, After after) {
-    out.writeBytes(dateLine);
-    switch (after) {
-      case KEEP_OPEN -> out.writeShort(CRLF);
-      case KEEP_ALIVE -> out.writeBytes(KEEP_ALIVE_LINE);
-      case CLOSE -> out.writeBytes(CLOSE);
-    }
+    out.writeBytes(dateLine).writeBytes(after.lines);
   }
 }

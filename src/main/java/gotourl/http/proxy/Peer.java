@@ -74,6 +74,12 @@ public record Peer(
 
   /** Returns the client's IP address, given the X-Forwarded-For header of this trusted peer. */
   public @Nullable InetAddress forwardedAddress(String hops) {
+    // Behind a single proxy, the header is usually just one IPv4 address.
+    InetAddress only = IpAddressParser.parseDotted(hops);
+    return only != null ? only : lastUntrusted(hops);
+  }
+
+  private @Nullable InetAddress lastUntrusted(String hops) {
     InetAddress nearest = address;
     // Each proxy appends the address that it received the request from, so the client is the last
     // address that is not a trusted proxy. Earlier entries came from the client and cannot be

@@ -305,6 +305,14 @@ public final class RecentClicks {
       return table(column).size();
     }
 
+    /**
+     * Returns a row's index into the dictionary of a column, given its index in {@link
+     * ClickColumn#TEXTS}.
+     */
+    public int textNumber(int column, int row) {
+      return columns.text(column, row);
+    }
+
     public String text(ClickColumn column, int number) {
       return table(column).text(number);
     }

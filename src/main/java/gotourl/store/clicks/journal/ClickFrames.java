@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ final class ClickFrames {
 
   private final RecentClicks clicks;
   private final Batch batch = new Batch();
+  private ByteBuffer buffer = ByteBuffer.allocate(0);
 
   /** The number of clicks and strings written so far. */
   private int rows;
@@ -63,7 +65,8 @@ final class ClickFrames {
   }
 
   /**
-   * Encodes the clicks added since the last frame. Returns an empty buffer if there are none.
+   * Encodes the clicks added since the last frame. Returns an empty buffer if there are none. The
+   * buffer is valid until the next call.
    *
    * @param durable the number of bytes of the file that are durable
    */
@@ -83,7 +86,7 @@ final class ClickFrames {
         bytes += text.length + 5;
       }
     }
-    ByteBuffer out = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    ByteBuffer out = emptyBuffer(bytes);
     out.position(HEAD_BYTES);
     Varint.write(out, durable);
     for (List<byte[]> column : added) {
@@ -93,26 +96,34 @@ final class ClickFrames {
       }
     }
     Varint.write(out, view.rows() - rows);
+    int[] varying = IntStream.range(0, TEXT_COLUMNS).filter(column -> texts[column] > 1).toArray();
     LinkCursor links = view.links();
     for (; rows < view.rows(); rows++) {
-      click(out, view, links.at(rows), rows);
+      click(out, view, links.at(rows), varying);
     }
     return withHeader(out);
   }
 
-  private void click(ByteBuffer out, RecentClicks.View view, long link, int row) {
-    long time = view.second(row, batch);
-    Varint.writeZigzag(out, link);
-    Varint.writeZigzag(out, time - second);
-    second = time;
-    long target = view.value(ClickColumn.TARGET, row, batch);
-    Varint.write(out, target << ClickFlags.BITS | view.flags(row));
-    for (int column = 0; column < TEXT_COLUMNS; column++) {
-      if (texts[column] > 1) {
-        Varint.write(out, view.value(ClickColumn.TEXTS.get(column), row, batch));
-      }
+  private ByteBuffer emptyBuffer(int bytes) {
+    if (bytes > buffer.capacity()) {
+      buffer = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
-    out.putInt(view.value(ClickColumn.VISITOR, row, batch));
+    return buffer.clear();
+  }
+
+  /** Encodes the next click. Only the {@code varying} columns have more than one string. */
+  private void click(ByteBuffer out, RecentClicks.View view, long link, int[] varying) {
+    long time = view.second(rows, batch);
+    long target = view.value(ClickColumn.TARGET, rows, batch);
+    byte[] bytes = out.array();
+    int at = Varint.write(bytes, out.position(), Varint.toZigzag(link));
+    at = Varint.write(bytes, at, Varint.toZigzag(time - second));
+    at = Varint.write(bytes, at, target << ClickFlags.BITS | view.flags(rows));
+    for (int column : varying) {
+      at = Varint.write(bytes, at, view.textNumber(column, rows));
+    }
+    out.position(at).putInt(view.value(ClickColumn.VISITOR, rows, batch));
+    second = time;
   }
 
   private static ByteBuffer withHeader(ByteBuffer out) {

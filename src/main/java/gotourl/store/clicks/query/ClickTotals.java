@@ -72,7 +72,9 @@ public final class ClickTotals {
    */
   public void add(long link, int clicks, int byBots) {
     all.add(clicks);
-    bots.add(byBots);
+    if (byBots != 0) {
+      bots.add(byBots);
+    }
     long added = ((long) clicks << Integer.SIZE) + byBots;
     MemorySegment page = page(link);
     long before = (long) ENTRY.getAndAdd(page, offset(link), added);
