@@ -2,9 +2,11 @@ package gotourl.click;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.util.stream.Stream;
+
 /**
  * A click as recorded by an event loop, with the raw request headers. The reader reuses one
- * instance for all entries, so its bytes are only valid until the next read. The bytes are
+ * instance for all entries, so its fields are only valid until the next read. The bytes are
  * untrusted and must never be stored or logged. {@link Click} is the stored form.
  */
 public final class RecordedClick {
@@ -17,9 +19,9 @@ public final class RecordedClick {
   private static final int OPTIONAL = 4;
   private static final int FIELDS = OPTIONAL + OptionalField.values().length;
 
-  private byte[] bytes = {};
-  private final int[] starts = new int[FIELDS];
-  private final int[] ends = new int[FIELDS];
+  private static final Field MISSING = new Field();
+
+  private final Field[] fields = Stream.generate(Field::new).limit(FIELDS).toArray(Field[]::new);
 
   /** The optional fields of this entry, with one bit for each tag. */
   private int tags;
@@ -29,7 +31,11 @@ public final class RecordedClick {
   private int target;
 
   void read(byte[] ring, int entry) {
-    bytes = ring;
+    if (fields[0].bytes != ring) {
+      for (Field field : fields) {
+        field.bytes = ring;
+      }
+    }
     link = (long) ClickRing.LONG.get(ring, entry + ClickRing.LINK_AT);
     millis = (long) ClickRing.LONG.get(ring, entry + ClickRing.MILLIS_AT);
     target = (short) ClickRing.SHORT.get(ring, entry + ClickRing.TARGET_AT) & 0xffff;
@@ -47,9 +53,10 @@ public final class RecordedClick {
 
   /** Locates the field that starts at this offset, and returns its end. */
   private int readField(int index, int at) {
-    starts[index] = at + Short.BYTES;
-    ends[index] = starts[index] + ((short) ClickRing.SHORT.get(bytes, at) & 0xffff);
-    return ends[index];
+    Field field = fields[index];
+    field.start = at + Short.BYTES;
+    field.end = field.start + ((short) ClickRing.SHORT.get(field.bytes, at) & 0xffff);
+    return field.end;
   }
 
   public long link() {
@@ -65,20 +72,20 @@ public final class RecordedClick {
   }
 
   public Field referrer() {
-    return new Field(bytes, starts[REFERRER], ends[REFERRER]);
+    return fields[REFERRER];
   }
 
   public Field userAgent() {
-    return new Field(bytes, starts[USER_AGENT], ends[USER_AGENT]);
+    return fields[USER_AGENT];
   }
 
   public Field languages() {
-    return new Field(bytes, starts[LANGUAGES], ends[LANGUAGES]);
+    return fields[LANGUAGES];
   }
 
   /** Returns the IP address as 4 or 16 bytes, or an empty field if it is unknown. */
   public Field address() {
-    return new Field(bytes, starts[ADDRESS], ends[ADDRESS]);
+    return fields[ADDRESS];
   }
 
   public boolean has(OptionalField field) {
@@ -87,9 +94,7 @@ public final class RecordedClick {
 
   /** Returns an optional field, which is empty if this click does not have it. */
   public Field get(OptionalField field) {
-    int index = OPTIONAL + field.tag();
-    boolean exists = has(field);
-    return new Field(bytes, exists ? starts[index] : 0, exists ? ends[index] : 0);
+    return has(field) ? fields[OPTIONAL + field.tag()] : MISSING;
   }
 
   public boolean hasOptedOut() {
@@ -97,8 +102,24 @@ public final class RecordedClick {
   }
 
   /** A slice of the ring buffer. It is empty if the request did not have the field. */
-  @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
-  public record Field(byte[] bytes, int start, int end) {
+  public static final class Field {
+    private byte[] bytes = {};
+    private int start;
+    private int end;
+
+    private Field() {}
+
+    public byte[] bytes() {
+      return bytes;
+    }
+
+    public int start() {
+      return start;
+    }
+
+    public int end() {
+      return end;
+    }
 
     public int length() {
       return end - start;

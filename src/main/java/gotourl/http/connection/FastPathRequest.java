@@ -122,7 +122,11 @@ public final class FastPathRequest implements HeaderLookup {
   /** Loads a copy of the readable bytes; does not change the buffer. */
   public void load(ByteBuf read) {
     length = Math.min(read.readableBytes(), MAX_BYTES);
-    read.getBytes(read.readerIndex(), bytes, 0, length);
+    if (read.nioBufferCount() == 1) { // Unlike getBytes, this does not allocate a view.
+      read.internalNioBuffer(read.readerIndex(), length).get(bytes, 0, length);
+    } else {
+      read.getBytes(read.readerIndex(), bytes, 0, length);
+    }
     bytes[length] = 0;
     end = 0;
   }

@@ -78,6 +78,9 @@ final class ClickIntake implements ClickRings.Reader {
     /** Called for each visit, whether or not it resolved to an active link. */
     void clicked(long link, boolean isBot);
 
+    /** Called after a series of visits, which the listener may have buffered until now. */
+    void flush();
+
     Listener NONE =
         new Listener() {
           @Override
@@ -85,6 +88,9 @@ final class ClickIntake implements ClickRings.Reader {
 
           @Override
           public void clicked(long link, boolean isBot) {}
+
+          @Override
+          public void flush() {}
         };
   }
 
@@ -121,6 +127,7 @@ final class ClickIntake implements ClickRings.Reader {
           listener.clicked(click.link(), click.isBot());
         },
         problems);
+    listener.flush();
     long used = Math.max(content.end(), filesEnd);
     // Skip the positions before `used`, because damaged files may hold clicks at those positions.
     // If the journal ends with an empty file, the next block must reuse that file, because a file
@@ -275,6 +282,7 @@ final class ClickIntake implements ClickRings.Reader {
   }
 
   private void write() {
+    listener.flush();
     writeIfDue();
     countUnsaved();
   }

@@ -20,7 +20,6 @@ import gotourl.concurrent.LinuxThread;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
 import gotourl.store.clicks.columns.DamagedClicksException;
-import gotourl.store.clicks.columns.RecentClicks;
 import gotourl.store.clicks.columns.Volume;
 import gotourl.store.clicks.file.ClickExport;
 import gotourl.store.clicks.file.ClickFiles;
@@ -153,17 +152,7 @@ public final class EmbeddedClicks implements ServerClicks {
         new ClickIntake(
             rings,
             details,
-            new ClickIntake.Listener() {
-              @Override
-              public void blockStarted(RecentClicks clicks) {
-                files.add(clicks);
-              }
-
-              @Override
-              public void clicked(long link, boolean isBot) {
-                add(totals, link, 1, isBot ? 1 : 0);
-              }
-            },
+            new IntakeListener(files, totals),
             files.sealed(),
             journal,
             System::nanoTime);

@@ -20,7 +20,7 @@ final class StringDictionary {
   /** The heap overhead of an entry, excluding its characters. */
   private static final int ENTRY_BYTES = 100;
 
-  private static final int CACHE_SIZE = 64;
+  private static final int CACHE_SIZE = 128;
 
   private final Map<String, Integer> numbers = new HashMap<>();
   private volatile String[] texts = new String[16];
@@ -31,15 +31,16 @@ final class StringDictionary {
 
   /**
    * A direct-mapped cache in front of {@link #numbers}. The strings of most clicks come from other
-   * caches, so a hit usually compares only references.
+   * caches, so comparing references finds them without reading their characters.
    */
   private final @Nullable String[] cachedTexts = new String[CACHE_SIZE];
 
   private final char[] cachedNumbers = new char[CACHE_SIZE];
 
+  @SuppressWarnings({"ReferenceEquality", "StringEquality"})
   int number(String text) {
     int slot = text.hashCode() & (CACHE_SIZE - 1);
-    if (!text.equals(cachedTexts[slot])) {
+    if (text != cachedTexts[slot]) {
       Integer known = numbers.get(text);
       cachedNumbers[slot] = (char) (known == null ? add(text) : known);
       cachedTexts[slot] = text;

@@ -3,7 +3,7 @@ package gotourl.store.clicks.details;
 import gotourl.access.Secret;
 import gotourl.click.Campaign;
 import gotourl.click.Click;
-import gotourl.click.ClickBuilder;
+import gotourl.click.FirstClick;
 import gotourl.click.OptionalField;
 import gotourl.click.Orphan;
 import gotourl.click.RecordedClick;
@@ -48,6 +48,7 @@ public final class ClickDetails {
       new BytesCache<>(LANGUAGES_BITS, PreferredLanguage::of);
   private final LocationCache locations;
   private final DailyVisitors visitors;
+  private Instant lastTime = Instant.EPOCH;
 
   public ClickDetails(CountryLookup countries, DailyVisitors visitors) {
     this.locations = new LocationCache(countries);
@@ -59,38 +60,48 @@ public final class ClickDetails {
    * click keeps only its link, time, target, rule and bot flag.
    */
   public Click of(RecordedClick recorded) {
-    Instant time = Instant.ofEpochSecond(Math.floorDiv(recorded.millis(), SECOND_MILLIS));
     ClientCache.Client client = clients.of(recorded);
     UserAgent userAgent = client.userAgent();
-    ClickBuilder click =
-        Click.at(recorded.link(), time)
-            .target(recorded.target())
-            .rule(rule(recorded))
-            .bot(userAgent.isBot());
     if (recorded.hasOptedOut()) {
-      return click.build();
+      return Click.at(recorded.link(), time(recorded))
+          .target(recorded.target())
+          .rule(rule(recorded))
+          .bot(userAgent.isBot())
+          .build();
     }
     Field referrer = recorded.referrer();
     Field address = recorded.address();
     Referrer page = referrers.get(referrer.bytes(), referrer.start(), withoutQuery(referrer));
     Location location = location(recorded);
-    return click
-        .referrer(page.host())
-        .referrerPage(page.page())
-        .country(location.country())
-        .region(location.region())
-        .city(location.city())
-        .language(text(languages, recorded.languages()))
-        .browser(userAgent.browser())
-        .system(userAgent.system())
-        .device(userAgent.device())
-        .visitor(
-            visitors.number(
-                recorded.millis(), address.bytes(), address.start(), address.end(), client.hash()))
-        .campaign(campaign(recorded))
-        .qr(recorded.has(OptionalField.QR))
-        .path(text(paths, recorded.get(OptionalField.PATH)))
-        .build();
+    return new Click(
+        recorded.link(),
+        time(recorded),
+        recorded.target(),
+        userAgent.isBot(),
+        page.host(),
+        page.page(),
+        location.country(),
+        text(languages, recorded.languages()),
+        userAgent.browser(),
+        userAgent.system(),
+        userAgent.device(),
+        visitors.number(
+            recorded.millis(), address.bytes(), address.start(), address.end(), client.hash()),
+        rule(recorded),
+        campaign(recorded),
+        recorded.has(OptionalField.QR),
+        location.region(),
+        location.city(),
+        text(paths, recorded.get(OptionalField.PATH)),
+        FirstClick.NO);
+  }
+
+  private Instant time(RecordedClick recorded) {
+    long second = Math.floorDiv(recorded.millis(), SECOND_MILLIS);
+    if (second != lastTime.getEpochSecond()) {
+      lastTime = Instant.ofEpochSecond(second);
+    }
+    return lastTime;
   }
 
   private String rule(RecordedClick recorded) {

@@ -55,6 +55,10 @@ public final class ClickTotals {
   private final LongAdder all = new LongAdder();
   private final LongAdder bots = new LongAdder();
 
+  /** This write-only field keeps the JIT compiler from removing the reads in {@link #addEach}. */
+  @SuppressWarnings("UnusedVariable")
+  private long prefetched;
+
   /** Creates totals whose pages are freed by the garbage collector. */
   public ClickTotals() {
     this(Arena.ofAuto());
@@ -72,9 +76,29 @@ public final class ClickTotals {
    */
   public void add(long link, int clicks, int byBots) {
     all.add(clicks);
-    if (byBots != 0) {
-      bots.add(byBots);
+    bots.add(byBots);
+    addToEntry(link, clicks, byBots);
+  }
+
+  /** Adds one click to each of the first {@code count} links. */
+  public void addEach(long[] links, boolean[] areBots, int count) {
+    // Plain reads wait for memory in parallel, whereas each atomic addition would wait on its own.
+    long read = 0;
+    for (int i = 0; i < count; i++) {
+      read ^= page(links[i]).get(ValueLayout.JAVA_LONG, offset(links[i]));
     }
+    prefetched = read;
+    int byBots = 0;
+    for (int i = 0; i < count; i++) {
+      int bot = areBots[i] ? 1 : 0;
+      addToEntry(links[i], 1, bot);
+      byBots += bot;
+    }
+    all.add(count);
+    bots.add(byBots);
+  }
+
+  private void addToEntry(long link, int clicks, int byBots) {
     long added = ((long) clicks << Integer.SIZE) + byBots;
     MemorySegment page = page(link);
     long before = (long) ENTRY.getAndAdd(page, offset(link), added);
