@@ -39,8 +39,15 @@ public final class Dictionary {
 
   public static Dictionary longs(long[] values, int count) {
     ByteBuffer out = buffer(count * Long.BYTES);
+    out.asLongBuffer().put(values, 0, count);
+    return new Dictionary(out.position(out.limit()), count);
+  }
+
+  /** Returns a dictionary of evenly spaced longs. */
+  public static Dictionary steps(long first, long step, int count) {
+    ByteBuffer out = buffer(count * Long.BYTES);
     for (int i = 0; i < count; i++) {
-      out.putLong(values[i]);
+      out.putLong(first + i * step);
     }
     return new Dictionary(out, count);
   }

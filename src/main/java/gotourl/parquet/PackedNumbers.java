@@ -1,5 +1,6 @@
 package gotourl.parquet;
 
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
@@ -34,40 +35,26 @@ final class PackedNumbers {
     return Math.ceilDiv(count, GROUP) * width;
   }
 
-  /** Appends numbers to a little-endian buffer that has at least {@link #bytes} bytes remaining. */
-  static void pack(int[] numbers, int count, int width, ByteBuffer out) {
-    int end = out.position() + bytes(count, width);
-    switch (width) {
-      case 32 -> {
-        for (int i = 0; i < count; i++) {
-          out.putInt(numbers[i]);
-        }
-      }
-      case 16 -> {
-        for (int i = 0; i < count; i++) {
-          out.putShort((short) numbers[i]);
-        }
-      }
-      case 8 -> {
-        for (int i = 0; i < count; i++) {
-          out.put((byte) numbers[i]);
-        }
-      }
-      default -> packWithinBytes(numbers, count, width, out);
-    }
-    while (out.position() < end) {
-      out.put((byte) 0);
-    }
+  /** Packs numbers into a new buffer of {@link #bytes} bytes. The array is overwritten. */
+  static ByteBuffer pack(int[] numbers, int count, int width, Arena arena) {
+    int words = width == Integer.SIZE ? count : packInPlace(numbers, count, width);
+    MemorySegment packed = arena.allocate(bytes(count, width) + Integer.BYTES);
+    MemorySegment.copy(numbers, 0, packed, INT, 0, words);
+    return packed.asByteBuffer().limit(bytes(count, width));
   }
 
-  private static void packWithinBytes(int[] numbers, int count, int width, ByteBuffer out) {
-    for (int i = 0; i < count; ) {
-      int packed = 0;
-      for (int shift = 0; shift < Byte.SIZE && i < count; shift += width) {
-        packed |= numbers[i++] << shift;
-      }
-      out.put((byte) packed);
+  /** Packs numbers into the first elements of their array, and returns how many those are. */
+  private static int packInPlace(int[] numbers, int count, int width) {
+    int perWordShift = Integer.numberOfTrailingZeros(Integer.SIZE / width);
+    int word = 0;
+    // Each number enters the word at the top. Storing unfinished words too saves a branch.
+    for (int i = 0; i < count; i++) {
+      word = word >>> width | numbers[i] << (Integer.SIZE - width);
+      numbers[i >>> perWordShift] = word;
     }
+    int words = Math.ceilDiv(count * width, Integer.SIZE);
+    numbers[words - 1] >>>= words * Integer.SIZE - count * width;
+    return words;
   }
 
   /**

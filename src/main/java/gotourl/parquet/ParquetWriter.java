@@ -6,9 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.io.Varint;
 import gotourl.parquet.ParquetColumn.ColumnType;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32;
@@ -57,9 +59,18 @@ public final class ParquetWriter {
   /** The space reserved before a page's values for the levels, bit width and run header. */
   private static final int MAX_PAGE_HEAD_BYTES = 32;
 
-  private static final int INITIAL_PAGE_BYTES = 1 << 16;
+  private static final int INITIAL_PAGE_BYTES = 1 << 10;
 
   private static final int MAX_UTF8 = 3;
+
+  /** The number of rows that are requested from {@link Numbers} at a time. */
+  public static final int BATCH_ROWS = 1 << 15;
+
+  /** Supplies a column in batches, so that it need not be on the heap as a whole. */
+  public interface Numbers {
+    /** Returns an array that starts with the numbers of these rows. The writer overwrites it. */
+    int[] read(int from, int count) throws IOException;
+  }
 
   public interface Output {
     void append(ByteBuffer bytes) throws IOException;
@@ -121,7 +132,7 @@ public final class ParquetWriter {
    */
   public void sorted(long[] values, int[] counts, int size) throws IOException {
     long start = position;
-    append(DICTIONARY_PAGE, size, PLAIN, Dictionary.longs(values, size).page());
+    append(DICTIONARY_PAGE, size, PLAIN, List.of(Dictionary.longs(values, size).page()));
     int width = ColumnChunk.sortedWidth(size);
     int bytes = Math.ceilDiv(width, Byte.SIZE);
     beginPage(size * (MAX_VARINT_BYTES + bytes));
@@ -135,45 +146,75 @@ public final class ParquetWriter {
     endChunk(start, true, false, new Range(values[0], values[size - 1]));
   }
 
+  private static Numbers batches(int[] numbers) {
+    return (from, count) -> Arrays.copyOfRange(numbers, from, from + count);
+  }
+
   public void numbers(int[] numbers, Dictionary dictionary) throws IOException {
+    numbers(batches(numbers), dictionary);
+  }
+
+  /** Writes a dictionary-encoded column. The numbers are not read if there is only one entry. */
+  public void numbers(Numbers numbers, Dictionary dictionary) throws IOException {
     numbers(numbers, dictionary, null);
   }
 
   /** Writes a dictionary-encoded column with its minimum and maximum values. */
-  public void numbers(int[] numbers, Dictionary dictionary, long least, long greatest)
+  public void numbers(Numbers numbers, Dictionary dictionary, long least, long greatest)
       throws IOException {
     numbers(numbers, dictionary, new Range(least, greatest));
   }
 
-  private void numbers(int[] numbers, Dictionary dictionary, @Nullable Range range)
+  private void numbers(Numbers numbers, Dictionary dictionary, @Nullable Range range)
       throws IOException {
     long start = position;
-    append(DICTIONARY_PAGE, dictionary.size(), PLAIN, dictionary.page());
+    append(DICTIONARY_PAGE, dictionary.size(), PLAIN, List.of(dictionary.page()));
     int width = PackedNumbers.width(dictionary.size());
-    beginPage(PackedNumbers.bytes(rows, width));
+    beginPage(0);
     levels(true);
     page.put((byte) width);
     if (dictionary.size() == 1) {
       // Write one RLE run. A bit width of 0 would be valid, but several readers fail on it.
       Varint.write(page, (long) rows << 1);
       page.put((byte) 0);
+      endChunk(start, true, false, range);
     } else {
       Varint.write(page, (long) Math.ceilDiv(rows, PackedNumbers.GROUP) << 1 | 1);
-      PackedNumbers.pack(numbers, rows, width, page);
+      try (Arena arena = Arena.ofConfined()) {
+        endChunk(start, pack(numbers, width, arena), true, false, range);
+      }
     }
-    endChunk(start, true, false, range);
+  }
+
+  public void plain(int[] values) throws IOException {
+    plain(batches(values));
   }
 
   /** Writes a PLAIN column of integers, or of booleans given as 0 and 1. */
-  public void plain(int[] values) throws IOException {
+  public void plain(Numbers values) throws IOException {
     long start = position;
     int width = column().type() == ColumnType.BOOLEAN ? 1 : Integer.SIZE;
-    beginPage(PackedNumbers.bytes(rows, width));
+    beginPage(0);
     levels(true);
-    int end = page.position() + (int) Math.ceilDiv((long) rows * width, Byte.SIZE);
-    PackedNumbers.pack(values, rows, width, page);
-    page.position(end);
-    endChunk(start, false, false, null);
+    try (Arena arena = Arena.ofConfined()) {
+      List<ByteBuffer> pieces = pack(values, width, arena);
+      int padding = Math.floorMod(-rows, PackedNumbers.GROUP) * width / Byte.SIZE;
+      pieces.getLast().limit(pieces.getLast().limit() - padding);
+      endChunk(start, pieces, false, false, null);
+    }
+  }
+
+  /**
+   * Returns the content of {@link #page}, followed by the packed numbers. A page's header has its
+   * checksum, so the whole page must exist before any of it is written.
+   */
+  private List<ByteBuffer> pack(Numbers numbers, int width, Arena arena) throws IOException {
+    List<ByteBuffer> pieces = new ArrayList<>(List.of(page.flip()));
+    for (int from = 0; from < rows; from += BATCH_ROWS) {
+      int count = Math.min(BATCH_ROWS, rows - from);
+      pieces.add(PackedNumbers.pack(numbers.read(from, count), count, width, arena));
+    }
+    return pieces;
   }
 
   public void plain(long[] values) throws IOException {
@@ -224,10 +265,14 @@ public final class ParquetWriter {
     }
   }
 
-  private void append(int kind, int values, int encoding, ByteBuffer content) throws IOException {
+  private void append(int kind, int values, int encoding, List<ByteBuffer> content)
+      throws IOException {
     crc.reset();
-    crc.update(content.duplicate());
-    int bytes = content.remaining();
+    int bytes = 0;
+    for (ByteBuffer piece : content) {
+      crc.update(piece.duplicate());
+      bytes += piece.remaining();
+    }
     ThriftWriter header =
         new ThriftWriter()
             .begin()
@@ -241,15 +286,27 @@ public final class ParquetWriter {
       header.begin(5).int32(1, values).int32(2, encoding).int32(3, RLE).int32(4, RLE).end();
     }
     append(ByteBuffer.wrap(header.end().bytes()));
-    append(content);
+    for (ByteBuffer piece : content) {
+      append(piece);
+    }
+  }
+
+  private void endChunk(long start, boolean hasDictionary, boolean isNull, @Nullable Range range)
+      throws IOException {
+    endChunk(start, List.of(page.flip()), hasDictionary, isNull, range);
   }
 
   /** Writes the data page and records the column chunk's metadata. */
-  private void endChunk(long start, boolean hasDictionary, boolean isNull, @Nullable Range range)
+  private void endChunk(
+      long start,
+      List<ByteBuffer> content,
+      boolean hasDictionary,
+      boolean isNull,
+      @Nullable Range range)
       throws IOException {
     ParquetColumn column = column();
     long data = position;
-    append(DATA_PAGE, rows, hasDictionary ? RLE_DICTIONARY : PLAIN, page.flip());
+    append(DATA_PAGE, rows, hasDictionary ? RLE_DICTIONARY : PLAIN, content);
     long bytes = position - start;
     ThriftWriter chunk = new ThriftWriter().begin().int64(2, 0).begin(3);
     chunk.int32(1, column.type().code());

@@ -71,6 +71,13 @@ public interface ClickBlock {
    */
   PeriodReader periods(Periods periods);
 
+  /**
+   * Reads the time of each row into the batch, in whole minutes since {@code start}.
+   *
+   * @param start a full minute in Unix seconds, not after the earliest of the rows
+   */
+  void readMinutes(long start, int from, int count, Batch batch);
+
   /** Returns the exact time of a row in Unix seconds. */
   long second(int row, Batch batch);
 

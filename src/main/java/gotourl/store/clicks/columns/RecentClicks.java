@@ -229,6 +229,77 @@ public final class RecentClicks {
     }
 
     @Override
+    public void readMinutes(long start, int from, int count, Batch batch) {
+      for (int i = 0; i < count; i++) {
+        batch.numbers[i] = minute(start, from + i);
+      }
+    }
+
+    private int minute(long start, int row) {
+      return (int) ((second(columns.seconds[row]) - start) / MINUTE);
+    }
+
+    /** Returns the link of a row. */
+    long link(int row) {
+      return columns.links[row];
+    }
+
+    /** Like {@link #readMinutes}, but for the rows listed in {@code order} from {@code from} on. */
+    void gatherMinutes(long start, int[] order, int from, int count, int[] into) {
+      for (int i = 0; i < count; i++) {
+        into[i] = minute(start, order[from + i]);
+      }
+    }
+
+    /** Like {@link #read}, but for the rows listed in {@code order} from {@code from} on. */
+    void gather(ClickColumn column, int[] order, int from, int count, int[] into) {
+      switch (column) {
+        case TARGET -> gather(columns.targets, order, from, count, into);
+        case BOT -> gatherFlag(ClickFlags.BOT, order, from, count, into);
+        case QR -> gatherFlag(ClickFlags.QR, order, from, count, into);
+        case FIRST_ON_LINK -> gatherFlag(ClickFlags.FIRST_ON_LINK, order, from, count, into);
+        case FIRST_TODAY -> gatherFlag(ClickFlags.FIRST_TODAY, order, from, count, into);
+        case SECOND -> gatherSeconds(order, from, count, into);
+        case VISITOR -> gatherVisitors(order, from, count, into);
+        case LINK, TIME ->
+            throw new IllegalArgumentException(column + " cannot be read from recent clicks");
+        default -> {
+          char[] texts = columns.texts[column.textIndex()];
+          if (texts == null) {
+            Arrays.fill(into, 0, count, 0);
+          } else {
+            gather(texts, order, from, count, into);
+          }
+        }
+      }
+    }
+
+    private static void gather(char[] values, int[] order, int from, int count, int[] into) {
+      for (int i = 0; i < count; i++) {
+        into[i] = values[order[from + i]];
+      }
+    }
+
+    private void gatherFlag(int flag, int[] order, int from, int count, int[] into) {
+      int shift = Integer.numberOfTrailingZeros(flag);
+      for (int i = 0; i < count; i++) {
+        into[i] = columns.flags[order[from + i]] >> shift & 1;
+      }
+    }
+
+    private void gatherSeconds(int[] order, int from, int count, int[] into) {
+      for (int i = 0; i < count; i++) {
+        into[i] = (int) (second(columns.seconds[order[from + i]]) % MINUTE);
+      }
+    }
+
+    private void gatherVisitors(int[] order, int from, int count, int[] into) {
+      for (int i = 0; i < count; i++) {
+        into[i] = columns.visitors[order[from + i]];
+      }
+    }
+
+    @Override
     public long second(int row, Batch batch) {
       return second(columns.seconds[row]);
     }

@@ -24,6 +24,7 @@ public final class StoredClicks implements ClickBlock {
   private static final int SKIP = 16;
 
   private static final long SECOND_MILLIS = TimeUnit.SECONDS.toMillis(1);
+  private static final long MINUTE_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
   private final RowGroup group;
   private final ColumnChunk links;
@@ -323,6 +324,24 @@ public final class StoredClicks implements ClickBlock {
       }
     }
     return low;
+  }
+
+  @Override
+  public void readMinutes(long start, int from, int count, Batch batch) {
+    ColumnChunk times = times();
+    times.read(from, count, batch.numbers, batch.bytes);
+    long origin = start * SECOND_MILLIS;
+    int last = times.size() - 1;
+    // The dictionary of a large row group lists every minute, so its indexes are the result.
+    if (times.number(0) != origin || times.number(last) != origin + last * MINUTE_MILLIS) {
+      toMinutes(times, origin, batch.numbers, count);
+    }
+  }
+
+  private static void toMinutes(ColumnChunk times, long origin, int[] entries, int count) {
+    for (int i = 0; i < count; i++) {
+      entries[i] = (int) ((times.number(entries[i]) - origin) / MINUTE_MILLIS);
+    }
   }
 
   @Override

@@ -1,13 +1,11 @@
 package gotourl.store.clicks.columns;
 
 import gotourl.click.Orphan;
-import gotourl.click.Periods;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.Comparator;
-import java.util.stream.LongStream;
 
 /**
  * Identifies a monthly file: either the link clicks or the {@linkplain gotourl.click.Orphan orphan
@@ -38,15 +36,6 @@ public record Volume(YearMonth month, boolean isOrphans) implements Comparable<V
   /** Returns the start of the next month in Unix seconds. */
   public long end() {
     return new Volume(month.plusMonths(1), isOrphans).start();
-  }
-
-  /** Divides the month into periods of equal length. */
-  public Periods steps(long seconds) {
-    long start = start();
-    return new Periods(
-        LongStream.rangeClosed(0, (end() - start) / seconds)
-            .map(i -> start + i * seconds)
-            .toArray());
   }
 
   public LocalDate lastDay() {

@@ -5,6 +5,7 @@ import gotourl.journal.Disk;
 import gotourl.parquet.ParquetWriter;
 import gotourl.store.clicks.columns.ClickBlock;
 import gotourl.store.clicks.columns.ClickColumn;
+import gotourl.store.clicks.columns.Progress;
 import gotourl.store.clicks.columns.RecentClicks;
 import gotourl.store.clicks.columns.SortedClicks;
 import gotourl.store.clicks.columns.Volume;
@@ -51,7 +52,8 @@ public final class ClickBuffer implements AutoCloseable {
   }
 
   private void spill() throws IOException {
-    for (Map.Entry<Volume, SortedClicks> each : SortedClicks.of(recent.view()).entrySet()) {
+    for (Map.Entry<Volume, SortedClicks> each :
+        SortedClicks.of(recent.view(), Progress.UNCHECKED).entrySet()) {
       MappedFile file = write(each.getKey(), each.getValue());
       file.retain();
       spilled.add(new Part(each.getKey(), false, 0, file, file.groups()));
@@ -64,7 +66,8 @@ public final class ClickBuffer implements AutoCloseable {
     Disk.Appender out = temporary.create(name);
     try (out) {
       ParquetWriter writer = new ParquetWriter(out::append, ClickColumn.SCHEMA);
-      VolumeWriter.writeDelta(writer, volume, new MergeInput(clicks, false, new BitSet(), 0));
+      VolumeWriter.writeDelta(
+          writer, volume, new MergeInput(clicks, false, new BitSet(), 0), new StopSignal());
       writer.finish(Map.of());
       return MappedFile.open(temporary, name);
     } finally {

@@ -1,6 +1,5 @@
 package gotourl.store.clicks.file;
 
-import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore.Sink;
 import gotourl.click.LinkNumbers;
@@ -9,12 +8,13 @@ import gotourl.store.clicks.columns.BlockDictionaries;
 import gotourl.store.clicks.columns.ClickBlock;
 import gotourl.store.clicks.columns.ClickBlock.Batch;
 import gotourl.store.clicks.columns.ClickScan;
+import gotourl.store.clicks.columns.Progress;
 import gotourl.store.clicks.columns.RecentClicks;
 import gotourl.store.clicks.columns.SortedClicks;
 import gotourl.store.clicks.columns.Volume;
 import gotourl.store.clicks.file.ClickSnapshot.Part;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -24,9 +24,6 @@ import java.util.TreeMap;
 /** Streams the clicks that match a filter, month by month and link by link. */
 public final class ClickExport {
 
-  /** The number of rows merged at a time, which limits the memory of the {@link RunList}. */
-  private static final int MAX_ROWS = 1 << 12;
-
   private ClickExport() {}
 
   public static void forEach(ClickFilter filter, ClickSnapshot snapshot, Sink sink)
@@ -35,40 +32,27 @@ public final class ClickExport {
       List<MergeInput> inputs = inputs(filter, blocks);
       List<BlockDictionaries> texts =
           inputs.stream().map(input -> new BlockDictionaries()).toList();
-      RunList runs = new RunList(inputs, MAX_ROWS, MAX_ROWS);
+      MergeCursor runs = new MergeCursor(inputs);
       Batch batch = new Batch();
-      try {
-        while (runs.next()) {
-          runs.forEach((input, from, count, at) -> {
-            ClickBlock block = inputs.get(input).block();
-            long link = runs.linkAt(at);
-            for (int row = from; row < from + count; row++) {
-              accept(sink, block.click(row, link, batch, texts.get(input)));
-            }
-          });
+      while (runs.hasNext()) {
+        runs.next(Integer.MAX_VALUE);
+        ClickBlock block = inputs.get(runs.input()).block();
+        for (int row = runs.from(); row < runs.from() + runs.count(); row++) {
+          sink.accept(block.click(row, runs.link(), batch, texts.get(runs.input())));
         }
-      } catch (UncheckedIOException e) {
-        throw e.getCause();
       }
     }
   }
 
-  private static void accept(Sink sink, Click click) {
-    try {
-      sink.accept(click);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   /** Groups the snapshot's blocks by the monthly file that they belong to. */
-  static Map<Volume, List<ClickBlock>> volumes(ClickSnapshot snapshot) {
+  static Map<Volume, List<ClickBlock>> volumes(ClickSnapshot snapshot)
+      throws InterruptedIOException {
     Map<Volume, List<ClickBlock>> volumes = new TreeMap<>();
     for (Part part : snapshot.parts()) {
       volumes.computeIfAbsent(part.volume(), none -> new ArrayList<>()).addAll(part.blocks());
     }
     for (RecentClicks.View recent : snapshot.recent()) {
-      SortedClicks.of(recent)
+      SortedClicks.of(recent, Progress.UNCHECKED)
           .forEach((volume, clicks) ->
               volumes.computeIfAbsent(volume, none -> new ArrayList<>()).add(clicks));
     }

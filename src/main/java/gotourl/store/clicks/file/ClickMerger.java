@@ -61,7 +61,7 @@ public final class ClickMerger {
   public void seal(RecentClicks clicks) throws IOException {
     RecentClicks.View view = clicks.view();
     DeltaFile delta = new DeltaFile(clicks.position(), clicks.position() + view.rows());
-    Map<Volume, SortedClicks> volumes = SortedClicks.of(view);
+    Map<Volume, SortedClicks> volumes = SortedClicks.of(view, stop::check);
     DiskFiles.write(
         directories.deltas(),
         delta.name(),
@@ -69,7 +69,7 @@ public final class ClickMerger {
           ParquetWriter writer = writer(file);
           for (Map.Entry<Volume, SortedClicks> each : volumes.entrySet()) {
             MergeInput input = new MergeInput(each.getValue(), false, NONE, 0);
-            VolumeWriter.writeDelta(writer, each.getKey(), input);
+            VolumeWriter.writeDelta(writer, each.getKey(), input, stop);
           }
           writer.finish(Map.of(ClickFiles.THROUGH, Long.toString(delta.to())));
         });

@@ -2,6 +2,7 @@ package gotourl.store.clicks.file;
 
 import gotourl.store.clicks.columns.ClickBlock;
 import java.util.BitSet;
+import java.util.List;
 
 /**
  * A block of clicks to be written to a file.
@@ -13,6 +14,10 @@ import java.util.BitSet;
  * @param before the total number of rows in the preceding inputs
  */
 record MergeInput(ClickBlock block, boolean isMarked, BitSet dropped, long before) {
+
+  static long rows(List<MergeInput> inputs) {
+    return inputs.stream().mapToLong(input -> input.block.rows()).sum();
+  }
 
   long number(int row) {
     return before + row;

@@ -7,8 +7,10 @@ import gotourl.click.Click;
 import gotourl.store.clicks.columns.ClickBlock;
 import gotourl.store.clicks.columns.ClickBlock.Batch;
 import gotourl.store.clicks.columns.ClickColumn;
+import java.io.InterruptedIOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteOrder;
+import java.nio.CharBuffer;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,6 +31,9 @@ final class MergedDictionary {
 
   /** Limits the total size of the strings in bytes, which must fit in one dictionary page. */
   private static final int MAX_LENGTH = 8 << 20;
+
+  /** The number of strings that are handled between two checks of the stop signal. */
+  private static final int CHECKED_TEXTS = 1 << 8;
 
   /** The index of {@link Click#DROPPED_TEXT} in a dictionary that has dropped strings. */
   private static final int OTHER_NUMBER = 1;
@@ -89,21 +94,30 @@ final class MergedDictionary {
    * For each block, a mapping from its dictionary indexes to the merged indexes. The mappings are
    * stored off-heap because there can be many blocks.
    */
-  private final List<MemorySegment> numbers = new ArrayList<>();
+  private final List<CharBuffer> numbers = new ArrayList<>();
 
   private final Map<Entry, Candidate> candidates = new LinkedHashMap<>();
   private long length;
 
-  private MergedDictionary() {}
+  private final Arena arena;
+  private final StopSignal stop;
+
+  private MergedDictionary(Arena arena, StopSignal stop) {
+    this.arena = arena;
+    this.stop = stop;
+  }
 
   /** Merges the dictionaries of the inputs. The index mappings are allocated in {@code arena}. */
-  static MergedDictionary of(ClickColumn column, List<MergeInput> inputs, Arena arena) {
-    MergedDictionary union = new MergedDictionary();
+  static MergedDictionary of(
+      ClickColumn column, List<MergeInput> inputs, Arena arena, StopSignal stop)
+      throws InterruptedIOException {
+    MergedDictionary union = new MergedDictionary(arena, stop);
     if (!union.tryAddAll(column, inputs)) {
-      union = new MergedDictionary();
+      union = new MergedDictionary(arena, stop);
       union.addMostFrequent(column, inputs);
+      union.assignNumbers(column, inputs);
     }
-    union.assignNumbers(column, inputs, arena);
+    union.candidates.clear();
     return union;
   }
 
@@ -111,32 +125,65 @@ final class MergedDictionary {
     return input.block().has(column) ? input.block().texts(column) : List.of("");
   }
 
-  private Candidate candidate(List<String> dictionary, int index) {
-    String text = dictionary.get(index);
-    return candidates.computeIfAbsent(
-        new Entry(dictionary, index, text.hashCode()),
-        entry -> {
-          int bytes = text.getBytes(UTF_8).length;
-          length += bytes;
-          return new Candidate(entry, bytes);
-        });
+  private Candidate candidate(List<String> dictionary, int index) throws InterruptedIOException {
+    String text = text(dictionary, index);
+    Candidate candidate = candidates.get(Entry.of(text));
+    if (candidate == null) {
+      candidate =
+          new Candidate(new Entry(dictionary, index, text.hashCode()), text.getBytes(UTF_8).length);
+      candidates.put(candidate.entry, candidate);
+      length += candidate.length;
+    }
+    return candidate;
   }
 
-  /** Adds all strings without counting their clicks. Returns false if they do not fit. */
-  private boolean tryAddAll(ClickColumn column, List<MergeInput> inputs) {
+  private String text(List<String> dictionary, int index) throws InterruptedIOException {
+    if (index % CHECKED_TEXTS == 0) {
+      stop.check();
+    }
+    return dictionary.get(index);
+  }
+
+  /**
+   * Adds and numbers all strings without counting their clicks. Returns false if they do not fit.
+   */
+  private boolean tryAddAll(ClickColumn column, List<MergeInput> inputs)
+      throws InterruptedIOException {
     for (MergeInput input : inputs) {
       List<String> own = texts(column, input);
+      CharBuffer table = addTable(own.size());
       for (int i = 0; i < own.size(); i++) {
-        var _ = candidate(own, i);
+        Candidate candidate = candidate(own, i);
         if (candidates.size() > MAX_TEXTS || length > MAX_LENGTH) {
           return false;
         }
+        if (candidates.size() > texts.size()) {
+          assignNumber(candidate);
+        }
+        table.put(i, (char) candidate.number);
       }
     }
     return true;
   }
 
-  private void addMostFrequent(ClickColumn column, List<MergeInput> inputs) {
+  private CharBuffer addTable(int entries) {
+    CharBuffer table =
+        arena
+            .allocate(JAVA_CHAR, entries)
+            .asByteBuffer()
+            .order(ByteOrder.nativeOrder())
+            .asCharBuffer();
+    numbers.add(table);
+    return table;
+  }
+
+  private void assignNumber(Candidate candidate) {
+    candidate.number = texts.size();
+    texts.add(candidate.entry);
+  }
+
+  private void addMostFrequent(ClickColumn column, List<MergeInput> inputs)
+      throws InterruptedIOException {
     for (String always : List.of("", Click.DROPPED_TEXT)) {
       candidate(List.of(always), 0).clicks = Long.MAX_VALUE / 2;
     }
@@ -158,10 +205,12 @@ final class MergedDictionary {
   }
 
   /** Returns the number of clicks for each entry of a block's dictionary. */
-  private static int[] clicks(ClickColumn column, MergeInput input, int entries) {
+  private int[] clicks(ClickColumn column, MergeInput input, int entries)
+      throws InterruptedIOException {
     int[] clicks = new int[entries];
     Batch batch = new Batch();
     for (int from = 0; from < input.block().rows(); from += ClickBlock.BATCH_ROWS) {
+      stop.check();
       int count = Math.min(ClickBlock.BATCH_ROWS, input.block().rows() - from);
       input.block().read(column, from, count, batch);
       for (int i = 0; i < count; i++) {
@@ -184,43 +233,42 @@ final class MergedDictionary {
     }
   }
 
-  private void assignNumbers(ClickColumn column, List<MergeInput> inputs, Arena arena) {
-    for (Candidate candidate : candidates.values()) {
-      candidate.number = texts.size();
-      texts.add(candidate.entry);
-    }
+  private void assignNumbers(ClickColumn column, List<MergeInput> inputs)
+      throws InterruptedIOException {
+    candidates.values().forEach(this::assignNumber);
     for (MergeInput input : inputs) {
       List<String> own = texts(column, input);
-      MemorySegment table = arena.allocate(JAVA_CHAR, own.size());
+      CharBuffer table = addTable(own.size());
       for (int i = 0; i < own.size(); i++) {
-        Candidate candidate = candidates.get(Entry.of(own.get(i)));
-        table.setAtIndex(
-            JAVA_CHAR, i, (char) (candidate == null ? OTHER_NUMBER : candidate.number));
+        Candidate candidate = candidates.get(Entry.of(text(own, i)));
+        table.put(i, (char) (candidate == null ? OTHER_NUMBER : candidate.number));
       }
-      numbers.add(table);
     }
-    candidates.clear();
   }
 
   int size() {
     return texts.size();
   }
 
-  int number(int input, int own) {
-    return numbers.get(input).getAtIndex(JAVA_CHAR, own);
+  /** Replaces indexes into an input's dictionary with the merged indexes. */
+  void renumber(int input, int[] indexes, int count) {
+    CharBuffer table = numbers.get(input);
+    for (int i = 0; i < count; i++) {
+      indexes[i] = table.get(indexes[i]);
+    }
   }
 
-  /** Returns a view of the strings at the first {@code count} selected indexes. */
-  List<String> texts(int[] selected, int count) {
+  /** Returns a view of the strings at the selected indexes. */
+  List<String> texts(List<Integer> selected) {
     return new AbstractList<>() {
       @Override
       public String get(int index) {
-        return texts.get(selected[index]).text();
+        return texts.get(selected.get(index)).text();
       }
 
       @Override
       public int size() {
-        return count;
+        return selected.size();
       }
     };
   }

@@ -1,17 +1,18 @@
 package gotourl.store.clicks.file;
 
+import static gotourl.parquet.ParquetWriter.BATCH_ROWS;
+
 import gotourl.click.Click;
 import gotourl.click.ClickStore.LinkName;
-import gotourl.click.Periods;
 import gotourl.parquet.Dictionary;
 import gotourl.parquet.ParquetWriter;
+import gotourl.parquet.ParquetWriter.Numbers;
 import gotourl.store.clicks.columns.AudienceMarks;
-import gotourl.store.clicks.columns.ClickBlock;
-import gotourl.store.clicks.columns.ClickBlock.Batch;
-import gotourl.store.clicks.columns.ClickBlock.PeriodReader;
 import gotourl.store.clicks.columns.ClickColumn;
+import gotourl.store.clicks.columns.Renumbering;
 import gotourl.store.clicks.columns.Volume;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.lang.foreign.Arena;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,7 +35,7 @@ final class VolumeWriter {
    */
   static final int MAX_GROUP_ROWS = 1 << 20;
 
-  /** The limit on copied row ranges per row group. Each takes up to 40 bytes of heap. */
+  /** The limit on runs per row group. Each takes up to 40 bytes of heap. */
   private static final int MAX_GROUP_RUNS = 1 << 18;
 
   /** Exports use smaller row groups, because the link names are held on the heap. */
@@ -48,28 +49,30 @@ final class VolumeWriter {
    */
   private static final int ALL_TIMES_ROWS = 1 << 16;
 
-  private static final long MINUTE = 60;
-
-  private static final int SECONDS = 60;
+  private static final int MINUTE_SECONDS = 60;
+  private static final int QUARTER_MINUTES = (int) Click.QUARTER_HOUR / MINUTE_SECONDS;
 
   private final ParquetWriter out;
   private final Volume volume;
   private final boolean isAged;
   private final List<MergeInput> inputs;
+  private final MergedRows group;
+  private final Arena arena;
+  private final StopSignal stop;
 
   /** The first-click marks, or null if they will not be computed until the next merge. */
   private final @Nullable FirstClicks first;
 
   private final Map<ClickColumn, MergedDictionary> unions = new EnumMap<>(ClickColumn.class);
-  private final Batch batch = new Batch();
 
   /** For each first-click column, the row numbers to store as {@link AudienceMarks}. */
   private final Map<ClickColumn, List<Long>> audienceRows = new EnumMap<>(ClickColumn.class);
 
+  /** A number that is greater than every target. */
+  private final int targets;
+
   /** The number of rows in the completed row groups. */
   private long written;
-
-  private int[] values = {};
 
   /** Looks up link names for an export. It is null for the server's own files. */
   private final @Nullable Function<Long, LinkName> names;
@@ -81,6 +84,7 @@ final class VolumeWriter {
       List<MergeInput> inputs,
       boolean findsFirst,
       @Nullable Function<Long, LinkName> names,
+      Arena arena,
       StopSignal stop)
       throws IOException {
     this.out = out;
@@ -88,16 +92,22 @@ final class VolumeWriter {
     this.isAged = isAged;
     this.inputs = inputs;
     this.names = names;
-    this.first =
-        findsFirst
-            ? FirstClicks.find(
-                inputs, volume.steps(TimeUnit.DAYS.toSeconds(1)), volume.steps(MINUTE), stop)
-            : null;
+    this.arena = arena;
+    this.stop = stop;
+    this.first = findsFirst ? FirstClicks.find(inputs, volume, arena, stop) : null;
+    this.targets = inputs.stream().mapToInt(input -> input.block().targets()).max().orElse(1);
+    this.group =
+        names == null
+            ? new MergedRows(inputs, MAX_GROUP_ROWS, MAX_GROUP_RUNS, arena, stop)
+            : new MergedRows(inputs, MAX_EXPORT_ROWS, MAX_EXPORT_RUNS, arena, stop);
   }
 
   /** Writes the row groups of a delta file, skipping the costly first-click marks. */
-  static void writeDelta(ParquetWriter out, Volume volume, MergeInput clicks) throws IOException {
-    new VolumeWriter(out, volume, false, List.of(clicks), false, null, new StopSignal()).write();
+  static void writeDelta(ParquetWriter out, Volume volume, MergeInput clicks, StopSignal stop)
+      throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      new VolumeWriter(out, volume, false, List.of(clicks), false, null, arena, stop).write();
+    }
   }
 
   /**
@@ -106,14 +116,16 @@ final class VolumeWriter {
   static Map<String, String> write(
       ParquetWriter out, Volume volume, boolean isAged, List<MergeInput> inputs, StopSignal stop)
       throws IOException {
-    VolumeWriter writer = new VolumeWriter(out, volume, isAged, inputs, true, null, stop);
-    writer.write();
-    Map<String, String> properties = new HashMap<>();
-    writer.audienceRows.forEach((column, rows) ->
-        properties.put(
-            AudienceMarks.property(column),
-            rows.stream().map(String::valueOf).collect(Collectors.joining(","))));
-    return properties;
+    try (Arena arena = Arena.ofConfined()) {
+      VolumeWriter writer = new VolumeWriter(out, volume, isAged, inputs, true, null, arena, stop);
+      writer.write();
+      Map<String, String> properties = new HashMap<>();
+      writer.audienceRows.forEach((column, rows) ->
+          properties.put(
+              AudienceMarks.property(column),
+              rows.stream().map(String::valueOf).collect(Collectors.joining(","))));
+      return properties;
+    }
   }
 
   /** Writes row groups with two more columns: the domain and the code of each link. */
@@ -124,189 +136,214 @@ final class VolumeWriter {
       Function<Long, LinkName> names,
       StopSignal stop)
       throws IOException {
-    new VolumeWriter(out, volume, false, inputs, true, names, stop).write();
-  }
-
-  private void write() throws IOException {
     try (Arena arena = Arena.ofConfined()) {
-      write(
-          names == null
-              ? new RunList(inputs, MAX_GROUP_ROWS, MAX_GROUP_RUNS)
-              : new RunList(inputs, MAX_EXPORT_ROWS, MAX_EXPORT_RUNS),
-          arena);
+      new VolumeWriter(out, volume, false, inputs, true, names, arena, stop).write();
     }
   }
 
-  private void write(RunList runs, Arena arena) throws IOException {
-    while (runs.next()) {
-      if (values.length < runs.rows()) {
-        values = new int[runs.rows()];
-      }
-      out.beginGroup(runs.rows());
+  private void write() throws IOException {
+    while (group.next()) {
+      out.beginGroup(group.rows());
       for (ClickColumn column : ClickColumn.VERSION_0) {
-        write(column, runs, arena);
+        write(column);
       }
       if (names != null) {
         List<LinkName> all =
-            Arrays.stream(runs.links(), 0, runs.size()).boxed().map(names).toList();
-        writeNames(runs, all.stream().map(LinkName::domain).toList());
-        writeNames(runs, all.stream().map(LinkName::code).toList());
+            Arrays.stream(group.links(), 0, group.size()).boxed().map(names).toList();
+        writeNames(all.stream().map(LinkName::domain).toList());
+        writeNames(all.stream().map(LinkName::code).toList());
       }
       for (ClickColumn column : ClickColumn.ADDED) {
-        write(column, runs, arena);
+        write(column);
       }
       out.endGroup(true);
-      written += runs.rows();
+      written += group.rows();
     }
   }
 
   /** Writes a string column that repeats each link's value for all its rows. */
-  private void writeNames(RunList runs, List<String> ofLinks) throws IOException {
+  private void writeNames(List<String> ofLinks) throws IOException {
     Map<String, Integer> numbers = new HashMap<>();
     List<String> texts = new ArrayList<>();
+    int[] values = new int[group.rows()];
     int row = 0;
-    for (int link = 0; link < runs.size(); link++) {
+    for (int link = 0; link < group.size(); link++) {
       Integer known = numbers.putIfAbsent(ofLinks.get(link), texts.size());
       if (known == null) {
         texts.add(ofLinks.get(link));
       }
-      int end = row + runs.counts()[link];
+      int end = row + group.counts()[link];
       Arrays.fill(values, row, end, known == null ? texts.size() - 1 : known);
       row = end;
     }
     out.numbers(values, Dictionary.texts(texts));
   }
 
-  private void write(ClickColumn column, RunList runs, Arena arena) throws IOException {
+  private void write(ClickColumn column) throws IOException {
     if (isAged && !column.isKept()) {
       out.nulls();
       return;
     }
     switch (column) {
-      case LINK -> out.sorted(runs.links(), runs.counts(), runs.size());
-      case TIME -> writeTimes(runs);
-      case SECOND -> {
-        gather(runs, column);
-        out.numbers(values, Dictionary.integers(SECONDS));
-      }
+      case LINK -> out.sorted(group.links(), group.counts(), group.size());
+      case TIME -> writeTimes();
+      case SECOND -> out.numbers(merged(column), Dictionary.integers(MINUTE_SECONDS));
       case TARGET -> {
-        gather(runs, column);
-        int greatest = Arrays.stream(values, 0, runs.rows()).max().orElse(0);
-        out.numbers(values, Dictionary.integers(greatest + 1));
+        int size = targets == 1 ? 1 : occurring(merged(column), targets).length();
+        out.numbers(merged(column), Dictionary.integers(size));
       }
-      case BOT, QR, VISITOR -> {
-        gather(runs, column);
-        out.plain(values);
-      }
-      case FIRST_ON_LINK, FIRST_TODAY -> writeMarks(runs, column);
-      default -> writeTexts(runs, column, arena);
+      case BOT, QR, VISITOR -> out.plain(merged(column));
+      case FIRST_ON_LINK, FIRST_TODAY -> writeMarks(column);
+      default -> writeTexts(column);
     }
   }
 
-  private void writeMarks(RunList runs, ClickColumn column) throws IOException {
+  /** Returns one column of the current row group. */
+  private Numbers merged(MergedRows.Source column) {
+    return (from, _) -> group.read(column, from);
+  }
+
+  private Numbers merged(ClickColumn column) {
+    return merged(
+        (input, from, count, batch) -> inputs.get(input).block().read(column, from, count, batch));
+  }
+
+  private Numbers merged(RowMarks marks) {
+    return merged((input, from, count, batch) ->
+        marks.read(inputs.get(input).number(from), count, batch.numbers));
+  }
+
+  private static Numbers renumbered(Numbers column, Renumbering renumbering) {
+    return (from, count) -> {
+      int[] values = column.read(from, count);
+      renumbering.apply(values, count);
+      return values;
+    };
+  }
+
+  private int batchRows(int from) {
+    return Math.min(BATCH_ROWS, group.rows() - from);
+  }
+
+  /** Returns the values that occur in a column. All must be less than {@code limit}. */
+  private BitSet occurring(Numbers column, int limit) throws IOException {
+    BitSet occurring = new BitSet();
+    Numbers recording =
+        renumbered(
+            column,
+            new Renumbering(
+                limit,
+                value -> {
+                  occurring.set(value);
+                  return value;
+                }));
+    for (int from = 0; from < group.rows(); from += BATCH_ROWS) {
+      var _ = recording.read(from, batchRows(from));
+    }
+    return occurring;
+  }
+
+  private void writeMarks(ClickColumn column) throws IOException {
     if (first == null) {
-      gather(runs, column); // Imported clicks can bring their own marks.
-      out.plain(values);
+      out.plain(merged(column)); // Imported clicks can bring their own marks.
       return;
     }
     FirstClicks.Marks marks = first.marks(column);
-    runs.forEach((input, from, count, at) -> {
-      for (int i = 0; i < count; i++) {
-        long number = inputs.get(input).number(from + i);
-        values[at + i] = marks.isFirst(number) ? 1 : 0;
-        if (marks.isFirstOfAudienceOnly(number)) {
-          addAudienceRow(column, written + at + i);
+    out.plain(merged(marks.ofAll()));
+    if (!marks.ofAudienceOnly().isEmpty()) {
+      for (int row : markedRows(merged(marks.ofAudienceOnly()))) {
+        List<Long> rows = audienceRows.computeIfAbsent(column, _ -> new ArrayList<>());
+        if (rows.size() < AudienceMarks.MAX_ROWS) {
+          rows.add(written + row);
         }
       }
-    });
-    out.plain(values);
-  }
-
-  private void addAudienceRow(ClickColumn column, long row) {
-    List<Long> rows = audienceRows.computeIfAbsent(column, _ -> new ArrayList<>());
-    if (rows.size() < AudienceMarks.MAX_ROWS) {
-      rows.add(row);
     }
   }
 
-  /** Copies one column of the current row group from the inputs into {@link #values}. */
-  private void gather(RunList runs, ClickColumn column) {
-    runs.forEach((input, from, count, at) -> {
-      ClickBlock block = inputs.get(input).block();
-
-      for (int done = 0; done < count; done += ClickBlock.BATCH_ROWS) {
-        int chunkRows = Math.min(ClickBlock.BATCH_ROWS, count - done);
-        block.read(column, from + done, chunkRows, batch);
-        System.arraycopy(batch.numbers, 0, values, at + done, chunkRows);
+  /** Returns the first rows of a column that are marked, up to the limit for a footer. */
+  private List<Integer> markedRows(Numbers column) throws IOException {
+    List<Integer> rows = new ArrayList<>();
+    for (int from = 0;
+        from < group.rows() && rows.size() < AudienceMarks.MAX_ROWS;
+        from += BATCH_ROWS) {
+      int count = batchRows(from);
+      int[] marks = column.read(from, count);
+      for (int i = 0; i < count; i++) {
+        if (marks[i] == 1) {
+          rows.add(from + i);
+        }
       }
-    });
+    }
+    return rows;
   }
 
-  private void writeTimes(RunList runs) throws IOException {
-    Periods steps = volume.steps(isAged ? Click.QUARTER_HOUR : MINUTE);
-    List<PeriodReader> readers =
-        inputs.stream().map(input -> input.block().periods(steps)).toList();
-    runs.forEach((input, from, count, at) -> {
-      for (int done = 0; done < count; done += ClickBlock.BATCH_ROWS) {
-        int chunkRows = Math.min(ClickBlock.BATCH_ROWS, count - done);
-        readers.get(input).read(from + done, chunkRows, batch);
-        System.arraycopy(batch.numbers, 0, values, at + done, chunkRows);
-      }
-    });
-    BitSet occurring = new BitSet();
-    for (int i = 0; i < runs.rows(); i++) {
-      occurring.set(values[i]);
+  private void writeTimes() throws IOException {
+    long start = volume.start();
+    long stepSeconds = isAged ? Click.QUARTER_HOUR : MINUTE_SECONDS;
+    int steps = (int) ((volume.end() - start) / stepSeconds);
+    Numbers times =
+        merged((input, from, count, batch) -> {
+          inputs.get(input).block().readMinutes(start, from, count, batch);
+          if (isAged) {
+            toQuarters(batch.numbers, count);
+          }
+        });
+    BitSet occurring = occurring(times, steps);
+    long origin = TimeUnit.SECONDS.toMillis(start);
+    long step = TimeUnit.SECONDS.toMillis(stepSeconds);
+    long least = origin + step * occurring.nextSetBit(0);
+    long greatest = origin + step * (occurring.length() - 1);
+    if (group.rows() >= ALL_TIMES_ROWS) {
+      out.numbers(times, Dictionary.steps(origin, step, steps), least, greatest);
+    } else {
+      int[] entries = occurring.stream().toArray();
+      long[] millis = Arrays.stream(entries).mapToLong(entry -> origin + step * entry).toArray();
+      Renumbering indexes = new Renumbering(steps, each -> Arrays.binarySearch(entries, each));
+      out.numbers(
+          renumbered(times, indexes), Dictionary.longs(millis, millis.length), least, greatest);
     }
-    long least = millis(steps, occurring.nextSetBit(0));
-    long greatest = millis(steps, occurring.length() - 1);
-    if (runs.rows() >= ALL_TIMES_ROWS) {
-      occurring.set(0, steps.count());
-    }
-    out.numbers(values, times(steps, occurring, runs.rows()), least, greatest);
   }
 
-  private static long millis(Periods steps, int step) {
-    return TimeUnit.SECONDS.toMillis(steps.starts()[step]);
-  }
-
-  /** Builds a dictionary of the times that occur, and converts the values to indexes into it. */
-  private Dictionary times(Periods steps, BitSet occurring, int rows) {
-    int[] numbers = new int[steps.count()];
-    long[] times = new long[occurring.cardinality()];
-    int size = 0;
-    for (int step = occurring.nextSetBit(0); step >= 0; step = occurring.nextSetBit(step + 1)) {
-      numbers[step] = size;
-      times[size++] = millis(steps, step);
+  private static void toQuarters(int[] minutes, int count) {
+    for (int i = 0; i < count; i++) {
+      minutes[i] /= QUARTER_MINUTES;
     }
-    for (int i = 0; i < rows; i++) {
-      values[i] = numbers[values[i]];
-    }
-    return Dictionary.longs(times, size);
   }
 
   /** Writes a string column with a dictionary of only the strings that occur in the row group. */
-  private void writeTexts(RunList runs, ClickColumn column, Arena arena) throws IOException {
-    MergedDictionary union =
-        unions.computeIfAbsent(column, each -> MergedDictionary.of(each, inputs, arena));
+  private void writeTexts(ClickColumn column) throws IOException {
+    MergedDictionary union = union(column);
     if (union.size() == 1) { // This is common, because several columns are rarely used.
-      Arrays.fill(values, 0, runs.rows(), 0);
-      out.numbers(values, Dictionary.texts(union.texts(new int[1], 1)));
+      out.numbers(merged(column), Dictionary.texts(union.texts(List.of(0))));
       return;
     }
-    gather(runs, column);
-    int[] numbers = new int[union.size()];
-    int[] occurring = new int[union.size()];
-    int[] size = {0};
-    runs.forEach((input, from, count, at) -> {
-      for (int i = at; i < at + count; i++) {
-        int text = union.number(input, values[i]);
-        if (numbers[text] == 0) {
-          occurring[size[0]++] = text;
-          numbers[text] = size[0];
-        }
-        values[i] = numbers[text] - 1;
-      }
-    });
-    out.numbers(values, Dictionary.texts(union.texts(occurring, size[0])));
+    List<Integer> occurring = new ArrayList<>();
+    Numbers indexes =
+        renumbered(
+            merged((input, from, count, batch) -> {
+              inputs.get(input).block().read(column, from, count, batch);
+              union.renumber(input, batch.numbers, count);
+            }),
+            new Renumbering(
+                union.size(),
+                text -> {
+                  occurring.add(text);
+                  return occurring.size() - 1;
+                }));
+    // The dictionary precedes the values, so the column is read twice. The first read ends as soon
+    // as every string has occurred.
+    for (int from = 0; from < group.rows() && occurring.size() < union.size(); from += BATCH_ROWS) {
+      var _ = indexes.read(from, batchRows(from));
+    }
+    out.numbers(indexes, Dictionary.texts(union.texts(occurring)));
+  }
+
+  private MergedDictionary union(ClickColumn column) throws InterruptedIOException {
+    MergedDictionary union = unions.get(column);
+    if (union == null) {
+      union = MergedDictionary.of(column, inputs, arena, stop);
+      unions.put(column, union);
+    }
+    return union;
   }
 }

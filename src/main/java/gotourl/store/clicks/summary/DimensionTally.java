@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.click.Dimension;
 import gotourl.io.Varint;
 import gotourl.store.clicks.columns.DimensionColumn;
+import gotourl.store.clicks.columns.Renumbering;
 import gotourl.store.clicks.columns.StoredClicks;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +19,13 @@ final class DimensionTally {
   /** The limit on the total length of the values, which are held on the heap. */
   private static final int MAX_CHARS = 2 << 20;
 
+  private interface SlotCounter {
+    /** Adds the clicks in a slot to the current list of {@link #quarters}. */
+    void count(int slot) throws InterruptedIOException;
+  }
+
+  private final Month month;
+  private final int[] clicksBySlot;
   private final Dimension dimension;
   private final Map<String, Integer> values = new LinkedHashMap<>();
   private final ValueLists days;
@@ -26,35 +33,75 @@ final class DimensionTally {
   private int chars;
 
   /** Creates a tally in which the lists by day and by interval each have this size limit. */
-  DimensionTally(Dimension dimension, long maxBytes) {
+  DimensionTally(Month month, int[] clicksBySlot, Dimension dimension, long maxBytes) {
+    this.month = month;
+    this.clicksBySlot = clicksBySlot;
     this.dimension = dimension;
     this.days = new ValueLists(maxBytes);
     this.quarters = new ValueLists(maxBytes);
   }
 
   /** Counts the clicks. Returns false if the dimension has too many values for a summary. */
-  boolean tryCount(TimeSort clicks) throws InterruptedIOException {
-    return clicks.tryForEachDay(this::reader, day -> addDay(day, clicks)) && !days.isTooLarge();
+  boolean tryCount(TimeSort sort) throws InterruptedIOException {
+    return (tryCountInTable() || (areValuesWithinLimits() && tryCountSorted(sort)))
+        && !days.isTooLarge();
+  }
+
+  private boolean tryCountInTable() throws InterruptedIOException {
+    SlotTable table = new SlotTable(clicksBySlot);
+    if (month.blocks().stream().map(block -> column(block).values()).allMatch(this::isOnlyValue)) {
+      table.countAll(); // This is common, because several dimensions are rarely used.
+    } else if (!month.tryScan(block -> reader(block, table), table::count)) {
+      return false;
+    }
+    for (int day = 0; day < clicksBySlot.length / Month.DAY_SLOTS; day++) {
+      addDay(day, slot -> table.addTo(quarters, slot));
+    }
+    return true;
+  }
+
+  /** Returns whether a block has a single value, which is the same as in the blocks before. */
+  private boolean isOnlyValue(List<String> own) {
+    return own.size() == 1 && index(own.getFirst()) == 0;
+  }
+
+  boolean tryCountSorted(TimeSort sort) throws InterruptedIOException {
+    return sort.tryForEachDay(
+        this::reader, day -> addDay(day, slot -> sort.forEach(slot, this::addClicks)));
+  }
+
+  private void addClicks(int[] slots, int[] indexes, int count) {
+    for (int i = 0; i < count; i++) {
+      quarters.add(indexes[i] << 1 | Month.bot(slots[i]), 1);
+    }
+  }
+
+  private DimensionColumn column(StoredClicks block) {
+    return dimension == Dimension.LINK
+        ? new LinkColumn(block)
+        : DimensionColumn.of(block, dimension);
   }
 
   /** Returns a reader that maps each row of a block to its index in {@link #values}. */
-  private TimeSort.Reader reader(StoredClicks block) {
-    DimensionColumn column =
-        dimension == Dimension.LINK ? new LinkColumn(block) : DimensionColumn.of(block, dimension);
+  private Month.Reader reader(StoredClicks block) {
+    DimensionColumn column = column(block);
     List<String> own = column.values();
-    int[] indexes = new int[own.size()];
-    Arrays.fill(indexes, -1);
+    Renumbering indexes = new Renumbering(own.size(), entry -> index(own.get(entry)));
     return (from, count, batch) -> {
       column.read(from, count, batch);
-      for (int i = 0; i < count; i++) {
-        int entry = batch.numbers[i];
-        if (indexes[entry] < 0) {
-          indexes[entry] = index(own.get(entry));
-        }
-        batch.numbers[i] = indexes[entry];
-      }
-      return values.size() <= ValueLists.MAX_VALUES && chars <= MAX_CHARS;
+      indexes.apply(batch.numbers, count);
+      return areValuesWithinLimits();
     };
+  }
+
+  private Month.Reader reader(StoredClicks block, SlotTable table) {
+    Month.Reader reader = reader(block);
+    return (from, count, batch) ->
+        reader.tryRead(from, count, batch) && table.tryReserve(values.size());
+  }
+
+  private boolean areValuesWithinLimits() {
+    return values.size() <= ValueLists.MAX_VALUES && chars <= MAX_CHARS;
   }
 
   private int index(String value) {
@@ -67,15 +114,16 @@ final class DimensionTally {
     return values.size() - 1;
   }
 
-  private void addDay(int day, TimeSort clicks) {
-    for (int quarter = 0; quarter < Month.DAY_QUARTERS; quarter++) {
-      clicks.forEach(
-          day * Month.DAY_QUARTERS + quarter,
-          (index, bot) -> {
-            quarters.add(index << 1 | bot);
-            days.add(index << 1 | bot);
-          });
-      quarters.endList();
+  private void addDay(int day, SlotCounter counter) throws InterruptedIOException {
+    for (int slot = day * Month.DAY_SLOTS; slot < (day + 1) * Month.DAY_SLOTS; slot++) {
+      if (clicksBySlot[slot] > 0) {
+        month.progress().check();
+        counter.count(slot);
+      }
+      if (Month.bot(slot) == 1) {
+        quarters.addTo(days);
+        quarters.endList();
+      }
     }
     days.endList();
   }

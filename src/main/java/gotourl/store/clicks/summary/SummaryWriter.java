@@ -2,14 +2,13 @@ package gotourl.store.clicks.summary;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
-import gotourl.store.clicks.columns.ClickBlock.Batch;
-import gotourl.store.clicks.columns.ClickColumn;
+import gotourl.store.clicks.columns.ClickBlock;
 import gotourl.store.clicks.columns.StoredClicks;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,12 +59,11 @@ public final class SummaryWriter {
     writer.write(MonthSummary.head(checksum));
     QuarterCounts counts = QuarterCounts.of(month);
     try (Arena arena = Arena.ofConfined()) {
-      TimeSort clicks =
-          new TimeSort(month, counts.clicks(Audience.PEOPLE), counts.clicks(Audience.BOTS), arena);
+      TimeSort clicks = new TimeSort(month, counts.clicksBySlot(), arena);
       counts.countLastClicks(clicks);
       writer.write(counts.encode());
       writer.writeLastDay(clicks);
-      writer.writeDimensions(clicks, budget);
+      writer.writeDimensions(counts.clicksBySlot(), clicks, budget);
     }
     out.write(ByteBuffer.allocate(Integer.BYTES).putInt(0, (int) writer.crc.getValue()));
   }
@@ -87,34 +85,52 @@ public final class SummaryWriter {
             .max()
             .orElse(0);
     write(ByteBuffer.allocate(Byte.BYTES).put(0, (byte) day));
-    Batch visitors = new Batch();
     for (StoredClicks block : month.blocks()) {
-      ByteBuffer entries =
-          ByteBuffer.allocate(
-              (int) Math.min(block.rows(), clicks.clicks(day, day + 1)) * MonthSummary.CLICK_BYTES);
-      month.scan(
-          block,
-          (from, count, quarterOf, bots) -> {
-            block.read(ClickColumn.VISITOR, from, count, visitors);
-            for (int i = 0; i < count; i++) {
-              if (quarterOf[i] / Month.DAY_QUARTERS == day && visitors.numbers[i] != 0) {
-                entries
-                    .putInt(visitors.numbers[i])
-                    .put((byte) (quarterOf[i] % Month.DAY_QUARTERS << 1 | bots[i]));
-              }
-            }
-          });
-      if (entries.flip().hasRemaining()) {
-        writeSection(entries);
-      }
+      writeClicks(block, day);
     }
     writeSection(ByteBuffer.allocate(0));
   }
 
-  private void writeDimensions(TimeSort clicks, long budget) throws IOException {
+  /** Writes a section with a block's clicks of one day, unless there are none. */
+  private void writeClicks(StoredClicks block, int day) throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      ByteBuffer batch = ByteBuffer.allocate(ClickBlock.BATCH_ROWS * MonthSummary.CLICK_BYTES);
+      List<ByteBuffer> pieces = new ArrayList<>();
+      var _ =
+          month.tryScan(
+              block,
+              Month.visitors(block),
+              (slots, visitors, count) -> {
+                encodeClicks(day, slots, visitors, count, batch.clear());
+                if (batch.flip().hasRemaining()) {
+                  pieces.add(arena.allocate(batch.remaining()).asByteBuffer().put(batch).flip());
+                }
+              });
+      if (!pieces.isEmpty()) {
+        int bytes = pieces.stream().mapToInt(ByteBuffer::remaining).sum();
+        write(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes));
+        for (ByteBuffer piece : pieces) {
+          write(piece);
+        }
+      }
+    }
+  }
+
+  private static void encodeClicks(
+      int day, int[] slots, int[] visitors, int count, ByteBuffer out) {
+    for (int i = 0; i < count; i++) {
+      if (slots[i] / Month.DAY_SLOTS == day && visitors[i] != 0) {
+        out.putInt(visitors[i]).put((byte) (slots[i] - day * Month.DAY_SLOTS));
+      }
+    }
+  }
+
+  private void writeDimensions(int[] clicksBySlot, TimeSort clicks, long budget)
+      throws IOException {
     long left = budget;
     for (Dimension dimension : DIMENSIONS) {
-      DimensionTally tally = new DimensionTally(dimension, Math.min(budget / 3, MAX_LISTS_BYTES));
+      DimensionTally tally =
+          new DimensionTally(month, clicksBySlot, dimension, Math.min(budget / 3, MAX_LISTS_BYTES));
       if (tally.tryCount(clicks)) {
         left -= write(dimension, tally, left);
       }

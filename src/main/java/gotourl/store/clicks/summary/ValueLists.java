@@ -4,6 +4,7 @@ import gotourl.click.ClickFilter.Audience;
 import gotourl.io.Varint;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.BitSet;
 
 /**
@@ -20,7 +21,7 @@ final class ValueLists {
   /** The maximum number of values of a dimension. A monthly file has no more in a string column. */
   static final int MAX_VALUES = 1 << Character.SIZE;
 
-  private final int[] counts = new int[2 * MAX_VALUES];
+  private int[] counts = {};
   private final BitSet keys = new BitSet();
   private final ByteArrayOutputStream lists = new ByteArrayOutputStream();
   private final long maxBytes;
@@ -30,10 +31,21 @@ final class ValueLists {
     this.maxBytes = maxBytes;
   }
 
-  /** Counts a click in the current list. */
-  void add(int key) {
-    if (counts[key]++ == 0) {
+  /** Counts one or more clicks in the current list. */
+  void add(int key, int clicks) {
+    if (key >= counts.length) {
+      counts = Arrays.copyOf(counts, 2 * Integer.highestOneBit(key | 1));
+    }
+    if (counts[key] == 0) {
       keys.set(key);
+    }
+    counts[key] += clicks;
+  }
+
+  /** Adds the counts of the current list to the current list of a longer interval. */
+  void addTo(ValueLists other) {
+    for (int key = keys.nextSetBit(0); key >= 0; key = keys.nextSetBit(key + 1)) {
+      other.add(key, counts[key]);
     }
   }
 

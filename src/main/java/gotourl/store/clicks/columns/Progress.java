@@ -1,0 +1,12 @@
+package gotourl.store.clicks.columns;
+
+import java.io.InterruptedIOException;
+
+/** Lets long work on click files be paused or aborted. The work calls it after each batch. */
+public interface Progress {
+
+  /** Never aborts the work. */
+  Progress UNCHECKED = () -> {};
+
+  void check() throws InterruptedIOException;
+}
