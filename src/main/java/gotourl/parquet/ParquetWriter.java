@@ -267,12 +267,7 @@ public final class ParquetWriter {
 
   private void append(int kind, int values, int encoding, List<ByteBuffer> content)
       throws IOException {
-    crc.reset();
-    int bytes = 0;
-    for (ByteBuffer piece : content) {
-      crc.update(piece.duplicate());
-      bytes += piece.remaining();
-    }
+    int bytes = updateChecksum(content);
     ThriftWriter header =
         new ThriftWriter()
             .begin()
@@ -286,6 +281,21 @@ public final class ParquetWriter {
       header.begin(5).int32(1, values).int32(2, encoding).int32(3, RLE).int32(4, RLE).end();
     }
     append(ByteBuffer.wrap(header.end().bytes()));
+    appendAll(content);
+  }
+
+  /** Computes the checksum of a page, and returns its size. */
+  private int updateChecksum(List<ByteBuffer> content) {
+    crc.reset();
+    int bytes = 0;
+    for (ByteBuffer piece : content) {
+      bytes += piece.remaining();
+      crc.update(piece.duplicate());
+    }
+    return bytes;
+  }
+
+  private void appendAll(List<ByteBuffer> content) throws IOException {
     for (ByteBuffer piece : content) {
       append(piece);
     }

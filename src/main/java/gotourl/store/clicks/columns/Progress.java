@@ -5,8 +5,5 @@ import java.io.InterruptedIOException;
 /** Lets long work on click files be paused or aborted. The work calls it after each batch. */
 public interface Progress {
 
-  /** Never aborts the work. */
-  Progress UNCHECKED = () -> {};
-
   void check() throws InterruptedIOException;
 }

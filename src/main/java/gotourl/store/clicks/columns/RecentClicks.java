@@ -236,10 +236,14 @@ public final class RecentClicks {
     }
 
     private int minute(long start, int row) {
-      return (int) ((second(columns.seconds[row]) - start) / MINUTE);
+      return (int) ((time(row) - start) / MINUTE);
     }
 
-    /** Returns the link of a row. */
+    /** Returns the time of a row in Unix seconds. */
+    long time(int row) {
+      return second(columns.seconds[row]);
+    }
+
     long link(int row) {
       return columns.links[row];
     }
@@ -289,7 +293,7 @@ public final class RecentClicks {
 
     private void gatherSeconds(int[] order, int from, int count, int[] into) {
       for (int i = 0; i < count; i++) {
-        into[i] = (int) (second(columns.seconds[order[from + i]]) % MINUTE);
+        into[i] = (int) (time(order[from + i]) % MINUTE);
       }
     }
 

@@ -1,14 +1,8 @@
 package gotourl.store.clicks.columns;
 
 import gotourl.click.ClickFilter;
-import gotourl.click.Orphan;
 import gotourl.click.Periods;
-import java.io.InterruptedIOException;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * A view of recent clicks sorted by link and then by arrival, ready to be written to a file. Not
@@ -16,126 +10,25 @@ import java.util.TreeMap;
  */
 public final class SortedClicks implements ClickBlock {
 
-  /** The width of a digit of the radix sort. Its counters take 64 KiB. */
-  private static final int DIGIT_BITS = 14;
-
-  private static final int RADIX = 1 << DIGIT_BITS;
-
-  /** The times of recent clicks span 137 years, and each month has two files. */
-  private static final int MAX_VOLUMES = 137 * 12 * 2;
-
   private final RecentClicks.View clicks;
 
-  /** Maps each sorted row to its row in the underlying block. */
+  /** Lists the rows of the underlying block in sorted order, starting at {@link #offset}. */
   private final int[] order;
 
+  private final int offset;
+  private final int rows;
   private final Batch one = new Batch();
 
-  private SortedClicks(RecentClicks.View clicks, int[] order) {
+  SortedClicks(RecentClicks.View clicks, int[] order, int offset, int rows) {
     this.clicks = clicks;
     this.order = order;
-  }
-
-  /** Splits clicks by the monthly file that they belong to, and sorts each group. */
-  public static Map<Volume, SortedClicks> of(RecentClicks.View clicks, Progress progress)
-      throws InterruptedIOException {
-    RowSort sort = new RowSort(clicks.rows(), progress);
-    sortByLink(clicks, sort);
-    VolumeDigits volumes = new VolumeDigits(clicks);
-    int[] ends = sort.sortBy(MAX_VOLUMES, volumes);
-    Map<Volume, SortedClicks> sorted = new TreeMap<>();
-    volumes.numbers.forEach((volume, number) -> {
-      int[] order =
-          volumes.numbers.size() == 1
-              ? sort.order()
-              : Arrays.copyOfRange(sort.order(), number == 0 ? 0 : ends[number - 1], ends[number]);
-      sorted.put(volume, new SortedClicks(clicks, order));
-    });
-    return sorted;
-  }
-
-  /**
-   * Sorts by as many digits as the links have. The sign is ignored, because the negative numbers of
-   * orphans end up in groups of their own.
-   */
-  private static void sortByLink(RecentClicks.View clicks, RowSort sort)
-      throws InterruptedIOException {
-    int bits = Long.SIZE - Long.numberOfLeadingZeros(magnitudes(clicks));
-    for (int done = 0; done < bits; done += DIGIT_BITS) {
-      int shift = done;
-      var _ =
-          sort.sortBy(
-              RADIX, (from, until, digits) -> readDigits(clicks, shift, from, until, digits));
-    }
-  }
-
-  /** Returns the bits that differ from the sign bit in any link. */
-  private static long magnitudes(RecentClicks.View clicks) {
-    long bits = 0;
-    for (int row = 0; row < clicks.rows(); row++) {
-      bits |= clicks.link(row) ^ clicks.link(row) >> (Long.SIZE - 1);
-    }
-    return bits;
-  }
-
-  private static void readDigits(
-      RecentClicks.View clicks, int shift, int from, int until, char[] digits) {
-    for (int row = from; row < until; row++) {
-      digits[row] = (char) (clicks.link(row) >> shift & (RADIX - 1));
-    }
-  }
-
-  /** Numbers the monthly files in the order in which they occur. */
-  private static final class VolumeDigits implements RowSort.Digits {
-
-    private final RecentClicks.View clicks;
-    private final Map<Volume, Integer> numbers = new HashMap<>();
-    private final Batch batch = new Batch();
-
-    /** The month of the latest row. */
-    private long start;
-
-    private long end;
-
-    /** The numbers of that month's files for links and for orphans, or -1 if still unknown. */
-    private final int[] ofMonth = {-1, -1};
-
-    VolumeDigits(RecentClicks.View clicks) {
-      this.clicks = clicks;
-    }
-
-    @Override
-    public void read(int from, int until, char[] digits) {
-      for (int row = readKnown(from, until, digits);
-          row < until;
-          row = readKnown(row, until, digits)) {
-        Volume volume = Volume.of(clicks.link(row), clicks.second(row, batch));
-        if (volume.start() != start) {
-          Arrays.fill(ofMonth, -1);
-        }
-        start = volume.start();
-        end = volume.end();
-        ofMonth[volume.isOrphans() ? 1 : 0] = numbers.computeIfAbsent(volume, _ -> numbers.size());
-      }
-    }
-
-    /** Stops at the first row whose file has to be looked up, and returns that row. */
-    private int readKnown(int from, int until, char[] digits) {
-      for (int row = from; row < until; row++) {
-        long second = clicks.second(row, batch);
-        int number = ofMonth[Orphan.isOrphan(clicks.link(row)) ? 1 : 0];
-        if (second < start || second >= end || number < 0) {
-          return row;
-        }
-        digits[row] = (char) number;
-      }
-      return until;
-    }
+    this.offset = offset;
+    this.rows = rows;
   }
 
   @Override
   public int rows() {
-    return order.length;
+    return rows;
   }
 
   @Override
@@ -156,7 +49,7 @@ public final class SortedClicks implements ClickBlock {
   @Override
   public void ranges(ClickFilter.Links selected, RangeVisitor visitor) {
     LinkCursor cursor = links();
-    for (int row = 0; row < order.length; ) {
+    for (int row = 0; row < rows; ) {
       int end = cursor.end(row);
       if (selected.has(cursor.at(row))) {
         visitor.visit(row, end);
@@ -170,14 +63,14 @@ public final class SortedClicks implements ClickBlock {
     return new LinkCursor() {
       @Override
       public long at(int row) {
-        return clicks.link(order[row]);
+        return clicks.link(order[offset + row]);
       }
 
       @Override
       public int end(int row) {
         long link = at(row);
         int end = row + 1;
-        while (end < order.length && at(end) == link) {
+        while (end < rows && at(end) == link) {
           end++;
         }
         return end;
@@ -190,7 +83,7 @@ public final class SortedClicks implements ClickBlock {
     PeriodReader reader = clicks.periods(periods);
     return (from, count, batch) -> {
       for (int i = 0; i < count; i++) {
-        reader.read(order[from + i], 1, one);
+        reader.read(order[offset + from + i], 1, one);
         batch.numbers[i] = one.numbers[0];
       }
     };
@@ -198,17 +91,17 @@ public final class SortedClicks implements ClickBlock {
 
   @Override
   public void readMinutes(long start, int from, int count, Batch batch) {
-    clicks.gatherMinutes(start, order, from, count, batch.numbers);
+    clicks.gatherMinutes(start, order, offset + from, count, batch.numbers);
   }
 
   @Override
   public long second(int row, Batch batch) {
-    return clicks.second(order[row], batch);
+    return clicks.second(order[offset + row], batch);
   }
 
   @Override
   public void read(ClickColumn column, int from, int count, Batch batch) {
-    clicks.gather(column, order, from, count, batch.numbers);
+    clicks.gather(column, order, offset + from, count, batch.numbers);
   }
 
   @Override

@@ -5,7 +5,7 @@ import gotourl.journal.Disk;
 import gotourl.parquet.ParquetWriter;
 import gotourl.store.clicks.columns.ClickBlock;
 import gotourl.store.clicks.columns.ClickColumn;
-import gotourl.store.clicks.columns.Progress;
+import gotourl.store.clicks.columns.ClickSorter;
 import gotourl.store.clicks.columns.RecentClicks;
 import gotourl.store.clicks.columns.SortedClicks;
 import gotourl.store.clicks.columns.Volume;
@@ -52,8 +52,7 @@ public final class ClickBuffer implements AutoCloseable {
   }
 
   private void spill() throws IOException {
-    for (Map.Entry<Volume, SortedClicks> each :
-        SortedClicks.of(recent.view(), Progress.UNCHECKED).entrySet()) {
+    for (Map.Entry<Volume, SortedClicks> each : ClickSorter.sortOnce(recent.view()).entrySet()) {
       MappedFile file = write(each.getKey(), each.getValue());
       file.retain();
       spilled.add(new Part(each.getKey(), false, 0, file, file.groups()));

@@ -8,9 +8,8 @@ import gotourl.store.clicks.columns.BlockDictionaries;
 import gotourl.store.clicks.columns.ClickBlock;
 import gotourl.store.clicks.columns.ClickBlock.Batch;
 import gotourl.store.clicks.columns.ClickScan;
-import gotourl.store.clicks.columns.Progress;
+import gotourl.store.clicks.columns.ClickSorter;
 import gotourl.store.clicks.columns.RecentClicks;
-import gotourl.store.clicks.columns.SortedClicks;
 import gotourl.store.clicks.columns.Volume;
 import gotourl.store.clicks.file.ClickSnapshot.Part;
 import java.io.IOException;
@@ -52,7 +51,7 @@ public final class ClickExport {
       volumes.computeIfAbsent(part.volume(), none -> new ArrayList<>()).addAll(part.blocks());
     }
     for (RecentClicks.View recent : snapshot.recent()) {
-      SortedClicks.of(recent, Progress.UNCHECKED)
+      ClickSorter.sortOnce(recent)
           .forEach((volume, clicks) ->
               volumes.computeIfAbsent(volume, none -> new ArrayList<>()).add(clicks));
     }

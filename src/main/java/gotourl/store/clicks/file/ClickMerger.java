@@ -3,12 +3,12 @@ package gotourl.store.clicks.file;
 import gotourl.click.ClickFilter;
 import gotourl.click.Periods;
 import gotourl.journal.Disk;
-import gotourl.journal.DiskFiles;
 import gotourl.parquet.ParquetWriter;
 import gotourl.store.clicks.columns.ClickBlock;
 import gotourl.store.clicks.columns.ClickBlock.Batch;
 import gotourl.store.clicks.columns.ClickBlock.LinkCursor;
 import gotourl.store.clicks.columns.ClickColumn;
+import gotourl.store.clicks.columns.ClickSorter;
 import gotourl.store.clicks.columns.RecentClicks;
 import gotourl.store.clicks.columns.SortedClicks;
 import gotourl.store.clicks.columns.StoredClicks;
@@ -43,6 +43,7 @@ public final class ClickMerger {
   private final ClickFiles files;
   private final ClickDirectories directories;
   private final StopSignal stop = new StopSignal();
+  private final ClickSorter sorter = new ClickSorter(stop::check);
   private final SummaryFiles summaries;
 
   public ClickMerger(ClickFiles files) {
@@ -61,12 +62,13 @@ public final class ClickMerger {
   public void seal(RecentClicks clicks) throws IOException {
     RecentClicks.View view = clicks.view();
     DeltaFile delta = new DeltaFile(clicks.position(), clicks.position() + view.rows());
-    Map<Volume, SortedClicks> volumes = SortedClicks.of(view, stop::check);
-    DiskFiles.write(
+    Map<Volume, SortedClicks> volumes = sorter.sort(view);
+    PacedOutput.writeFile(
         directories.deltas(),
         delta.name(),
-        file -> {
-          ParquetWriter writer = writer(file);
+        stop,
+        out -> {
+          ParquetWriter writer = new ParquetWriter(out::write, ClickColumn.SCHEMA);
           for (Map.Entry<Volume, SortedClicks> each : volumes.entrySet()) {
             MergeInput input = new MergeInput(each.getValue(), false, NONE, 0);
             VolumeWriter.writeDelta(writer, each.getKey(), input, stop);
@@ -74,10 +76,6 @@ public final class ClickMerger {
           writer.finish(Map.of(ClickFiles.THROUGH, Long.toString(delta.to())));
         });
     files.seal(clicks, delta, MappedFile.open(directories.deltas(), delta.name()));
-  }
-
-  private ParquetWriter writer(Disk.Appender file) throws IOException {
-    return new ParquetWriter(new PacedOutput(file, stop)::write, ClickColumn.SCHEMA);
   }
 
   /** See {@link SummaryFiles#update}. */
@@ -178,11 +176,12 @@ public final class ClickMerger {
     summaries.delete(volume);
     Disk disk = directories.of(volume);
     String name = volume.month() + ClickDirectories.SUFFIX;
-    DiskFiles.write(
+    PacedOutput.writeFile(
         disk,
         name,
-        file -> {
-          ParquetWriter writer = writer(file);
+        stop,
+        out -> {
+          ParquetWriter writer = new ParquetWriter(out::write, ClickColumn.SCHEMA);
           Map<String, String> properties =
               new TreeMap<>(VolumeWriter.write(writer, volume, isAged, inputs, stop));
           properties.put(ClickFiles.THROUGH, Long.toString(through));

@@ -79,6 +79,10 @@ final class MergedRows {
   private int[] counts = new int[INITIAL_LINKS];
   private int size;
   private int rows;
+  private int runCount;
+
+  /** The number of rows of the current run that are not in a window yet. */
+  private int pending;
 
   /** Creates row groups with at most {@code maxRows} rows and {@code maxRuns} runs. */
   MergedRows(List<MergeInput> inputs, int maxRows, int maxRuns, Arena arena, StopSignal stop) {
@@ -98,23 +102,33 @@ final class MergedRows {
   boolean next() throws InterruptedIOException {
     size = 0;
     rows = 0;
-    for (int run = 0; run < maxRuns && rows < maxRows && runs.hasNext(); run++) {
-      if (run % CHECKED_RUNS == 0) {
+    runCount = 0;
+    while (hasMoreRows()) {
+      int end = rows + WINDOW_ROWS;
+      while (rows < end && hasMoreRows()) {
         stop.check();
+        fillWindow(end);
       }
-      runs.next(maxRows - rows);
-      addLink(runs.link(), runs.count());
-      for (int done = 0; done < runs.count(); ) {
-        done += addRows(runs.input(), runs.from() + done, runs.count() - done);
-        if (rows % WINDOW_ROWS == 0) {
-          endWindow();
-        }
-      }
-    }
-    if (rows % WINDOW_ROWS != 0) {
       endWindow();
     }
     return rows > 0;
+  }
+
+  private boolean hasMoreRows() {
+    return pending > 0 || (runCount < maxRuns && rows < maxRows && runs.hasNext());
+  }
+
+  /** Adds a limited number of runs to the window that ends at the row {@code end}. */
+  private void fillWindow(int end) {
+    for (int i = 0; i < CHECKED_RUNS && rows < end && hasMoreRows(); i++) {
+      if (pending == 0) {
+        runs.next(maxRows - rows);
+        runCount++;
+        pending = runs.count();
+        addLink(runs.link(), pending);
+      }
+      pending -= addRows(runs.input(), runs.from() + runs.count() - pending, pending);
+    }
   }
 
   private void addLink(long link, int count) {
@@ -148,8 +162,7 @@ final class MergedRows {
     return added;
   }
 
-  private void endWindow() throws InterruptedIOException {
-    stop.check();
+  private void endWindow() {
     int count = 0;
     for (Range range : ranges) {
       staged[range.index] = count;

@@ -1,7 +1,6 @@
 package gotourl.store.clicks.file;
 
 import gotourl.journal.Disk;
-import gotourl.journal.DiskFiles;
 import gotourl.store.clicks.columns.Volume;
 import gotourl.store.clicks.file.ClickSnapshot.Part;
 import gotourl.store.clicks.summary.Month;
@@ -70,12 +69,11 @@ final class SummaryFiles {
 
   private void build(Part part, long budget) throws IOException {
     Month month = new Month(part.volume(), part.blocks(), stop::check);
-    DiskFiles.write(
+    PacedOutput.writeFile(
         files.directories().of(part.volume()),
         name(part.volume()),
-        file ->
-            SummaryWriter.write(
-                month, part.file().checksum(), budget, new PacedOutput(file, stop)::write));
+        stop,
+        out -> SummaryWriter.write(month, part.file().checksum(), budget, out::write));
     if (!tryOpen(part)) {
       throw new IOException("cannot read " + name(part.volume()) + " after writing it");
     }

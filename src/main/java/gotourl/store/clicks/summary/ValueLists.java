@@ -51,6 +51,10 @@ final class ValueLists {
 
   /** Ends the current list and starts the next. */
   void endList() {
+    if (keys.isEmpty() && lists.size() < maxBytes) { // Most intervals of a new month are empty.
+      lists.write(0);
+      return;
+    }
     ByteBuffer list = ByteBuffer.allocate(keys.cardinality() * 2 * Varint.MAX_INT_BYTES);
     int previous = 0;
     for (int key = keys.nextSetBit(0); key >= 0; key = keys.nextSetBit(key + 1)) {
