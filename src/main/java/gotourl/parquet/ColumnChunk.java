@@ -8,42 +8,42 @@ import gotourl.parquet.ThriftReader.Struct;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/** The values of one column in one row group, read in place. Thread-safe. */
+/**
+ * The values of one column in one row group, read in place. Thread-safe.
+ *
+ * <p>Pages are read through buffers, because a {@link MemorySegment} is slow until the JIT has
+ * optimized its caller, and optimizing it takes long.
+ */
 public final class ColumnChunk {
 
   /** A special bit width that marks a column whose values are all null. */
   private static final int NULLS = -1;
 
-  /** A special bit width that marks a column in which all rows have the same value. */
-  private static final int SAME = 0;
-
   /** Dictionaries up to this size are decoded eagerly, because their strings are read often. */
   private static final int MAX_DECODED_BYTES = 1 << 10;
-
-  private final MemorySegment file;
 
   /** The pages, excluding their headers. */
   private final List<Page> pages;
 
-  /** The offset of the values, after the definition levels, the bit width and the run header. */
-  private final long values;
+  /** The values, after the definition levels, the bit width and the run header. */
+  private final ByteBuffer values;
 
   private final int width;
+  private final PackedReader numbers;
 
-  /** The offset of the dictionary entries, or 0 if there is no dictionary. */
-  private final long dictionary;
+  /** The content of the first page, which holds the dictionary entries if there are any. */
+  private final ByteBuffer dictionary;
 
   private final int size;
   private final byte @Nullable [] least;
   private final byte @Nullable [] greatest;
 
   /** The location, checksum and value count of a page. */
-  private record Page(long start, int bytes, int crc, int count) {
+  private record Page(long start, ByteBuffer content, int crc, int count) {
 
     /** Reads the header at this position. */
     static Page at(MemorySegment file, long position, int kind) {
@@ -51,31 +51,37 @@ public final class ColumnChunk {
       Struct header = reader.struct();
       require(header.number(1) == kind, "has an unexpected page type");
       int count = header.struct(kind == ParquetWriter.DATA_PAGE ? 5 : 7).size(1);
-      Page page = new Page(reader.position(), header.size(3), (int) header.number(4), count);
+      long start = reader.position();
+      int bytes = header.size(3);
       require(
-          page.bytes >= 0 && page.bytes <= file.byteSize() - page.start,
+          bytes >= 0 && bytes <= file.byteSize() - start,
           "has a page that is longer than the file");
-      return page;
+      ByteBuffer content = file.asSlice(start, bytes).asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+      return new Page(start, content, (int) header.number(4), count);
+    }
+
+    int bytes() {
+      return content.limit();
     }
 
     long end() {
-      return start + bytes;
+      return start + bytes();
+    }
+
+    /** Returns the content from an offset in the file on. */
+    ByteBuffer from(long offset) {
+      int skipped = (int) (offset - start);
+      return content.slice(skipped, bytes() - skipped).order(ByteOrder.LITTLE_ENDIAN);
     }
   }
 
   private ColumnChunk(
-      MemorySegment file,
-      List<Page> pages,
-      long values,
-      int width,
-      long dictionary,
-      int size,
-      Struct statistics) {
-    this.file = file;
+      List<Page> pages, long values, int width, boolean isPacked, int size, Struct statistics) {
     this.pages = pages;
-    this.values = values;
+    this.values = pages.getLast().from(values);
     this.width = width;
-    this.dictionary = dictionary;
+    this.numbers = isPacked ? PackedReader.of(this.values, width) : new PackedReader.Zeros();
+    this.dictionary = pages.getFirst().content;
     this.size = size;
     this.greatest = statistics.has(5) ? statistics.binary(5) : null;
     this.least = statistics.has(6) ? statistics.binary(6) : null;
@@ -104,7 +110,7 @@ public final class ColumnChunk {
       at += Integer.BYTES + file.get(PackedNumbers.INT, at);
       require(at > data.start && at <= data.end(), "has invalid definition levels");
       if (file.get(JAVA_BYTE, at - 1) == 0) {
-        return new ColumnChunk(file, List.of(data), at, NULLS, 0, 0, statistics);
+        return new ColumnChunk(List.of(data), at, NULLS, false, 0, statistics);
       }
     }
     if (chunk.has(11)) {
@@ -114,7 +120,7 @@ public final class ColumnChunk {
     require(column.type() != ColumnType.TEXT, "has strings but no dictionary");
     int width = column.type() == ColumnType.BOOLEAN ? 1 : Integer.SIZE;
     require(at + Math.ceilDiv((long) rows * width, Byte.SIZE) == data.end(), "is too short");
-    return new ColumnChunk(file, List.of(data), at, width, 0, 0, statistics);
+    return new ColumnChunk(List.of(data), at, width, true, 0, statistics);
   }
 
   /** Opens a dictionary-encoded column whose indexes start at the offset {@code numbers}. */
@@ -129,7 +135,7 @@ public final class ColumnChunk {
     int size = entries.count;
     long least = (long) size * entryBytes(column);
     boolean fits =
-        column.type() == ColumnType.TEXT ? least <= entries.bytes : least == entries.bytes;
+        column.type() == ColumnType.TEXT ? least <= entries.bytes() : least == entries.bytes();
     require(size > 0 && fits, "has a dictionary of unexpected size");
     int width = isSorted(column) ? sortedWidth(size) : PackedNumbers.width(size);
     require(file.get(JAVA_BYTE, numbers) == width, "has an unexpected bit width");
@@ -139,9 +145,8 @@ public final class ColumnChunk {
       long bytes = size == 1 ? 1 : PackedNumbers.bytes(rows, width);
       require(at + bytes == data.end(), "has more than one run");
     }
-    List<Page> pages = List.of(entries, data);
-    return new ColumnChunk(
-        file, pages, at, size == 1 ? SAME : width, entries.start, size, statistics);
+    boolean isPacked = size > 1 && !isSorted(column);
+    return new ColumnChunk(List.of(entries, data), at, width, isPacked, size, statistics);
   }
 
   /**
@@ -175,16 +180,10 @@ public final class ColumnChunk {
 
   /**
    * Reads dictionary indexes, or the values themselves if there is no dictionary. Null values are
-   * read as 0.
-   *
-   * @param bytes a scratch buffer that is at least one element longer than {@code into}
+   * read as 0. The sort column is read with {@link #runs} instead.
    */
-  public void read(int from, int count, int[] into, byte[] bytes) {
-    if (width <= SAME) {
-      Arrays.fill(into, 0, count, 0);
-    } else {
-      PackedNumbers.unpack(file, values, width, from, count, into, bytes);
-    }
+  public void read(int from, int count, int[] into, Scratch scratch) {
+    numbers.read(from, count, into, scratch);
   }
 
   public int size() {
@@ -192,11 +191,11 @@ public final class ColumnChunk {
   }
 
   public long number(int entry) {
-    return file.get(PackedNumbers.LONG, dictionary + (long) entry * Long.BYTES);
+    return dictionary.getLong(entry * Long.BYTES);
   }
 
   public int integer(int entry) {
-    return file.get(PackedNumbers.INT, dictionary + (long) entry * Integer.BYTES);
+    return dictionary.getInt(entry * Integer.BYTES);
   }
 
   /**
@@ -205,9 +204,8 @@ public final class ColumnChunk {
    * @throws IllegalArgumentException if the entries do not exactly fill the page
    */
   public List<String> texts() {
-    Page page = pages.getFirst();
-    List<String> texts = new MappedStrings(file.asSlice(page.start, page.bytes), size);
-    return page.bytes <= MAX_DECODED_BYTES ? List.copyOf(texts) : texts;
+    List<String> texts = new MappedStrings(dictionary, size);
+    return dictionary.limit() <= MAX_DECODED_BYTES ? List.copyOf(texts) : texts;
   }
 
   /** Returns the minimum value. The column must have been written with statistics. */
@@ -230,16 +228,16 @@ public final class ColumnChunk {
   /** A cursor over the runs of the sort column, which has one run per dictionary entry. */
   public final class Runs implements Varint.Source<RuntimeException> {
 
-    private final int indexBytes = Math.ceilDiv(width == SAME ? 1 : width, Byte.SIZE);
-    private long at;
+    private final int indexBytes = Math.ceilDiv(width, Byte.SIZE);
+    private int at;
 
-    private Runs(long at) {
+    private Runs(int at) {
       this.at = at;
     }
 
     /** Returns the offset of the next run, for use with {@link ColumnChunk#runs(int)}. */
     public int offset() {
-      return (int) (at - values);
+      return at;
     }
 
     /** Advances to the next run and returns its number of rows. */
@@ -251,13 +249,13 @@ public final class ColumnChunk {
 
     @Override
     public byte nextByte() {
-      return file.get(JAVA_BYTE, at++);
+      return values.get(at++);
     }
   }
 
   /** Returns a cursor at an offset, which must be 0 or a result of {@link Runs#offset}. */
   public Runs runs(int offset) {
-    return new Runs(values + offset);
+    return new Runs(offset);
   }
 
   long checksum() {
@@ -273,7 +271,7 @@ public final class ColumnChunk {
     CRC32 crc = new CRC32();
     for (Page page : pages) {
       crc.reset();
-      crc.update(file.asSlice(page.start, page.bytes).asByteBuffer());
+      crc.update(page.content.duplicate());
       if ((int) crc.getValue() != page.crc) {
         return false;
       }

@@ -1,9 +1,8 @@
 package gotourl.parquet;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.util.AbstractList;
 import java.util.Objects;
 import java.util.RandomAccess;
@@ -17,23 +16,23 @@ final class MappedStrings extends AbstractList<String> implements RandomAccess {
   /** The index stores the offset of every eighth string. */
   private static final int STEP = 8;
 
-  private final MemorySegment page;
+  private final ByteBuffer page;
   private final int size;
   private final int[] offsets;
 
   /**
    * Creates a list that is backed by a dictionary page.
    *
-   * @param page the length-prefixed strings
+   * @param page the length-prefixed strings, in little-endian order
    * @throws IllegalArgumentException if {@code size} strings do not exactly fill the page
    */
-  MappedStrings(MemorySegment page, int size) {
+  MappedStrings(ByteBuffer page, int size) {
     this.page = page;
     this.size = size;
     this.offsets = new int[Math.ceilDiv(size, STEP)];
     long offset = 0;
     for (int i = 0; i < size; i++) {
-      if (offset + Integer.BYTES > page.byteSize() || length(offset) < 0) {
+      if (offset + Integer.BYTES > page.limit() || length(offset) < 0) {
         throw new IllegalArgumentException("a column has a string that is longer than its page");
       }
       if (i % STEP == 0) {
@@ -41,13 +40,13 @@ final class MappedStrings extends AbstractList<String> implements RandomAccess {
       }
       offset = next(offset);
     }
-    if (offset != page.byteSize()) {
+    if (offset != page.limit()) {
       throw new IllegalArgumentException("a column has an unexpected number of strings");
     }
   }
 
   private int length(long offset) {
-    return page.get(PackedNumbers.INT, offset);
+    return page.getInt((int) offset);
   }
 
   private long next(long offset) {
@@ -61,7 +60,7 @@ final class MappedStrings extends AbstractList<String> implements RandomAccess {
       offset = next(offset);
     }
     byte[] text = new byte[length(offset)];
-    MemorySegment.copy(page, JAVA_BYTE, offset + Integer.BYTES, text, 0, text.length);
+    page.get((int) offset + Integer.BYTES, text);
     return new String(text, UTF_8);
   }
 

@@ -137,13 +137,16 @@ public final class ParquetWriter {
     int bytes = Math.ceilDiv(width, Byte.SIZE);
     beginPage(size * (MAX_VARINT_BYTES + bytes));
     page.put((byte) width);
+    putRuns(counts, size, bytes);
+    endChunk(start, true, false, new Range(values[0], values[size - 1]));
+  }
+
+  private void putRuns(int[] counts, int size, int indexBytes) {
     for (int i = 0; i < size; i++) {
       Varint.write(page, (long) counts[i] << 1);
-      for (int at = 0; at < bytes; at++) {
-        page.put((byte) (i >>> (at * Byte.SIZE)));
-      }
+      // The next run overwrites the unused high bytes of the index.
+      page.putInt(page.position(), i).position(page.position() + indexBytes);
     }
-    endChunk(start, true, false, new Range(values[0], values[size - 1]));
   }
 
   private static Numbers batches(int[] numbers) {

@@ -6,6 +6,7 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.FirstClick;
 import gotourl.click.Periods;
+import gotourl.parquet.Scratch;
 import java.time.Instant;
 import java.util.List;
 
@@ -20,8 +21,7 @@ public interface ClickBlock {
 
     public final int[] numbers = new int[BATCH_ROWS];
 
-    /** This buffer has spare bytes because bit-packed values may start in the middle of a byte. */
-    final byte[] bytes = new byte[BATCH_ROWS + Long.BYTES];
+    final Scratch scratch = new Scratch();
   }
 
   int rows();

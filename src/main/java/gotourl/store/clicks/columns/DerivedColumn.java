@@ -14,29 +14,29 @@ import java.util.function.UnaryOperator;
  */
 final class DerivedColumn implements DimensionColumn {
 
-  private static final byte UNTRIED = 0;
-  private static final byte HAS_RESULT = 1;
-  private static final byte NO_RESULT = 2;
+  /** A step, applied to a block. */
+  private static final class Input {
 
-  /**
-   * A step, applied to a block.
-   *
-   * @param offset the index of the step's first value
-   * @param states whether the step has a result, for each dictionary entry
-   */
-  @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
-  private record Input(
-      DimensionColumn column, UnaryOperator<String> result, int offset, byte[] states) {
+    private final DimensionColumn column;
+    private final UnaryOperator<String> result;
+
+    /** The index of the step's first value. */
+    private final int offset;
+
+    /** Maps each dictionary entry to the index of its result, or to 0 if it has none. */
+    private final Renumbering results;
+
+    Input(DimensionColumn column, UnaryOperator<String> result, int offset) {
+      this.column = column;
+      this.result = result;
+      this.offset = offset;
+      this.results =
+          new Renumbering(
+              column.values().size(), entry -> value(entry).isEmpty() ? 0 : offset + entry);
+    }
 
     String value(int entry) {
       return result.apply(column.values().get(entry));
-    }
-
-    boolean hasResult(int entry) {
-      if (states[entry] == UNTRIED) {
-        states[entry] = value(entry).isEmpty() ? NO_RESULT : HAS_RESULT;
-      }
-      return states[entry] == HAS_RESULT;
     }
   }
 
@@ -50,10 +50,10 @@ final class DerivedColumn implements DimensionColumn {
     int offset = 1;
     for (Step step : steps) {
       DimensionColumn column = DimensionColumn.of(block, step.from());
-      Input input = new Input(column, step.result(), offset, new byte[column.values().size()]);
-      if (input.states.length > 1 || input.hasResult(0)) {
+      Input input = new Input(column, step.result(), offset);
+      if (column.values().size() > 1 || !input.value(0).isEmpty()) {
         inputs.addFirst(input);
-        offset += input.states.length;
+        offset += column.values().size();
       }
     }
     this.size = offset;
@@ -84,10 +84,16 @@ final class DerivedColumn implements DimensionColumn {
     Arrays.fill(batch.numbers, 0, count, 0);
     for (Input input : inputs) { // Earlier steps come last, so their results take precedence.
       input.column.read(from, count, entries);
-      for (int i = 0; i < count; i++) {
-        int entry = entries.numbers[i];
-        batch.numbers[i] = input.hasResult(entry) ? input.offset + entry : batch.numbers[i];
-      }
+      input.results.apply(entries.numbers, count);
+      overlay(entries.numbers, batch.numbers, count);
+    }
+  }
+
+  /** Copies the results that are not 0, without a branch that the CPU could not predict. */
+  private static void overlay(int[] results, int[] into, int count) {
+    for (int i = 0; i < count; i++) {
+      int ifNone = (results[i] - 1) >> (Integer.SIZE - 1);
+      into[i] = results[i] | (into[i] & ifNone);
     }
   }
 }

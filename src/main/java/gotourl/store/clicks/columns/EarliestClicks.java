@@ -4,10 +4,9 @@ import static gotourl.store.clicks.columns.ClickBlock.BATCH_ROWS;
 
 import java.io.InterruptedIOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.nio.ByteOrder;
-import java.nio.IntBuffer;
 import java.nio.LongBuffer;
+import java.util.Arrays;
 
 /**
  * An off-heap hash table that keeps the smallest value for each key. With times as values, it finds
@@ -15,18 +14,24 @@ import java.nio.LongBuffer;
  * visitor's clicks as a human and as a bot.
  *
  * <p>If the keys do not fit, the clicks are scanned several times. Each pass covers one range of
- * hashes, and the range shrinks when the table is full. Not thread-safe.
+ * hashes. A pass that fills the table is repeated with a smaller range. Not thread-safe.
  */
 public final class EarliestClicks {
 
-  /** The number of keys that fit into one pass. With room for one more batch, they take 6 MiB. */
-  public static final int MAX_KEYS = (1 << 18) - BATCH_ROWS;
+  /** The limit on slots, which then take 8 MiB. */
+  private static final int MAX_SLOTS = 1 << 19;
+
+  /** Even the smallest table has room for another batch when it counts as full. */
+  private static final int MIN_SLOTS = 8 * BATCH_ROWS;
+
+  /** The number of keys that fit into one pass. */
+  public static final int MAX_KEYS = maxKeys(MAX_SLOTS);
 
   /** The exclusive upper limit of {@link #hash}. */
   private static final long HASHES = 1L << 62;
 
-  /** How full a further pass is planned to be, so that its range rarely has to shrink. */
-  private static final double PLANNED_LOAD = 0.95;
+  /** How full a pass is planned to be, so that it rarely has to be repeated. */
+  private static final double PLANNED_LOAD = 0.9;
 
   public interface Clicks {
     /** Passes all clicks to {@link #offer}. */
@@ -37,19 +42,23 @@ public final class EarliestClicks {
     void accept(long[] values, int count);
   }
 
-  private final int maxKeys;
   private final Progress progress;
-  private final MemorySegment slotMemory;
 
-  /** The position after each key's entry, or 0 for a free slot. */
-  private final IntBuffer slots;
+  /** A key and a value for each slot. Values have 1 added, so that 0 can mark a free slot. */
+  private final LongBuffer table;
 
-  /** The keys, each followed by its value. */
-  private final LongBuffer entries;
+  /** A copy of one batch of slots. */
+  private final long[] copied = new long[2 * BATCH_ROWS];
+
+  /** The slot at which the search for each key of a batch starts. */
+  private final int[] homes = new int[BATCH_ROWS];
 
   private final long[] firstValues = new long[BATCH_ROWS];
   private final long[] secondValues = new long[BATCH_ROWS];
-  private int mask;
+
+  /** The number of slots in use, which is a power of two. */
+  private int slots;
+
   private int size;
   private boolean hasPairs;
 
@@ -58,23 +67,29 @@ public final class EarliestClicks {
 
   private long until;
 
+  /** The number of clicks in this pass, and how many came before the table was full. */
+  private long offered;
+
+  private long accepted;
+
   /** Creates a table for about this many keys. More keys are allowed, but take more passes. */
   public EarliestClicks(long keys, Arena arena, Progress progress) {
-    this.maxKeys = Math.clamp(keys, BATCH_ROWS, MAX_KEYS);
     this.progress = progress;
-    this.slotMemory = arena.allocate((long) slots(maxKeys) * Integer.BYTES, Integer.BYTES);
-    this.slots = slotMemory.asByteBuffer().order(ByteOrder.nativeOrder()).asIntBuffer();
-    this.entries =
+    this.table =
         arena
-            .allocate(2L * Long.BYTES * (maxKeys + BATCH_ROWS), Long.BYTES)
+            .allocate(2L * Long.BYTES * slots(keys), 2 * Long.BYTES)
             .asByteBuffer()
             .order(ByteOrder.nativeOrder())
             .asLongBuffer();
   }
 
-  /** Returns a power of two that leaves at least half of the slots free. */
-  private static int slots(int keys) {
-    return 4 * Integer.highestOneBit(keys + BATCH_ROWS - 1);
+  /** Returns a power of two that leaves half of the slots free if possible. */
+  private static int slots(long keys) {
+    return Math.clamp(4 * Long.highestOneBit(keys), MIN_SLOTS, MAX_SLOTS);
+  }
+
+  private static int maxKeys(int slots) {
+    return slots / 4 * 3;
   }
 
   /** Mixes the bits of a key so that keys are spread evenly over passes and slots. */
@@ -92,41 +107,57 @@ public final class EarliestClicks {
   /**
    * Finds the smallest value of each key. The table can then be used for other clicks.
    *
-   * @param count the number of clicks or more. Few clicks use only a part of the table, which stays
+   * @param count about the number of clicks. Few clicks use only a part of the table, which stays
    *     in the CPU cache.
    * @param first receives the smaller value of each pair, and the values of unpaired keys
    * @param second receives the greater value of each pair
    */
   public void find(long count, Clicks clicks, Results first, Results second)
       throws InterruptedIOException {
-    mask = slots((int) Math.min(count, maxKeys)) - 1;
+    slots = Math.min(slots(count), table.capacity() / 2);
     from = 0;
     until = HASHES;
     while (from < HASHES) {
-      clear();
       clicks.scan();
-      for (int entry = 0; entry < size; entry += BATCH_ROWS) {
-        progress.check();
-        report(entry, Math.min(BATCH_ROWS, size - entry), first, second);
+      double keys = Math.max(1, size);
+      long width = until - from;
+      if (accepted == offered) {
+        report(first, second);
+        from = until;
+      } else {
+        keys *= (double) offered / accepted;
       }
-      long width = (long) Math.ceil((until - from) * PLANNED_LOAD * maxKeys / Math.max(1, size));
-      from = until;
-      until += Math.min(width, HASHES - from);
+      clear();
+      double planned = Math.ceil(width * PLANNED_LOAD * maxKeys(slots) / keys);
+      until = from + Math.min((long) planned, HASHES - from);
     }
   }
 
-  private void clear() {
-    slotMemory.asSlice(0, (mask + 1L) * Integer.BYTES).fill((byte) 0);
+  private void clear() throws InterruptedIOException {
+    Arrays.fill(copied, 0);
+    for (int slot = 0; slot < slots; slot += BATCH_ROWS) {
+      progress.check();
+      table.put(2 * slot, copied);
+    }
     size = 0;
     hasPairs = false;
+    offered = 0;
+    accepted = 0;
   }
 
-  /** Offers up to {@link ClickBlock#BATCH_ROWS} clicks, and overwrites the arrays. */
-  public void offer(long[] keys, long[] values, int count) throws InterruptedIOException {
-    while (size > maxKeys) {
-      shrink();
+  /**
+   * Offers up to {@link ClickBlock#BATCH_ROWS} keys with non-negative values, and overwrites the
+   * arrays.
+   */
+  public void offer(long[] keys, long[] values, int count) {
+    offered += count;
+    if (size <= maxKeys(slots)) {
+      accepted += count;
+      int kept = until - from == HASHES ? count : retainInRange(keys, values, count);
+      findHomes(keys, kept);
+      preload(kept);
+      putAll(keys, values, kept);
     }
-    putAll(keys, values, until - from == HASHES ? count : retainInRange(keys, values, count));
   }
 
   private int retainInRange(long[] keys, long[] values, int count) {
@@ -141,79 +172,85 @@ public final class EarliestClicks {
     return kept;
   }
 
-  private void putAll(long[] keys, long[] values, int count) {
+  private int home(long key) {
+    return (int) hash(key) & (slots - 1);
+  }
+
+  private void findHomes(long[] keys, int count) {
     for (int i = 0; i < count; i++) {
-      put(keys[i], values[i]);
+      homes[i] = home(keys[i]);
     }
   }
 
-  private void put(long key, long value) {
-    int slot = slot(key);
-    int end = slots.get(slot);
-    if (end == 0) {
-      end = 2 * ++size;
-      slots.put(slot, end);
-      entries.put(end - 2, key);
-    } else if (entries.get(end - 1) <= value) {
+  /**
+   * Loads a batch's slots into the CPU cache. In a loop without branches the cache misses overlap,
+   * whereas {@link #putAll} would wait for each one. The copies themselves are not needed.
+   */
+  private void preload(int count) {
+    for (int i = 0; i < count; i++) {
+      copied[i] = table.get(2 * homes[i]);
+    }
+  }
+
+  private void putAll(long[] keys, long[] values, int count) {
+    for (int i = 0; i < count; i++) {
+      put(slot(keys[i], homes[i]), keys[i], values[i] + 1);
+    }
+  }
+
+  private void put(int slot, long key, long stored) {
+    long old = table.get(2 * slot + 1);
+    if (old == 0) {
+      table.put(2 * slot, key);
+      size++;
+    } else if (old <= stored) {
       return;
     }
-    entries.put(end - 1, value);
+    table.put(2 * slot + 1, stored);
   }
 
   /** Returns the slot of a key, or the free slot where it belongs. */
-  private int slot(long key) {
-    for (int slot = (int) hash(key) & mask; ; slot = (slot + 1) & mask) {
-      int end = slots.get(slot);
-      long difference = end == 0 ? 0 : entries.get(end - 2) ^ key;
-      if (difference == 0) {
-        return slot;
-      }
-      hasPairs |= difference == 1; // The later key of a pair always passes the earlier one.
+  private int slot(long key, int home) {
+    int slot = home;
+    while (table.get(2 * slot + 1) != 0 && table.get(2 * slot) != key) {
+      // The search for the later key of a pair always passes the earlier one.
+      hasPairs |= table.get(2 * slot) == (key ^ 1);
+      slot = (slot + 1) & (slots - 1);
     }
+    return slot;
   }
 
-  /** Leaves the upper half of the range to a later pass. */
-  private void shrink() throws InterruptedIOException {
-    until = from + (until - from) / 2;
-    int before = size;
-    clear();
-    long[] keys = new long[BATCH_ROWS];
-    long[] values = new long[BATCH_ROWS];
-    for (int entry = 0; entry < before; entry += BATCH_ROWS) {
+  private void report(Results first, Results second) throws InterruptedIOException {
+    for (int slot = 0; slot < slots; slot += BATCH_ROWS) {
       progress.check();
-      int count = Math.min(BATCH_ROWS, before - entry);
-      copy(2 * entry, count, keys);
-      copy(2 * entry + 1, count, values);
-      putAll(keys, values, retainInRange(keys, values, count));
+      table.get(2 * slot, copied);
+      if (hasPairs) {
+        second.accept(secondValues, takeSecondValues());
+      }
+      first.accept(firstValues, takeValues());
     }
   }
 
-  /** Copies the keys or the values of consecutive entries. */
-  private void copy(int position, int count, long[] into) {
-    for (int i = 0; i < count; i++) {
-      into[i] = entries.get(position + 2 * i);
-    }
-  }
-
-  private void report(int entry, int count, Results first, Results second) {
-    copy(2 * entry + 1, count, firstValues);
-    int seconds = hasPairs ? separatePairs(entry, count) : 0;
-    first.accept(firstValues, count - seconds);
-    second.accept(secondValues, seconds);
-  }
-
-  /** Moves the greater value of each pair to {@link #secondValues}, and returns their number. */
-  private int separatePairs(int entry, int count) {
-    int seconds = 0;
-    for (int i = 0; i < count; i++) {
-      long value = firstValues[i];
-      int other = slots.get(slot(entries.get(2 * (entry + i)) ^ 1));
-      if (other != 0 && entries.get(other - 1) < value) {
-        secondValues[seconds++] = value;
-      } else {
-        firstValues[i - seconds] = value;
+  /** Moves the greater value of each pair from the copied slots, and returns their number. */
+  private int takeSecondValues() {
+    int count = 0;
+    for (int at = 0; at < copied.length; at += 2) {
+      long partner = copied[at] ^ 1;
+      long other = copied[at + 1] == 0 ? 0 : table.get(2 * slot(partner, home(partner)) + 1);
+      if (other != 0 && other < copied[at + 1]) {
+        secondValues[count++] = copied[at + 1] - 1;
+        copied[at + 1] = 0;
       }
     }
-    return seconds;
+    return count;
+  }
+
+  private int takeValues() {
+    int count = 0;
+    for (int at = 1; at < copied.length; at += 2) {
+      firstValues[count] = copied[at] - 1;
+      count += Long.signum(copied[at]);
+    }
+    return count;
   }
 }

@@ -88,6 +88,18 @@ public final class StoredClicks implements ClickBlock {
       throw new IllegalArgumentException("a page has an invalid checksum");
     }
     int[] skips = new int[Math.ceilDiv(links.size(), SKIP) * 2];
+    int row = fillSkips(links, skips);
+    if (row != group.rows()) {
+      throw new IllegalArgumentException(
+          "the link column has " + row + " rows instead of " + group.rows());
+    }
+    StoredClicks clicks = new StoredClicks(group, skips, firstToday, firstOnLink);
+    clicks.isChecked[ClickColumn.BOT.ordinal()] = true;
+    return clicks;
+  }
+
+  /** Builds the skip index, and returns the number of rows. */
+  private static int fillSkips(ColumnChunk links, int[] skips) {
     Runs runs = links.runs(0);
     int row = 0;
     for (int entry = 0; entry < links.size(); entry++) {
@@ -97,13 +109,7 @@ public final class StoredClicks implements ClickBlock {
       }
       row += runs.next();
     }
-    if (row != group.rows()) {
-      throw new IllegalArgumentException(
-          "the link column has " + row + " rows instead of " + group.rows());
-    }
-    StoredClicks clicks = new StoredClicks(group, skips, firstToday, firstOnLink);
-    clicks.isChecked[ClickColumn.BOT.ordinal()] = true;
-    return clicks;
+    return row;
   }
 
   public void totals(TotalVisitor totals) {
@@ -285,7 +291,7 @@ public final class StoredClicks implements ClickBlock {
     ColumnChunk times = times();
     int[] periodOf = periodOf(periods, times);
     return (from, count, batch) -> {
-      times.read(from, count, batch.numbers, batch.bytes);
+      times.read(from, count, batch.numbers, batch.scratch);
       int[] numbers = batch.numbers;
       for (int i = 0; i < count; i++) {
         numbers[i] = periodOf[numbers[i]];
@@ -329,7 +335,7 @@ public final class StoredClicks implements ClickBlock {
   @Override
   public void readMinutes(long start, int from, int count, Batch batch) {
     ColumnChunk times = times();
-    times.read(from, count, batch.numbers, batch.bytes);
+    times.read(from, count, batch.numbers, batch.scratch);
     long origin = start * SECOND_MILLIS;
     int last = times.size() - 1;
     // The dictionary of a large row group lists every minute, so its indexes are the result.
@@ -347,7 +353,7 @@ public final class StoredClicks implements ClickBlock {
   @Override
   public long second(int row, Batch batch) {
     ColumnChunk times = times();
-    times.read(row, 1, batch.numbers, batch.bytes);
+    times.read(row, 1, batch.numbers, batch.scratch);
     return times.number(batch.numbers[0]) / SECOND_MILLIS + value(ClickColumn.SECOND, row, batch);
   }
 
@@ -362,7 +368,7 @@ public final class StoredClicks implements ClickBlock {
     int first = from;
     for (int at = from; at < until; at += BATCH_ROWS) {
       int count = Math.min(BATCH_ROWS, until - at);
-      times.read(at, count, batch.numbers, batch.bytes);
+      times.read(at, count, batch.numbers, batch.scratch);
       for (int i = 0; i < count; i++) {
         if (batch.numbers[i] > greatest) {
           greatest = batch.numbers[i];
@@ -379,7 +385,7 @@ public final class StoredClicks implements ClickBlock {
     int last = 0;
     for (int at = from; at < until; at += BATCH_ROWS) {
       int count = Math.min(BATCH_ROWS, until - at);
-      times.read(at, count, batch.numbers, batch.bytes);
+      times.read(at, count, batch.numbers, batch.scratch);
       read(ClickColumn.SECOND, at, count, seconds);
       for (int i = 0; i < count; i++) {
         if (batch.numbers[i] == minute) {
@@ -393,7 +399,7 @@ public final class StoredClicks implements ClickBlock {
   @Override
   public void read(ClickColumn column, int from, int count, Batch batch) {
     if (isInFile(column)) {
-      column(column).read(from, count, batch.numbers, batch.bytes);
+      column(column).read(from, count, batch.numbers, batch.scratch);
     } else {
       Arrays.fill(batch.numbers, 0, count, 0);
     }

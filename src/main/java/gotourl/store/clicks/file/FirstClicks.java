@@ -33,7 +33,7 @@ final class FirstClicks {
    * The marks per link are computed for a few links at a time, until these have this many rows.
    * Their visitors then fit into the CPU cache.
    */
-  private static final int CHUNK_ROWS = 24_000;
+  private static final int CHUNK_ROWS = 15_000;
 
   /** The number of runs that are skipped between two checks of the stop signal. */
   private static final int CHECKED_RUNS = 1 << 10;
@@ -284,7 +284,7 @@ final class FirstClicks {
 
   /**
    * Hashes each click's link into its key. Only the keys of one chunk can collide, which happens in
-   * about one of 30 billion chunks.
+   * about one of 80 billion typical chunks.
    */
   private void addLinks(LinkCursor cursor, int from, int size) {
     for (int i = 0; i < size; i++) {

@@ -18,36 +18,58 @@ final class MergeCursor {
   /** The position in one input. */
   private static final class Source {
 
-    private final LinkCursor links;
+    /** Reading runs ahead keeps the code that decodes a block out of the merge's inner loop. */
+    private static final int READ_AHEAD = 32;
+
+    private final LinkCursor cursor;
     private final BitSet dropped;
     private final int rows;
+
+    /** The runs that have been read ahead, and the index of the next one. */
+    private final long[] links = new long[READ_AHEAD];
+
+    private final int[] starts = new int[READ_AHEAD];
+    private final int[] ends = new int[READ_AHEAD];
+    private int next = READ_AHEAD;
+
+    /** The next dropped row after those runs, or the number of rows if there is none. */
+    private int gap;
 
     /** The rest of the current run. */
     private int row;
 
     private int end;
 
-    /** The next dropped row, or the number of rows if there is none. */
-    private int gap;
-
     Source(MergeInput input) {
-      this.links = input.block().links();
+      this.cursor = input.block().links();
       this.dropped = input.dropped();
       this.rows = input.block().rows();
     }
 
     /** Advances to the next run, and returns its link. */
     long next() {
-      if (row == gap) {
-        row = dropped.nextClearBit(row);
-        int next = dropped.nextSetBit(row);
-        gap = next < 0 ? rows : next;
+      if (next == READ_AHEAD) {
+        readAhead();
       }
-      if (row >= rows) {
-        return EXHAUSTED;
+      row = starts[next];
+      end = ends[next];
+      return links[next++];
+    }
+
+    private void readAhead() {
+      int at = end;
+      for (int i = 0; i < READ_AHEAD; i++) {
+        if (at == gap) {
+          at = dropped.nextClearBit(at);
+          int found = dropped.nextSetBit(at);
+          gap = found < 0 ? rows : found;
+        }
+        starts[i] = at;
+        links[i] = at < rows ? cursor.at(at) : EXHAUSTED;
+        at = at < rows ? Math.min(gap, cursor.end(at)) : rows;
+        ends[i] = at;
       }
-      end = Math.min(gap, links.end(row));
-      return links.at(row);
+      next = 0;
     }
   }
 

@@ -13,6 +13,7 @@ import java.nio.ByteOrder;
 import java.nio.CharBuffer;
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -96,6 +97,9 @@ final class MergedDictionary {
    */
   private final List<CharBuffer> numbers = new ArrayList<>();
 
+  /** The blocks whose indexes differ from the merged ones. Those of the first block rarely do. */
+  private final BitSet changed = new BitSet();
+
   private final Map<Entry, Candidate> candidates = new LinkedHashMap<>();
   private long length;
 
@@ -160,7 +164,7 @@ final class MergedDictionary {
         if (candidates.size() > texts.size()) {
           assignNumber(candidate);
         }
-        table.put(i, (char) candidate.number);
+        put(table, i, candidate.number);
       }
     }
     return true;
@@ -175,6 +179,14 @@ final class MergedDictionary {
             .asCharBuffer();
     numbers.add(table);
     return table;
+  }
+
+  /** Stores a merged index in the table that was added last. */
+  private void put(CharBuffer table, int own, int number) {
+    table.put(own, (char) number);
+    if (number != own) {
+      changed.set(numbers.size() - 1);
+    }
   }
 
   private void assignNumber(Candidate candidate) {
@@ -241,7 +253,7 @@ final class MergedDictionary {
       CharBuffer table = addTable(own.size());
       for (int i = 0; i < own.size(); i++) {
         Candidate candidate = candidates.get(Entry.of(text(own, i)));
-        table.put(i, (char) (candidate == null ? OTHER_NUMBER : candidate.number));
+        put(table, i, candidate == null ? OTHER_NUMBER : candidate.number);
       }
     }
   }
@@ -252,7 +264,12 @@ final class MergedDictionary {
 
   /** Replaces indexes into an input's dictionary with the merged indexes. */
   void renumber(int input, int[] indexes, int count) {
-    CharBuffer table = numbers.get(input);
+    if (changed.get(input)) {
+      renumber(numbers.get(input), indexes, count);
+    }
+  }
+
+  private static void renumber(CharBuffer table, int[] indexes, int count) {
     for (int i = 0; i < count; i++) {
       indexes[i] = table.get(indexes[i]);
     }

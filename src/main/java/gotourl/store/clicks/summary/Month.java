@@ -22,7 +22,13 @@ public record Month(Volume volume, List<StoredClicks> blocks, Progress progress)
   static final int DAY_QUARTERS = 96;
   static final int DAY_SLOTS = 2 * DAY_QUARTERS;
 
-  private static final int QUARTER_MINUTES = 15;
+  /**
+   * Multiplying and shifting by these divides a minute of the month by 15. Unlike a division, the
+   * JIT can vectorize that.
+   */
+  private static final int QUARTER_FACTOR = 34_953;
+
+  private static final int QUARTER_SHIFT = 19;
 
   /** Reads one number per row of a block. */
   interface Reader {
@@ -86,7 +92,7 @@ public record Month(Volume volume, List<StoredClicks> blocks, Progress progress)
 
   private static void toSlots(int[] minutes, int[] bots, int count) {
     for (int i = 0; i < count; i++) {
-      minutes[i] = minutes[i] / QUARTER_MINUTES << 1 | bots[i];
+      minutes[i] = (minutes[i] * QUARTER_FACTOR >>> QUARTER_SHIFT) << 1 | bots[i];
     }
   }
 }

@@ -91,19 +91,19 @@ public final class SummaryWriter {
     writeSection(ByteBuffer.allocate(0));
   }
 
-  /** Writes a section with a block's clicks of one day, unless there are none. */
+  /** Writes a section with a block's clicks of the last day, unless there are none. */
   private void writeClicks(StoredClicks block, int day) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
-      ByteBuffer batch = ByteBuffer.allocate(ClickBlock.BATCH_ROWS * MonthSummary.CLICK_BYTES);
+      byte[] batch = new byte[ClickBlock.BATCH_ROWS * MonthSummary.CLICK_BYTES];
       List<ByteBuffer> pieces = new ArrayList<>();
       var _ =
           month.tryScan(
               block,
               Month.visitors(block),
               (slots, visitors, count) -> {
-                encodeClicks(day, slots, visitors, count, batch.clear());
-                if (batch.flip().hasRemaining()) {
-                  pieces.add(arena.allocate(batch.remaining()).asByteBuffer().put(batch).flip());
+                int bytes = encodeClicks(day, slots, visitors, count, batch);
+                if (bytes > 0) {
+                  pieces.add(arena.allocate(bytes).asByteBuffer().put(0, batch, 0, bytes));
                 }
               });
       if (!pieces.isEmpty()) {
@@ -116,13 +116,21 @@ public final class SummaryWriter {
     }
   }
 
-  private static void encodeClicks(
-      int day, int[] slots, int[] visitors, int count, ByteBuffer out) {
+  /** Encodes the day's clicks that have a visitor ID, and returns the number of bytes. */
+  private static int encodeClicks(int day, int[] slots, int[] visitors, int count, byte[] out) {
+    int at = 0;
     for (int i = 0; i < count; i++) {
-      if (slots[i] / Month.DAY_SLOTS == day && visitors[i] != 0) {
-        out.putInt(visitors[i]).put((byte) (slots[i] - day * Month.DAY_SLOTS));
+      int slot = slots[i] - day * Month.DAY_SLOTS; // No click is on a later day.
+      if (slot >= 0 && visitors[i] != 0) {
+        out[at] = (byte) (visitors[i] >> 24);
+        out[at + 1] = (byte) (visitors[i] >> 16);
+        out[at + 2] = (byte) (visitors[i] >> 8);
+        out[at + 3] = (byte) visitors[i];
+        out[at + 4] = (byte) slot;
+        at += MonthSummary.CLICK_BYTES;
       }
     }
+    return at;
   }
 
   private void writeDimensions(int[] clicksBySlot, TimeSort clicks, long budget)
