@@ -194,6 +194,7 @@ public final class ClickMerger {
   /** Deletes the delta files whose clicks have all been merged into monthly files. */
   private void deleteMerged(List<DeltaFile> merged) throws IOException {
     for (DeltaFile delta : merged) {
+      stop.check();
       boolean isNeeded =
           files.parts().stream().anyMatch(part -> !part.isMerged() && part.through() == delta.to());
       if (!isNeeded) {

@@ -40,6 +40,7 @@ final class FirstClicks {
 
   private static final int MINUTE_SECONDS = 60;
   private static final int DAY_MINUTES = 24 * 60;
+  private static final long DAY_SECONDS = DAY_MINUTES * MINUTE_SECONDS;
 
   /**
    * The first clicks for one column, identified by their index across all inputs.
@@ -110,6 +111,11 @@ final class FirstClicks {
 
   private void findChangedDays(MergeInput input) throws InterruptedIOException {
     if (input.isMarked() && input.dropped().isEmpty()) {
+      return;
+    }
+    long day = Math.floorDiv(input.block().earliest() - monthStart, DAY_SECONDS);
+    if (day == Math.floorDiv(input.block().latest() - monthStart, DAY_SECONDS)) {
+      changedDays |= 1 << (int) day;
       return;
     }
     for (int from = 0; from < input.block().rows(); from += BATCH_ROWS) {

@@ -51,7 +51,18 @@ final class MergedRows {
   }
 
   /** The ranges to stage, and the position of each of the window's rows among the staged ones. */
-  private record Window(List<Range> ranges, MemorySegment order) {}
+  private record Window(List<Range> ranges, MemorySegment order) {
+
+    /** Returns whether all rows come from one input, so that they need no permutation. */
+    boolean isOrdered() {
+      for (Range range : ranges) {
+        if (range.input != ranges.getFirst().input) {
+          return false;
+        }
+      }
+      return true;
+    }
+  }
 
   private final MergeCursor runs;
   private final int maxRows;
@@ -163,20 +174,23 @@ final class MergedRows {
   }
 
   private void endWindow() {
-    int count = 0;
-    for (Range range : ranges) {
-      staged[range.index] = count;
-      count += range.count;
-    }
-    computeOrder(staged, count);
     int index = (rows - 1) / WINDOW_ROWS;
     if (index == windows.size()) {
       windows.add(new Window(new ArrayList<>(), arena.allocate(JAVA_CHAR, order.length)));
     }
     Window window = windows.get(index);
-    MemorySegment.copy(order, 0, window.order, JAVA_CHAR, 0, count);
     window.ranges.clear();
     window.ranges.addAll(ranges);
+    if (!window.isOrdered()) {
+      int[] starts = staged; // Nothing is staged while windows are filled.
+      int count = 0;
+      for (Range range : ranges) {
+        starts[range.index] = count;
+        count += range.count;
+      }
+      computeOrder(starts, count);
+      MemorySegment.copy(order, 0, window.order, JAVA_CHAR, 0, count);
+    }
     ranges.clear();
     Arrays.fill(latest, null);
   }
@@ -199,6 +213,9 @@ final class MergedRows {
       column.read(range.input, range.from, range.count, batch);
       System.arraycopy(batch.numbers, 0, staged, count, range.count);
       count += range.count;
+    }
+    if (window.isOrdered()) {
+      return staged;
     }
     stop.check();
     MemorySegment.copy(window.order, JAVA_CHAR, 0, order, 0, count);

@@ -180,6 +180,7 @@ final class VolumeWriter {
   }
 
   private void write(ClickColumn column) throws IOException {
+    stop.check();
     if (isAged && !column.isKept()) {
       out.nulls();
       return;
