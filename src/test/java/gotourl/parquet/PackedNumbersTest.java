@@ -3,7 +3,7 @@ package gotourl.parquet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.support.Seed;
-import java.lang.foreign.MemorySegment;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -35,30 +35,26 @@ class PackedNumbersTest {
 
   @Test
   void theFirstNumberTakesTheLowestBitsAndTheLastGroupIsFull() {
-    ByteBuffer out = ByteBuffer.allocate(64).order(ByteOrder.LITTLE_ENDIAN);
-    PackedNumbers.pack(new int[] {1, 2, 3}, 3, 4, out);
-    assertThat(Arrays.copyOf(out.array(), out.position())).containsExactly(0x21, 0x03, 0, 0);
+    ByteBuffer packed = PackedNumbers.pack(new int[] {1, 2, 3}, 3, 4, Arena.ofAuto());
+    assertThat(packed).isEqualTo(ByteBuffer.wrap(new byte[] {0x21, 0x03, 0, 0}));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 4, 8, 16, 32})
   void anyRangeOfNumbersIsReadAsItWasWritten(int width) {
     Random random = new Random(Seed.next("PackedNumbersTest"));
-    int[] numbers = random.ints(1_000).map(each -> each >>> (Integer.SIZE - width)).toArray();
-    ByteBuffer out =
-        ByteBuffer.allocate(PackedNumbers.bytes(numbers.length, width))
-            .order(ByteOrder.LITTLE_ENDIAN);
-    PackedNumbers.pack(numbers, numbers.length, width, out);
-    assertThat(out.hasRemaining()).isFalse();
-    MemorySegment file = MemorySegment.ofArray(out.array());
-    int[] into = new int[numbers.length];
-    byte[] buffer = new byte[numbers.length + 1];
-    for (int i = 0; i < 1_000; i++) {
-      int from = random.nextInt(numbers.length);
-      int count = random.nextInt(numbers.length - from + 1);
-      PackedNumbers.unpack(file, 0, width, from, count, into, buffer);
-      assertThat(Arrays.copyOf(into, count))
-          .isEqualTo(Arrays.copyOfRange(numbers, from, from + count));
+    Scratch scratch = new Scratch();
+    for (int size = 1; size <= 200; size++) {
+      int[] numbers = random.ints(size).map(each -> each >>> (Integer.SIZE - width)).toArray();
+      ByteBuffer packed = PackedNumbers.pack(numbers.clone(), size, width, Arena.ofAuto());
+      assertThat(packed.remaining()).isEqualTo(PackedNumbers.bytes(size, width));
+      PackedReader reader = PackedReader.of(packed.order(ByteOrder.LITTLE_ENDIAN), width);
+      for (int i = 0; i < 20; i++) {
+        int from = random.nextInt(size);
+        int[] into = new int[random.nextInt(size - from + 1)];
+        reader.read(from, into.length, into, scratch);
+        assertThat(into).isEqualTo(Arrays.copyOfRange(numbers, from, from + into.length));
+      }
     }
   }
 }

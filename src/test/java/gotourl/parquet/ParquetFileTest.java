@@ -55,7 +55,11 @@ class ParquetFileTest {
     counts[0] = rows - keys + 1;
     writer.sorted(IntStream.range(5, 5 + keys).asLongStream().toArray(), counts, keys);
     int[] numbers = IntStream.range(0, rows).map(row -> row % 3).toArray();
-    writer.numbers(numbers, Dictionary.longs(new long[] {1_000, 2_000, 3_000}, 3), 1_000, 3_000);
+    writer.numbers(
+        (from, count) -> Arrays.copyOfRange(numbers, from, from + count),
+        Dictionary.steps(1_000, 1_000, 3),
+        1_000,
+        3_000);
     writer.numbers(numbers, Dictionary.texts(List.of("", "é\"\uD83D\uDE00", "c")));
     if (isFull) {
       writer.numbers(numbers, Dictionary.integers(60));
@@ -78,7 +82,7 @@ class ParquetFileTest {
 
   private static int[] values(RowGroup group, int column) {
     int[] values = new int[group.rows()];
-    group.column(column).read(0, values.length, values, new byte[values.length + 1]);
+    group.column(column).read(0, values.length, values, new Scratch());
     return values;
   }
 

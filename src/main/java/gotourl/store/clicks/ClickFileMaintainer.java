@@ -38,8 +38,8 @@ final class ClickFileMaintainer {
   private static final Duration MAX_MERGE_INTERVAL = Duration.ofDays(1);
 
   /**
-   * The time added to the merge interval for each click in the month. A merge takes about 1 µs of
-   * CPU time per click, so this limits merging to 0.1% of a core.
+   * The time added to the merge interval for each click in the month. A merge takes less than 1 µs
+   * of CPU time per click, so this limits merging to 0.1% of a core.
    */
   private static final Duration MERGE_INTERVAL_PER_CLICK = Duration.ofMillis(1);
 

@@ -18,7 +18,7 @@ public final class ClickSorter {
 
   private static final int RADIX = 1 << DIGIT_BITS;
 
-  private final Progress progress;
+  private final ProgressCheck progress;
   private int rows;
 
   /** The current digit of each row. */
@@ -29,7 +29,7 @@ public final class ClickSorter {
 
   private int[] spare = {};
 
-  public ClickSorter(Progress progress) {
+  public ClickSorter(ProgressCheck progress) {
     this.progress = progress;
   }
 

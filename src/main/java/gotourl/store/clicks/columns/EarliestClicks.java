@@ -42,7 +42,7 @@ public final class EarliestClicks {
     void accept(long[] values, int count);
   }
 
-  private final Progress progress;
+  private final ProgressCheck progress;
 
   /** A key and a value for each slot. Values have 1 added, so that 0 can mark a free slot. */
   private final LongBuffer table;
@@ -73,7 +73,7 @@ public final class EarliestClicks {
   private long accepted;
 
   /** Creates a table for about this many keys. More keys are allowed, but take more passes. */
-  public EarliestClicks(long keys, Arena arena, Progress progress) {
+  public EarliestClicks(long keys, Arena arena, ProgressCheck progress) {
     this.progress = progress;
     this.table =
         arena

@@ -130,10 +130,10 @@ public final class MappedFile {
    * Maps a summary for as long as this file, and returns whether it is valid. The caller must have
    * retained this file.
    */
-  boolean tryOpenSummary(Volume volume, Disk.Reader reader) throws IOException {
+  boolean tryOpenSummary(Volume volume, Disk.Reader reader, StopSignal stop) throws IOException {
     if (reader.size() <= Integer.MAX_VALUE) {
       ByteBuffer mapped = reader.map(reader.size(), arena).asByteBuffer();
-      summary = MonthSummary.read(volume, checksum(), mapped).orElse(null);
+      summary = MonthSummary.read(volume, checksum(), mapped, stop::check).orElse(null);
     }
     return summary != null;
   }

@@ -58,7 +58,7 @@ final class SummaryFiles {
     Disk disk = files.directories().of(part.volume());
     if (disk.list().contains(name(part.volume()))) {
       try (Disk.Reader reader = disk.open(name(part.volume()))) {
-        if (part.file().tryOpenSummary(part.volume(), reader)) {
+        if (part.file().tryOpenSummary(part.volume(), reader, stop)) {
           return true;
         }
       }

@@ -4,7 +4,7 @@ import gotourl.click.Click;
 import gotourl.store.clicks.columns.ClickBlock;
 import gotourl.store.clicks.columns.ClickBlock.Batch;
 import gotourl.store.clicks.columns.ClickColumn;
-import gotourl.store.clicks.columns.Progress;
+import gotourl.store.clicks.columns.ProgressCheck;
 import gotourl.store.clicks.columns.StoredClicks;
 import gotourl.store.clicks.columns.Volume;
 import java.io.InterruptedIOException;
@@ -17,7 +17,7 @@ import java.util.function.Function;
  *
  * @param blocks the row groups of the monthly file
  */
-public record Month(Volume volume, List<StoredClicks> blocks, Progress progress) {
+public record Month(Volume volume, List<StoredClicks> blocks, ProgressCheck progress) {
 
   static final int DAY_QUARTERS = 96;
   static final int DAY_SLOTS = 2 * DAY_QUARTERS;
@@ -43,6 +43,11 @@ public record Month(Volume volume, List<StoredClicks> blocks, Progress progress)
 
   static int quarters(Volume volume) {
     return (int) ((volume.end() - volume.start()) / Click.QUARTER_HOUR);
+  }
+
+  /** Returns the 15-minute interval of a minute of the month. */
+  static int quarter(int minute) {
+    return (minute * QUARTER_FACTOR) >>> QUARTER_SHIFT;
   }
 
   static int bot(int slot) {
@@ -92,7 +97,7 @@ public record Month(Volume volume, List<StoredClicks> blocks, Progress progress)
 
   private static void toSlots(int[] minutes, int[] bots, int count) {
     for (int i = 0; i < count; i++) {
-      minutes[i] = (minutes[i] * QUARTER_FACTOR >>> QUARTER_SHIFT) << 1 | bots[i];
+      minutes[i] = quarter(minutes[i]) << 1 | bots[i];
     }
   }
 }

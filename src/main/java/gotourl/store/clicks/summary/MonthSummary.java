@@ -7,7 +7,9 @@ import gotourl.click.Click;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
 import gotourl.io.Varint;
+import gotourl.store.clicks.columns.ProgressCheck;
 import gotourl.store.clicks.columns.Volume;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.IntBuffer;
 import java.time.Duration;
@@ -41,6 +43,9 @@ public final class MonthSummary {
 
   /** Increment this with any change to the format or its meaning. Summaries are then rebuilt. */
   private static final int VERSION = 1;
+
+  /** The number of bytes that are verified between two progress checks. */
+  private static final int CHECKED_BYTES = 256 << 10;
 
   private static final long DAY = Duration.ofDays(1).toSeconds();
 
@@ -89,14 +94,19 @@ public final class MonthSummary {
    * Reads a summary. Returns empty if it is damaged, or does not match this version and the monthly
    * file's checksum.
    */
-  public static Optional<MonthSummary> read(Volume volume, long checksum, ByteBuffer file) {
+  public static Optional<MonthSummary> read(
+      Volume volume, long checksum, ByteBuffer file, ProgressCheck progress)
+      throws InterruptedIOException {
     ByteBuffer head = head(checksum);
     int end = file.limit() - Integer.BYTES;
     if (end < head.limit() || !file.slice(0, head.limit()).equals(head)) {
       return Optional.empty();
     }
     CRC32C crc = new CRC32C();
-    crc.update(file.slice(0, end));
+    for (ByteBuffer rest = file.slice(0, end); rest.hasRemaining(); ) {
+      progress.check();
+      crc.update(take(rest, Math.min(CHECKED_BYTES, rest.remaining())));
+    }
     return (int) crc.getValue() == file.getInt(end)
         ? Optional.of(
             new MonthSummary(volume, file.slice(head.limit(), end - head.limit()), file.limit()))

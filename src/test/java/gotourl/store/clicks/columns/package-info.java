@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.store.clicks.columns;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.store.clicks.file;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.store.clicks.summary;
+
+import org.jspecify.annotations.NullMarked;
