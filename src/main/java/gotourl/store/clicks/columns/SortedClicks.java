@@ -1,13 +1,8 @@
 package gotourl.store.clicks.columns;
 
 import gotourl.click.ClickFilter;
-import gotourl.click.Orphan;
 import gotourl.click.Periods;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.LongStream;
 
 /**
  * A view of recent clicks sorted by link and then by arrival, ready to be written to a file. Not
@@ -15,60 +10,25 @@ import java.util.stream.LongStream;
  */
 public final class SortedClicks implements ClickBlock {
 
-  /** The number of low bits of a sort key that hold the row. The other bits hold the link. */
-  private static final int ROW_BITS = 24;
+  private final RecentClicks.View clicks;
 
-  private final ClickBlock clicks;
-  private final LinkCursor links;
-
-  /** Maps each sorted row to its row in the underlying block. */
+  /** Lists the rows of the underlying block in sorted order, starting at {@link #offset}. */
   private final int[] order;
 
+  private final int offset;
+  private final int rows;
   private final Batch one = new Batch();
 
-  private SortedClicks(ClickBlock clicks, int[] order) {
+  SortedClicks(RecentClicks.View clicks, int[] order, int offset, int rows) {
     this.clicks = clicks;
-    this.links = clicks.links();
     this.order = order;
-  }
-
-  /** Splits clicks by the monthly file that they belong to, and sorts each group. */
-  public static Map<Volume, SortedClicks> of(RecentClicks.View clicks) {
-    Map<Volume, LongStream.Builder> keys = new TreeMap<>();
-    LinkCursor links = clicks.links();
-    Batch batch = new Batch();
-    long start = 0;
-    long end = 0;
-    boolean isOrphan = false;
-    LongStream.Builder ofVolume = LongStream.builder();
-    for (int row = 0; row < clicks.rows(); row++) {
-      long link = links.at(row);
-      long second = clicks.second(row, batch);
-      if (second < start || second >= end || isOrphan != Orphan.isOrphan(link)) {
-        Volume volume = Volume.of(link, second);
-        start = volume.start();
-        end = volume.end();
-        isOrphan = volume.isOrphans();
-        ofVolume = keys.computeIfAbsent(volume, none -> LongStream.builder());
-      }
-      ofVolume.accept(link << ROW_BITS | row);
-    }
-    Map<Volume, SortedClicks> sorted = new TreeMap<>();
-    keys.forEach((each, rows) -> {
-      long[] ordered = rows.build().toArray();
-      Arrays.sort(ordered);
-      int[] order = new int[ordered.length];
-      for (int i = 0; i < order.length; i++) {
-        order[i] = (int) ordered[i] & (1 << ROW_BITS) - 1;
-      }
-      sorted.put(each, new SortedClicks(clicks, order));
-    });
-    return sorted;
+    this.offset = offset;
+    this.rows = rows;
   }
 
   @Override
   public int rows() {
-    return order.length;
+    return rows;
   }
 
   @Override
@@ -89,7 +49,7 @@ public final class SortedClicks implements ClickBlock {
   @Override
   public void ranges(ClickFilter.Links selected, RangeVisitor visitor) {
     LinkCursor cursor = links();
-    for (int row = 0; row < order.length; ) {
+    for (int row = 0; row < rows; ) {
       int end = cursor.end(row);
       if (selected.has(cursor.at(row))) {
         visitor.visit(row, end);
@@ -103,14 +63,14 @@ public final class SortedClicks implements ClickBlock {
     return new LinkCursor() {
       @Override
       public long at(int row) {
-        return links.at(order[row]);
+        return clicks.link(order[offset + row]);
       }
 
       @Override
       public int end(int row) {
         long link = at(row);
         int end = row + 1;
-        while (end < order.length && at(end) == link) {
+        while (end < rows && at(end) == link) {
           end++;
         }
         return end;
@@ -123,22 +83,25 @@ public final class SortedClicks implements ClickBlock {
     PeriodReader reader = clicks.periods(periods);
     return (from, count, batch) -> {
       for (int i = 0; i < count; i++) {
-        reader.read(order[from + i], 1, one);
+        reader.read(order[offset + from + i], 1, one);
         batch.numbers[i] = one.numbers[0];
       }
     };
   }
 
   @Override
+  public void readMinutes(long start, int from, int count, Batch batch) {
+    clicks.gatherMinutes(start, order, offset + from, count, batch.numbers);
+  }
+
+  @Override
   public long second(int row, Batch batch) {
-    return clicks.second(order[row], batch);
+    return clicks.second(order[offset + row], batch);
   }
 
   @Override
   public void read(ClickColumn column, int from, int count, Batch batch) {
-    for (int i = 0; i < count; i++) {
-      batch.numbers[i] = clicks.value(column, order[from + i], one);
-    }
+    clicks.gather(column, order, offset + from, count, batch.numbers);
   }
 
   @Override

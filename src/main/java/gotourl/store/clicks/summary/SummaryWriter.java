@@ -2,14 +2,13 @@ package gotourl.store.clicks.summary;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
-import gotourl.store.clicks.columns.ClickBlock.Batch;
-import gotourl.store.clicks.columns.ClickColumn;
+import gotourl.store.clicks.columns.ClickBlock;
 import gotourl.store.clicks.columns.StoredClicks;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,12 +59,11 @@ public final class SummaryWriter {
     writer.write(MonthSummary.head(checksum));
     QuarterCounts counts = QuarterCounts.of(month);
     try (Arena arena = Arena.ofConfined()) {
-      TimeSort clicks =
-          new TimeSort(month, counts.clicks(Audience.PEOPLE), counts.clicks(Audience.BOTS), arena);
+      TimeSort clicks = new TimeSort(month, counts.clicksBySlot(), arena);
       counts.countLastClicks(clicks);
       writer.write(counts.encode());
       writer.writeLastDay(clicks);
-      writer.writeDimensions(clicks, budget);
+      writer.writeDimensions(counts.clicksBySlot(), clicks, budget);
     }
     out.write(ByteBuffer.allocate(Integer.BYTES).putInt(0, (int) writer.crc.getValue()));
   }
@@ -87,34 +85,60 @@ public final class SummaryWriter {
             .max()
             .orElse(0);
     write(ByteBuffer.allocate(Byte.BYTES).put(0, (byte) day));
-    Batch visitors = new Batch();
     for (StoredClicks block : month.blocks()) {
-      ByteBuffer entries =
-          ByteBuffer.allocate(
-              (int) Math.min(block.rows(), clicks.clicks(day, day + 1)) * MonthSummary.CLICK_BYTES);
-      month.scan(
-          block,
-          (from, count, quarterOf, bots) -> {
-            block.read(ClickColumn.VISITOR, from, count, visitors);
-            for (int i = 0; i < count; i++) {
-              if (quarterOf[i] / Month.DAY_QUARTERS == day && visitors.numbers[i] != 0) {
-                entries
-                    .putInt(visitors.numbers[i])
-                    .put((byte) (quarterOf[i] % Month.DAY_QUARTERS << 1 | bots[i]));
-              }
-            }
-          });
-      if (entries.flip().hasRemaining()) {
-        writeSection(entries);
-      }
+      writeClicks(block, day);
     }
     writeSection(ByteBuffer.allocate(0));
   }
 
-  private void writeDimensions(TimeSort clicks, long budget) throws IOException {
+  /** Writes a section with a block's clicks of the last day, unless there are none. */
+  private void writeClicks(StoredClicks block, int day) throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      byte[] batch = new byte[ClickBlock.BATCH_ROWS * MonthSummary.CLICK_BYTES];
+      List<ByteBuffer> pieces = new ArrayList<>();
+      var _ =
+          month.tryScan(
+              block,
+              Month.visitors(block),
+              (slots, visitors, count) -> {
+                int bytes = encodeClicks(day, slots, visitors, count, batch);
+                if (bytes > 0) {
+                  pieces.add(arena.allocate(bytes).asByteBuffer().put(0, batch, 0, bytes));
+                }
+              });
+      if (!pieces.isEmpty()) {
+        int bytes = pieces.stream().mapToInt(ByteBuffer::remaining).sum();
+        write(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes));
+        for (ByteBuffer piece : pieces) {
+          write(piece);
+        }
+      }
+    }
+  }
+
+  /** Encodes the day's clicks that have a visitor ID, and returns the number of bytes. */
+  private static int encodeClicks(int day, int[] slots, int[] visitors, int count, byte[] out) {
+    int at = 0;
+    for (int i = 0; i < count; i++) {
+      int slot = slots[i] - day * Month.DAY_SLOTS; // No click is on a later day.
+      if (slot >= 0 && visitors[i] != 0) {
+        out[at] = (byte) (visitors[i] >> 24);
+        out[at + 1] = (byte) (visitors[i] >> 16);
+        out[at + 2] = (byte) (visitors[i] >> 8);
+        out[at + 3] = (byte) visitors[i];
+        out[at + 4] = (byte) slot;
+        at += MonthSummary.CLICK_BYTES;
+      }
+    }
+    return at;
+  }
+
+  private void writeDimensions(int[] clicksBySlot, TimeSort clicks, long budget)
+      throws IOException {
     long left = budget;
     for (Dimension dimension : DIMENSIONS) {
-      DimensionTally tally = new DimensionTally(dimension, Math.min(budget / 3, MAX_LISTS_BYTES));
+      DimensionTally tally =
+          new DimensionTally(month, clicksBySlot, dimension, Math.min(budget / 3, MAX_LISTS_BYTES));
       if (tally.tryCount(clicks)) {
         left -= write(dimension, tally, left);
       }
