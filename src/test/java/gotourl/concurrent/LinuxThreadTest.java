@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LinuxThreadTest {
 
   private static final Set<String> PATIENT =
-      Set.of("goto-scan", "goto-maintenanc", "goto-clicks-fil");
+      Set.of("goto-scan", "goto-maintenanc", "goto-clicks-fil", "goto-clicks-flu");
 
   private static final int MAX_LOOKS = 2_000;
 

@@ -72,6 +72,7 @@ class FatalErrorTest {
               "goto-clicks",
               "goto-clicks-sync",
               "goto-clicks-files",
+              "goto-clicks-flush",
               "goto-clean-up",
               "goto-access-log",
               "goto-blocklist",

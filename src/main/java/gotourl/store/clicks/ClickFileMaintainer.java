@@ -3,7 +3,6 @@ package gotourl.store.clicks;
 import gotourl.click.ClickFilter;
 import gotourl.click.Periods;
 import gotourl.store.clicks.columns.DamagedClicksException;
-import gotourl.store.clicks.columns.RecentClicks;
 import gotourl.store.clicks.columns.StoredClicks.TotalVisitor;
 import gotourl.store.clicks.columns.Volume;
 import gotourl.store.clicks.file.ClickFiles;
@@ -55,6 +54,7 @@ final class ClickFileMaintainer {
   private final ClickIntake intake;
   private final ClickFiles files;
   private final ClickMerger merger;
+  private final ClickFlusher flusher;
   private final ClickJournal journal;
   private final int fullDays;
   private final InstantSource clock;
@@ -65,7 +65,7 @@ final class ClickFileMaintainer {
 
   private Instant merged;
   private boolean isClockTrusted;
-  private boolean isClean;
+
   private @Nullable LocalDate aged;
   private @Nullable Instant failed;
   private boolean isFailing;
@@ -80,6 +80,7 @@ final class ClickFileMaintainer {
     this.intake = intake;
     this.files = files;
     this.merger = new ClickMerger(files);
+    this.flusher = new ClickFlusher(intake, files, merger, journal);
     this.journal = journal;
     this.fullDays = fullDays;
     this.clock = clock;
@@ -92,8 +93,7 @@ final class ClickFileMaintainer {
   /** Runs the maintenance that is due. Returns false if it failed. */
   synchronized boolean workOnce() {
     try {
-      cleanUp();
-      seal();
+      var _ = flusher.flush();
       isClockTrusted = clockCheck.checkClock();
       if (!isBackingOff()) {
         mergeAndReduce();
@@ -120,22 +120,17 @@ final class ClickFileMaintainer {
     }
   }
 
-  /** Deletes files left by a crash. This is deferred so that startup needs no writable disk. */
-  private void cleanUp() throws IOException {
-    if (!isClean) {
-      merger.cleanUp();
-      journal.deleteBefore(files.sealed());
-      isClean = true;
-    }
-  }
-
-  private void seal() throws IOException {
-    for (RecentClicks oldest = intake.oldestWaiting();
-        oldest != null;
-        oldest = intake.oldestWaiting()) {
-      merger.seal(oldest);
-      intake.sealed();
-      journal.deleteBefore(files.sealed());
+  /**
+   * Flushes full blocks, even while another thread is merging or purging. Returns false if that
+   * failed. {@link #workOnce} reports such a failure when it meets it too.
+   */
+  boolean flushOnce() {
+    try {
+      var _ = flusher.flush();
+      return true;
+    } catch (IOException | RuntimeException | InternalError e) {
+      LOG.log(Level.DEBUG, "cannot flush recent clicks", e);
+      return false;
     }
   }
 
@@ -216,20 +211,25 @@ final class ClickFileMaintainer {
     intake.recordOnce();
   }
 
-  synchronized void mergeAll() throws IOException {
-    merger.checkRunning();
-    intake.sealAll();
-    seal();
-    merger.merge(this::isReduced);
-    merged = clock.instant();
+  void mergeAll() throws IOException {
+    var _ = mergeRecorded();
   }
 
-  /** Deletes the clicks that match a filter from all files. */
+  /** Merges the clicks recorded so far, and returns the position at which they end. */
+  private synchronized long mergeRecorded() throws IOException {
+    merger.checkRunning();
+    intake.sealAll();
+    long through = flusher.flush();
+    merger.merge(through, this::isReduced);
+    merged = clock.instant();
+    return through;
+  }
+
+  /** Deletes the clicks that match a filter and were recorded before this call from all files. */
   synchronized void purge(ClickFilter filter, TotalVisitor deleted) throws IOException {
-    mergeAll();
-    merger.purge(filter, Periods.one(filter.from(), filter.until()), deleted);
+    merger.purge(mergeRecorded(), filter, Periods.one(filter.from(), filter.until()), deleted);
     intake.writeNow();
-    journal.deleteBefore(files.sealed());
+    flusher.trimJournal();
     journal.sync();
   }
 }

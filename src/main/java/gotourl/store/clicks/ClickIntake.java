@@ -12,6 +12,7 @@ import gotourl.store.clicks.journal.JournalContent;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.lang.ref.WeakReference;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -56,6 +57,9 @@ final class ClickIntake implements ClickRings.Reader {
 
   /** The full blocks of clicks that are waiting to be flushed, oldest first. */
   private final Deque<RecentClicks> waiting = new ArrayDeque<>();
+
+  /** The block that was flushed last. The reference is weak, so that an idle server frees it. */
+  private WeakReference<RecentClicks> flushed = new WeakReference<>(null);
 
   private final OverflowCounts overflowCounts = new OverflowCounts();
   private boolean isFailing;
@@ -178,7 +182,9 @@ final class ClickIntake implements ClickRings.Reader {
     if (click.hasOptedOut()) {
       untracked.incrementAndGet();
     }
-    add(details(click));
+    if (!add(details(click)) && !click.hasOptedOut()) {
+      overflowed.incrementAndGet();
+    }
   }
 
   /** Extracts a click's details. A parser bug must not stop click counting or flood the log. */
@@ -230,14 +236,19 @@ final class ClickIntake implements ClickRings.Reader {
     return waiting.size() > MAX_WAITING / 2;
   }
 
-  private void add(Click click) {
+  /**
+   * Adds a click. Returns false if it was only counted, because there is no space for its details.
+   */
+  private boolean add(Click click) {
     listener.clicked(click.link(), click.isBot());
     recorded.incrementAndGet();
-    if (tryMakeSpace()) {
+    boolean hasSpace = tryMakeSpace();
+    if (hasSpace) {
       recent.add(click);
     } else {
       overflowCounts.add(click);
     }
+    return hasSpace;
   }
 
   /** Starts a new block if the current one is full. Returns false if the flush queue is full. */
@@ -256,7 +267,9 @@ final class ClickIntake implements ClickRings.Reader {
   private void startNextBlock() {
     write();
     waiting.add(recent);
-    recent = new RecentClicks(end());
+    RecentClicks old = flushed.get();
+    flushed.clear();
+    recent = old == null ? new RecentClicks(end()) : old.recycle(end());
     listener.blockStarted(recent);
     if (!isFailing) {
       try {
@@ -325,9 +338,9 @@ final class ClickIntake implements ClickRings.Reader {
     return waiting.peek();
   }
 
-  /** Releases the oldest full block after it has been written to a file. */
+  /** Releases the oldest full block after a file has replaced it for all new queries. */
   synchronized void sealed() {
-    waiting.remove();
+    flushed = new WeakReference<>(waiting.remove());
   }
 
   /** Releases all full blocks before this position, which the caller has made durable. */

@@ -16,7 +16,7 @@ import gotourl.click.RecordedClick;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import gotourl.concurrent.BackgroundLoop;
-import gotourl.concurrent.LinuxThread;
+import gotourl.concurrent.TimeSlices;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
 import gotourl.store.clicks.columns.DamagedClicksException;
@@ -72,6 +72,7 @@ public final class EmbeddedClicks implements ServerClicks {
   private final ClickFileMaintainer maintainer;
   private final ClickRecording recording;
   private final BackgroundLoop maintenance = new BackgroundLoop();
+  private final BackgroundLoop flushing = new BackgroundLoop();
   private final boolean isReadOnly;
   private volatile boolean closing;
 
@@ -182,6 +183,7 @@ public final class EmbeddedClicks implements ServerClicks {
     recording.start();
     maintenance.start(
         ClickRecording.thread("goto-clicks-files", () -> maintainFiles(housekeeping)));
+    flushing.start(ClickRecording.thread("goto-clicks-flush", this::flushFiles));
   }
 
   /** Syncs the journal. Does nothing while the disk is unwritable. */
@@ -198,11 +200,18 @@ public final class EmbeddedClicks implements ServerClicks {
   }
 
   private void maintainFiles(Runnable housekeeping) {
-    LinuxThread.beNice();
+    TimeSlices.enterBackground();
     while (!closing) {
       runHousekeeping(housekeeping);
       boolean succeeded = maintainer.workOnce();
       LockSupport.parkNanos(succeeded ? FILES_NANOS : RETRY_NANOS);
+    }
+  }
+
+  private void flushFiles() {
+    TimeSlices.enterBackground();
+    while (!closing) {
+      LockSupport.parkNanos(maintainer.flushOnce() ? FILES_NANOS : RETRY_NANOS);
     }
   }
 
@@ -242,6 +251,7 @@ public final class EmbeddedClicks implements ServerClicks {
       return;
     }
     recording.close();
+    flushing.close();
     maintenance.close();
     maintainer.awaitIdle();
     syncOnce();

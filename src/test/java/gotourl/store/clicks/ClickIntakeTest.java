@@ -126,12 +126,12 @@ class ClickIntakeTest {
     ClickMerger merger = new ClickMerger(files);
     merger.seal(recent);
     merger.stop();
-    assertThatThrownBy(() -> merger.merge(volume -> false))
+    assertThatThrownBy(() -> merger.merge(Long.MAX_VALUE, volume -> false))
         .isInstanceOf(InterruptedIOException.class);
     files.close();
     assertThat(disks.months().list()).isEmpty();
     ClickFiles again = ClickFiles.open(disks.disks().files(), line -> {});
-    new ClickMerger(again).merge(volume -> false);
+    new ClickMerger(again).merge(Long.MAX_VALUE, volume -> false);
     assertThat(disks.months().list()).containsExactly("2026-12.parquet");
     assertThat(disks.pieces().list()).isEmpty();
     again.close();

@@ -3,9 +3,11 @@ package gotourl.store.clicks.columns;
 import gotourl.click.Click;
 import gotourl.click.ClickFilter;
 import gotourl.click.Periods;
+import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,17 +57,6 @@ public final class RecentClicks {
           new int[rows]);
     }
 
-    private void setText(int column, int row, int number) {
-      if (number != 0) {
-        char[] numbers = texts[column];
-        if (numbers == null) {
-          numbers = new char[links.length];
-          texts[column] = numbers;
-        }
-        numbers[row] = (char) number;
-      }
-    }
-
     private int text(int column, int row) {
       char[] numbers = texts[column];
       return numbers == null ? 0 : numbers[row];
@@ -91,12 +82,50 @@ public final class RecentClicks {
           .map(column -> new StringDictionary())
           .toArray(StringDictionary[]::new);
 
-  private volatile Columns columns = Columns.of(INITIAL_ROWS);
+  /** The string columns of an earlier block, which are used once this block needs them. */
+  private final char[] @Nullable [] spareTexts;
+
+  /** The number of open queries that may read this block. */
+  private final AtomicInteger readers = new AtomicInteger();
+
+  private volatile Columns columns;
   private volatile int size;
   private boolean areTextsFull;
 
   public RecentClicks(long position) {
+    this(position, Columns.of(INITIAL_ROWS), new char[ClickColumn.TEXTS.size()][]);
+  }
+
+  private RecentClicks(long position, Columns columns, char[] @Nullable [] spareTexts) {
     this.position = position;
+    this.columns = columns;
+    this.spareTexts = spareTexts;
+  }
+
+  /**
+   * Returns an empty block that reuses this block's arrays, unless they are small or a query is
+   * still reading them. New arrays would all reach the old generation, and cause a full garbage
+   * collection every few blocks. The caller must ensure that no new reader can find this block.
+   */
+  public RecentClicks recycle(long newPosition) {
+    Columns old = columns;
+    if (old.links.length < MAX_ROWS || readers.get() > 0) {
+      return new RecentClicks(newPosition);
+    }
+    char[][] texts = new char[old.texts.length][];
+    return new RecentClicks(
+        newPosition,
+        new Columns(old.links, old.seconds, old.targets, old.flags, texts, old.visitors),
+        old.texts);
+  }
+
+  /** Prevents the block from being {@linkplain #recycle recycled} until {@link #release}. */
+  public void retain() {
+    readers.incrementAndGet();
+  }
+
+  public void release() {
+    readers.decrementAndGet();
   }
 
   /** Returns the number of clicks that were recorded before this block. */
@@ -146,7 +175,7 @@ public final class RecentClicks {
     for (int i = 0; i < tables.length; i++) {
       int known = tables[i].size();
       int number = tables[i].number(ClickColumn.TEXTS.get(i).text(click));
-      now.setText(i, row, number);
+      setText(now, i, row, number);
       hasNewText |= number == known;
     }
     if (hasNewText) {
@@ -154,6 +183,19 @@ public final class RecentClicks {
     }
     now.visitors[row] = click.visitor();
     size = row + 1;
+  }
+
+  private void setText(Columns now, int column, int row, int number) {
+    char[] numbers = now.texts[column];
+    if (numbers == null && number != 0) {
+      numbers = spareTexts[column] == null ? new char[now.links.length] : spareTexts[column];
+      Arrays.fill(numbers, 0, row, (char) 0);
+      VarHandle.releaseFence(); // A reader that sees the array must also see these zeros.
+      now.texts[column] = numbers;
+    }
+    if (numbers != null) {
+      numbers[row] = (char) number;
+    }
   }
 
   public View view() {

@@ -211,10 +211,15 @@ public final class ClickFiles implements AutoCloseable {
   public synchronized ClickSnapshot snapshot() {
     List<Part> seen = List.copyOf(parts);
     seen.forEach(part -> part.file().retain());
+    List<RecentClicks> blocks = List.copyOf(recent);
+    blocks.forEach(RecentClicks::retain);
     return new ClickSnapshot(
         seen,
-        recent.stream().map(RecentClicks::view).toList(),
-        () -> seen.forEach(part -> part.file().release()));
+        blocks.stream().map(RecentClicks::view).toList(),
+        () -> {
+          blocks.forEach(RecentClicks::release);
+          seen.forEach(part -> part.file().release());
+        });
   }
 
   /** Stops using a damaged file, and passes each link's lost clicks to {@code lost}. */
@@ -271,10 +276,10 @@ public final class ClickFiles implements AutoCloseable {
             .sum());
   }
 
-  /** Returns the undamaged monthly files that still have clicks waiting in delta files. */
-  synchronized Set<Volume> unmerged() {
+  /** Returns the undamaged monthly files that have clicks in delta files up to this position. */
+  synchronized Set<Volume> unmerged(long through) {
     return parts.stream()
-        .filter(this::canBeMerged)
+        .filter(part -> canBeMerged(part) && part.through() <= through)
         .map(Part::volume)
         .collect(toCollection(TreeSet::new));
   }

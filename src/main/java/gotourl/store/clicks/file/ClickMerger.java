@@ -32,7 +32,8 @@ import java.util.function.Predicate;
  * files (oldest first), and rewrites monthly files to remove deleted clicks and expired details.
  * Files are always replaced by an atomic rename, so other programs may read them at any time.
  *
- * <p>Only {@link #stop} is thread-safe.
+ * <p>One thread may call {@link #seal} while another calls the other methods. Any thread may call
+ * {@link #stop}.
  */
 public final class ClickMerger {
 
@@ -84,14 +85,14 @@ public final class ClickMerger {
   }
 
   /**
-   * Merges all delta files into the monthly files. Click details are omitted from the months that
-   * match {@code isAged}.
+   * Merges the delta files before a position into the monthly files. Click details are omitted from
+   * the months that match {@code isAged}.
    */
-  public void merge(Predicate<Volume> isAged) throws IOException {
-    List<DeltaFile> deltas = files.deltas();
+  public void merge(long end, Predicate<Volume> isAged) throws IOException {
+    List<DeltaFile> deltas = files.deltas().stream().filter(delta -> delta.to() <= end).toList();
     if (!deltas.isEmpty()) {
       long through = deltas.getLast().to();
-      for (Volume volume : files.unmerged()) {
+      for (Volume volume : files.unmerged(through)) {
         rewrite(volume, through, isAged.test(volume), block -> NONE);
       }
       deleteMerged(deltas);
@@ -112,13 +113,18 @@ public final class ClickMerger {
   }
 
   /**
-   * Deletes the matching clicks. All delta files must have been merged first.
+   * Deletes the matching clicks before a position, up to which the delta files must have been
+   * merged.
    *
    * @param periods the time range to delete, in whole minutes
    * @param deleted receives the number of clicks deleted from each link
    */
-  public void purge(ClickFilter filter, Periods periods, TotalVisitor deleted) throws IOException {
+  public void purge(long end, ClickFilter filter, Periods periods, TotalVisitor deleted)
+      throws IOException {
     for (Part part : files.parts()) {
+      if (part.through() > end) {
+        continue;
+      }
       Map<ClickBlock, BitSet> rows = new HashMap<>();
       part.blocks().forEach(block -> rows.put(block, ClickExport.rows(block, filter, periods)));
       if (rows.values().stream().anyMatch(each -> !each.isEmpty())) {

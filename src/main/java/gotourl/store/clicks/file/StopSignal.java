@@ -1,5 +1,6 @@
 package gotourl.store.clicks.file;
 
+import gotourl.concurrent.TimeSlices;
 import java.io.InterruptedIOException;
 import java.util.function.BooleanSupplier;
 
@@ -21,8 +22,12 @@ final class StopSignal {
     isStopped = true;
   }
 
-  /** Throws if the operation must stop. Incomplete files are then deleted. */
+  /**
+   * Throws if the operation must stop. Incomplete files are then deleted. Operations call this
+   * after each short step, so it also lets waiting threads run.
+   */
   void check() throws InterruptedIOException {
+    TimeSlices.yieldIfDue();
     if (isStopped) {
       throw new InterruptedIOException("the server is shutting down");
     }
