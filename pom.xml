@@ -412,6 +412,7 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
                   </excludes>
                 </filter>
@@ -441,12 +442,39 @@
                   </includes>
                 </filter>
                 <filter>
-                  <!-- Drops 10 MB of locale, currency, collation and line break data. Host names need only the data in
-                       the parent directory. -->
+                  <!-- Keeps only what international host names need, because every start reads the jar's directory
+                       and holds it in memory. PackedIcuTest checks that nothing is missing. -->
                   <artifact>com.ibm.icu:icu4j</artifact>
-                  <excludes>
-                    <exclude>com/ibm/icu/impl/data/icudata/*/*</exclude>
-                  </excludes>
+                  <includes>
+                    <include>com/ibm/icu/ICUConfig.properties</include>
+                    <include>com/ibm/icu/impl/data/icudata/ubidi.icu</include>
+                    <include>com/ibm/icu/impl/data/icudata/uprops.icu</include>
+                    <include>com/ibm/icu/impl/data/icudata/uts46.nrm</include>
+                    <include>com/ibm/icu/impl/Cache*</include>
+                    <include>com/ibm/icu/impl/ClassLoaderUtil*</include>
+                    <include>com/ibm/icu/impl/ICUBinary*</include>
+                    <include>com/ibm/icu/impl/ICUConfig*</include>
+                    <include>com/ibm/icu/impl/ICUData*</include>
+                    <include>com/ibm/icu/impl/IllegalIcuArgumentException*</include>
+                    <include>com/ibm/icu/impl/Norm2AllModes*</include>
+                    <include>com/ibm/icu/impl/Normalizer2Impl*</include>
+                    <include>com/ibm/icu/impl/Punycode*</include>
+                    <include>com/ibm/icu/impl/SoftCache*</include>
+                    <include>com/ibm/icu/impl/Trie2*</include>
+                    <include>com/ibm/icu/impl/UBiDiProps*</include>
+                    <include>com/ibm/icu/impl/UCharacterProperty*</include>
+                    <include>com/ibm/icu/impl/UTS46*</include>
+                    <include>com/ibm/icu/lang/IterableOfInt*</include>
+                    <include>com/ibm/icu/lang/UCharacter*</include>
+                    <include>com/ibm/icu/text/IDNA*</include>
+                    <include>com/ibm/icu/text/Normalizer2*</include>
+                    <include>com/ibm/icu/text/StringPrepParseException*</include>
+                    <include>com/ibm/icu/text/UTF16*</include>
+                    <include>com/ibm/icu/util/CodePoint*</include>
+                    <include>com/ibm/icu/util/ICU*</include>
+                    <include>com/ibm/icu/util/*ValueIterator*</include>
+                    <include>com/ibm/icu/util/VersionInfo*</include>
+                  </includes>
                 </filter>
                 <filter>
                   <!-- Drops the classes that need Bouncy Castle, and the providers for specific certificate authorities,
@@ -469,7 +497,6 @@
                     <exclude>com/datastax/oss/driver/shaded/netty/handler/pcap/**</exclude>
                     <exclude>com/datastax/oss/driver/shaded/netty/handler/traffic/**</exclude>
                     <exclude>com/datastax/oss/driver/shaded/netty/util/collection/**</exclude>
-                    <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/services/**</exclude>
                   </excludes>
                 </filter>
