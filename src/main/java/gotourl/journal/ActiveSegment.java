@@ -23,8 +23,11 @@ final class ActiveSegment {
   private final Mapping mapping = new Mapping();
   private final TailBuffers tails;
 
-  /** Buffers the segment's bytes from {@link #tailStart} onward. */
-  private ByteBuffer tail;
+  /**
+   * Buffers the segment's bytes from {@link #tailStart} onward. It is allocated for the first
+   * batch, because it takes several megabytes and many servers run for a long time without a write.
+   */
+  private @Nullable ByteBuffer tail;
 
   private int tailStart = SegmentHeader.BYTES;
 
@@ -52,8 +55,7 @@ final class ActiveSegment {
     this.segments = segments;
     this.ordinal = ordinal;
     this.tails = tails;
-    this.tail = tails.next();
-    segments.set(ordinal, new SegmentView(header, mapping, SegmentView.EMPTY, tailStart, tail));
+    publish(SegmentView.EMPTY, SegmentView.EMPTY);
   }
 
   /** Creates the file durably: writes and syncs it, renames it, and syncs the directory. */
@@ -89,7 +91,15 @@ final class ActiveSegment {
 
   /** Returns the buffer that batches are appended to. */
   ByteBuffer tail() {
+    if (tail == null) {
+      tail = tails.next();
+      publish(SegmentView.EMPTY, tail);
+    }
     return tail;
+  }
+
+  private void publish(ByteBuffer mapped, ByteBuffer buffered) {
+    segments.set(ordinal, new SegmentView(header, mapping, mapped, tailStart, buffered));
   }
 
   /**
@@ -104,14 +114,14 @@ final class ActiveSegment {
     ByteBuffer mapped = mapping.map(disk, header.fileName(), mappedEnd);
     tail = tails.next();
     tailStart = mappedEnd;
-    segments.set(ordinal, new SegmentView(header, mapping, mapped, mappedEnd, tail));
+    publish(mapped, tail);
   }
 
   /** Appends the buffer's unwritten bytes to the file. */
   void write(int newLastCheck) throws IOException {
     int written = Math.toIntExact(end - tailStart);
-    int count = tail.position() - written;
-    file.append(tail.slice(written, count));
+    int count = tail().position() - written;
+    file.append(tail().slice(written, count));
     end += count;
     lastCheck = newLastCheck;
   }

@@ -25,6 +25,7 @@ final class SegmentView {
   private final int mappedEnd;
 
   private final ByteBuffer tail;
+  private final boolean isSealed;
 
   /**
    * Creates a view of a segment.
@@ -42,12 +43,13 @@ final class SegmentView {
     this.mapping = mapping;
     this.mapped = mapped.order(ByteOrder.LITTLE_ENDIAN);
     this.mappedEnd = mappedEnd;
+    this.isSealed = tail == null;
     this.tail = tail == null ? EMPTY : tail.duplicate().clear().order(ByteOrder.LITTLE_ENDIAN);
   }
 
   /** Returns whether the whole segment is mapped, with no bytes left in a write buffer. */
   boolean isSealed() {
-    return !tail.hasRemaining();
+    return isSealed;
   }
 
   SegmentHeader header() {
