@@ -12,7 +12,8 @@ public final class Version {
 
   /** Returns the version and commit from {@code packaging/version}, if running from a JAR. */
   public static Optional<String> packaged() {
-    try (InputStream in = Version.class.getResourceAsStream("version")) {
+    try (InputStream in =
+        Version.class.getModule().getResourceAsStream("gotourl/console/version")) {
       return in == null
           ? Optional.ofNullable(Version.class.getPackage().getImplementationVersion())
           : Optional.of(new String(in.readAllBytes(), StandardCharsets.US_ASCII).strip());

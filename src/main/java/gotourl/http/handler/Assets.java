@@ -26,6 +26,8 @@ final class Assets {
   static final String SCRIPT = "text/javascript; charset=utf-8";
   static final String SVG = "image/svg+xml";
 
+  private static final String DIRECTORY = "/gotourl/http/handler/";
+
   private final Map<String, Asset> byPath;
 
   Assets() {
@@ -119,7 +121,9 @@ final class Assets {
   }
 
   static byte[] bytes(String name) {
-    try (InputStream in = Assets.class.getResourceAsStream(name)) {
+    String path = name.startsWith("/") ? name : DIRECTORY + name;
+    // Class.getResourceAsStream would search all of the JDK's modules first.
+    try (InputStream in = Assets.class.getModule().getResourceAsStream(path)) {
       if (in == null) {
         throw new IllegalStateException("missing resource: " + name);
       }

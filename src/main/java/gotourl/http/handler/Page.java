@@ -8,6 +8,7 @@ import gotourl.http.message.Status;
 import gotourl.text.Html;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An HTML page of the server: a template from the resources, in a small subset of Mustache. Every
@@ -31,17 +32,29 @@ public final class Page {
 
   private static final String SITE = "site";
 
-  private final String template;
+  private final String file;
   private final String siteName;
 
-  private Page(String template, String siteName) {
-    this.template = template;
+  /** Read on first use, to speed up startup. Threads that race to read it get the same text. */
+  private volatile @Nullable String template;
+
+  private Page(String file, String siteName) {
+    this.file = file;
     this.siteName = siteName;
   }
 
-  /** Loads the template of this name into the layout that all pages share. */
-  static Page of(String name, String siteName) {
-    return new Page(read("frame.html").replace("<!-- main -->", read(name)), siteName);
+  /** Returns the page that shows this template file in the layout that all pages share. */
+  static Page of(String file, String siteName) {
+    return new Page(file, siteName);
+  }
+
+  private String template() {
+    String text = template;
+    if (text == null) {
+      text = read("frame.html").replace("<!-- main -->", read(file));
+      template = text;
+    }
+    return text;
   }
 
   private static String read(String name) {
@@ -52,6 +65,7 @@ public final class Page {
   }
 
   String fill(Map<String, String> values) {
+    String template = template();
     StringBuilder html = new StringBuilder(template.length() + 256);
     int at = 0;
     for (int open; (open = template.indexOf("{{", at)) >= 0; ) {

@@ -33,7 +33,7 @@ public final class LetterCaseIndex {
   /** Marks a deleted slot. The value is unambiguous because no entry has the letter case 0. */
   private static final int REMOVED = 1 << LetterCase.BITS;
 
-  private static final VarHandle SLOT = ValueLayout.JAVA_INT.arrayElementVarHandle();
+  private static final VarHandle SLOT = ValueLayout.JAVA_INT.varHandle();
 
   private final AtomicReferenceArray<Shard> shards = new AtomicReferenceArray<>(SHARDS);
   private final AtomicLong bytes = new AtomicLong();
@@ -134,11 +134,11 @@ public final class LetterCaseIndex {
     }
 
     int get(int slot) {
-      return (int) SLOT.getAcquire(slots, 0L, (long) slot);
+      return (int) SLOT.getAcquire(slots, (long) slot * Integer.BYTES);
     }
 
     void set(int slot, int entry) {
-      SLOT.setRelease(slots, 0L, (long) slot, entry);
+      SLOT.setRelease(slots, (long) slot * Integer.BYTES, entry);
     }
 
     int slotOf(int wanted) {
