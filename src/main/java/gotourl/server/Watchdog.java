@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The process halts without an orderly shutdown. A shutdown would need the failed thread or more
  * memory, and it could write a checkpoint of state that is no longer consistent. The next start
  * recovers as it does after {@code kill -9}, so no acknowledged write is lost.
+ *
+ * <p>The thread that watches the heap also runs the {@link HeapTrimmer}.
  */
 public final class Watchdog {
 
@@ -51,6 +53,7 @@ public final class Watchdog {
   private final byte[] lastResort = (outOfMemory + "\n").getBytes(UTF_8);
 
   private final HeapMonitor heap = HeapMonitor.ofProcess();
+  private final HeapTrimmer trimmer = HeapTrimmer.ofProcess();
 
   /** Holds the reserved memory until the process starts to exit. */
   private final AtomicReference<byte @Nullable []> reserve = new AtomicReference<>();
@@ -76,6 +79,7 @@ public final class Watchdog {
 
   private void watchHeap() {
     while (!heap.isExhausted()) {
+      trimmer.trimIfIdle();
       LockSupport.parkNanos(CHECK_NANOS);
     }
     exit(null);
