@@ -9,6 +9,7 @@ import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
+import gotourl.http.api.Api;
 import gotourl.server.AdminSecret;
 import gotourl.server.ServerAssembly;
 import java.io.EOFException;
@@ -20,6 +21,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,16 +30,19 @@ import java.util.Map;
 
 /**
  * A training run for the JVM's ahead-of-time cache. It starts a server, adds links, restarts the
- * server, follows the links, sends unusual requests and runs common commands. The launch script
- * runs it once as the hidden command {@code goto rehearse DIR}, where DIR is an empty temporary
- * directory.
+ * server, follows the links, and sends unusual requests and API calls. The launch script runs it as
+ * the hidden command {@code goto rehearse DIR}, where DIR is an empty temporary directory. {@code
+ * goto rehearse DIR commands} also runs common commands, for the cache that commands use.
  *
- * <p>Keep the number of requests low. Every later start eagerly compiles the methods that were
- * compiled here, which costs time and memory.
+ * <p>Every start loads all classes in its cache, which costs time and memory. The server's training
+ * should therefore cover only what every server uses, and what would delay an event loop if it had
+ * to be loaded from the jar.
  */
 final class AotTraining {
 
   private static final String WORD = "rehearse";
+
+  private static final String WITH_COMMANDS = "commands";
 
   private static final int LINKS = 20;
 
@@ -52,6 +57,7 @@ final class AotTraining {
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(5);
 
+  private static final String OK = "HTTP/1.1 200 ";
   private static final String REDIRECT = "HTTP/1.1 302 ";
 
   private static final List<String> UNUSUAL_REQUESTS =
@@ -91,7 +97,11 @@ final class AotTraining {
   }
 
   static boolean isRequested(String... args) {
-    return args.length == 2 && args[0].equals(WORD);
+    return (args.length == 2 || hasCommands(args)) && args[0].equals(WORD);
+  }
+
+  private static boolean hasCommands(String... args) {
+    return args.length == 3 && args[2].equals(WITH_COMMANDS);
   }
 
   /**
@@ -102,6 +112,9 @@ final class AotTraining {
       AotTraining training = new AotTraining(freePort(), Path.of(args[1]));
       Thread.ofPlatform().daemon().start(AotTraining::haltAfterTimeout);
       training.run(terminal);
+      if (hasCommands(args)) {
+        training.runCommands();
+      }
       return ExitCode.DONE;
     } catch (IOException | CommandException e) {
       terminal.printError(WORD + ": " + e.getMessage());
@@ -135,7 +148,18 @@ final class AotTraining {
     for (String request : UNUSUAL_REQUESTS) {
       exchange(request);
     }
-    runCommands();
+    callApi(keys.getFirst());
+  }
+
+  /** Calls the API, because an event loop builds the route table for the first call. */
+  private void callApi(String code) throws IOException, CommandException {
+    String secret = Files.readString(directory.resolve(AdminSecret.FILE)).strip();
+    try (Socket socket = connect()) {
+      String request =
+          "GET /%s/links/%s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n\r\n"
+              .formatted(Api.ROOT, code, secret);
+      expect(OK, socket, request);
+    }
   }
 
   /** Runs the commands in this process, so that the cache contains their classes. */
@@ -184,15 +208,20 @@ final class AotTraining {
     try (Socket socket = connect()) {
       for (int round = 0; round < ROUNDS; round++) {
         for (String key : keys) {
-          String request = "GET /" + key + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
-          socket.getOutputStream().write(request.getBytes(US_ASCII));
-          String header = header(socket.getInputStream());
-          if (!header.startsWith(REDIRECT)) {
-            throw new CommandException(
-                "expected a redirect, but got " + header.lines().findFirst().orElse("no response"));
-          }
+          expect(REDIRECT, socket, "GET /" + key + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
         }
       }
+    }
+  }
+
+  /** Sends a request, reads the header of the response, and checks how it starts. */
+  private static void expect(String status, Socket socket, String request)
+      throws IOException, CommandException {
+    socket.getOutputStream().write(request.getBytes(US_ASCII));
+    String header = header(socket.getInputStream());
+    if (!header.startsWith(status)) {
+      throw new CommandException(
+          "expected " + status + "but got " + header.lines().findFirst().orElse("no response"));
     }
   }
 
@@ -205,7 +234,6 @@ final class AotTraining {
     }
   }
 
-  /** Reads the header of a response that has no body, such as a redirect. */
   private static String header(InputStream in) throws IOException {
     StringBuilder header = new StringBuilder();
     while (header.indexOf("\r\n\r\n") < 0) {

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The short life of a server that the launch script has the Java machine learn from. */
 @Tag("process")
@@ -16,9 +18,10 @@ class AotTrainingTest {
 
   @TempDir Path dir;
 
-  @Test
-  void itStartsStopsStartsIsAskedAndStopsInOrder() throws Exception {
-    try (GotoProcess rehearsal = GotoProcess.start(dir, "rehearse", "d")) {
+  @ParameterizedTest
+  @CsvSource({"rehearse d, 20 links", "rehearse d commands, 21 links"})
+  void itStartsStopsStartsIsAskedAndStopsInOrder(String words, String links) throws Exception {
+    try (GotoProcess rehearsal = GotoProcess.start(dir, words.split(" ", -1))) {
       assertThat(rehearsal.exitCode()).isZero();
       assertThat(rehearsal.out().all()).hasSize(1).allMatch(line -> line.startsWith("Server "));
       assertThat(rehearsal.err().all().getLast()).endsWith("cli: stopped");
@@ -27,7 +30,7 @@ class AotTrainingTest {
     }
     try (GotoProcess verify = GotoProcess.start(dir, "verify", "-file", "d")) {
       assertThat(verify.exitCode()).isZero();
-      assertThat(verify.out().all().getLast()).contains("21 links");
+      assertThat(verify.out().all().getLast()).contains(links);
     }
   }
 

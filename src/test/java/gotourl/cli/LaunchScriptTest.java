@@ -40,6 +40,8 @@ class LaunchScriptTest {
   /** Of the Java machines of {@link #jdk}. */
   private static final String CACHE = "goto-tree-java-25-T.aot";
 
+  private static final String COMMANDS_CACHE = "goto-tree-commands-java-25-T.aot";
+
   /** For what goes on behind a command, on however busy a machine. */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -61,6 +63,7 @@ class LaunchScriptTest {
     age(house.resolve("pom.xml"), 100);
     age(house.resolve("target/goto.jar"), 50);
     Files.writeString(house.resolve("target").resolve(CACHE), "a cache");
+    Files.writeString(house.resolve("target").resolve(COMMANDS_CACHE), "a cache");
   }
 
   @Test
@@ -294,7 +297,8 @@ class LaunchScriptTest {
   void theCacheIsMadeOnceAndUsed() throws Exception {
     Path target = house.toRealPath().resolve("target");
     Files.delete(target.resolve(CACHE));
-    Files.writeString(target.resolve("goto-tree-java-24-T.aot"), "of another Java machine");
+    Files.writeString(target.resolve("goto-tree-java-24-T.aot"), "of another JVM");
+    Files.writeString(target.resolve("goto-tree-commands-java-24-T.aot"), "of another JVM");
     GotoProcess first = run(jdk("right", "25"), dir);
     assertThat(first.err().all()).containsExactly("goto: preparing quick starts, once");
     assertThat(target.resolve(CACHE)).content().startsWith("learnt");
@@ -302,7 +306,8 @@ class LaunchScriptTest {
         .singleElement()
         .asString()
         .contains(" -XX:AOTCache=" + target.resolve(CACHE) + " ");
-    assertThat(names(target)).containsExactlyInAnyOrder("goto.jar", CACHE, "goto-prepare.log");
+    assertThat(names(target))
+        .containsExactlyInAnyOrder("goto.jar", CACHE, COMMANDS_CACHE, "goto-prepare.log");
     assertThat(run(jdk("right", "25"), dir).err().all()).isEmpty();
   }
 
@@ -314,6 +319,10 @@ class LaunchScriptTest {
     assertThat(learning).contains("-Xmx128m", "-Xmx77m -Dx=y", "goto.jar rehearse ");
     String work = learning.substring(learning.indexOf(" rehearse ") + 10).strip();
     assertThat(Path.of(work).getParent()).doesNotExist();
+    assertThat(work).endsWith("/data");
+    assertThat(house.resolve("target").resolve(COMMANDS_CACHE))
+        .content()
+        .endsWith("/data commands\n");
   }
 
   @Test
@@ -336,7 +345,7 @@ class LaunchScriptTest {
         .satisfiesExactly(
             line -> assertThat(line).isEqualTo("goto: preparing quick starts, once"),
             line -> assertThat(line).contains("starts will take longer", "goto-prepare.log"));
-    assertThat(house.resolve("target/goto-prepare.log")).hasContent("why");
+    assertThat(house.resolve("target/goto-prepare.log")).hasContent("why\nwhy");
     GotoProcess second = run(jdk, dir);
     assertThat(second.err().all()).isEmpty();
     assertThat(first.out().all()).isEqualTo(second.out().all());
@@ -365,7 +374,7 @@ class LaunchScriptTest {
   void aCommandUsesACacheAndDoesNotWaitForOne() throws Exception {
     try (GotoProcess launch = launch(List.of(), jdk("right", "25"), dir, "get", "x")) {
       assertThat(launch.exitCode()).isZero();
-      assertThat(launch.out().all()).singleElement().asString().contains("-XX:AOTCache=");
+      assertThat(launch.out().all()).singleElement().asString().contains(COMMANDS_CACHE);
     }
   }
 
@@ -384,10 +393,23 @@ class LaunchScriptTest {
           assertThat(launch.out().all().getFirst())
               .containsSubsequence(
                   each == plain
-                      ? List.of("-Xmx128m", "-Xms128m", "-Dx=y")
+                      ? List.of("-Xmx128m", words.startsWith("-") ? "-Xms12m" : "-Xms128m", "-Dx=y")
                       : List.of("-Xmx128m", "-Xmx77m"));
         }
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-Xmx1g", "-Xmn32m", "-XX:NewRatio=1", "-XX:MaxHeapFreeRatio=5"})
+  void aHeapOptionReplacesTheServersHeapLayout(String option) throws Exception {
+    ProcessBuilder server = ready(List.of(), house.resolve("goto"), jdk("right", "25"), dir);
+    server.command().replaceAll(word -> word.replace("-Xmx77m", option));
+    try (GotoProcess launch = GotoProcess.of(server)) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all().getFirst())
+          .contains(option)
+          .doesNotContain("-Xms", "-Xmn8m", "MinHeapFreeRatio");
     }
   }
 
@@ -415,7 +437,7 @@ class LaunchScriptTest {
   @Test
   void aCommandWithoutACacheDoesNotWaitForOneAndHasItMadeForTheNext() throws Exception {
     Path target = house.resolve("target");
-    Files.delete(target.resolve(CACHE));
+    Files.delete(target.resolve(COMMANDS_CACHE));
     Path jdk = jdk("right", "25");
     // The training run goes on until the command has ended.
     Path ended = dir.resolve("ended");
@@ -438,9 +460,9 @@ class LaunchScriptTest {
       assertThat(launch.err().all()).isEmpty();
       assertThat(launch.out().all()).singleElement().asString().doesNotContain("AOTCache");
     }
-    assertThat(target.resolve(CACHE)).doesNotExist();
+    assertThat(target.resolve(COMMANDS_CACHE)).doesNotExist();
     Files.createFile(ended);
-    await(() -> Files.exists(target.resolve(CACHE)));
+    await(() -> Files.exists(target.resolve(COMMANDS_CACHE)));
     await(() -> Files.notExists(target.resolve(".preparing")));
     try (GotoProcess launch = launch(List.of(), jdk, dir, "get", "x")) {
       assertThat(launch.exitCode()).isZero();
@@ -452,7 +474,7 @@ class LaunchScriptTest {
   @Test
   void aPreparationThatNeverEndedIsBegunAnew() throws Exception {
     Path target = house.resolve("target");
-    Files.delete(target.resolve(CACHE));
+    Files.delete(target.resolve(COMMANDS_CACHE));
     Path half = Files.writeString(target.resolve(".new.1.aot"), "half");
     Path mark = Files.createDirectory(target.resolve(".preparing"));
     age(half, 3600);
@@ -460,7 +482,7 @@ class LaunchScriptTest {
     try (GotoProcess launch = launch(List.of(), jdk("right", "25"), dir, "get", "x")) {
       assertThat(launch.exitCode()).isZero();
     }
-    await(() -> Files.exists(target.resolve(CACHE)) && Files.notExists(mark));
+    await(() -> Files.exists(target.resolve(COMMANDS_CACHE)) && Files.notExists(mark));
     assertThat(half).doesNotExist();
   }
 

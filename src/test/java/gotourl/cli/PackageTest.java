@@ -112,8 +112,8 @@ class PackageTest {
     assertThat(run(dir, goTo(), "prepare")).isEmpty();
     try (Stream<Path> files = Files.list(home().resolve("lib"))) {
       assertThat(files.filter(file -> file.toString().endsWith(".aot")))
-          .singleElement()
-          .satisfies(cache -> assertThat(cache).isNotEmptyFile());
+          .hasSize(2)
+          .allSatisfy(cache -> assertThat(cache).isNotEmptyFile());
     }
     try (GotoProcess server =
         start(

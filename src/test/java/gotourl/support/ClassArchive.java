@@ -56,7 +56,8 @@ final class ClassArchive {
                 "-jar",
                 JAR.toString(),
                 "rehearse",
-                data.resolve("data").toString())
+                data.resolve("data").toString(),
+                "commands")
             .redirectErrorStream(true)
             .redirectOutput(data.resolve("log").toFile())
             .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
