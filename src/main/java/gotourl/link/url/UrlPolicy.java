@@ -114,6 +114,11 @@ public final class UrlPolicy {
     if (text.length() > MAX_TARGET_LENGTH) {
       return TOO_LONG;
     }
+    String host = NormalizedUrl.host(text);
+    return host != null && !isOwnHost(host) ? bounded(text) : parseAndCheck(text);
+  }
+
+  private Checked parseAndCheck(String text) {
     String url = UrlFixup.unwrap(UrlParser.clean(text));
     String scheme = UrlParser.scheme(url);
     if (url.isEmpty()) {
@@ -215,16 +220,15 @@ public final class UrlPolicy {
    * 443.
    */
   private boolean pointsToThisServer(ParsedUrl url) {
-    String host = withoutDot(url.host());
-    if (!host.equals(ownHost) && !(isLoopback(ownHost) && isLoopback(host)) && !isServed(host)) {
+    if (!isOwnHost(withoutDot(url.host()))) {
       return false;
     }
     int port = url.effectivePort();
     return ownPort == BaseUrl.PORT_ABSENT ? port == 80 || port == 443 : port == ownPort;
   }
 
-  private boolean isServed(String host) {
-    return isServed.test(host);
+  private boolean isOwnHost(String host) {
+    return host.equals(ownHost) || (isLoopback(ownHost) && isLoopback(host)) || isServed.test(host);
   }
 
   /** Returns whether a serialized host refers to the loopback interface. */
@@ -232,7 +236,7 @@ public final class UrlPolicy {
     return host.equals("localhost")
         || host.endsWith(".localhost")
         || host.equals("[::1]")
-        || LOOPBACK_IPV4.matcher(host).matches();
+        || (host.startsWith("127.") && LOOPBACK_IPV4.matcher(host).matches());
   }
 
   private static String withoutDot(String host) {
