@@ -97,9 +97,10 @@ public final class AddAuthorization {
 
   /** Returns whether the URL has a query parameter whose name suggests an API key. */
   static boolean hasSecretInUrl(Request request) {
-    return Stream.of(request.query().split("&", -1))
-        .map(part -> PercentDecoder.decodeField(part.split("=", 2)[0]))
-        .anyMatch(name -> name != null && CreationAuthorization.isApiKeyParameter(name));
+    return !request.query().isEmpty()
+        && Stream.of(request.query().split("&", -1))
+            .map(part -> PercentDecoder.decodeField(part.split("=", 2)[0]))
+            .anyMatch(name -> name != null && CreationAuthorization.isApiKeyParameter(name));
   }
 
   /**

@@ -109,6 +109,9 @@ public final class AddPage {
 
   /** Extracts the code from the form field, which may also contain the whole short URL. */
   private String code(String text) {
+    if (text.isEmpty()) {
+      return text;
+    }
     LinkReference reference = LinkReference.parse(text);
     return reference.isUrl() && reference.isAt(base) ? reference.code() : reference.newCode();
   }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.nio.ByteBuffer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +21,6 @@ public final class Form {
   public static final String URL_ENCODED = "application/x-www-form-urlencoded";
 
   private static final String SECRET = "secret";
-
-  /** Matches a URL delimiter, either literal or percent-encoded. */
-  private static final Pattern DELIMITER =
-      Pattern.compile("[:/?]|%(?:3A|2F|3F)", Pattern.CASE_INSENSITIVE);
 
   /** Matches a plausible form field name, which contains no slash, question mark or hash sign. */
   private static final Pattern FIELD_NAME = Pattern.compile("[^/?#]+");
@@ -101,9 +96,9 @@ public final class Form {
    * not mean a space, and what look like further form fields may be the rest of the URL.
    */
   private static Read url(String raw, String following) {
-    Matcher delimiter = DELIMITER.matcher(raw);
-    boolean hasDelimiter = delimiter.find();
-    boolean isEncoded = hasDelimiter && raw.charAt(delimiter.start()) == '%';
+    int delimiter = firstDelimiter(raw);
+    boolean hasDelimiter = delimiter >= 0;
+    boolean isEncoded = hasDelimiter && raw.charAt(delimiter) == '%';
     if (!isEncoded && !raw.isEmpty() && mayContinue(raw, following)) {
       return new CutOff();
     }
@@ -111,6 +106,18 @@ public final class Form {
         hasDelimiter && !isEncoded
             ? PercentDecoder.decode(raw, 0, raw.length())
             : PercentDecoder.decodeField(raw));
+  }
+
+  /** Returns the index of the first literal or percent-encoded URL delimiter, or -1. */
+  private static int firstDelimiter(String raw) {
+    for (int i = 0; i < raw.length(); i++) {
+      char c = raw.charAt(i);
+      int decoded = c == '%' && i + 2 < raw.length() ? PercentDecoder.hex(raw, i + 1) : c;
+      if (decoded == ':' || decoded == '/' || decoded == '?') {
+        return i;
+      }
+    }
+    return -1;
   }
 
   /**

@@ -70,7 +70,8 @@ public final class PercentDecoder {
     }
   }
 
-  private static int hex(String raw, int at) {
+  /** Returns the value of the two hexadecimal digits at this index, or -1. */
+  static int hex(String raw, int at) {
     int high = Character.digit(raw.charAt(at), 16);
     int low = Character.digit(raw.charAt(at + 1), 16);
     return high < 0 || low < 0 ? -1 : high << 4 | low;

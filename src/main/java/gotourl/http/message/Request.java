@@ -176,7 +176,9 @@ public final class Request implements HeaderLookup {
 
   /** Returns the lowercase media type of the body without parameters, or an empty string. */
   public String contentType() {
-    return header(HttpHeaderNames.CONTENT_TYPE).split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+    String type = header(HttpHeaderNames.CONTENT_TYPE);
+    int parameters = type.indexOf(';');
+    return (parameters < 0 ? type : type.substring(0, parameters)).strip().toLowerCase(Locale.ROOT);
   }
 
   public Peer peer() {
