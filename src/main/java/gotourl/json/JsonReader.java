@@ -127,6 +127,11 @@ public final class JsonReader {
    * characters. The extra character lets the caller detect that the string was too long.
    */
   public static String string(JsonParser parser, int maxChars) {
+    if (parser.streamReadInputSource() == null) {
+      // The whole input is in memory, so the string is short enough to read at once.
+      String whole = parser.getString();
+      return whole.length() <= maxChars ? whole : whole.substring(0, maxChars + 1);
+    }
     // Unlike a growing buffer, joining the pieces allocates the text only once.
     StringJoiner text = new StringJoiner("");
     parser.readString(

@@ -42,9 +42,10 @@ public record UrlParts(String scheme, String authority, String path) {
   }
 
   public String host() {
-    int colon = authority.lastIndexOf(':');
-    boolean hasPort =
-        colon >= 0 && authority.chars().skip(colon + 1L).allMatch(c -> c >= '0' && c <= '9');
-    return hasPort ? authority.substring(0, colon) : authority;
+    int colon = authority.length() - 1;
+    while (colon >= 0 && authority.charAt(colon) >= '0' && authority.charAt(colon) <= '9') {
+      colon--;
+    }
+    return authority.startsWith(":", colon) ? authority.substring(0, colon) : authority;
   }
 }

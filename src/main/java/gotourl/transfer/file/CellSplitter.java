@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Splits a row into cells, one character at a time. A quote at the start of a cell opens a quoted
- * section, and the next quote that is not doubled closes it.
+ * Splits a row into cells. A quote at the start of a cell opens a quoted section, and the next
+ * quote that is not doubled closes it.
  */
 final class CellSplitter {
 
@@ -49,6 +49,33 @@ final class CellSplitter {
   void add(char c) {
     rowChars++;
     state = after(c);
+  }
+
+  /**
+   * Adds the leading characters that need no special handling, and returns the index of the first
+   * one that must be passed to {@link #add}.
+   */
+  int addOrdinary(char[] chars, int from, int to) {
+    int end = from;
+    while (end < to && isOrdinary(chars[end])) {
+      end++;
+    }
+    int count = end - from;
+    boolean fits = cell.length() + count <= MAX_CELL_CHARS && rowChars + count <= MAX_ROW_CHARS;
+    if (count == 0 || state == State.QUOTE || !fits) {
+      for (int i = from; i < end; i++) {
+        add(chars[i]);
+      }
+    } else {
+      cell.append(chars, from, count);
+      rowChars += count;
+      state = isQuoted() ? State.QUOTED : State.PLAIN;
+    }
+    return end;
+  }
+
+  private boolean isOrdinary(char c) {
+    return c > '\r' && c != '"' && c != separator && !Character.isSurrogate(c);
   }
 
   private State after(char c) {

@@ -40,6 +40,9 @@ final class CsvTable implements Table {
     splitter.begin();
     while (text.peek(0) >= 0) {
       lastLine = text.line();
+      if (text.tryReadOrdinary(splitter)) {
+        continue;
+      }
       char c = (char) text.next();
       if ((c == '\n' || c == '\r') && !splitter.isQuoted()) {
         if (c == '\r' && text.peek(0) == '\n') {

@@ -29,6 +29,7 @@ import gotourl.transfer.row.SourceDomain;
 import gotourl.transfer.row.SourceLink;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -51,8 +52,7 @@ final class ExportLine {
   private final RowPosition place;
   private final JsonValues values;
 
-  private final String[] seen = new String[MAX_MEMBERS];
-  private int seenCount;
+  private final List<String> seen = new ArrayList<>();
 
   private String type = LINK;
   private String name = "";
@@ -115,13 +115,11 @@ final class ExportLine {
 
   /** A linear search is enough: there are few known names, and an unknown one is an error. */
   private void rejectDuplicate(String member) throws InvalidRowException {
-    for (int i = 0; i < seenCount; i++) {
-      if (seen[i].equals(member)) {
-        throw new InvalidRowException(member + " appears twice");
-      }
+    if (seen.contains(member)) {
+      throw new InvalidRowException(member + " appears twice");
     }
-    if (seenCount < seen.length) {
-      seen[seenCount++] = member;
+    if (seen.size() < MAX_MEMBERS) {
+      seen.add(member);
     }
   }
 
@@ -275,13 +273,14 @@ final class ExportLine {
   }
 
   private Row link() throws InvalidRowException {
-    String named = QuotedText.code(code);
+
     if (hasPassword && settings.password().isEmpty()) {
       throw new InvalidRowException(
-          named + " has a password that is not in the export; export again with -sensitive");
+          QuotedText.code(code)
+              + " has a password that is not in the export; export again with -sensitive");
     }
     if (visitsCounted > 0 && settings.maxVisits() == LinkSettings.NO_VISIT_LIMIT) {
-      throw new InvalidRowException(named + " has visitsCounted but no maxVisits");
+      throw new InvalidRowException(QuotedText.code(code) + " has visitsCounted but no maxVisits");
     }
     try {
       ImportOrigin origin =
@@ -307,7 +306,7 @@ final class ExportLine {
               origin.equals(ImportOrigin.LOCAL) ? ImportOrigin.LOCAL : origin,
               (int) author));
     } catch (IllegalArgumentException e) {
-      throw new InvalidRowException(named + ": " + e.getMessage());
+      throw new InvalidRowException(QuotedText.code(code) + ": " + e.getMessage());
     }
   }
 

@@ -153,7 +153,7 @@ public final class LookaheadBuffer implements AutoCloseable {
         return -1;
       }
       int count = Math.min(length, window.buffered());
-      System.arraycopy(window.copy(count), 0, into, offset, count);
+      System.arraycopy(window.buffer, window.start, into, offset, count);
       window.skip(count);
       return count;
     }

@@ -69,7 +69,12 @@ interface Table extends Closeable {
     }
 
     boolean isBlank() {
-      return !isDamaged() && cells.stream().allMatch(String::isBlank);
+      for (String cell : cells) {
+        if (!cell.isBlank()) {
+          return false;
+        }
+      }
+      return !isDamaged();
     }
   }
 }

@@ -291,8 +291,11 @@ final class TableLink {
       warn("ignored changedAt because it is before createdAt");
       since = Optional.empty();
     }
-    return new ImportOrigin(
-        ImportOrigin.NO_NUMBER, version, created, since, visitsCounted(), previousCodes);
+    ImportOrigin origin =
+        new ImportOrigin(
+            ImportOrigin.NO_NUMBER, version, created, since, visitsCounted(), previousCodes);
+    // The store has a faster path for links with the shared instance.
+    return origin.equals(ImportOrigin.LOCAL) ? ImportOrigin.LOCAL : origin;
   }
 
   /**

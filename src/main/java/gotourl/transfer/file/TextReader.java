@@ -71,6 +71,16 @@ final class TextReader {
     return c;
   }
 
+  /**
+   * Passes the next characters to {@link CellSplitter#addOrdinary}, and returns whether it took
+   * any.
+   */
+  boolean tryReadOrdinary(CellSplitter splitter) {
+    int from = start;
+    start = splitter.addOrdinary(buffer, from, end);
+    return start > from;
+  }
+
   /** Returns the character at this offset without consuming it, or -1 past the end. */
   int peek(int ahead) throws IOException {
     return start + ahead < end ? buffer[start + ahead] : peekBeyond(ahead);

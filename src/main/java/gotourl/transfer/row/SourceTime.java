@@ -79,7 +79,7 @@ public final class SourceTime {
   public static Optional<Instant> read(String text, ZoneId zone, Optional<DateOrder> order)
       throws InvalidRowException {
     String time = text.strip();
-    if (time.isEmpty() || NOTHING.matcher(time).matches()) {
+    if (time.isEmpty() || (time.startsWith("0") && NOTHING.matcher(time).matches())) {
       return Optional.empty();
     }
     if (time.length() > MAX_CHARS) {
@@ -95,6 +95,10 @@ public final class SourceTime {
   private static Instant instant(String time, ZoneId zone, Optional<DateOrder> order)
       throws InvalidRowException {
     try {
+      Instant usual = IsoTime.parseUsual(time);
+      if (usual != null) {
+        return usual;
+      }
       Matcher iso = ISO.matcher(time);
       if (iso.matches()) {
         return iso(iso, zone);

@@ -3,10 +3,13 @@ package gotourl.transfer.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.link.LinkSettings;
+import gotourl.support.Seed;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class SourceTimeTest {
@@ -24,6 +27,31 @@ class SourceTimeTest {
     assertThat(at("2024-02-01 12:00:00 +0200")).isEqualTo("2024-02-01T10:00:00Z");
     assertThat(at("2024-02-01T12:00:00[America/New_York]")).isEqualTo("2024-02-01T17:00:00Z");
     assertThat(at("2024-02-01T12:00:00+01:00[Europe/Paris]")).isEqualTo("2024-02-01T11:00:00Z");
+  }
+
+  @Test
+  void usualTimestampsAreReadLikeOtherIsoTimestamps() {
+    Random random = new Random(Seed.next("SourceTimeTest"));
+    for (int round = 0; round < Seed.rounds(20_000, 1_000_000); round++) {
+      long millis = random.nextLong(LinkSettings.MAX_TIME.toEpochMilli());
+      Instant time = Instant.ofEpochMilli(random.nextBoolean() ? millis : millis / 1000 * 1000);
+      StringBuilder changed = new StringBuilder(time.toString());
+      changed.setCharAt(
+          random.nextInt(changed.length() - 1), "0123469-:. ".charAt(random.nextInt(11)));
+      String text = changed.toString();
+      // Only the general parser accepts a lowercase z.
+      assertThat(timeOrError(text))
+          .as(text)
+          .isEqualToIgnoringCase(timeOrError(text.replace('Z', 'z')));
+    }
+  }
+
+  private static String timeOrError(String text) {
+    try {
+      return SourceTime.read(text, BERLIN).toString();
+    } catch (InvalidRowException e) {
+      return e.reason();
+    }
   }
 
   @Test
