@@ -16,7 +16,9 @@ import gotourl.transfer.row.InvalidRowException;
 import gotourl.transfer.row.QuotedText;
 import gotourl.transfer.row.SourceLink;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -55,8 +57,14 @@ final class LinkValidator {
 
   record Invalid(String reason) implements Result {}
 
+  /** Limits {@link #parsedTags} to less than 1 MB. */
+  private static final int MAX_PARSED_TAGS = 1_024;
+
   private final UrlPolicy policy;
   private final ImportDomains domains;
+
+  /** The recently parsed tag names, because a few tags usually recur in many rows. */
+  private final Map<String, TagName.Parsed> parsedTags = new HashMap<>();
 
   LinkValidator(UrlPolicy policy, ImportDomains domains) {
     this.policy = policy;
@@ -88,11 +96,8 @@ final class LinkValidator {
                   named(link) + " with target " + QuotedText.of(link.target()) + ": " + reason);
         };
     LinkMetadata metadata =
-        link.metadata()
-            .withTitle(title(link))
-            .withNote(note(link))
-            .withTags(tags(link))
-            .withPreviousCodes(formerCodes(domain, link));
+        new LinkMetadata(
+            title(link), note(link), tags(link), link.visits(), formerCodes(domain, link));
     LinkSettings settings = settings(link);
     if (settings.movedTo().isPresent()) {
       settings =
@@ -121,11 +126,13 @@ final class LinkValidator {
 
   /** Returns the title as a single line, with control characters replaced by spaces. */
   private static String title(SourceLink link) throws InvalidRowException {
-    StringBuilder line = new StringBuilder(link.title().length());
-    link.title()
-        .codePoints()
-        .forEach(c -> line.appendCodePoint(Character.isISOControl(c) ? ' ' : c));
-    return text(link, "title", line.toString().strip(), LinkMetadata.MAX_TITLE_LENGTH);
+    String line = link.title();
+    for (int i = 0; i < line.length(); i++) {
+      if (Character.isISOControl(line.charAt(i))) {
+        line = line.replace(line.charAt(i), ' ');
+      }
+    }
+    return text(link, "title", line.strip(), LinkMetadata.MAX_TITLE_LENGTH);
   }
 
   private static String note(SourceLink link) throws InvalidRowException {
@@ -145,13 +152,13 @@ final class LinkValidator {
     return text;
   }
 
-  private static Tags tags(SourceLink link) throws InvalidRowException {
+  private Tags tags(SourceLink link) throws InvalidRowException {
     if (link.tags().isEmpty()) {
       return Tags.NONE;
     }
     List<TagName> names = new ArrayList<>(link.tags().size());
     for (String each : link.tags()) {
-      switch (TagName.parse(each)) {
+      switch (parseTag(each)) {
         case TagName.Valid(TagName name) -> names.add(name);
         case TagName.Invalid(TagName.Fault fault) ->
             throw refused(link, "the tag " + QuotedText.of(each) + " " + fault.message());
@@ -162,6 +169,16 @@ final class LinkValidator {
     } catch (IllegalArgumentException tooMany) {
       throw refused(link, "the link has more than " + Tags.MAX_COUNT + " tags");
     }
+  }
+
+  private TagName.Parsed parseTag(String text) {
+    if (text.length() > TagName.MAX_CHARS) {
+      return TagName.parse(text);
+    }
+    if (parsedTags.size() == MAX_PARSED_TAGS) {
+      parsedTags.clear();
+    }
+    return parsedTags.computeIfAbsent(text, TagName::parse);
   }
 
   private static List<String> formerCodes(DomainKey domain, SourceLink link)

@@ -21,7 +21,11 @@ final class TagField {
   static void write(ByteBuffer out, int[] numbers) {
     if (numbers.length > 0) {
       Varint.write(out, LinkFields.TAGS);
-      Varint.write(out, Arrays.stream(numbers).map(Varint::bytes).sum());
+      int bytes = 0;
+      for (int number : numbers) {
+        bytes += Varint.bytes(number);
+      }
+      Varint.write(out, bytes);
       for (int number : numbers) {
         Varint.write(out, number);
       }

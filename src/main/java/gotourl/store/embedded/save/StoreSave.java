@@ -8,10 +8,10 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.Tags;
 import gotourl.link.code.Key;
 import gotourl.store.embedded.record.KeyHash.HashedKey;
 import gotourl.store.embedded.record.LinkFields;
+import gotourl.store.embedded.record.NumberedTags;
 import gotourl.store.embedded.record.RecordCodec;
 import gotourl.store.embedded.table.LinkChange;
 import gotourl.store.embedded.table.LinkTable.Holder.Unreadable;
@@ -86,8 +86,13 @@ public abstract class StoreSave<O> extends Save {
   }
 
   static byte[] fieldsWithoutTags(LinkContent content, byte[] further) {
-    LinkContent untagged = content.withMetadata(content.metadata().withTags(Tags.NONE));
-    return LinkFields.of(untagged, further).write();
+    return new LinkFields(
+            content.settings(),
+            content.metadata(),
+            content.author(),
+            NumberedTags.NO_NUMBERS,
+            further)
+        .write();
   }
 
   /** Redeclared here so that a save in this package can run nested saves. */

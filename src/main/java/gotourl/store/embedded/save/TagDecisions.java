@@ -13,6 +13,7 @@ import gotourl.store.embedded.record.TagTable;
 import gotourl.store.embedded.save.AuxiliarySave.AuxiliaryFrames;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,10 +61,15 @@ public final class TagDecisions {
 
   /** Resolves tag names, creating missing tags. Returns empty if the tag limit is exceeded. */
   Optional<Tags> intern(Batch batch, Tags tags) {
-    return rules(batch)
-        .intern(tags.names())
-        .map(numbers -> numbers.stream().mapToInt(Integer::intValue).toArray())
-        .map(numbers -> NumberedTags.of(numbers, saved));
+    return rules(batch).intern(tags.names()).map(this::numbered);
+  }
+
+  private Tags numbered(List<Integer> numbers) {
+    int[] array = new int[numbers.size()];
+    for (int i = 0; i < array.length; i++) {
+      array[i] = numbers.get(i);
+    }
+    return NumberedTags.of(array, saved);
   }
 
   /** Returns a {@link TagRules} instance that writes its changes to the given batch. */
