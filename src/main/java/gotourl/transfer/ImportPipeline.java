@@ -55,6 +55,7 @@ final class ImportPipeline {
     private final RowPosition place;
     private final String code;
     private final LinkValidator.Valid link;
+    private final int bytes;
 
     /** The result of saving the row, or null if saving has not started. */
     private @Nullable CompletableFuture<Settled> outcome;
@@ -63,10 +64,15 @@ final class ImportPipeline {
       this.place = place;
       this.code = code;
       this.link = link;
+      this.bytes = link.content().footprint();
     }
 
     boolean isBegun() {
       return outcome != null;
+    }
+
+    boolean isDone() {
+      return outcome != null && outcome.getNow(null) instanceof Done;
     }
 
     void begin(ConflictResolver conflicts) {
@@ -164,18 +170,32 @@ final class ImportPipeline {
   }
 
   void save(RowPosition place, String code, LinkValidator.Valid link) {
-    int footprint = link.content().footprint();
-    makeRoom(footprint);
+    Saving saving = new Saving(place, code, link);
+    makeRoom(saving.bytes);
     while (keys.contains(link.key())) {
       settleFirst();
     }
-    Saving saving = new Saving(place, code, link);
     rows.add(saving);
     next.add(saving);
     keys.add(link.key());
-    bytes += footprint;
+    bytes += saving.bytes;
     if (next.size() == GROUP_ROWS) {
       begin();
+      // The row at which a conflict stops the import must not depend on the speed of the disk.
+      if (!endsAtConflict) {
+        settleSaved();
+      }
+    }
+  }
+
+  /**
+   * Reports the leading rows that are already saved. Otherwise, each garbage collection would copy
+   * {@link #MAX_ROWS} rows, even if the disk keeps up.
+   */
+  private void settleSaved() {
+    while (rows.peek() instanceof Decided
+        || (rows.peek() instanceof Saving first && first.isDone())) {
+      settleFirst();
     }
   }
 
@@ -213,7 +233,7 @@ final class ImportPipeline {
         Done done = done(saving);
         rows.remove();
         keys.remove(saving.link.key());
-        bytes -= saving.link.content().footprint();
+        bytes -= saving.bytes;
         changes.settled(done.outcome(), done.link());
         report(saving.place, saving.code, done);
       }
