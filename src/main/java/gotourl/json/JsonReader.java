@@ -25,6 +25,7 @@ import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonFactoryBuilder;
 import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.core.util.JsonRecyclerPools;
 
 /**
  * Parses untrusted JSON, either into a {@linkplain JsonTree tree} or token by token. Invalid JSON
@@ -49,6 +50,15 @@ public final class JsonReader {
 
   private static final JsonFactory FACTORY =
       factory(StreamReadConstraints.builder(), MAX_DEPTH).build();
+
+  /**
+   * Creates a parser for each line of a file. Jackson's default buffer pool is shared between
+   * threads, which would cost several atomic operations per line.
+   */
+  private static final JsonFactory LINES =
+      factory(StreamReadConstraints.builder(), MAX_DEPTH)
+          .recyclerPool(JsonRecyclerPools.threadLocalPool())
+          .build();
 
   private static final JsonFactory REQUEST =
       factory(
@@ -110,8 +120,7 @@ public final class JsonReader {
     CharBuffer decoded = CharBuffer.wrap(chars);
     var _ = decoder().decode(ByteBuffer.wrap(json, from, count), decoded, true);
     int start = count > 0 && chars[0] == BYTE_ORDER_MARK ? 1 : 0;
-    return FACTORY.createParser(
-        ObjectReadContext.empty(), chars, start, decoded.position() - start);
+    return LINES.createParser(ObjectReadContext.empty(), chars, start, decoded.position() - start);
   }
 
   /**

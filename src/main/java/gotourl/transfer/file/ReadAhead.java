@@ -29,8 +29,11 @@ public final class ReadAhead implements Source {
   /** A batch ends at this size even if it has fewer than {@link #BATCH_ROWS} rows. */
   private static final int BATCH_BYTES = 256 << 10;
 
-  /** Limits the size of the queued batches to a few thousand typical rows. */
-  private static final int MAX_WAITING_BYTES = 1 << 20;
+  /**
+   * Limits the queued batches to about a thousand typical rows, because each garbage collection
+   * copies them.
+   */
+  private static final int MAX_WAITING_BYTES = 512 << 10;
 
   /** How often a reader that is blocked on a full queue checks whether it has been closed. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);

@@ -111,24 +111,36 @@ public record LinkFields(
         && metadata.previousCodes().isEmpty();
   }
 
+  /** Returns an upper bound for the length of {@link #write}'s result. */
+  public int maxBytes() {
+    return isEmpty() ? 0 : maxBytesWithoutRules() + rules().length;
+  }
+
+  private int maxBytesWithoutRules() {
+    int characters = metadata.title().length() + metadata.note().length() + password().length();
+    characters += settings.movedTo().orElse("").length();
+    return MAX_NUMBERS_BYTES
+        + MAX_UTF_8_BYTES * characters
+        + (1 + Key.MAX_CODE_BYTES) * metadata.previousCodes().size()
+        + TagField.MAX_NUMBER_BYTES * tags.length
+        + unknown.length;
+  }
+
+  private String password() {
+    return settings.password().map(PasswordHash::text).orElse("");
+  }
+
+  private byte[] rules() {
+    return settings.rules().isEmpty() ? NO_BYTES : RulesCodec.write(settings.rules());
+  }
+
   public byte[] write() {
     if (isEmpty()) {
       return NO_BYTES;
     }
-    String password = settings.password().map(PasswordHash::text).orElse("");
-    byte[] rules = settings.rules().isEmpty() ? NO_BYTES : RulesCodec.write(settings.rules());
-    byte[] movedTo = settings.movedTo().map(this::movedTo).orElse(NO_BYTES);
-    byte[] previousCodes = previousCodes();
-    int characters = metadata.title().length() + metadata.note().length() + password.length();
-    ByteBuffer out =
-        ByteBuffer.allocate(
-            MAX_NUMBERS_BYTES
-                + MAX_UTF_8_BYTES * characters
-                + rules.length
-                + movedTo.length
-                + previousCodes.length
-                + TagField.MAX_NUMBER_BYTES * tags.length
-                + unknown.length);
+
+    byte[] rules = rules();
+    ByteBuffer out = ByteBuffer.allocate(maxBytesWithoutRules() + rules.length);
     int flags = flags();
     if (flags != 0) {
       writeNumber(out, FLAGS, flags);
@@ -149,14 +161,14 @@ public record LinkFields(
     if (settings.maxVisits() != LinkSettings.NO_VISIT_LIMIT) {
       writeNumber(out, MAX_VISITS, settings.maxVisits());
     }
-    writeText(out, PASSWORD, password);
+    writeText(out, PASSWORD, password());
     writeBytes(out, RULES, rules);
     TagField.write(out, tags);
     if (metadata.importedVisits() != 0) {
       writeNumber(out, IMPORTED_VISITS, metadata.importedVisits());
     }
-    writeBytes(out, MOVED_TO, movedTo);
-    writeBytes(out, PREVIOUS_CODES, previousCodes);
+    writeBytes(out, MOVED_TO, settings.movedTo().map(this::movedTo).orElse(NO_BYTES));
+    writeBytes(out, PREVIOUS_CODES, previousCodes());
     out.put(unknown);
     byte[] block = new byte[out.position()];
     out.get(0, block);
@@ -217,7 +229,9 @@ public record LinkFields(
   }
 
   private static void writeText(ByteBuffer out, int tag, String text) {
-    writeBytes(out, tag, text.getBytes(StandardCharsets.UTF_8));
+    if (!text.isEmpty()) {
+      writeBytes(out, tag, text.getBytes(StandardCharsets.UTF_8));
+    }
   }
 
   private static void writeBytes(ByteBuffer out, int tag, byte[] bytes) {

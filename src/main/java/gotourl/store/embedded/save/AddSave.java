@@ -43,7 +43,7 @@ public final class AddSave extends NewLinkSave {
       LinkContent content,
       AddOptions options) {
     byte[] retry = options.idempotencyKey().map(RetryField::write).orElse(LinkFields.NO_BYTES);
-    byte[] fields = DomainField.before(key.domain(), fieldsWithoutTags(content, retry));
+    byte[] fields = DomainField.before(key.domain(), fieldsWithoutTags(content, retry).write());
     int kind = fields.length == 0 ? RecordCodec.ADD : RecordCodec.ADD | RecordCodec.HAS_FIELDS;
     byte[] codeAndRest = RecordCodec.codeAndRest(key, fields, content.target());
     long hash = tables.links().keyHash().of(key.domain(), codeAndRest, 1, codeAndRest[0] & 0xff);

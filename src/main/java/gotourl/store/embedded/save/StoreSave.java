@@ -80,19 +80,14 @@ public abstract class StoreSave<O> extends Save {
    */
   static int maxBytes(Key key, LinkContent content) {
     return maxBytes(key, content.target())
-        + fieldsWithoutTags(content, LinkFields.NO_BYTES).length
+        + fieldsWithoutTags(content, LinkFields.NO_BYTES).maxBytes()
         + TagDecisions.maxBytes(content.metadata().tags())
         + content.settings().rules().footprint();
   }
 
-  static byte[] fieldsWithoutTags(LinkContent content, byte[] further) {
+  static LinkFields fieldsWithoutTags(LinkContent content, byte[] further) {
     return new LinkFields(
-            content.settings(),
-            content.metadata(),
-            content.author(),
-            NumberedTags.NO_NUMBERS,
-            further)
-        .write();
+        content.settings(), content.metadata(), content.author(), NumberedTags.NO_NUMBERS, further);
   }
 
   /** Redeclared here so that a save in this package can run nested saves. */
