@@ -8,10 +8,10 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.Tags;
 import gotourl.link.code.Key;
 import gotourl.store.embedded.record.KeyHash.HashedKey;
 import gotourl.store.embedded.record.LinkFields;
+import gotourl.store.embedded.record.NumberedTags;
 import gotourl.store.embedded.record.RecordCodec;
 import gotourl.store.embedded.table.LinkChange;
 import gotourl.store.embedded.table.LinkTable.Holder.Unreadable;
@@ -80,14 +80,14 @@ public abstract class StoreSave<O> extends Save {
    */
   static int maxBytes(Key key, LinkContent content) {
     return maxBytes(key, content.target())
-        + fieldsWithoutTags(content, LinkFields.NO_BYTES).length
+        + fieldsWithoutTags(content, LinkFields.NO_BYTES).maxBytes()
         + TagDecisions.maxBytes(content.metadata().tags())
         + content.settings().rules().footprint();
   }
 
-  static byte[] fieldsWithoutTags(LinkContent content, byte[] further) {
-    LinkContent untagged = content.withMetadata(content.metadata().withTags(Tags.NONE));
-    return LinkFields.of(untagged, further).write();
+  static LinkFields fieldsWithoutTags(LinkContent content, byte[] further) {
+    return new LinkFields(
+        content.settings(), content.metadata(), content.author(), NumberedTags.NO_NUMBERS, further);
   }
 
   /** Redeclared here so that a save in this package can run nested saves. */
