@@ -47,6 +47,14 @@ public interface LinkStore extends AutoCloseable {
   Peek peek(Key key);
 
   /**
+   * Works like {@link #peek}, but the link may lack its metadata and author. A redirect needs
+   * neither, and decoding them can cost more than the lookup.
+   */
+  default Peek peekToRedirect(Key key) {
+    return peek(key);
+  }
+
+  /**
    * Looks up a key for which {@link #peek} returned {@link Peek.Elsewhere}. The stage fails with
    * {@link UnreachableException} if the database is unavailable.
    */

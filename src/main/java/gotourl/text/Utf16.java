@@ -9,11 +9,11 @@ public final class Utf16 {
   public static boolean isWellFormed(CharSequence text) {
     int i = 0;
     while (i < text.length()) {
-      int c = Character.codePointAt(text, i);
-      if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
+      char c = text.charAt(i++);
+      if (Character.isSurrogate(c)
+          && (i == text.length() || !Character.isSurrogatePair(c, text.charAt(i++)))) {
         return false;
       }
-      i += Character.charCount(c);
     }
     return true;
   }

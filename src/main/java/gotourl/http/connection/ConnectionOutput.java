@@ -11,7 +11,6 @@ import io.netty.channel.socket.DuplexChannel;
 import io.netty.channel.unix.Socket;
 import io.netty.channel.unix.UnixChannel;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,12 +65,14 @@ public final class ConnectionOutput {
   public void sendDirectly(Channel channel) throws IOException {
     ByteBuf buffer = collected;
     if (buffer != null
+        && buffer.hasMemoryAddress()
         && channel instanceof UnixChannel unix
         && unix.fd() instanceof Socket socket
         && channel.isActive()
         && heldBytes(channel) == 0) {
-      ByteBuffer bytes = buffer.internalNioBuffer(buffer.readerIndex(), buffer.readableBytes());
-      if (!buffer.skipBytes(socket.send(bytes, bytes.position(), bytes.limit())).isReadable()) {
+      int sent =
+          socket.sendAddress(buffer.memoryAddress(), buffer.readerIndex(), buffer.writerIndex());
+      if (!buffer.skipBytes(sent).isReadable()) {
         release();
       }
     }

@@ -215,9 +215,9 @@ public final class RedirectHandler {
   HandlerResult.@Nullable Redirect redirect(
       DomainKey domain, String code, String query, HeaderLookup fields, Peer peer) {
     if (Key.parse(domain, code) instanceof Key.Valid(Key key)
-        && store.peek(key) instanceof Peek.Found(Link link)) {
-      return redirector.decidePlain(link).orElse(null) instanceof Follow(String target)
-          ? plain(link, target)
+        && store.peekToRedirect(key) instanceof Peek.Found(Link link)) {
+      return redirector.isPlainRedirect(link)
+          ? plain(link, link.target())
           : decideWithSettings(link, new RequestContext(visitors, peer, fields, query));
     }
     return null;

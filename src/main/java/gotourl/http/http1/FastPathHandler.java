@@ -153,8 +153,8 @@ public final class FastPathHandler extends ChannelInboundHandlerAdapter
   private int serve(ByteBuf bytes) {
     int answered = 0;
     request.load(bytes);
-    while (connection.isBetweenRequests()
-        && request.next()
+    while (request.next()
+        && (answered == 0 || connection.isBetweenRequests())
         && !request.isPrefetch()
         && !rateLimiter.isRefused(connection.peer(), request)) {
       DomainList domains = router.domains();

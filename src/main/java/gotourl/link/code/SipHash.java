@@ -31,62 +31,51 @@ public final class SipHash {
   }
 
   public long hash(byte[] bytes, int from, int count) {
-    Lanes lanes = new Lanes();
-    int whole = from + (count & ~7);
-    for (int i = from; i < whole; i += 8) {
-      lanes.mix((long) LONG.get(bytes, i));
+    // The state is in local variables, because an object would be allocated for each redirect.
+    long v0 = k0 ^ 0x736f6d6570736575L;
+    long v1 = k1 ^ 0x646f72616e646f6dL;
+    long v2 = k0 ^ 0x6c7967656e657261L;
+    long v3 = k1 ^ 0x7465646279746573L;
+    int words = count / Long.BYTES + 1;
+    // Each word takes two rounds. Finalization takes four, like two further words of zeros.
+    for (int i = 0; i < words + 2; i++) {
+      long word = i < words ? word(bytes, from, count, i) : 0;
+      v2 ^= i == words ? 0xFF : 0;
+      v3 ^= word;
+      for (int round = 0; round < 2; round++) {
+        v0 += v1;
+        v2 += v3;
+        v1 = Long.rotateLeft(v1, 13) ^ v0;
+        v3 = Long.rotateLeft(v3, 16) ^ v2;
+        v0 = Long.rotateLeft(v0, 32);
+        v2 += v1;
+        v0 += v3;
+        v1 = Long.rotateLeft(v1, 17) ^ v2;
+        v3 = Long.rotateLeft(v3, 21) ^ v0;
+        v2 = Long.rotateLeft(v2, 32);
+      }
+      v0 ^= word;
+    }
+    return v0 ^ v1 ^ v2 ^ v3;
+  }
+
+  /** Returns a word of the message. The last one has the remaining bytes and the length. */
+  private static long word(byte[] bytes, int from, int count, int index) {
+    int at = index * Long.BYTES;
+    if (at + Long.BYTES <= count) {
+      return (long) LONG.get(bytes, from + at);
     }
     long rest = (long) count << 56;
-    for (int i = whole; i < from + count; i++) {
-      rest |= (bytes[i] & 0xFFL) << (8 * (i - whole));
+    for (int i = at; i < count; i++) {
+      rest |= (bytes[from + i] & 0xFFL) << (Byte.SIZE * (i - at));
     }
-    lanes.mix(rest);
-    return lanes.finish();
+    return rest;
   }
 
   /** Hashes the eight bytes of {@code word} in little-endian order. */
   long hash(long word) {
-    Lanes lanes = new Lanes();
-    lanes.mix(word);
-    lanes.mix(8L << 56);
-    return lanes.finish();
-  }
-
-  /** The hash state. Instances never escape hash(), so the JIT can keep the fields in registers. */
-  private final class Lanes {
-
-    private long v0 = k0 ^ 0x736f6d6570736575L;
-    private long v1 = k1 ^ 0x646f72616e646f6dL;
-    private long v2 = k0 ^ 0x6c7967656e657261L;
-    private long v3 = k1 ^ 0x7465646279746573L;
-
-    void mix(long word) {
-      v3 ^= word;
-      round();
-      round();
-      v0 ^= word;
-    }
-
-    long finish() {
-      v2 ^= 0xFF;
-      round();
-      round();
-      round();
-      round();
-      return v0 ^ v1 ^ v2 ^ v3;
-    }
-
-    private void round() {
-      v0 += v1;
-      v2 += v3;
-      v1 = Long.rotateLeft(v1, 13) ^ v0;
-      v3 = Long.rotateLeft(v3, 16) ^ v2;
-      v0 = Long.rotateLeft(v0, 32);
-      v2 += v1;
-      v0 += v3;
-      v1 = Long.rotateLeft(v1, 17) ^ v2;
-      v3 = Long.rotateLeft(v3, 21) ^ v0;
-      v2 = Long.rotateLeft(v2, 32);
-    }
+    byte[] message = new byte[Long.BYTES];
+    LONG.set(message, 0, word);
+    return hash(message);
   }
 }

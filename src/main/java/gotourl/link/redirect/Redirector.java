@@ -93,14 +93,12 @@ public final class Redirector {
   }
 
   /**
-   * Returns the redirect for a link without settings, as a fast path. If the result is empty, the
-   * caller must use {@link #decide}. The target is checked against the URL policy again, because
-   * the policy may have become stricter since the link was saved.
+   * Returns whether the link has no settings and redirects to its target, as a fast path. Otherwise
+   * the caller must use {@link #decide}. The target is checked against the URL policy again,
+   * because the policy may have become stricter since the link was saved.
    */
-  public Optional<Follow> decidePlain(Link link) {
-    return isPlain(link) && policy.permits(link.target())
-        ? Optional.of(new Follow(link.target()))
-        : Optional.empty();
+  public boolean isPlainRedirect(Link link) {
+    return isPlain(link) && policy.permits(link.target());
   }
 
   public Decision decide(Link link, RedirectContext context) {
@@ -108,7 +106,7 @@ public final class Redirector {
   }
 
   private Decision plain(Link link) {
-    return decidePlain(link).<Decision>map(follow -> follow).orElse(Unknown.UNKNOWN);
+    return isPlainRedirect(link) ? new Follow(link.target()) : Unknown.UNKNOWN;
   }
 
   /**

@@ -210,6 +210,11 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
+  public Peek peekToRedirect(Key key) {
+    return Peek.of(links.findToRedirect(key));
+  }
+
+  @Override
   public Peek peekSimilar(Key key) {
     return Peek.of(tables.similar().find(key));
   }

@@ -100,10 +100,10 @@ class RedirectorTest {
 
   @Test
   void onlyAPlainLinkIsDecidedTheShortWay() {
-    assertThat(redirector.decidePlain(link(TARGET, LinkSettings.NONE)))
-        .contains(new Follow(TARGET));
-    assertThat(redirector.decidePlain(link("javascript:alert(1)", LinkSettings.NONE))).isEmpty();
-    assertThat(redirector.decidePlain(link(TARGET, settings(null, null, 301, 0)))).isEmpty();
+    assertThat(redirector.isPlainRedirect(link(TARGET, LinkSettings.NONE))).isTrue();
+    assertThat(redirector.isPlainRedirect(link("javascript:alert(1)", LinkSettings.NONE)))
+        .isFalse();
+    assertThat(redirector.isPlainRedirect(link(TARGET, settings(null, null, 301, 0)))).isFalse();
   }
 
   @Test

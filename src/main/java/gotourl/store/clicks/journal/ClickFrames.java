@@ -19,7 +19,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -73,54 +72,50 @@ final class ClickFrames {
   ByteBuffer next(long durable) {
     RecentClicks.View view = clicks.view();
     if (view.rows() == rows) {
-      return ByteBuffer.allocate(0);
+      return buffer.clear().flip();
     }
-    List<List<byte[]>> added = new ArrayList<>();
     int bytes = HEAD_BYTES + 10 * (TEXT_COLUMNS + 2) + MAX_CLICK_BYTES * (view.rows() - rows);
-    for (int column = 0; column < TEXT_COLUMNS; column++) {
-      added.add(new ArrayList<>());
-      int count = view.textCount(ClickColumn.TEXTS.get(column));
-      while (texts[column] < count) {
-        byte[] text = view.text(ClickColumn.TEXTS.get(column), texts[column]++).getBytes(UTF_8);
-        added.getLast().add(text);
-        bytes += text.length + 5;
-      }
-    }
-    ByteBuffer out = emptyBuffer(bytes);
-    out.position(HEAD_BYTES);
+    ByteBuffer out = withSpace(buffer.clear(), bytes).position(HEAD_BYTES);
     Varint.write(out, durable);
-    for (List<byte[]> column : added) {
-      Varint.write(out, column.size());
-      for (byte[] text : column) {
+    for (int column = 0; column < TEXT_COLUMNS; column++) {
+      ClickColumn strings = ClickColumn.TEXTS.get(column);
+      int count = view.textCount(strings);
+      Varint.write(out, count - texts[column]);
+      while (texts[column] < count) {
+        byte[] text = view.text(strings, texts[column]++).getBytes(UTF_8);
+        out = withSpace(out, Varint.MAX_INT_BYTES + text.length + bytes);
         Varint.writeText(out, text);
       }
     }
     Varint.write(out, view.rows() - rows);
-    int[] varying = IntStream.range(0, TEXT_COLUMNS).filter(column -> texts[column] > 1).toArray();
     LinkCursor links = view.links();
     for (; rows < view.rows(); rows++) {
-      click(out, view, links.at(rows), varying);
+      click(out, view, links.at(rows));
     }
+    buffer = out;
     return withHeader(out);
   }
 
-  private ByteBuffer emptyBuffer(int bytes) {
-    if (bytes > buffer.capacity()) {
-      buffer = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
-    }
-    return buffer.clear();
+  /** Returns the buffer, or a larger copy if it has no space for this many more bytes. */
+  private static ByteBuffer withSpace(ByteBuffer out, int bytes) {
+    return bytes <= out.remaining()
+        ? out
+        : ByteBuffer.allocate(2 * out.position() + bytes)
+            .order(ByteOrder.LITTLE_ENDIAN)
+            .put(out.flip());
   }
 
-  /** Encodes the next click. Only the {@code varying} columns have more than one string. */
-  private void click(ByteBuffer out, RecentClicks.View view, long link, int[] varying) {
+  private void click(ByteBuffer out, RecentClicks.View view, long link) {
     long time = view.second(rows, batch);
     long target = view.value(ClickColumn.TARGET, rows, batch);
     byte[] bytes = out.array();
     int at = Varint.write(bytes, out.position(), Varint.toZigzag(link));
     at = Varint.write(bytes, at, Varint.toZigzag(time - second));
     at = Varint.write(bytes, at, target << ClickFlags.BITS | view.flags(rows));
-    for (int column : varying) {
-      at = Varint.write(bytes, at, view.textNumber(column, rows));
+    for (int column = 0; column < TEXT_COLUMNS; column++) {
+      if (texts[column] > 1) {
+        at = Varint.write(bytes, at, view.textNumber(column, rows));
+      }
     }
     out.position(at).putInt(view.value(ClickColumn.VISITOR, rows, batch));
     second = time;

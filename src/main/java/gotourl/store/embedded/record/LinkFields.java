@@ -95,6 +95,18 @@ public record LinkFields(
     return new LinkFields(content.settings(), content.metadata(), content.author(), tags, unknown);
   }
 
+  /** Returns whether a field is known to have no effect on the settings of a link. */
+  static boolean isMetadata(long tag) {
+    return tag == DomainField.TAG
+        || tag == RetryField.TAG
+        || tag == TITLE
+        || tag == NOTE
+        || tag == AUTHOR
+        || tag == TAGS
+        || tag == IMPORTED_VISITS
+        || tag == PREVIOUS_CODES;
+  }
+
   /** Returns the metadata with the tag names resolved. */
   LinkMetadata metadata(TagTable table) {
     return tags.length == 0 ? metadata : metadata.withTags(NumberedTags.of(tags, table));

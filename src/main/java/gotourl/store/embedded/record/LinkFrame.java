@@ -5,12 +5,16 @@ import gotourl.io.Varint;
 import gotourl.journal.FrameReader;
 import gotourl.journal.SegmentHeader;
 import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkSettings;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,11 +212,12 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
     return previousSegment;
   }
 
-  public boolean hasKey(int wantedDomain, byte[] code) {
-    if (domain != wantedDomain || code.length != codeBytes) {
+  /** Returns whether the frame has this domain, and the code in the first {@code count} bytes. */
+  public boolean hasKey(int wantedDomain, byte[] code, int count) {
+    if (domain != wantedDomain || count != codeBytes) {
       return false;
     }
-    for (int i = 0; i < code.length; i++) {
+    for (int i = 0; i < count; i++) {
       if (bytes[codeAt + i] != code[i]) {
         return false;
       }
@@ -253,12 +258,24 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
 
   /** Checks for imported visits or previous codes without decoding the whole link. */
   public boolean hasEarlierVisits() {
+    return hasField(tag -> tag == LinkFields.IMPORTED_VISITS || tag == LinkFields.PREVIOUS_CODES);
+  }
+
+  /** Returns whether no field can affect redirects, without decoding the fields. */
+  public boolean hasOnlyMetadata() {
+    try {
+      return !hasField(tag -> !LinkFields.isMetadata(tag));
+    } catch (MalformedRecordException e) {
+      return false; // Decoding the fields reports the problem.
+    }
+  }
+
+  private boolean hasField(LongPredicate isWanted) {
     int target = at;
     at = fieldsAt;
     try {
       while (at < fieldsAt + fieldsBytes) {
-        long tag = Varint.read(this);
-        if (tag == LinkFields.IMPORTED_VISITS || tag == LinkFields.PREVIOUS_CODES) {
+        if (isWanted.test(Varint.read(this))) {
           return true;
         }
         skip((int) Varint.read(this));
@@ -278,20 +295,20 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
   }
 
   public Link link(Key key, TagTable tags) {
+    LinkFields fields = fields();
+    return link(key, fields.settings(), fields.metadata(tags), fields.author());
+  }
+
+  /** Returns the link without any of its optional fields. */
+  public Link bareLink(Key key) {
+    return link(key, LinkSettings.NONE, LinkMetadata.EMPTY, LinkContent.NO_AUTHOR);
+  }
+
+  private Link link(Key key, LinkSettings settings, LinkMetadata metadata, int author) {
     Instant created = Instant.ofEpochMilli(createdMillis);
     Instant changed =
         changedMillis == createdMillis ? created : Instant.ofEpochMilli(changedMillis);
-    LinkFields fields = fields();
-    return new Link(
-        number,
-        version,
-        key,
-        target(),
-        fields.settings(),
-        fields.metadata(tags),
-        fields.author(),
-        created,
-        changed);
+    return new Link(number, version, key, target(), settings, metadata, author, created, changed);
   }
 
   /** Like {@link #link}, but returns null if the frame requires a newer version of Goto. */

@@ -44,7 +44,7 @@ final class KeyHolders implements KeyIndex.Candidate {
   public boolean isAt(long position) {
     if (!reader.read(position)
         || !LinkFrame.isLink(reader.kind())
-        || !frame.of(reader).hasKey(domain, code)) {
+        || !frame.of(reader).hasKey(domain, code, code.length)) {
       return false;
     }
     if (frame.number() != number) {

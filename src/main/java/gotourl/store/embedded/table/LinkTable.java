@@ -335,11 +335,23 @@ public final class LinkTable {
   }
 
   public @Nullable Link find(Key key) {
-    HashedKey hashed = hash.of(key);
+    LinkFrame frame = servedFrame(key);
+    return frame == null ? null : frame.linkIfUnderstood(key, tags);
+  }
+
+  /** Like {@link #find}, but omits the metadata and author of a link without settings. */
+  public @Nullable Link findToRedirect(Key key) {
+    LinkFrame frame = servedFrame(key);
+    if (frame == null) {
+      return null;
+    }
+    return frame.hasOnlyMetadata() ? frame.bareLink(key) : frame.linkIfUnderstood(key, tags);
+  }
+
+  private @Nullable LinkFrame servedFrame(Key key) {
     Lookup lookup = lookups.get();
-    if (lookup.find(hashed)) {
-      LinkFrame frame = lookup.frame();
-      return isInDoubt(frame.number()) ? null : frame.linkIfUnderstood(key, tags);
+    if (lookup.find(key, hash)) {
+      return isInDoubt(lookup.frame().number()) ? null : lookup.frame();
     }
     if (lookup.isDamaged()) {
       damage.report(lookup.damagedPosition());

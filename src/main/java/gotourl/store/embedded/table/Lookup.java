@@ -3,7 +3,9 @@ package gotourl.store.embedded.table;
 import gotourl.io.MalformedRecordException;
 import gotourl.journal.FrameReader;
 import gotourl.journal.Segments;
+import gotourl.link.code.Key;
 import gotourl.store.embedded.index.KeyIndex;
+import gotourl.store.embedded.record.KeyHash;
 import gotourl.store.embedded.record.KeyHash.HashedKey;
 import gotourl.store.embedded.record.LinkFrame;
 import java.lang.System.Logger;
@@ -23,10 +25,12 @@ public final class Lookup implements KeyIndex.Candidate {
 
   private final KeyIndex index;
   private final FrameReader reader;
+  private final byte[] ascii = new byte[Key.MAX_CODE_BYTES];
   private final LinkFrame frame = new LinkFrame();
 
   private int domain;
   private byte[] code = NO_CODE;
+  private int codeBytes;
   private long position = KeyIndex.NONE;
 
   /** The position of an unreadable frame that may belong to the requested short code. */
@@ -43,7 +47,27 @@ public final class Lookup implements KeyIndex.Candidate {
   public boolean find(HashedKey key) {
     domain = key.key().domain();
     code = key.code();
+    codeBytes = code.length;
     return find(key.hash());
+  }
+
+  /** Like {@link #find(HashedKey)}, but does not allocate if the code is ASCII. */
+  boolean find(Key key, KeyHash hash) {
+    String text = key.code();
+    if (text.length() > ascii.length) {
+      return find(hash.of(key));
+    }
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c >= 0x80) {
+        return find(hash.of(key));
+      }
+      ascii[i] = (byte) c;
+    }
+    domain = key.domain();
+    code = ascii;
+    codeBytes = text.length();
+    return find(hash.of(domain, code, 0, codeBytes));
   }
 
   private boolean find(long hash) {
@@ -65,7 +89,7 @@ public final class Lookup implements KeyIndex.Candidate {
   public boolean isAt(long candidate) {
     try {
       if (reader.read(candidate) && LinkFrame.isLink(reader.kind())) {
-        return frame.of(reader).hasKey(domain, code);
+        return frame.of(reader).hasKey(domain, code, codeBytes);
       }
     } catch (MalformedRecordException e) {
       LOG.log(Level.DEBUG, "a frame has a valid checksum but is not a valid link", e);
