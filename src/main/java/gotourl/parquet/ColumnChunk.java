@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The values of one column in one row group, read in place. Thread-safe.
  *
- * <p>Pages are read through buffers, because a {@link MemorySegment} is slow until the JIT has
- * optimized its caller, and optimizing it takes long.
+ * <p>Values are read through buffers, because a {@link MemorySegment} is slow until the JIT has
+ * optimized its caller, and optimizing it takes long. Many chunks can be open, so each keeps only
+ * the buffers that it needs.
  */
 public final class ColumnChunk {
 
@@ -26,24 +27,28 @@ public final class ColumnChunk {
   /** Dictionaries up to this size are decoded eagerly, because their strings are read often. */
   private static final int MAX_DECODED_BYTES = 1 << 10;
 
+  private static final ByteBuffer UNUSED = ByteBuffer.allocate(0);
+
+  private final MemorySegment file;
+
   /** The pages, excluding their headers. */
   private final List<Page> pages;
-
-  /** The values, after the definition levels, the bit width and the run header. */
-  private final ByteBuffer values;
 
   private final int width;
   private final PackedReader numbers;
 
-  /** The content of the first page, which holds the dictionary entries if there are any. */
-  private final ByteBuffer dictionary;
+  /** The runs of the sort column. */
+  private final ByteBuffer runs;
+
+  /** The entries of a dictionary of longs. */
+  private final ByteBuffer longs;
 
   private final int size;
   private final byte @Nullable [] least;
   private final byte @Nullable [] greatest;
 
   /** The location, checksum and value count of a page. */
-  private record Page(long start, ByteBuffer content, int crc, int count) {
+  private record Page(long start, int bytes, int crc, int count) {
 
     /** Reads the header at this position. */
     static Page at(MemorySegment file, long position, int kind) {
@@ -51,37 +56,53 @@ public final class ColumnChunk {
       Struct header = reader.struct();
       require(header.number(1) == kind, "has an unexpected page type");
       int count = header.struct(kind == ParquetWriter.DATA_PAGE ? 5 : 7).size(1);
-      long start = reader.position();
-      int bytes = header.size(3);
+      Page page = new Page(reader.position(), header.size(3), (int) header.number(4), count);
       require(
-          bytes >= 0 && bytes <= file.byteSize() - start,
+          page.bytes >= 0 && page.bytes <= file.byteSize() - page.start,
           "has a page that is longer than the file");
-      ByteBuffer content = file.asSlice(start, bytes).asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
-      return new Page(start, content, (int) header.number(4), count);
-    }
-
-    int bytes() {
-      return content.limit();
+      return page;
     }
 
     long end() {
-      return start + bytes();
+      return start + bytes;
     }
 
     /** Returns the content from an offset in the file on. */
-    ByteBuffer from(long offset) {
-      int skipped = (int) (offset - start);
-      return content.slice(skipped, bytes() - skipped).order(ByteOrder.LITTLE_ENDIAN);
+    ByteBuffer from(MemorySegment file, long offset) {
+      return file.asSlice(offset, end() - offset).asByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    ByteBuffer content(MemorySegment file) {
+      return from(file, start);
     }
   }
 
+  /**
+   * Creates a chunk from pages that have been checked.
+   *
+   * @param values the offset of the values, after the definition levels, the bit width and the run
+   *     header
+   * @param size the number of dictionary entries, or 0 if there is no dictionary
+   */
   private ColumnChunk(
-      List<Page> pages, long values, int width, boolean isPacked, int size, Struct statistics) {
+      MemorySegment file,
+      ParquetColumn column,
+      List<Page> pages,
+      long values,
+      int width,
+      int size,
+      Struct statistics) {
+    this.file = file;
     this.pages = pages;
-    this.values = pages.getLast().from(values);
     this.width = width;
-    this.numbers = isPacked ? PackedReader.of(this.values, width) : new PackedReader.Zeros();
-    this.dictionary = pages.getFirst().content;
+    boolean hasRuns = size > 0 && isSorted(column);
+    this.runs = hasRuns ? pages.getLast().from(file, values) : UNUSED;
+    this.numbers =
+        hasRuns || size == 1 || width == NULLS
+            ? PackedReader.ZEROS
+            : PackedReader.of(pages.getLast().from(file, values), width);
+    this.longs =
+        size > 0 && entryBytes(column) == Long.BYTES ? pages.getFirst().content(file) : UNUSED;
     this.size = size;
     this.greatest = statistics.has(5) ? statistics.binary(5) : null;
     this.least = statistics.has(6) ? statistics.binary(6) : null;
@@ -110,7 +131,7 @@ public final class ColumnChunk {
       at += Integer.BYTES + file.get(PackedNumbers.INT, at);
       require(at > data.start && at <= data.end(), "has invalid definition levels");
       if (file.get(JAVA_BYTE, at - 1) == 0) {
-        return new ColumnChunk(List.of(data), at, NULLS, false, 0, statistics);
+        return new ColumnChunk(file, column, List.of(data), at, NULLS, 0, statistics);
       }
     }
     if (chunk.has(11)) {
@@ -120,7 +141,7 @@ public final class ColumnChunk {
     require(column.type() != ColumnType.TEXT, "has strings but no dictionary");
     int width = column.type() == ColumnType.BOOLEAN ? 1 : Integer.SIZE;
     require(at + Math.ceilDiv((long) rows * width, Byte.SIZE) == data.end(), "is too short");
-    return new ColumnChunk(List.of(data), at, width, true, 0, statistics);
+    return new ColumnChunk(file, column, List.of(data), at, width, 0, statistics);
   }
 
   /** Opens a dictionary-encoded column whose indexes start at the offset {@code numbers}. */
@@ -135,7 +156,7 @@ public final class ColumnChunk {
     int size = entries.count;
     long least = (long) size * entryBytes(column);
     boolean fits =
-        column.type() == ColumnType.TEXT ? least <= entries.bytes() : least == entries.bytes();
+        column.type() == ColumnType.TEXT ? least <= entries.bytes : least == entries.bytes;
     require(size > 0 && fits, "has a dictionary of unexpected size");
     int width = isSorted(column) ? sortedWidth(size) : PackedNumbers.width(size);
     require(file.get(JAVA_BYTE, numbers) == width, "has an unexpected bit width");
@@ -145,8 +166,7 @@ public final class ColumnChunk {
       long bytes = size == 1 ? 1 : PackedNumbers.bytes(rows, width);
       require(at + bytes == data.end(), "has more than one run");
     }
-    boolean isPacked = size > 1 && !isSorted(column);
-    return new ColumnChunk(List.of(entries, data), at, width, isPacked, size, statistics);
+    return new ColumnChunk(file, column, List.of(entries, data), at, width, size, statistics);
   }
 
   /**
@@ -191,11 +211,11 @@ public final class ColumnChunk {
   }
 
   public long number(int entry) {
-    return dictionary.getLong(entry * Long.BYTES);
+    return longs.getLong(entry * Long.BYTES);
   }
 
   public int integer(int entry) {
-    return dictionary.getInt(entry * Integer.BYTES);
+    return file.get(PackedNumbers.INT, pages.getFirst().start + (long) entry * Integer.BYTES);
   }
 
   /**
@@ -204,8 +224,9 @@ public final class ColumnChunk {
    * @throws IllegalArgumentException if the entries do not exactly fill the page
    */
   public List<String> texts() {
-    List<String> texts = new MappedStrings(dictionary, size);
-    return dictionary.limit() <= MAX_DECODED_BYTES ? List.copyOf(texts) : texts;
+    Page page = pages.getFirst();
+    List<String> texts = new MappedStrings(page.content(file), size);
+    return page.bytes <= MAX_DECODED_BYTES ? List.copyOf(texts) : texts;
   }
 
   /** Returns the minimum value. The column must have been written with statistics. */
@@ -249,7 +270,7 @@ public final class ColumnChunk {
 
     @Override
     public byte nextByte() {
-      return values.get(at++);
+      return runs.get(at++);
     }
   }
 
@@ -271,7 +292,7 @@ public final class ColumnChunk {
     CRC32 crc = new CRC32();
     for (Page page : pages) {
       crc.reset();
-      crc.update(page.content.duplicate());
+      crc.update(page.content(file));
       if ((int) crc.getValue() != page.crc) {
         return false;
       }

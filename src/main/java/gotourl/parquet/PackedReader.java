@@ -13,6 +13,9 @@ import java.util.Arrays;
  */
 sealed interface PackedReader {
 
+  /** Reads a column that stores no numbers. */
+  PackedReader ZEROS = new Zeros();
+
   /** Reads {@code count} numbers, starting at row {@code from}. */
   void read(int from, int count, int[] into, Scratch scratch);
 
@@ -28,7 +31,6 @@ sealed interface PackedReader {
     };
   }
 
-  /** Reads a column that stores no numbers. */
   record Zeros() implements PackedReader {
     @Override
     public void read(int from, int count, int[] into, Scratch scratch) {

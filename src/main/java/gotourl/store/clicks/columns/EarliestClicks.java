@@ -135,7 +135,7 @@ public final class EarliestClicks {
 
   private void clear() throws InterruptedIOException {
     Arrays.fill(copied, 0);
-    for (int slot = 0; slot < slots; slot += BATCH_ROWS) {
+    for (int slot = 0; size > 0 && slot < slots; slot += BATCH_ROWS) {
       progress.check();
       table.put(2 * slot, copied);
     }
@@ -221,7 +221,7 @@ public final class EarliestClicks {
   }
 
   private void report(Results first, Results second) throws InterruptedIOException {
-    for (int slot = 0; slot < slots; slot += BATCH_ROWS) {
+    for (int slot = 0; size > 0 && slot < slots; slot += BATCH_ROWS) {
       progress.check();
       table.get(2 * slot, copied);
       if (hasPairs) {

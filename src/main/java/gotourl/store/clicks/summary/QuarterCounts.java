@@ -21,7 +21,7 @@ final class QuarterCounts {
   private static final int KINDS = 8;
 
   /** Sorting a month by day costs about as much as this number of scans. */
-  private static final int SORT_SCANS = 3;
+  private static final long SORT_SCANS = 3;
 
   private final Month month;
   private final int quarters;

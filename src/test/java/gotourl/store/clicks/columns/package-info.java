@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.store.clicks.columns;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.store.clicks.file;
-
-import org.jspecify.annotations.NullMarked;

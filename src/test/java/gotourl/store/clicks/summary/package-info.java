@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.store.clicks.summary;
-
-import org.jspecify.annotations.NullMarked;
