@@ -61,7 +61,7 @@ class PackedIcuTest {
     try {
       return (String) toAscii.invoke(null, name);
     } catch (InvocationTargetException e) {
-      return e.getCause().toString();
+      return String.valueOf(e.getCause());
     } catch (IllegalAccessException e) {
       throw new AssertionError(e);
     }
