@@ -57,7 +57,8 @@ public final class ClickRing {
   static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
-  private final byte[] ring = new byte[BYTES + MAX_ENTRY_BYTES];
+  /** Allocated for the first click, and published to the reader by {@link #in}. */
+  private byte[] ring = {};
 
   /** The write position. Only the event loop changes it. */
   private final AtomicLong in = new AtomicLong();
@@ -103,6 +104,9 @@ public final class ClickRing {
         count(link, millis);
         return false;
       }
+    }
+    if (ring.length == 0) {
+      ring = new byte[BYTES + MAX_ENTRY_BYTES];
     }
     int entry = index(from);
     LONG.set(ring, entry + LINK_AT, link);

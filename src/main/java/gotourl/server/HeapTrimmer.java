@@ -3,9 +3,11 @@ package gotourl.server;
 import java.time.Duration;
 
 /**
- * Returns memory to the operating system once the server is idle again after the heap has grown.
- * The serial collector shrinks the heap only in a full collection, and an idle server never needs
- * one. The collection also frees the off-heap memory of unreachable buffers. Not thread-safe.
+ * Keeps the heap close to its live data. The serial collector resizes the heap only in a full
+ * collection, and prefers growing up to the limit to running one. This class therefore starts one
+ * when the server is idle again after the heap has grown, and when a busy server's heap has grown a
+ * lot. The latter also enlarges the young generation, which makes young collections rarer. A
+ * collection frees the off-heap memory of unreachable buffers too. Not thread-safe.
  */
 final class HeapTrimmer {
 
@@ -17,6 +19,12 @@ final class HeapTrimmer {
 
   /** The smallest growth of the heap that is worth the pause of a full collection. */
   static final long MIN_GROWTH_BYTES = 4L << 20;
+
+  /** The growth at which the heap is collected even though the server is busy. */
+  static final long BUSY_GROWTH_BYTES = 20L << 20;
+
+  /** The number of checks between collections of a busy server. Each pauses it for about 30 ms. */
+  static final int BUSY_CHECKS = 30;
 
   /**
    * The largest heap that is collected. A request that arrives during the collection has to wait,
@@ -40,6 +48,7 @@ final class HeapTrimmer {
 
   private Duration lastCpuTime = Duration.ZERO;
   private int quietChecks;
+  private int checksSinceCollection = BUSY_CHECKS;
 
   HeapTrimmer(Jvm jvm) {
     this.jvm = jvm;
@@ -50,8 +59,9 @@ final class HeapTrimmer {
     return new HeapTrimmer(new ThisJvm());
   }
 
-  /** Shrinks the heap if it has grown and the server is idle. Call this once per second. */
-  void trimIfIdle() {
+  /** Collects garbage if that is due. Call this once per second. */
+  void check() {
+    checksSinceCollection = Math.min(checksSinceCollection + 1, BUSY_CHECKS);
     long heapBytes = jvm.committedHeapBytes();
     if (heapBytes - trimmedBytes < MIN_GROWTH_BYTES || heapBytes > MAX_HEAP_BYTES) {
       return;
@@ -60,10 +70,12 @@ final class HeapTrimmer {
     boolean isQuiet = cpuTime.minus(lastCpuTime).compareTo(QUIET_CPU_TIME) <= 0;
     lastCpuTime = cpuTime;
     quietChecks = isQuiet ? quietChecks + 1 : 0;
-    if (quietChecks == QUIET_CHECKS) {
+    boolean hasGrownALot = heapBytes - trimmedBytes >= BUSY_GROWTH_BYTES;
+    if (quietChecks == QUIET_CHECKS || (hasGrownALot && checksSinceCollection == BUSY_CHECKS)) {
       jvm.collectGarbage();
       trimmedBytes = jvm.committedHeapBytes();
       quietChecks = 0;
+      checksSinceCollection = 0;
     }
   }
 

@@ -79,7 +79,7 @@ public final class Watchdog {
 
   private void watchHeap() {
     while (!heap.isExhausted()) {
-      trimmer.trimIfIdle();
+      trimmer.check();
       LockSupport.parkNanos(CHECK_NANOS);
     }
     exit(null);

@@ -58,7 +58,7 @@ class HeapTrimmerTest {
   private void check(int times, Duration cpuTimePerCheck) {
     for (int i = 0; i < times; i++) {
       jvm.cpuTime = jvm.cpuTime.plus(cpuTimePerCheck);
-      trimmer.trimIfIdle();
+      trimmer.check();
     }
   }
 

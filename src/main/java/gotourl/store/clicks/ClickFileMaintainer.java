@@ -121,16 +121,14 @@ final class ClickFileMaintainer {
   }
 
   /**
-   * Flushes full blocks, even while another thread is merging or purging. Returns false if that
-   * failed. {@link #workOnce} reports such a failure when it meets it too.
+   * Flushes full blocks, even while another thread is merging or purging. After a failure, {@link
+   * #workOnce} retries and reports it.
    */
-  boolean flushOnce() {
+  void flushOnce() {
     try {
       var _ = flusher.flush();
-      return true;
     } catch (IOException | RuntimeException | InternalError e) {
       LOG.log(Level.DEBUG, "cannot flush recent clicks", e);
-      return false;
     }
   }
 

@@ -58,8 +58,8 @@ final class ClickIntake implements ClickRings.Reader {
   /** The full blocks of clicks that are waiting to be flushed, oldest first. */
   private final Deque<RecentClicks> waiting = new ArrayDeque<>();
 
-  /** The block that was flushed last. The reference is weak, so that an idle server frees it. */
-  private WeakReference<RecentClicks> flushed = new WeakReference<>(null);
+  /** The flushed blocks. The references are weak, so that an idle server frees them. */
+  private final Deque<WeakReference<RecentClicks>> flushed = new ArrayDeque<>();
 
   private final OverflowCounts overflowCounts = new OverflowCounts();
   private boolean isFailing;
@@ -267,9 +267,7 @@ final class ClickIntake implements ClickRings.Reader {
   private void startNextBlock() {
     write();
     waiting.add(recent);
-    RecentClicks old = flushed.get();
-    flushed.clear();
-    recent = old == null ? new RecentClicks(end()) : old.recycle(end());
+    recent = newBlock(end());
     listener.blockStarted(recent);
     if (!isFailing) {
       try {
@@ -278,6 +276,16 @@ final class ClickIntake implements ClickRings.Reader {
         failed(e);
       }
     }
+  }
+
+  private RecentClicks newBlock(long position) {
+    while (!flushed.isEmpty()) {
+      RecentClicks old = flushed.removeLast().get();
+      if (old != null) {
+        return old.recycle(position);
+      }
+    }
+    return new RecentClicks(position);
   }
 
   /** Moves some clicks from {@link OverflowCounts} into a block, leaving space for live clicks. */
@@ -340,7 +348,7 @@ final class ClickIntake implements ClickRings.Reader {
 
   /** Releases the oldest full block after a file has replaced it for all new queries. */
   synchronized void sealed() {
-    flushed = new WeakReference<>(waiting.remove());
+    flushed.add(new WeakReference<>(waiting.remove()));
   }
 
   /** Releases all full blocks before this position, which the caller has made durable. */

@@ -72,7 +72,7 @@ public final class EmbeddedClicks implements ServerClicks {
   private final ClickFileMaintainer maintainer;
   private final ClickRecording recording;
   private final BackgroundLoop maintenance = new BackgroundLoop();
-  private final BackgroundLoop flushing = new BackgroundLoop();
+  private final BackgroundLoop flushing;
   private final boolean isReadOnly;
   private volatile boolean closing;
 
@@ -83,7 +83,9 @@ public final class EmbeddedClicks implements ServerClicks {
       ClickJournal journal,
       ClickIntake intake,
       ClickFileMaintainer maintainer,
+      BackgroundLoop flushing,
       boolean isReadOnly) {
+    this.flushing = flushing;
     this.isReadOnly = isReadOnly;
     this.rings = rings;
     this.totals = totals;
@@ -148,12 +150,13 @@ public final class EmbeddedClicks implements ServerClicks {
     ClickFiles files = ClickFiles.open(disks.files(), problems);
     files.totals((link, clicks, bots) -> add(totals, link, clicks, bots));
     ClickRings rings = new ClickRings();
+    BackgroundLoop flushing = new BackgroundLoop();
     ClickJournal journal = new ClickJournal(disks.journal());
     ClickIntake intake =
         new ClickIntake(
             rings,
             details,
-            new IntakeListener(files, totals),
+            new IntakeListener(files, totals, flushing::wake),
             files.sealed(),
             journal,
             System::nanoTime);
@@ -161,7 +164,8 @@ public final class EmbeddedClicks implements ServerClicks {
     ClickFileMaintainer maintainer =
         new ClickFileMaintainer(
             intake, files, journal, fullDays, clock, damage -> drop(damage, files, totals));
-    return new EmbeddedClicks(rings, totals, files, journal, intake, maintainer, isReadOnly);
+    return new EmbeddedClicks(
+        rings, totals, files, journal, intake, maintainer, flushing, isReadOnly);
   }
 
   private static void add(ClickTotals totals, long link, int clicks, int bots) {
@@ -211,7 +215,8 @@ public final class EmbeddedClicks implements ServerClicks {
   private void flushFiles() {
     TimeSlices.enterBackground();
     while (!closing) {
-      LockSupport.parkNanos(maintainer.flushOnce() ? FILES_NANOS : RETRY_NANOS);
+      maintainer.flushOnce();
+      LockSupport.park(); // The intake wakes this thread for each full block.
     }
   }
 

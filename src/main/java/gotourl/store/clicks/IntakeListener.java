@@ -11,11 +11,13 @@ final class IntakeListener implements ClickIntake.Listener {
 
   private final ClickFiles files;
   private final ClickTotals totals;
+  private final Runnable wakeFlusher;
   private final long[] links = new long[BUFFERED_CLICKS];
   private final boolean[] areBots = new boolean[BUFFERED_CLICKS];
   private int size;
 
-  IntakeListener(ClickFiles files, ClickTotals totals) {
+  IntakeListener(ClickFiles files, ClickTotals totals, Runnable wakeFlusher) {
+    this.wakeFlusher = wakeFlusher;
     this.files = files;
     this.totals = totals;
   }
@@ -23,6 +25,7 @@ final class IntakeListener implements ClickIntake.Listener {
   @Override
   public void blockStarted(RecentClicks clicks) {
     files.add(clicks);
+    wakeFlusher.run();
   }
 
   @Override

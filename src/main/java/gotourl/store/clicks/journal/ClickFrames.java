@@ -100,7 +100,7 @@ final class ClickFrames {
   private static ByteBuffer withSpace(ByteBuffer out, int bytes) {
     return bytes <= out.remaining()
         ? out
-        : ByteBuffer.allocate(2 * out.position() + bytes)
+        : ByteBuffer.allocate(2 * (out.position() + bytes))
             .order(ByteOrder.LITTLE_ENDIAN)
             .put(out.flip());
   }
