@@ -6,6 +6,7 @@ import gotourl.http.connection.ConnectionMemory;
 import gotourl.http.connection.EventLoopContext;
 import gotourl.http.connection.RequestLog;
 import gotourl.http.connection.RequestStats;
+import gotourl.link.code.CodeBatch;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
@@ -45,13 +46,14 @@ final class EventLoops implements AutoCloseable {
       IoHandlerFactory ioHandlers,
       Duration tick,
       Supplier<RequestLog> logs,
-      Function<RequestStats, ClickRecorder> recorders) {
+      Function<RequestStats, ClickRecorder> recorders,
+      Consumer<CodeBatch> prefetch) {
     this.group = new MultiThreadIoEventLoopGroup(count, threads(), ioHandlers);
     ConnectionMemory memory = new ConnectionMemory();
     for (EventExecutor executor : group) {
       RequestStats stats = new RequestStats();
       EventLoopContext context =
-          new EventLoopContext(stats, logs.get(), recorders.apply(stats), memory);
+          new EventLoopContext(stats, logs.get(), recorders.apply(stats), memory, prefetch);
       contexts.put(executor, context);
       // Netty swallows exceptions from scheduled tasks, so they are reported here. If this timer
       // stopped unnoticed, connections would never time out.

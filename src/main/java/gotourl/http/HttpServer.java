@@ -159,7 +159,8 @@ public final class HttpServer implements AutoCloseable {
                     clicks == null ? null : clicks.newRing(),
                     stats,
                     options.excludedClients(),
-                    untrustedProxies));
+                    untrustedProxies),
+            handlers.router()::prefetch);
     this.binder = new ListenerBinder(platform.transport(), loops.group());
     this.refusals = RefusalLog.start(loops.stats());
     Router router = handlers.router();

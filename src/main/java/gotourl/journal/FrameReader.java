@@ -70,6 +70,26 @@ public final class FrameReader {
     }
   }
 
+  /** Loads the frames at these positions into the CPU's caches. Invalid positions are skipped. */
+  public void prefetch(long[] positions, int count) {
+    try {
+      for (int i = 0; i < count; i++) {
+        SegmentView segment =
+            positions[i] == 0 ? null : segments.view(Position.ordinal(positions[i]));
+        if (segment != null) {
+          int offset = Position.offset(positions[i]);
+          ByteBuffer bytes = segment.bufferOf(offset);
+          int at = segment.indexOf(offset);
+          if (at >= 0 && at < bytes.limit() - TYPICAL_FRAME_BYTES) {
+            touched += bytes.get(at) + bytes.get(at + TYPICAL_FRAME_BYTES);
+          }
+        }
+      }
+    } catch (IllegalStateException | InternalError e) {
+      LOG.log(Level.DEBUG, "a segment was dropped or truncated during a prefetch", e);
+    }
+  }
+
   private boolean readOnce(long position) {
     try {
       return readMapped(position);

@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import gotourl.link.code.CodeBatch;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.link.code.KeyGenerator;
@@ -53,6 +54,12 @@ public interface LinkStore extends AutoCloseable {
   default Peek peekToRedirect(Key key) {
     return peek(key);
   }
+
+  /**
+   * Loads what the lookups of these codes will read into the CPU's caches. The memory accesses then
+   * overlap, whereas each lookup on its own waits for several in a row.
+   */
+  default void prefetch(CodeBatch codes) {}
 
   /**
    * Looks up a key for which {@link #peek} returned {@link Peek.Elsewhere}. The stage fails with

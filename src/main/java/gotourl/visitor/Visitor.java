@@ -78,7 +78,7 @@ public final class Visitor {
     return Bots.isPreviewFetcher(truncated(userAgent));
   }
 
-  static String truncated(String userAgent) {
+  public static String truncated(String userAgent) {
     return userAgent.length() <= MAX_USER_AGENT_CHARS
         ? userAgent
         : userAgent.substring(0, MAX_USER_AGENT_CHARS);

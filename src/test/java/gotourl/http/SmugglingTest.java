@@ -54,7 +54,11 @@ class SmugglingTest {
   private final MemoryStore store = new MemoryStore();
   private final EventLoopContext loop =
       new EventLoopContext(
-          new RequestStats(), RequestLog.none(), ClickRecorder.none(), new ConnectionMemory());
+          new RequestStats(),
+          RequestLog.none(),
+          ClickRecorder.none(),
+          new ConnectionMemory(),
+          _ -> {});
   private final Http1Encoder encoder = new Http1Encoder(Status.FOUND);
   private final Shortener shortener;
   private final Router router;

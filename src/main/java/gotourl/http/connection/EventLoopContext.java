@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.time.format.DateTimeFormatter.RFC_1123_DATE_TIME;
 
 import gotourl.http.message.HpackBlock;
+import gotourl.link.code.CodeBatch;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * The state shared by the connections of one event loop: a clock that is cached per tick, reusable
@@ -55,10 +57,14 @@ public final class EventLoopContext {
   private boolean draining;
 
   public EventLoopContext(
-      RequestStats stats, RequestLog log, ClickRecorder clicks, ConnectionMemory memory) {
+      RequestStats stats,
+      RequestLog log,
+      ClickRecorder clicks,
+      ConnectionMemory memory,
+      Consumer<CodeBatch> prefetch) {
     this.memory = memory;
     this.stats = stats;
-    this.batch = new RequestBatch(stats);
+    this.batch = new RequestBatch(stats, prefetch);
     this.log = log;
     this.clicks = clicks;
     updateClock();

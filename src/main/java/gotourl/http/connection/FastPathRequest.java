@@ -21,6 +21,7 @@ import gotourl.http.message.ConnectionLimits;
 import gotourl.http.message.HeaderLookup;
 import gotourl.http.message.RequestCheck;
 import gotourl.http.proxy.Peer;
+import gotourl.link.code.CodeBatch;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.DomainList;
 import io.netty.buffer.ByteBuf;
@@ -121,7 +122,21 @@ public final class FastPathRequest implements HeaderLookup {
 
   /** Loads a copy of the readable bytes; does not change the buffer. */
   public void load(ByteBuf read) {
-    length = Math.min(read.readableBytes(), MAX_BYTES);
+    load(read, MAX_BYTES);
+  }
+
+  /**
+   * Adds the path of a GET request to a batch, without parsing the rest. Replaces the loaded bytes.
+   */
+  public void addCode(ByteBuf read, DomainKey domain, CodeBatch codes) {
+    load(read, GET.length + CodeBatch.MAX_CODE_BYTES + 1);
+    if (isAt(0, GET)) {
+      codes.add(domain, bytes, GET.length, skip(GET.length, IN_PATH));
+    }
+  }
+
+  private void load(ByteBuf read, int maxBytes) {
+    length = Math.min(read.readableBytes(), maxBytes);
     if (read.nioBufferCount() == 1) { // Unlike getBytes, this does not allocate a view.
       read.internalNioBuffer(read.readerIndex(), length).get(bytes, 0, length);
     } else {

@@ -28,6 +28,11 @@ public final class LastHostCache {
     return domain;
   }
 
+  /** Returns the domain of the last request, or the default domain. */
+  public DomainKey last() {
+    return domain;
+  }
+
   /** Returns the domain for an ASCII host and port. */
   public DomainKey of(DomainList now, CharSequence authority) {
     AsciiString ascii = AsciiString.of(authority);

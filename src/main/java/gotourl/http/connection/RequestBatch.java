@@ -1,8 +1,10 @@
 package gotourl.http.connection;
 
+import gotourl.link.code.CodeBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * Handles the requests of several connections in three phases: the event loop reads all sockets
@@ -17,8 +19,14 @@ public final class RequestBatch {
   /** The size at which a batch starts early. It then takes about a quarter of a millisecond. */
   static final int MAX_CONNECTIONS = 32;
 
+  /** The smallest batch for which prefetching the links saves more than it costs. */
+  static final int MIN_PREFETCHED = 4;
+
   /** A connection with unanswered bytes. Its methods must handle their own errors. */
   public interface Member {
+    /** Adds the short code that the bytes seem to request, if any. */
+    void addCode(CodeBatch codes);
+
     /** Processes the bytes, and buffers the responses. */
     void answer();
 
@@ -27,11 +35,14 @@ public final class RequestBatch {
   }
 
   private final List<Member> members = new ArrayList<>();
+  private final CodeBatch codes = new CodeBatch(MAX_CONNECTIONS);
+  private final Consumer<CodeBatch> prefetch;
   private final RequestStats stats;
   private final Runnable scheduledRun = this::runScheduled;
   private boolean isScheduled;
 
-  RequestBatch(RequestStats stats) {
+  RequestBatch(RequestStats stats, Consumer<CodeBatch> prefetch) {
+    this.prefetch = prefetch;
     this.stats = stats;
   }
 
@@ -52,6 +63,11 @@ public final class RequestBatch {
 
   private void run() {
     try {
+      if (members.size() >= MIN_PREFETCHED) {
+        codes.clear();
+        members.forEach(member -> member.addCode(codes));
+        prefetch.accept(codes);
+      }
       members.forEach(Member::answer);
       members.forEach(Member::send);
     } finally {

@@ -19,6 +19,7 @@ import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.LinkStore.UsedUp;
 import gotourl.link.LinkStore.VisitCounted;
+import gotourl.link.code.CodeBatch;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.link.domain.NamedDomain;
@@ -84,6 +85,10 @@ public final class RedirectHandler {
 
   ClientRateLimiter rateLimiter() {
     return unknownCodes.rateLimiter();
+  }
+
+  void prefetch(CodeBatch codes) {
+    store.prefetch(codes);
   }
 
   DomainResolver domainResolver() {

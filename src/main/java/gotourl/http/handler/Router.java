@@ -9,6 +9,7 @@ import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.message.Status;
 import gotourl.http.proxy.Peer;
+import gotourl.link.code.CodeBatch;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.DomainList;
 import java.util.Objects;
@@ -85,6 +86,11 @@ public final class Router extends RequestHandler {
 
   @Nullable HandlerResult challenge(Request request) {
     return challenges == null ? null : challenges.answer(request);
+  }
+
+  /** See {@link gotourl.link.LinkStore#prefetch}. */
+  public void prefetch(CodeBatch codes) {
+    redirects.prefetch(codes);
   }
 
   public DomainList domains() {

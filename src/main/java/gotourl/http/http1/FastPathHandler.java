@@ -10,6 +10,7 @@ import gotourl.http.connection.RequestStats;
 import gotourl.http.handler.ClientRateLimiter;
 import gotourl.http.handler.Router;
 import gotourl.http.message.HandlerResult;
+import gotourl.link.code.CodeBatch;
 import gotourl.link.domain.DomainList;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -102,6 +103,13 @@ public final class FastPathHandler extends ChannelInboundHandlerAdapter
     ReferenceCountUtil.release(deferred);
     deferred = null;
     ctx.fireChannelInactive();
+  }
+
+  @Override
+  public void addCode(CodeBatch codes) {
+    if (deferred != null) {
+      request.addCode(deferred, host.last(), codes);
+    }
   }
 
   @Override

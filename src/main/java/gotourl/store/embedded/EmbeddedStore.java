@@ -18,6 +18,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
 import gotourl.link.TagStore;
+import gotourl.link.code.CodeBatch;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.link.code.KeyGenerator.Generator;
@@ -212,6 +213,11 @@ public final class EmbeddedStore implements LinkStore {
   @Override
   public Peek peekToRedirect(Key key) {
     return Peek.of(links.findToRedirect(key));
+  }
+
+  @Override
+  public void prefetch(CodeBatch codes) {
+    links.prefetch(codes);
   }
 
   @Override

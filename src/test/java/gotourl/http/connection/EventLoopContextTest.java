@@ -20,7 +20,11 @@ class EventLoopContextTest {
 
   private final EventLoopContext loop =
       new EventLoopContext(
-          new RequestStats(), RequestLog.none(), ClickRecorder.none(), new ConnectionMemory());
+          new RequestStats(),
+          RequestLog.none(),
+          ClickRecorder.none(),
+          new ConnectionMemory(),
+          _ -> {});
   private final EmbeddedChannel channel = new EmbeddedChannel();
 
   @AfterEach
@@ -80,7 +84,7 @@ class EventLoopContextTest {
     ClickRecorder recorder =
         new ClickRecorder(ring, stats, List.of(), new UntrustedProxyWarning(System::nanoTime));
     EventLoopContext recording =
-        new EventLoopContext(stats, RequestLog.none(), recorder, new ConnectionMemory());
+        new EventLoopContext(stats, RequestLog.none(), recorder, new ConnectionMemory(), _ -> {});
     ring.count(7, 0);
     ring.count(7, 0);
     assertThat(clicks.take()).isEmpty();

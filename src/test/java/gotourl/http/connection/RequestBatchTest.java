@@ -2,6 +2,8 @@ package gotourl.http.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.code.CodeBatch;
+import gotourl.link.code.DomainKey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,9 +11,12 @@ import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 class RequestBatchTest {
-  private final RequestBatch batch = new RequestBatch(new RequestStats());
+
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final List<String> steps = new ArrayList<>();
+  private final List<Integer> prefetched = new ArrayList<>();
+  private final RequestBatch batch =
+      new RequestBatch(new RequestStats(), codes -> prefetched.add(codes.size()));
 
   @Test
   void allRequestsAreAnsweredBeforeAnyResponseIsSent() {
@@ -39,12 +44,18 @@ class RequestBatchTest {
     tasks.remove().run();
 
     assertThat(steps).containsExactly("answer late", "send late", "answer next", "send next");
+    assertThat(prefetched).containsExactly(RequestBatch.MAX_CONNECTIONS);
   }
 
   private void add(String name) {
     batch.add(
         tasks::add,
         new RequestBatch.Member() {
+          @Override
+          public void addCode(CodeBatch codes) {
+            codes.add(DomainKey.ofDefault(false), new byte[1], 0, 1);
+          }
+
           @Override
           public void answer() {
             steps.add("answer " + name);

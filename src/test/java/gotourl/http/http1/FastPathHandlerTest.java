@@ -178,7 +178,7 @@ class FastPathHandlerTest {
       new ClickRecorder(
           clicks.rings().newRing(), stats, List.of(), new UntrustedProxyWarning(System::nanoTime));
   private final EventLoopContext loop =
-      new EventLoopContext(stats, RequestLog.none(), recorder, new ConnectionMemory());
+      new EventLoopContext(stats, RequestLog.none(), recorder, new ConnectionMemory(), _ -> {});
 
   FastPathHandlerTest() {
     BaseUrl base = BaseUrl.parse("goto.example");

@@ -37,7 +37,11 @@ class Http2UnreadTest {
   private final MemoryStore store = new MemoryStore();
   private final EventLoopContext loop =
       new EventLoopContext(
-          new RequestStats(), RequestLog.none(), ClickRecorder.none(), new ConnectionMemory());
+          new RequestStats(),
+          RequestLog.none(),
+          ClickRecorder.none(),
+          new ConnectionMemory(),
+          _ -> {});
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private final Shortener shortener;
 

@@ -20,7 +20,7 @@ final class StringDictionary {
   /** The heap overhead of an entry, excluding its characters. */
   private static final int ENTRY_BYTES = 100;
 
-  private static final int CACHE_SIZE = 128;
+  private static final int CACHE_SIZE = 1024;
 
   private final Map<String, Integer> numbers = new HashMap<>();
   private volatile String[] texts = new String[16];

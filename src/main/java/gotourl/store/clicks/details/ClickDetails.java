@@ -23,12 +23,12 @@ import java.time.Instant;
  * thread-safe.
  *
  * <p>Parsed headers are cached by their bytes, so common ones allocate no strings. In the worst
- * case the caches take 11 MB, of which 5 MB are for locations.
+ * case the caches take 10 MB, of which 5 MB are for locations.
  */
 public final class ClickDetails {
 
   /** The log2 of the referrer cache size. Most referrers are only a host name and repeat often. */
-  private static final int REFERRERS_BITS = 10;
+  private static final int REFERRERS_BITS = 12;
 
   /** The log2 of the language cache size. Most browsers send one of a few hundred lists. */
   private static final int LANGUAGES_BITS = 9;

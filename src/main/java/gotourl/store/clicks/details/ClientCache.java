@@ -12,10 +12,7 @@ import gotourl.visitor.Visitor;
 final class ClientCache {
 
   /** The log2 of the cache size. In-app browsers make user agents vary widely. */
-  private static final int SIZE_BITS = 11;
-
-  /** The number of headers in a key. They end with a line feed, which no header can contain. */
-  private static final int HEADERS = 4;
+  private static final int SIZE_BITS = 13;
 
   /**
    * A parsed user agent.
@@ -25,27 +22,28 @@ final class ClientCache {
    */
   record Client(UserAgent userAgent, long hash) {}
 
-  private final BytesCache<Client> clients = new BytesCache<>(SIZE_BITS, ClientCache::parse);
-  private final byte[] key = new byte[HEADERS * (Visitor.MAX_USER_AGENT_CHARS + 1)];
+  private final FingerprintCache<Client> clients = new FingerprintCache<>(SIZE_BITS);
 
   Client of(RecordedClick click) {
-    int end = append(click.get(OptionalField.BRANDS), 0);
-    end = append(click.get(OptionalField.PLATFORM), end);
-    end = append(click.get(OptionalField.MOBILE), end);
-    end = append(click.userAgent(), end);
-    return clients.get(key, 0, end - 1);
+    long key = append(0, click.userAgent());
+    key = append(key, click.get(OptionalField.BRANDS));
+    key = append(key, click.get(OptionalField.PLATFORM));
+    key = append(key, click.get(OptionalField.MOBILE));
+    Client known = clients.get(key);
+    return known != null ? known : clients.put(key, parse(click));
   }
 
-  private int append(Field header, int at) {
-    int length = Math.min(header.length(), Visitor.MAX_USER_AGENT_CHARS);
-    System.arraycopy(header.bytes(), header.start(), key, at, length);
-    key[at + length] = '\n';
-    return at + length + 1;
+  private static long append(long key, Field header) {
+    return Fingerprints.append(key, header.bytes(), header.start(), header.end());
   }
 
-  private static Client parse(String key) {
-    String[] headers = key.split("\n", HEADERS);
-    ClientHints hints = new ClientHints(headers[0], headers[1], headers[2]);
-    return new Client(UserAgent.of(headers[3], hints), DailyVisitors.userAgentHash(headers[3]));
+  private static Client parse(RecordedClick click) {
+    String userAgent = Visitor.truncated(click.userAgent().text());
+    ClientHints hints =
+        new ClientHints(
+            click.get(OptionalField.BRANDS).text(),
+            click.get(OptionalField.PLATFORM).text(),
+            click.get(OptionalField.MOBILE).text());
+    return new Client(UserAgent.of(userAgent, hints), DailyVisitors.userAgentHash(userAgent));
   }
 }

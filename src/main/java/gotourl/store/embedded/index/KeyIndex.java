@@ -91,6 +91,21 @@ public final class KeyIndex {
     }
   }
 
+  /**
+   * Reads the position in the first slot that each key can occupy. That is often the key's own
+   * frame, but it can be another frame, a stale position or 0. Thread-safe.
+   */
+  public void guessPositions(long[] hashes, long[] positions, int count) {
+    try {
+      for (int i = 0; i < count; i++) {
+        positions[i] =
+            shards.getAcquire(shardOf(hashes[i])).touch(tag(hashes[i])) & Shard.POSITION_MASK;
+      }
+    } finally {
+      Reference.reachabilityFence(this);
+    }
+  }
+
   /** Returns true if no key has this hash. Only the writer thread may call this method. */
   public boolean hasNone(long hash) {
     try {

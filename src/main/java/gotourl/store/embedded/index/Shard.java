@@ -130,7 +130,7 @@ public final class Shard {
     return KeyIndex.NONE;
   }
 
-  /** Prefetches the tag's home slot. Only the writer may call this. */
+  /** Reads the tag's home slot. Other threads than the writer may see any stale value. */
   long touch(long tag) {
     return capacity == 0 ? 0 : OffHeap.word(address(home(tag)));
   }

@@ -7,6 +7,7 @@ import gotourl.journal.ReplayStart;
 import gotourl.journal.SegmentHeader;
 import gotourl.journal.Segments;
 import gotourl.link.Link;
+import gotourl.link.code.CodeBatch;
 import gotourl.link.code.Key;
 import gotourl.store.embedded.index.KeyIndex;
 import gotourl.store.embedded.index.NumberEntry;
@@ -346,6 +347,11 @@ public final class LinkTable {
       return null;
     }
     return frame.hasOnlyMetadata() ? frame.bareLink(key) : frame.linkIfUnderstood(key, tags);
+  }
+
+  /** Implements {@link gotourl.link.LinkStore#prefetch}. Thread-safe. */
+  public void prefetch(CodeBatch codes) {
+    lookups.get().prefetch(codes, hash);
   }
 
   private @Nullable LinkFrame servedFrame(Key key) {

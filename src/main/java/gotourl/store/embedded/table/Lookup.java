@@ -3,6 +3,7 @@ package gotourl.store.embedded.table;
 import gotourl.io.MalformedRecordException;
 import gotourl.journal.FrameReader;
 import gotourl.journal.Segments;
+import gotourl.link.code.CodeBatch;
 import gotourl.link.code.Key;
 import gotourl.store.embedded.index.KeyIndex;
 import gotourl.store.embedded.record.KeyHash;
@@ -28,6 +29,8 @@ public final class Lookup implements KeyIndex.Candidate {
   private final byte[] ascii = new byte[Key.MAX_CODE_BYTES];
   private final LinkFrame frame = new LinkFrame();
 
+  private long[] hashes = {};
+  private long[] positions = {};
   private int domain;
   private byte[] code = NO_CODE;
   private int codeBytes;
@@ -68,6 +71,20 @@ public final class Lookup implements KeyIndex.Candidate {
     code = ascii;
     codeBytes = text.length();
     return find(hash.of(domain, code, 0, codeBytes));
+  }
+
+  /** Each step is a separate short loop, so that the CPU can run its iterations in parallel. */
+  void prefetch(CodeBatch codes, KeyHash hash) {
+    int count = codes.size();
+    if (hashes.length < count) {
+      hashes = new long[count];
+      positions = new long[count];
+    }
+    for (int i = 0; i < count; i++) {
+      hashes[i] = hash.of(codes.domain(i), codes.bytes(), codes.start(i), codes.length(i));
+    }
+    index.guessPositions(hashes, positions, count);
+    reader.prefetch(positions, count);
   }
 
   private boolean find(long hash) {

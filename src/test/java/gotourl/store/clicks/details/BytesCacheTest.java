@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.support.Seed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BytesCacheTest {
@@ -33,13 +35,31 @@ class BytesCacheTest {
   }
 
   @Test
-  void aLongOneIsParsedEachTime() {
-    String most = "x".repeat(BytesCache.MAX_KEY_BYTES);
-    for (int i = 0; i < 3; i++) {
-      assertThat(get(most)).isEqualTo("<" + most + ">");
-      assertThat(get(most + "x")).isEqualTo("<" + most + "x>");
+  void valuesThatDifferInOneBitOrInLengthHaveDifferentFingerprints() {
+    Set<Long> seen = new HashSet<>();
+    for (int length = 0; length <= 70; length++) {
+      byte[] bytes = new byte[length];
+      assertThat(seen.add(Fingerprints.of(bytes, 0, length))).isTrue();
+      for (int bit = 0; bit < length * Byte.SIZE; bit++) {
+        bytes[bit / Byte.SIZE] = (byte) (1 << bit % Byte.SIZE);
+        assertThat(seen.add(Fingerprints.of(bytes, 0, length)))
+            .as("bit %d of %d bytes", bit, length)
+            .isTrue();
+        bytes[bit / Byte.SIZE] = 0;
+      }
     }
-    assertThat(parsed).containsExactly(most, most + "x", most + "x", most + "x");
+  }
+
+  @Test
+  void theFingerprintOfAListDependsOnWhereItsValuesEnd() {
+    byte[] bytes = new byte[40];
+    Set<Long> seen = new HashSet<>();
+    for (int end = 0; end <= bytes.length; end++) {
+      assertThat(
+              seen.add(
+                  Fingerprints.append(Fingerprints.of(bytes, 0, end), bytes, end, bytes.length)))
+          .isTrue();
+    }
   }
 
   @Test
