@@ -30,6 +30,7 @@ public final class RecordedClick {
   private long millis;
   private int target;
 
+  @SuppressWarnings("ReferenceEquality") // Consecutive entries usually come from the same ring.
   void read(byte[] ring, int entry) {
     if (fields[0].bytes != ring) {
       for (Field field : fields) {

@@ -128,6 +128,7 @@ class LayersTest {
           entry(
               "link.code",
               Set.of(
+                  "CodeBatch",
                   "CodeFormat",
                   "DomainKey",
                   "GeneratedCodes",

@@ -409,7 +409,7 @@ class LaunchScriptTest {
       assertThat(launch.exitCode()).isZero();
       assertThat(launch.out().all().getFirst())
           .contains(option)
-          .doesNotContain("-Xms", "-Xmn8m", "MinHeapFreeRatio");
+          .doesNotContain("-Xms", "NewSize", "MinHeapFreeRatio");
     }
   }
 

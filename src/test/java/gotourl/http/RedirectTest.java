@@ -12,6 +12,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +40,36 @@ class RedirectTest {
     assertThat(response.one("Content-Length")).isEqualTo("0");
     assertThat(response.one("Date")).endsWith(" GMT");
     assertThat(response.fields()).hasSize(3);
+  }
+
+  @Test
+  void concurrentConnectionsEachGetTheirOwnResponsesInOrder() throws IOException {
+    List<RawClient> clients = new ArrayList<>();
+    try {
+      for (int i = 0; i < 100; i++) {
+        server.link("go" + i, "https://example.org/" + i);
+        clients.add(server.connect());
+      }
+      for (int round = 0; round < 20; round++) {
+        for (int i = 0; i < clients.size(); i++) {
+          String known = TestServer.request("GET", "/go" + i + "?round=" + round);
+          clients
+              .get(i)
+              .send(i % 3 == 0 ? known + TestServer.request("GET", "/none") + known : known);
+        }
+        for (int i = 0; i < clients.size(); i++) {
+          assertThat(clients.get(i).read().one("Location")).isEqualTo("https://example.org/" + i);
+          if (i % 3 == 0) {
+            assertThat(clients.get(i).read().status()).isEqualTo(404);
+            assertThat(clients.get(i).read().one("Location")).isEqualTo("https://example.org/" + i);
+          }
+        }
+      }
+    } finally {
+      for (RawClient client : clients) {
+        client.close();
+      }
+    }
   }
 
   @Test

@@ -1,5 +1,7 @@
 package gotourl.server;
 
+import static gotourl.server.HeapTrimmer.BUSY_CHECKS;
+import static gotourl.server.HeapTrimmer.BUSY_GROWTH_BYTES;
 import static gotourl.server.HeapTrimmer.MAX_HEAP_BYTES;
 import static gotourl.server.HeapTrimmer.MIN_GROWTH_BYTES;
 import static gotourl.server.HeapTrimmer.QUIET_CHECKS;
@@ -36,6 +38,23 @@ class HeapTrimmerTest {
       check(QUIET_CHECKS - 1, Duration.ZERO);
     }
     assertThat(jvm.collections).isZero();
+  }
+
+  @Test
+  void aBusyServerIsCollectedOnlyAfterMuchGrowthAndNotOften() {
+    jvm.heapBytes += BUSY_GROWTH_BYTES - 1;
+    check(100, BUSY);
+    assertThat(jvm.collections).isZero();
+
+    jvm.heapBytes++;
+    check(1, BUSY);
+    assertThat(jvm.collections).isOne();
+
+    jvm.heapBytes += BUSY_GROWTH_BYTES;
+    check(BUSY_CHECKS - 1, BUSY);
+    assertThat(jvm.collections).isOne();
+    check(1, BUSY);
+    assertThat(jvm.collections).isEqualTo(2);
   }
 
   @Test

@@ -48,7 +48,9 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.TagStore.Tag;
+import gotourl.link.Tags;
 import gotourl.link.TargetHostFilter;
+import gotourl.link.code.CodeBatch;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.link.code.KeyGenerator;
@@ -141,6 +143,41 @@ public abstract class LinkStoreContract {
     assertThat(look(key("a"))).isEqualTo(new Peek.Found(link));
     assertThat(join(store.find(key("a")))).isEqualTo(Optional.of(link));
     assertThat(store.size()).isEqualTo(1);
+  }
+
+  @Test
+  void aRedirectSeesTheTargetAndAllSettingsOfALink() {
+    LinkMetadata metadata = new LinkMetadata("A title", "A note", Tags.NONE, 7, List.of());
+    LinkSettings disabled = LinkSettings.NONE.withEnabled(false);
+    for (String code : List.of("a", "\u00f6", "x".repeat(Key.MAX_CODE_BYTES - 1))) {
+      for (LinkSettings settings : List.of(LinkSettings.NONE, disabled)) {
+        Key key = key(code + (settings.enabled() ? "1" : "0"));
+        Link link = added(store.add(key, new LinkContent("http://a/", settings, metadata, 2)));
+        assertThat(look(key)).isEqualTo(new Peek.Found(link));
+
+        switch (store.peekToRedirect(key)) {
+          case Peek.Found(Link found) ->
+              assertThat(found)
+                  .extracting(Link::number, Link::target, Link::settings)
+                  .containsExactly(link.number(), link.target(), settings);
+          case Peek other -> assertThat(other).isEqualTo(Peek.Elsewhere.ELSEWHERE);
+        }
+      }
+    }
+  }
+
+  @Test
+  void prefetchingAnyBytesChangesNoLookup() {
+    Link link = added(store.add(key("a"), "http://a/"));
+    CodeBatch codes = new CodeBatch(0x100);
+    for (int i = 0; i < 0x100; i++) {
+      codes.add(store.domain(), new byte[] {(byte) i, 0, -1}, 0, i == 'a' ? 1 : i % 4);
+    }
+
+    store.prefetch(codes);
+
+    assertThat(look(key("a"))).isEqualTo(new Peek.Found(link));
+    assertThat(look(key("b"))).isEqualTo(Peek.Absent.ABSENT);
   }
 
   @Test

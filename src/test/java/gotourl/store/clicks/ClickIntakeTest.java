@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.click.Click;
+import gotourl.click.ClickFilter;
 import gotourl.click.ClickRing;
+import gotourl.click.RecordedClick;
 import gotourl.store.clicks.columns.RecentClicks;
 import gotourl.store.clicks.file.ClickFiles;
 import gotourl.store.clicks.file.ClickMerger;
@@ -13,7 +15,16 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens to clicks while the disk refuses to write, or the server stops. */
 class ClickIntakeTest {
@@ -114,6 +125,91 @@ class ClickIntakeTest {
     static ClickStoreCounts of(EmbeddedClicks clicks) {
       assertThat(clicks.count(3).people()).isZero();
       return new ClickStoreCounts(clicks.count(0), clicks.count(3));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void clicksThatAreFlushedDuringAMergeOrPurgeAreKeptOnce(boolean isPurge) throws IOException {
+    ClickOracle oracle = new ClickOracle(1);
+    EmbeddedClicks clicks = oracle.open(disks.disks());
+    oracle.record(clicks, 50);
+    clicks.intake().sealAll();
+    clicks.maintainer().flushOnce();
+    disks.beforeNextRename(() -> {
+      oracle.record(clicks, 50);
+      clicks.intake().sealAll();
+      CompletableFuture.runAsync(clicks.maintainer()::flushOnce)
+          .orTimeout(1, TimeUnit.MINUTES)
+          .join();
+      assertThat(clicks.intake().oldestWaiting()).isNull();
+    });
+
+    if (isPurge) {
+      oracle.purge(clicks);
+    } else {
+      clicks.merge();
+    }
+
+    assertThat(oracle.recorded()).isEqualTo(100);
+    assertThat(disks.pieces().list()).hasSize(1);
+    oracle.sync(clicks, disks);
+    oracle.check(clicks);
+    disks.crash();
+    try (EmbeddedClicks again = oracle.open(disks.disks())) {
+      oracle.check(again);
+      again.merge();
+      oracle.check(again);
+    }
+  }
+
+  @Test
+  void aQueryKeepsItsClicksWhileTheirBlockIsFlushedAndLaterBlocksAreReused() throws IOException {
+    int rows = RecentClicks.MAX_ROWS;
+    Function<RecordedClick, Click> details =
+        entry ->
+            Click.at(entry.link(), NOW)
+                .country(entry.millis() < entry.link() ? "" : "C" + entry.link())
+                .build();
+    try (EmbeddedClicks clicks =
+        EmbeddedClicks.open(disks.disks(), 400, details, InstantSource.fixed(NOW))) {
+      ClickRing ring = clicks.rings().newRing();
+      LongConsumer fillBlock =
+          link -> {
+            for (int i = 0; i < rows; i++) {
+              assertThat(ring.begin(link, 0, i)).isTrue();
+              ring.field("");
+              ring.field("");
+              ring.field("");
+              ring.end(new byte[0]);
+              if (i % 4_096 == 4_095) {
+                clicks.intake().recordOnce();
+              }
+            }
+            clicks.maintainer().flushOnce();
+          };
+      fillBlock.accept(4);
+
+      Map<String, Integer> seen = new HashMap<>();
+      clicks.forEach(
+          ClickFilter.ALL,
+          click -> {
+            if (seen.isEmpty()) {
+              LongStream.of(3, 2, 1, 5).forEach(fillBlock);
+            }
+            seen.merge(click.link() + click.country(), 1, Integer::sum);
+          });
+      assertThat(seen).isEqualTo(Map.of("4", 4, "4C4", rows - 4));
+
+      seen.clear();
+      clicks.forEach(
+          ClickFilter.ALL, click -> seen.merge(click.link() + click.country(), 1, Integer::sum));
+      assertThat(seen).hasSize(10);
+      for (int link = 1; link <= 5; link++) {
+        assertThat(seen)
+            .containsEntry("" + link, link)
+            .containsEntry(link + "C" + link, rows - link);
+      }
     }
   }
 
