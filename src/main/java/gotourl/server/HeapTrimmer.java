@@ -43,8 +43,11 @@ final class HeapTrimmer {
 
   private final Jvm jvm;
 
-  /** The size of the heap after the last collection. */
-  private long trimmedBytes;
+  /** The smallest size of the heap since the last collection. */
+  private long collectedBytes;
+
+  /** The smallest size of the heap since the last collection of an idle server. */
+  private long idleBytes;
 
   private Duration lastCpuTime = Duration.ZERO;
   private int quietChecks;
@@ -52,7 +55,8 @@ final class HeapTrimmer {
 
   HeapTrimmer(Jvm jvm) {
     this.jvm = jvm;
-    this.trimmedBytes = jvm.committedHeapBytes();
+    this.collectedBytes = jvm.committedHeapBytes();
+    this.idleBytes = collectedBytes;
   }
 
   static HeapTrimmer ofProcess() {
@@ -63,17 +67,22 @@ final class HeapTrimmer {
   void check() {
     checksSinceCollection = Math.min(checksSinceCollection + 1, BUSY_CHECKS);
     long heapBytes = jvm.committedHeapBytes();
-    if (heapBytes - trimmedBytes < MIN_GROWTH_BYTES || heapBytes > MAX_HEAP_BYTES) {
+    collectedBytes = Math.min(collectedBytes, heapBytes);
+    idleBytes = Math.min(idleBytes, heapBytes);
+    if (heapBytes - idleBytes < MIN_GROWTH_BYTES || heapBytes > MAX_HEAP_BYTES) {
       return;
     }
     Duration cpuTime = jvm.cpuTime();
     boolean isQuiet = cpuTime.minus(lastCpuTime).compareTo(QUIET_CPU_TIME) <= 0;
     lastCpuTime = cpuTime;
     quietChecks = isQuiet ? quietChecks + 1 : 0;
-    boolean hasGrownALot = heapBytes - trimmedBytes >= BUSY_GROWTH_BYTES;
+    boolean hasGrownALot = heapBytes - collectedBytes >= BUSY_GROWTH_BYTES;
     if (quietChecks == QUIET_CHECKS || (hasGrownALot && checksSinceCollection == BUSY_CHECKS)) {
       jvm.collectGarbage();
-      trimmedBytes = jvm.committedHeapBytes();
+      collectedBytes = jvm.committedHeapBytes();
+      if (quietChecks == QUIET_CHECKS) {
+        idleBytes = collectedBytes;
+      }
       quietChecks = 0;
       checksSinceCollection = 0;
     }

@@ -31,12 +31,14 @@ final class SmallHeapServer implements AutoCloseable {
   static final String API = "/-/api/v1/";
   static final String NDJSON = "application/x-ndjson";
 
-  /** Starts Java with the launcher's heap, and ends it when that is exhausted. */
-  static final List<String> SMALL_HEAP =
-      List.of(
-          "env",
-          "JDK_JAVA_OPTIONS=-Xms128m -Xmx128m -XX:+UseCompactObjectHeaders -Xlog:disable -XX:+ExitOnOutOfMemoryError",
-          "GOTO_ADMIN_SECRET=" + SECRET);
+  /** Starts a command with the launcher's heap, and ends it when that is exhausted. */
+  static final List<String> SMALL_HEAP = withHeap("-Xms128m");
+
+  /** The same for a server, whose heap starts small. */
+  private static final List<String> SERVER_HEAP =
+      withHeap(
+          "-Xms12m -XX:NewSize=6m -XX:MaxNewSize=32m -XX:NewRatio=1 -XX:MinHeapFreeRatio=10"
+              + " -XX:MaxHeapFreeRatio=10 -XX:-ShrinkHeapInSteps");
 
   private static final int MAX_REPORT_BYTES = 4_000;
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -49,7 +51,7 @@ final class SmallHeapServer implements AutoCloseable {
   SmallHeapServer(Path directory, String... options) throws Exception {
     List<String> words = new ArrayList<>(List.of("-file", "data"));
     words.addAll(List.of(options));
-    process = GotoProcess.serve(SMALL_HEAP, directory, words.toArray(String[]::new));
+    process = GotoProcess.serve(SERVER_HEAP, directory, words.toArray(String[]::new));
     base = URI.create("http://" + process.address());
     create("{\"shortCode\":\"alive\",\"longUrl\":\"https://example.org/alive\"}");
   }
@@ -151,5 +153,14 @@ final class SmallHeapServer implements AutoCloseable {
     } finally {
       http.shutdownNow();
     }
+  }
+
+  private static List<String> withHeap(String layout) {
+    return List.of(
+        "env",
+        "JDK_JAVA_OPTIONS="
+            + layout
+            + " -Xmx128m -XX:+UseCompactObjectHeaders -Xlog:disable -XX:+ExitOnOutOfMemoryError",
+        "GOTO_ADMIN_SECRET=" + SECRET);
   }
 }

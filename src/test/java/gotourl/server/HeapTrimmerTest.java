@@ -58,6 +58,20 @@ class HeapTrimmerTest {
   }
 
   @Test
+  void aHeapThatWasCollectedUnderLoadShrinksAgainAfterwards() {
+    long idle = jvm.liveBytes;
+    jvm.heapBytes += BUSY_GROWTH_BYTES;
+    jvm.liveBytes = jvm.heapBytes;
+    check(1, BUSY);
+
+    jvm.liveBytes = idle;
+    check(100, Duration.ZERO);
+
+    assertThat(jvm.collections).isEqualTo(2);
+    assertThat(jvm.heapBytes).isEqualTo(idle);
+  }
+
+  @Test
   void doesNotRepeatACollectionThatFreedNothing() {
     jvm.heapBytes += MIN_GROWTH_BYTES;
     jvm.liveBytes = jvm.heapBytes;

@@ -62,15 +62,16 @@ public final class RequestBatch {
   }
 
   private void run() {
+    stats.beginRead(); // Another connection may have ended the measurement since the first read.
     try {
       if (members.size() >= MIN_PREFETCHED) {
         codes.clear();
         members.forEach(member -> member.addCode(codes));
         prefetch.accept(codes);
       }
+    } finally {
       members.forEach(Member::answer);
       members.forEach(Member::send);
-    } finally {
       members.clear();
       stats.endRead();
     }

@@ -10,7 +10,7 @@ import gotourl.metrics.ThreadCounters;
 /**
  * Counts the responses of one event loop and measures how long redirects take. Only that event loop
  * updates the counters, so counting a redirect costs a single addition. The clock is read twice per
- * socket read. Any thread may read the counters.
+ * socket read or {@link RequestBatch}. Any thread may read the counters.
  */
 public final class RequestStats {
 

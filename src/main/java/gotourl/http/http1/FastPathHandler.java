@@ -123,7 +123,7 @@ public final class FastPathHandler extends ChannelInboundHandlerAdapter
       if (connection.isBetweenRequests()) {
         bytes.skipBytes(serve(bytes));
       }
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       bytes.clear();
       context().fireExceptionCaught(e);
     }
@@ -143,7 +143,7 @@ public final class FastPathHandler extends ChannelInboundHandlerAdapter
     }
     try {
       connection.sendFastPath();
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       context().fireExceptionCaught(e);
     }
   }

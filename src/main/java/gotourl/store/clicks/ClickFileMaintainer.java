@@ -38,7 +38,7 @@ final class ClickFileMaintainer {
 
   /**
    * The time added to the merge interval for each click in the month. A merge takes less than 1 µs
-   * of CPU time per click, so this limits merging to 0.1% of a core.
+   * of CPU time per click, so this limits merging to less than 0.1% of a core.
    */
   private static final Duration MERGE_INTERVAL_PER_CLICK = Duration.ofMillis(1);
 
@@ -125,9 +125,12 @@ final class ClickFileMaintainer {
    * #workOnce} retries and reports it.
    */
   void flushOnce() {
+    if (files.backlog(YearMonth.from(today())).deltas() >= 2 * ClickFiles.MAX_DELTA_FILES) {
+      return; // An import must wait for the merge, or the next one would have too many inputs.
+    }
     try {
       var _ = flusher.flush();
-    } catch (IOException | RuntimeException | InternalError e) {
+    } catch (IOException | RuntimeException | InternalError | OutOfMemoryError e) {
       LOG.log(Level.DEBUG, "cannot flush recent clicks", e);
     }
   }

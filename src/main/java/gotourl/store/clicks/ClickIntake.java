@@ -278,7 +278,14 @@ final class ClickIntake implements ClickRings.Reader {
     }
   }
 
+  /**
+   * Creates the next block. Large arrays are only reused while clicks arrive fast enough to fill
+   * them.
+   */
   private RecentClicks newBlock(long position) {
+    if (!recent.isFull()) {
+      flushed.clear();
+    }
     while (!flushed.isEmpty()) {
       RecentClicks old = flushed.removeLast().get();
       if (old != null) {

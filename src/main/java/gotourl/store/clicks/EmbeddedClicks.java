@@ -216,7 +216,7 @@ public final class EmbeddedClicks implements ServerClicks {
     TimeSlices.enterBackground();
     while (!closing) {
       maintainer.flushOnce();
-      LockSupport.park(); // The intake wakes this thread for each full block.
+      LockSupport.parkNanos(RETRY_NANOS); // The intake wakes this thread for each full block.
     }
   }
 

@@ -6,8 +6,8 @@
  * <p>The thread {@code goto-clicks} reads the clicks that the event loops have recorded, adds them
  * to the recent clicks and writes them to the click journal. A separate thread, {@code
  * goto-clicks-sync}, syncs the journal, so that the ring buffers do not overflow during a slow
- * sync. The thread {@code goto-clicks-files} writes and merges files. Queries run on the caller's
- * thread.
+ * sync. The thread {@code goto-clicks-flush} writes full blocks to delta files, and {@code
+ * goto-clicks-files} merges them. Queries run on the caller's thread.
  */
 @NullMarked
 package gotourl.store.clicks;

@@ -49,6 +49,9 @@ final class ClickFrames {
   private static final int MAX_CLICK_BYTES =
       2 * Varint.MAX_LONG_BYTES + 3 * (1 + TEXT_COLUMNS) + Integer.BYTES;
 
+  /** The largest buffer that is kept for the next frame. It fits the clicks of a busy 5 ms. */
+  private static final int MAX_KEPT_BYTES = 256 << 10;
+
   private final RecentClicks clicks;
   private final Batch batch = new Batch();
   private ByteBuffer buffer = ByteBuffer.allocate(0);
@@ -92,7 +95,7 @@ final class ClickFrames {
     for (; rows < view.rows(); rows++) {
       click(out, view, links.at(rows));
     }
-    buffer = out;
+    buffer = out.capacity() <= MAX_KEPT_BYTES ? out : ByteBuffer.allocate(0);
     return withHeader(out);
   }
 
@@ -100,7 +103,7 @@ final class ClickFrames {
   private static ByteBuffer withSpace(ByteBuffer out, int bytes) {
     return bytes <= out.remaining()
         ? out
-        : ByteBuffer.allocate(2 * (out.position() + bytes))
+        : ByteBuffer.allocate(out.position() * 2 + bytes + MAX_KEPT_BYTES / 8)
             .order(ByteOrder.LITTLE_ENDIAN)
             .put(out.flip());
   }

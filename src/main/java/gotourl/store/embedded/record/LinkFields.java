@@ -129,13 +129,26 @@ public record LinkFields(
   }
 
   private int maxBytesWithoutRules() {
-    int characters = metadata.title().length() + metadata.note().length() + password().length();
-    characters += settings.movedTo().orElse("").length();
-    return MAX_NUMBERS_BYTES
-        + MAX_UTF_8_BYTES * characters
-        + (1 + Key.MAX_CODE_BYTES) * metadata.previousCodes().size()
+    int bytes = MAX_NUMBERS_BYTES;
+    for (String code : metadata.previousCodes()) {
+      bytes += 1 + maxBytes(code);
+    }
+    return bytes
+        + maxBytes(metadata.title())
+        + maxBytes(metadata.note())
+        + maxBytes(password())
+        + maxBytes(settings.movedTo().orElse(""))
         + TagField.MAX_NUMBER_BYTES * tags.length
         + unknown.length;
+  }
+
+  /** Returns an upper bound for the UTF-8 size of a text, which is exact for ASCII. */
+  private static int maxBytes(String text) {
+    int bytes = 0;
+    for (int i = 0; i < text.length(); i++) {
+      bytes += text.charAt(i) < 0x80 ? 1 : MAX_UTF_8_BYTES;
+    }
+    return bytes;
   }
 
   private String password() {
