@@ -15,7 +15,7 @@ final class AsciiWords {
   /** The value 1 in each of the eight bytes. */
   private static final long EACH = 0x0101_0101_0101_0101L;
 
-  private static final long HIGH_BITS = EACH * 0x80;
+  private static final long HIGH_BITS = EACH << 7;
   private static final long CASE_BITS = EACH * 0x20;
 
   private AsciiWords() {}

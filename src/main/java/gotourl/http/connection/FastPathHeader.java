@@ -36,11 +36,11 @@ enum FastPathHeader {
   @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
   private record Name(FastPathHeader header, int length, long[] words) {
     boolean matches(byte[] bytes, int start, int end) {
-      long different = end - start ^ length;
-      for (int i = 0; i < words.length && different == 0; i++) {
-        different = words[i] ^ AsciiWords.lowercase(bytes, start + i * Long.BYTES, end);
+      boolean isSame = end - start == length;
+      for (int i = 0; isSame && i < words.length; i++) {
+        isSame = words[i] == AsciiWords.lowercase(bytes, start + i * Long.BYTES, end);
       }
-      return different == 0;
+      return isSame;
     }
   }
 
@@ -85,7 +85,7 @@ enum FastPathHeader {
 
   private static int slot(byte[] bytes, int start, int end) {
     long key = AsciiWords.lowercase(bytes, start, end) + (end - start);
-    return (int) (key * GOLDEN_RATIO >>> (Long.SIZE - Byte.SIZE));
+    return (int) ((key * GOLDEN_RATIO) >>> (Long.SIZE - Byte.SIZE));
   }
 
   private static int next(int slot) {

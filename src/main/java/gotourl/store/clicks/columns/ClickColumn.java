@@ -15,6 +15,7 @@ import java.util.function.Function;
  * The columns of a click file, in stored order. Optional columns hold the details that are removed
  * from old clicks (see {@link #isKept}).
  */
+@SuppressWarnings("ImmutableEnumChecker") // ParquetColumn is an immutable record.
 public enum ClickColumn {
   LINK("link", ColumnType.LONG),
   /** The time rounded down to the minute, or to 15 minutes once the details are removed. */

@@ -27,7 +27,7 @@ final class Fingerprints {
 
   /** Returns the fingerprint of a list of values, given that of all but the last one. */
   static long append(long before, byte[] bytes, int start, int end) {
-    long hash = mix(end - start ^ LENGTH_KEY, before);
+    long hash = mix((end - start) ^ LENGTH_KEY, before);
     int at = start;
     for (; end - at > 2 * Long.BYTES; at += 2 * Long.BYTES) {
       hash = mix(word(bytes, at), word(bytes, at + Long.BYTES) ^ hash);
@@ -50,6 +50,6 @@ final class Fingerprints {
   private static long mix(long first, long second) {
     long a = first ^ FIRST_KEY;
     long b = second ^ SECOND_KEY;
-    return a * b ^ Math.unsignedMultiplyHigh(a, b);
+    return (a * b) ^ Math.unsignedMultiplyHigh(a, b);
   }
 }

@@ -108,6 +108,7 @@ final class ClickFrames {
             .put(out.flip());
   }
 
+  @SuppressWarnings("ByteBufferBackingArray") // The buffer comes from allocate().
   private void click(ByteBuffer out, RecentClicks.View view, long link) {
     long time = view.second(rows, batch);
     long target = view.value(ClickColumn.TARGET, rows, batch);

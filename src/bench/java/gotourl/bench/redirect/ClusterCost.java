@@ -2,9 +2,6 @@ package gotourl.bench.redirect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.click.ClickRings;
-import gotourl.click.LinkCounts;
-import gotourl.click.RecordedClick;
 import gotourl.http.HttpServer;
 import gotourl.http.Listener;
 import gotourl.http.handler.AddMode;
@@ -45,37 +42,31 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the CPU time of an event loop that records clicks with that of one that does not. Both
- * serve the same links in this process and are driven in turns, for a short time each, so that
- * whatever else the machine does meets both alike. A reader empties the rings and does nothing
- * else.
+ * Compares the CPU time of an event loop that serves cached links of a cluster with one that serves
+ * the embedded store. Both run in this process and take short turns, so that noise affects them
+ * alike. Neither records clicks.
  *
  * <pre>
- *   ClickCost DIRECTORY LINKS WARMUPS ROUNDS COMMAND...
+ *   ClusterCost CLUSTER DIRECTORY LINKS WARMUPS ROUNDS COMMAND...
  * </pre>
- *
- * With {@code -Dcluster=URL} it compares a server whose links are in the memory of a cluster's
- * client with one whose links are here; neither records clicks.
  *
  * <p>The command drives a server for one turn. {@code URL} in it becomes the server's, {@code KEYS}
  * the file with the codes, {@code CODE} one of them; it must say how many requests were answered,
  * as wrk's script or h2load do.
  */
-public final class ClickCost {
+public final class ClusterCost {
 
   private static final Pattern REQUESTS =
       Pattern.compile("^RESULT (\\d+)|, (\\d+) succeeded", Pattern.MULTILINE);
 
   private static final int MAX_SAVE_QUEUE = 1 << 16;
   private static final int MAX_ADDS = 200;
-  private static final int MAX_READ = 10_000;
-  private static final long PAUSE_MILLIS = 5;
+
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-  private ClickCost() {}
+  private ClusterCost() {}
 
   /** A server with one event loop. */
   private record Subject(HttpServer server, long thread, List<Double> micros) {
@@ -122,24 +113,22 @@ public final class ClickCost {
   }
 
   private static void compare(String[] args) throws Exception {
-    Path directory = Path.of(args[0]);
-    int links = Integer.parseInt(args[1]);
-    int warmups = Integer.parseInt(args[2]);
-    int rounds = Integer.parseInt(args[3]);
-    List<String> command = Arrays.asList(args).subList(4, args.length);
-    ClickRings rings = new ClickRings();
-    Thread.ofPlatform().daemon().name("reader").start(() -> empty(rings));
+    Path directory = Path.of(args[1]);
+    int links = Integer.parseInt(args[2]);
+    int warmups = Integer.parseInt(args[3]);
+    int rounds = Integer.parseInt(args[4]);
+    List<String> command = Arrays.asList(args).subList(5, args.length);
     try (EmbeddedStore store =
         EmbeddedStore.open(
             new EmbeddedStore.Options(directory, SyncPolicy.NEVER, MAX_SAVE_QUEUE, false))) {
       Path keys = directory.resolveSibling("keys");
       Files.write(keys, add(store, links));
-      Subject off = start(store, null);
-      String cluster = System.getProperty("cluster");
-      Subject on = cluster == null ? start(store, rings) : start(inCluster(cluster, links), null);
+      Subject embedded = start(store);
+      Subject cluster = start(inCluster(args[0], links));
       for (int round = -warmups; round < rounds; round++) {
         // Each goes first as often as the other.
-        for (Subject subject : round % 2 == 0 ? List.of(off, on) : List.of(on, off)) {
+        for (Subject subject :
+            round % 2 == 0 ? List.of(embedded, cluster) : List.of(cluster, embedded)) {
           double micros = subject.turn(keys, command);
           // In its first second a busy machine may answer nothing.
           if (round >= 0 && Double.isFinite(micros)) {
@@ -148,9 +137,10 @@ public final class ClickCost {
         }
       }
       System.out.printf(
-          "RESULT %.3f %.3f %.3f%n", off.median(), on.median(), on.median() / off.median());
-      on.server().close();
-      off.server().close();
+          "RESULT %.3f %.3f %.3f%n",
+          embedded.median(), cluster.median(), cluster.median() / embedded.median());
+      cluster.server().close();
+      embedded.server().close();
     }
   }
 
@@ -189,7 +179,7 @@ public final class ClickCost {
     return codes;
   }
 
-  private static Subject start(LinkStore store, @Nullable ClickRings rings) {
+  private static Subject start(LinkStore store) {
     BaseUrl base = BaseUrl.parse("localhost");
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(base, Set.of()));
     Set<Long> before = threads();
@@ -220,7 +210,7 @@ public final class ClickCost {
             null,
             1,
             null,
-            rings,
+            null,
             HttpServer.Acme.NONE);
     long loop =
         threads().stream()
@@ -233,25 +223,5 @@ public final class ClickCost {
 
   private static Set<Long> threads() {
     return Set.copyOf(Arrays.stream(THREADS.getAllThreadIds()).boxed().toList());
-  }
-
-  private static void empty(ClickRings rings) {
-    ClickRings.Reader nobody =
-        new ClickRings.Reader() {
-          @Override
-          public void clicked(RecordedClick click) {}
-
-          @Override
-          public void counted(LinkCounts clicks) {}
-        };
-    try {
-      while (true) {
-        if (rings.read(MAX_READ, nobody) == 0) {
-          Thread.sleep(PAUSE_MILLIS);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 }
