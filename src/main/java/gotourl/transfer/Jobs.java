@@ -153,11 +153,15 @@ public final class Jobs {
 
     private JobSummary end(State state, String message) throws IOException {
       JobSummary summary = summary(state, now(), message);
-      synchronized (Jobs.this) {
-        ended().put(id, summary);
-        running.remove(id);
+      try {
+        files.write(
+            summary); // A client that sees the final state must also see it after a restart.
+      } finally {
+        synchronized (Jobs.this) {
+          ended().put(id, summary);
+          running.remove(id);
+        }
       }
-      files.write(summary);
       return summary;
     }
   }

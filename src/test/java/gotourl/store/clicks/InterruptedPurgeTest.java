@@ -101,7 +101,7 @@ class InterruptedPurgeTest {
         assertThat(++crashes).isLessThan(2_000);
       }
     }
-    assertThat(crashes).isGreaterThan(50);
+    assertThat(crashes).isGreaterThan(10 * MONTHS);
   }
 
   private static boolean crashesDuringPurge(int disk, int operation) throws IOException {
