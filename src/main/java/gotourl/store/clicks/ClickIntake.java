@@ -12,7 +12,6 @@ import gotourl.store.clicks.journal.JournalContent;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.lang.ref.WeakReference;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -40,6 +39,9 @@ final class ClickIntake implements ClickRings.Reader {
   /** The maximum number of clicks read from a ring buffer between writes. */
   private static final int MAX_READ = 8_192;
 
+  /** The number of empty polls, about three seconds, after which the spare block is released. */
+  private static final int IDLE_POLLS = 600;
+
   /** The initial delay before a failed write is retried. It doubles with each attempt. */
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -58,8 +60,11 @@ final class ClickIntake implements ClickRings.Reader {
   /** The full blocks of clicks that are waiting to be flushed, oldest first. */
   private final Deque<RecentClicks> waiting = new ArrayDeque<>();
 
-  /** The flushed blocks. The references are weak, so that an idle server frees them. */
-  private final Deque<WeakReference<RecentClicks>> flushed = new ArrayDeque<>();
+  /** The block that was flushed last, whose arrays the next block reuses. */
+  private @Nullable RecentClicks spare;
+
+  /** The number of consecutive polls that found no clicks. */
+  private int emptyPolls;
 
   private final OverflowCounts overflowCounts = new OverflowCounts();
   private boolean isFailing;
@@ -163,6 +168,10 @@ final class ClickIntake implements ClickRings.Reader {
   /** Moves clicks from the ring buffers to the journal. Returns the number of entries read. */
   synchronized int recordOnce() {
     int read = rings.read(MAX_READ, this);
+    emptyPolls = read > 0 ? 0 : Math.min(emptyPolls + 1, IDLE_POLLS);
+    if (emptyPolls == IDLE_POLLS) {
+      spare = null;
+    }
     drainOverflow();
     write();
     return read;
@@ -283,16 +292,9 @@ final class ClickIntake implements ClickRings.Reader {
    * them.
    */
   private RecentClicks newBlock(long position) {
-    if (!recent.isFull()) {
-      flushed.clear();
-    }
-    while (!flushed.isEmpty()) {
-      RecentClicks old = flushed.removeLast().get();
-      if (old != null) {
-        return old.recycle(position);
-      }
-    }
-    return new RecentClicks(position);
+    RecentClicks old = spare;
+    spare = null;
+    return old != null && recent.isFull() ? old.recycle(position) : new RecentClicks(position);
   }
 
   /** Moves some clicks from {@link OverflowCounts} into a block, leaving space for live clicks. */
@@ -355,7 +357,8 @@ final class ClickIntake implements ClickRings.Reader {
 
   /** Releases the oldest full block after a file has replaced it for all new queries. */
   synchronized void sealed() {
-    flushed.add(new WeakReference<>(waiting.remove()));
+    RecentClicks flushed = waiting.remove();
+    spare = flushed.size() == RecentClicks.MAX_ROWS ? flushed : null;
   }
 
   /** Releases all full blocks before this position, which the caller has made durable. */
