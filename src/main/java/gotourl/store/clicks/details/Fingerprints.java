@@ -25,7 +25,7 @@ final class Fingerprints {
     return append(0, bytes, start, end);
   }
 
-  /** Returns the fingerprint of a list of values, given that of all but the last one. */
+  /** Extends the fingerprint of a list of values with one more value. */
   static long append(long before, byte[] bytes, int start, int end) {
     long hash = mix((end - start) ^ LENGTH_KEY, before);
     int at = start;

@@ -186,7 +186,7 @@ final class FirstClicks {
     keep(ofAll, input.number(from), count, size, marks(column).ofAll);
   }
 
-  /** Copies the marks of a batch, except those of the {@code size} selected clicks. */
+  /** Copies the marks of a batch, skipping the {@code size} selected clicks. */
   private void keep(int[] old, long first, int count, int size, RowMarks marks) {
     for (int i = 0; i < size; i++) {
       old[selected[i]] = 0;

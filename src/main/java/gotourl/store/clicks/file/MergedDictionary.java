@@ -97,7 +97,7 @@ final class MergedDictionary {
    */
   private final List<CharBuffer> numbers = new ArrayList<>();
 
-  /** The blocks whose indexes differ from the merged ones. Those of the first block rarely do. */
+  /** The blocks whose indexes differ from the merged ones. The first block is rarely among them. */
   private final BitSet changed = new BitSet();
 
   private final Map<Entry, Candidate> candidates = new LinkedHashMap<>();
