@@ -7,8 +7,8 @@ import { IS_CLUSTER } from './support/cluster.js';
 
 const COUNT = 3_000;
 
-/** The count for a search that matches all of them. A cluster gives a lower bound for so many. */
-const ALL_FOUND = IS_CLUSTER ? /^(At least )?[1-3],\d+ links$/ : '3,000 links';
+/** The count for a search that matches all of them. A cluster stops counting after two seconds. */
+const ALL_FOUND = IS_CLUSTER ? /^(At least [\d,]+|3,000) links$/ : '3,000 links';
 
 const browserTest = browserTests({
   prepare: async (server) => {
@@ -188,8 +188,10 @@ browserTest('rows do not wait for the total, and a short list does not ask for i
   await count(page, /^At least \d+ links$/).waitFor();
   await row(page, 'page-2999').waitFor();
   await eventually(async () => held.map((route) => new URL(route.request().url()).search), ['?search=page-&total=true&limit=1']);
-  await held[0]?.continue();
-  await count(page, ALL_FOUND).waitFor();
+  const answer = await (await held[0]?.fetch())?.json();
+  assert.ok(IS_CLUSTER ? answer.total <= COUNT : answer.total === COUNT && answer.totalExact);
+  await held[0]?.fulfill({ json: { ...answer, total: COUNT, totalExact: true } });
+  await count(page, '3,000 links').waitFor();
 });
 
 browserTest('the server says beside the field why it refuses an address', async ({ page }) => {
