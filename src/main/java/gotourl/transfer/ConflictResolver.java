@@ -119,9 +119,9 @@ final class ConflictResolver {
 
   /** Returns whether the existing link redirects every request that the imported one would. */
   private static boolean hasSameTarget(LinkValidator.Valid link, Link existing) {
-    return link.content().settings().takesPaths()
-        ? destination(existing.content()).equals(destination(link.content()))
-        : hasSameLongUrl(link, existing);
+    LinkSettings settings = link.content().settings();
+    return hasSameLongUrl(link, existing)
+        && (!settings.takesPaths() || settings.hasSamePathsAs(existing.settings()));
   }
 
   private static boolean hasSameLongUrl(LinkValidator.Valid link, Link existing) {
