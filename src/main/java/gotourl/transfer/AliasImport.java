@@ -80,7 +80,9 @@ final class AliasImport {
     List<String> listed = existing.map(each -> each.metadata().otherCodes()).orElse(List.of());
     boolean isWritten =
         !seen.contains(link.key())
-            && (existing.isEmpty() ? conflicts.holder(link).isEmpty() : conflicts.replaces());
+            && (existing.isEmpty()
+                ? conflicts.holder(link).join().isEmpty()
+                : conflicts.replaces());
     List<String> aliases = new ArrayList<>();
     List<Valid> others = new ArrayList<>();
     for (Valid copy : copies(place, source, link)) {

@@ -28,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -72,12 +73,13 @@ final class ConflictResolver {
     return link.origin().number() != ImportOrigin.NO_NUMBER;
   }
 
-  /** Finds the link that {@link #save} would conflict with. May block on the store. */
-  Optional<Link> holder(LinkValidator.Valid link) {
-    Optional<Link> exact = find(link.key());
-    return exact.isPresent() || keepsSpelling(link)
-        ? exact
-        : SeparatorRules.holder(store, link.key(), link.content()).toCompletableFuture().join();
+  /** Finds the link that {@link #save} would conflict with. */
+  CompletableFuture<Optional<Link>> holder(LinkValidator.Valid link) {
+    return BlockingReads.start(store, link.key())
+        .thenCompose(exact ->
+            exact.isPresent() || keepsSpelling(link)
+                ? completedFuture(exact)
+                : SeparatorRules.holder(store, link.key(), link.content()));
   }
 
   /** Saves the link again, unless the failed attempt succeeded after all or still might have. */

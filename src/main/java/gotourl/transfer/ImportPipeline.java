@@ -30,6 +30,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,11 @@ final class ImportPipeline {
 
   /** Limits the heap use of pending rows to a quarter of the save queue's limit. */
   static final int MAX_BYTES = 4 << 20;
+
+  /** The number of rows that a dry run looks up concurrently. Each can hold a link in memory. */
+  static final int MAX_PREDICTIONS = 16;
+
+  private record Prediction(RowPosition place, String code, Supplier<Done> outcome, RowLink link) {}
 
   /** A row that has not been reported yet. */
   private sealed interface Waiting {}
@@ -110,6 +116,9 @@ final class ImportPipeline {
   /** The pending rows in source order. Finished rows are removed from the head. */
   private final ArrayDeque<Waiting> rows = new ArrayDeque<>();
 
+  /** The rows of a dry run that follow {@link #rows}, and whose lookups may still be running. */
+  private final ArrayDeque<Prediction> predictions = new ArrayDeque<>();
+
   /**
    * The short codes in {@link #rows}. One code must never be saved twice concurrently: if the queue
    * rejected the first save and accepted the second, the second row would win.
@@ -157,6 +166,24 @@ final class ImportPipeline {
 
   /** Adds a row whose outcome is already known. */
   void add(RowPosition place, String code, Done done, @Nullable RowLink link) {
+    awaitPredictions(0);
+    append(place, code, done, link);
+  }
+
+  /** Adds a row of a dry run. {@code outcome} may block until the row's lookup is complete. */
+  void predict(RowPosition place, String code, Supplier<Done> outcome, RowLink link) {
+    predictions.add(new Prediction(place, code, outcome, link));
+    awaitPredictions(MAX_PREDICTIONS - 1);
+  }
+
+  private void awaitPredictions(int remaining) {
+    while (predictions.size() > remaining) {
+      Prediction first = predictions.remove();
+      append(first.place, first.code, first.outcome.get(), first.link);
+    }
+  }
+
+  private void append(RowPosition place, String code, Done done, @Nullable RowLink link) {
     // Build the message now, because the supplier would keep the larger link in memory.
     String message = done.message().get();
     int footprint =
@@ -244,6 +271,7 @@ final class ImportPipeline {
   }
 
   void settleAll() {
+    awaitPredictions(0);
     while (!rows.isEmpty()) {
       settleFirst();
     }
@@ -342,6 +370,7 @@ final class ImportPipeline {
       finish(waiting);
     }
     rows.clear();
+    predictions.clear();
     next.clear();
     keys.clear();
     bytes = 0;

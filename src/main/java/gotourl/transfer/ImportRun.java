@@ -2,6 +2,7 @@ package gotourl.transfer;
 
 import gotourl.access.StoredCredential;
 import gotourl.link.ImportOrigin;
+import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
@@ -20,7 +21,10 @@ import gotourl.transfer.row.Source;
 import gotourl.transfer.row.SourceClick;
 import gotourl.transfer.row.SourceDomain;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Imports one source, row by row. Runs on one thread; {@link #report} and {@link #cancel} are
@@ -163,9 +167,7 @@ final class ImportRun {
     if (before.isPresent()) {
       pipeline.add(place, code, duplicateOutcome(code, valid, before.getAsLong()), valid.details());
     } else if (options.dryRun()) {
-      Done done = predicted(valid);
-      clicks.settled(valid.key(), done.outcome(), done.link());
-      pipeline.add(place, code, done, valid.details());
+      predict(place, code, valid);
     } else {
       makeRoomForNumber(valid.origin().number());
       pipeline.save(place, code, valid.by(author(valid.content().author())));
@@ -200,11 +202,19 @@ final class ImportRun {
             Code.DUPLICATE_CODE.of());
   }
 
-  private Done predicted(LinkValidator.Valid valid) {
-    return conflicts
-        .holder(valid)
-        .map(holder -> conflicts.predicted(valid, holder))
-        .orElseGet(() -> conflicts.fresh(valid));
+  private void predict(RowPosition place, String code, LinkValidator.Valid valid) {
+    CompletableFuture<Optional<Link>> lookup = conflicts.holder(valid);
+    Supplier<Done> outcome =
+        () -> {
+          Done done =
+              lookup
+                  .join()
+                  .map(holder -> conflicts.predicted(valid, holder))
+                  .orElseGet(() -> conflicts.fresh(valid));
+          clicks.settled(valid.key(), done.outcome(), done.link());
+          return done;
+        };
+    pipeline.predict(place, code, outcome, valid.details());
   }
 
   /**

@@ -29,13 +29,16 @@ final class TestImports {
 
   /** Imports links to {@code http://new/}, with a report of every row. */
   JobSummary run(Jobs jobs, OnConflict onConflict, String... codes) throws Exception {
+    return run(jobs, ImportOptions.DEFAULT.onConflict(onConflict), codes);
+  }
+
+  JobSummary run(Jobs jobs, ImportOptions options, String... codes) throws Exception {
     String rows =
         Stream.of(codes)
             .map(code -> "{\"shortCode\":\"" + code + "\",\"longUrl\":\"http://new/\"}\n")
             .collect(Collectors.joining());
     InputStream in = new ByteArrayInputStream(rows.getBytes(UTF_8));
-    return jobs.runImport(
-        transfer, "rows", ImportOptions.DEFAULT.onConflict(onConflict), true, 7, in);
+    return jobs.runImport(transfer, "rows", options, true, 7, in);
   }
 
   /** Undoes a job, and waits for the result. */

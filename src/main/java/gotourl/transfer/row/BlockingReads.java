@@ -11,6 +11,7 @@ import gotourl.link.code.Key;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
@@ -26,10 +27,15 @@ public final class BlockingReads {
   private BlockingReads() {}
 
   public static Optional<Link> find(LinkStore store, Key key) {
+    return start(store, key).join();
+  }
+
+  /** Starts a lookup, which is complete at once if the store has the answer in memory. */
+  public static CompletableFuture<Optional<Link>> start(LinkStore store, Key key) {
     return switch (store.peek(key)) {
-      case Peek.Absent _ -> Optional.empty();
-      case Peek.Found(Link link) -> Optional.of(link);
-      case Peek.Elsewhere _ -> store.find(key).toCompletableFuture().join();
+      case Peek.Absent _ -> CompletableFuture.completedFuture(Optional.empty());
+      case Peek.Found(Link link) -> CompletableFuture.completedFuture(Optional.of(link));
+      case Peek.Elsewhere _ -> store.find(key).toCompletableFuture();
     };
   }
 
