@@ -236,6 +236,12 @@
       <version>${bouncycastle.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- For Argon2. The jar includes only the classes that it needs. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+    </dependency>
     <!-- The shaded driver is used because it needs an older Netty than the server. The exclusions drop its native
          process ID lookup and its metrics. -->
     <dependency>
@@ -441,6 +447,25 @@
                     <exclude>META-INF/native-image/**</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <!-- Keeps Argon2 and the classes that it loads. The browser tests sign in with the jar. -->
+                  <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
+                  <includes>
+                    <include>org/bouncycastle/asn1/ASN1Encodable*</include>
+                    <include>org/bouncycastle/asn1/ASN1Object*</include>
+                    <include>org/bouncycastle/asn1/x9/X9ECParameters.*</include>
+                    <include>org/bouncycastle/asn1/x9/X9ObjectIdentifiers*</include>
+                    <include>org/bouncycastle/crypto/*</include>
+                    <include>org/bouncycastle/crypto/digests/Blake2bDigest*</include>
+                    <include>org/bouncycastle/crypto/digests/Utils*</include>
+                    <include>org/bouncycastle/crypto/generators/Argon2*</include>
+                    <include>org/bouncycastle/crypto/params/Argon2*</include>
+                    <include>org/bouncycastle/crypto/params/DH*</include>
+                    <include>org/bouncycastle/crypto/params/DSA*</include>
+                    <include>org/bouncycastle/util/*</include>
+                    <include>org/bouncycastle/util/encoders/*</include>
+                  </includes>
                 </filter>
                 <filter>
                   <!-- Keeps only the bundle that the API documentation page loads. -->

@@ -3,15 +3,22 @@ package gotourl.access;
 import java.util.Set;
 
 /**
- * The identity and permissions of an API key.
+ * The identity and permissions of an API key or a user.
  *
  * @param number a unique number that is never reused, because link history refers to it
  * @param limits the links that the key can access, and its quota
+ * @param isSignedInUser whether this is a {@link User} who has signed in with their password, and
+ *     who may therefore manage their account
  */
-public record Credential(int number, String name, Set<Scope> scopes, CredentialLimits limits) {
+public record Credential(
+    int number, String name, Set<Scope> scopes, CredentialLimits limits, boolean isSignedInUser) {
 
   public Credential {
     scopes = Set.copyOf(scopes);
+  }
+
+  public Credential(int number, String name, Set<Scope> scopes, CredentialLimits limits) {
+    this(number, name, scopes, limits, false);
   }
 
   public Credential(int number, String name, Set<Scope> scopes) {

@@ -31,6 +31,9 @@ public final class CredentialRules {
     /** Stores a new credential and advances {@link #nextNumber} past its number. */
     void put(StoredCredential stored);
 
+    /** Ensures that future credentials have at least this number. */
+    void skipNumbers(int next);
+
     /** Revokes a credential. If {@code bar} is true, a restart cannot reinstate the API key. */
     void revoke(StoredCredential stored, boolean bar);
   }
@@ -79,6 +82,16 @@ public final class CredentialRules {
         && stored.credential().equals(source.credential())
         && !stored.isAdminSecret()
         && Objects.equals(stored.expires(), source.expires());
+  }
+
+  /** See {@link CredentialStore#claimNumber}. */
+  public CredentialStore.Claim claimNumber() {
+    int number = table.nextNumber();
+    if (number > MAX_NUMBER) {
+      return new Full();
+    }
+    table.skipNumbers(number + 1);
+    return new CredentialStore.Claimed(number);
   }
 
   /** Revokes a credential at a user's request. A restart will not reinstate a revoked admin key. */

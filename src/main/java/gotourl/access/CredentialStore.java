@@ -61,6 +61,11 @@ public interface CredentialStore {
   /** Ensures that future credentials have at least this number. */
   CompletionStage<Noted> skipNumbers(int next);
 
+  /** Takes the next number for a {@link User}, so that no credential will have it. */
+  CompletionStage<Claim> claimNumber();
+
+  UserStore users();
+
   CompletionStage<Removed> revoke(int number);
 
   /** Saves last-used times, keyed by credential number. */
@@ -69,7 +74,11 @@ public interface CredentialStore {
   sealed interface Added {}
 
   /** The credential was not added. */
-  sealed interface NotAdded extends Added, SecretService.CreateOutcome {}
+  sealed interface NotAdded extends Added, Claim, SecretService.CreateOutcome {}
+
+  sealed interface Claim {}
+
+  record Claimed(int number) implements Claim {}
 
   sealed interface Removed {}
 
@@ -96,7 +105,7 @@ public interface CredentialStore {
    * @param mayBeSaved whether the change may have been saved nevertheless
    */
   record Unsaved(String reason, Duration retryAfter, boolean mayBeSaved)
-      implements NotAdded, Removed, Noted {
+      implements NotAdded, Removed, Noted, UserStore.Failure {
 
     /** Creates the outcome of a change that was certainly not saved. */
     public Unsaved(String reason, Duration retryAfter) {

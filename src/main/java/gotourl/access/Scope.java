@@ -1,5 +1,9 @@
 package gotourl.access;
 
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** An operation that a credential permits. */
 public enum Scope {
   /** Create links. */
@@ -9,5 +13,14 @@ public enum Scope {
   /** Edit and delete links. */
   WRITE,
   /** Everything above, plus managing API keys, domains and settings. */
-  ADMIN
+  ADMIN;
+
+  /** Returns the scope's name in the API. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  public static Optional<Scope> parse(String label) {
+    return Stream.of(values()).filter(scope -> scope.label().equals(label)).findAny();
+  }
 }

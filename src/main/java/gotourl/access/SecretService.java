@@ -26,6 +26,8 @@ public final class SecretService implements Authenticator, AutoCloseable {
   private final SignInTokens signInTokens;
   private final Function<Authenticator, SessionStore> sessions;
   private final RemoteUsers remoteUsers;
+  private final UserService users;
+  private final UserAuthenticator userAuthenticator;
 
   /**
    * Creates a service for a single server, with sessions and sign-in tokens in memory.
@@ -59,6 +61,8 @@ public final class SecretService implements Authenticator, AutoCloseable {
     this.signInTokens = signInTokens;
     this.sessions = sessions;
     this.remoteUsers = new RemoteUsers(store, uses, clock);
+    this.users = new UserService(store, clock, random);
+    this.userAuthenticator = new UserAuthenticator(store.users(), clock);
   }
 
   public sealed interface CreateOutcome permits Created, Refused, CredentialStore.NotAdded {}
@@ -76,13 +80,17 @@ public final class SecretService implements Authenticator, AutoCloseable {
 
   @Override
   public Optional<Credential> authenticate(SecretHash secret) {
-    Optional<Credential> credential = find(secret);
+    Optional<Credential> credential = findKey(secret);
     credential.ifPresent(found -> uses.recordUse(found.number(), clock.instant()));
-    return credential;
+    return credential.or(() -> userAuthenticator.find(secret, true));
   }
 
   @Override
   public Optional<Credential> find(SecretHash secret) {
+    return findKey(secret).or(() -> userAuthenticator.find(secret, false));
+  }
+
+  private Optional<Credential> findKey(SecretHash secret) {
     return store
         .find(secret)
         .filter(found -> found.isValidAt(clock.instant()))
@@ -94,8 +102,13 @@ public final class SecretService implements Authenticator, AutoCloseable {
   }
 
   /** Creates the store for browser sessions. Call this only once. */
-  public SessionStore sessions(Authenticator credentials) {
-    return sessions.apply(credentials);
+  public UserSessions sessions(Authenticator credentials) {
+    return new UserSessions(
+        sessions.apply(credentials), store.users(), userAuthenticator, clock, random);
+  }
+
+  public UserService users() {
+    return users;
   }
 
   public RemoteUsers remoteUsers() {

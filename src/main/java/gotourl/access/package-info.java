@@ -1,8 +1,10 @@
 /**
- * Authentication and permissions: API keys, browser sessions and proxy-authenticated users.
+ * Authentication and permissions: users, API keys, browser sessions and proxy sign-in.
  *
  * <ul>
  *   <li>{@link gotourl.access.SecretService} manages API keys.
+ *   <li>{@link gotourl.access.UserService} manages user accounts, which the engines keep in a
+ *       {@link gotourl.access.UserStore}.
  *   <li>{@link gotourl.access.Authenticator} authenticates requests.
  *   <li>{@link gotourl.access.CredentialStore} is implemented by the storage engines, which share
  *       {@link gotourl.access.CredentialRules}.
@@ -11,9 +13,9 @@
  *   <li>{@link gotourl.access.RemoteUsers} handles users authenticated by a trusted proxy.
  * </ul>
  *
- * <p>All of these are thread-safe. Only sessions and sign-in tokens may block, because servers can
- * share them. An API key is never stored, logged or included in {@code toString}. Only {@link
- * gotourl.access.Secret#reveal} returns its value.
+ * <p>All of these are thread-safe. Only user management, sessions and sign-in tokens may block,
+ * because servers can share them. An API key is never stored, logged or included in {@code
+ * toString}. Only {@link gotourl.access.Secret#reveal} returns its value.
  */
 @NullMarked
 package gotourl.access;

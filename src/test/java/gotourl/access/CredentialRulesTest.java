@@ -92,6 +92,11 @@ class CredentialRulesTest {
     }
 
     @Override
+    public void skipNumbers(int number) {
+      next = Math.max(next, number);
+    }
+
+    @Override
     public void put(StoredCredential stored) {
       credentials.add(stored);
       next = stored.credential().number() + 1;

@@ -279,6 +279,7 @@ class LayersTest {
     stays("org.tomlj..", "gotourl.transfer.structured");
     stays("org.shredzone..", "gotourl.acme..");
     stays("org.apache.hc..", "gotourl.outbound");
+    stays("org.bouncycastle.crypto..", "gotourl.access");
     stays("org.jsoup..", "gotourl.outbound.page");
     noClasses()
         .that()

@@ -25,6 +25,7 @@ public class MemoryCredentials implements CredentialStore {
   private final Map<Integer, StoredCredential> byNumber = new TreeMap<>();
   private final Set<SecretHash> barred = new HashSet<>();
   private final List<RevokedCredential> revoked = new ArrayList<>();
+  private final MemoryUsers users = new MemoryUsers();
   private int made;
   private @Nullable Unsaved refusing;
   private boolean full;
@@ -32,6 +33,7 @@ public class MemoryCredentials implements CredentialStore {
   /** From now on every write has this outcome; {@code null} ends that. */
   public synchronized void refuseWith(@Nullable Unsaved unsaved) {
     refusing = unsaved;
+    users.refuseWith(unsaved);
   }
 
   /** From now on there is no room; or there is again. */
@@ -132,5 +134,15 @@ public class MemoryCredentials implements CredentialStore {
     uses.forEach(
         (number, time) -> byNumber.computeIfPresent(number, (_, kept) -> kept.usedAt(time)));
     return CompletableFuture.completedFuture(new Written());
+  }
+
+  @Override
+  public synchronized CompletionStage<Claim> claimNumber() {
+    return CompletableFuture.completedFuture(refusing != null ? refusing : new Claimed(++made));
+  }
+
+  @Override
+  public MemoryUsers users() {
+    return users;
   }
 }

@@ -5,7 +5,7 @@ import gotourl.access.CreationQuotas;
 import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.access.SecretService;
-import gotourl.access.SessionStore;
+import gotourl.access.UserSessions;
 import gotourl.click.ClickStore;
 import gotourl.click.UnsupportedQueryException;
 import gotourl.http.api.ApiRoute.Streaming;
@@ -19,6 +19,9 @@ import gotourl.http.api.message.StreamingApiRequest;
 import gotourl.http.api.openapi.OpenApi;
 import gotourl.http.api.openapi.Operation;
 import gotourl.http.api.route.RouteTable.Match;
+import gotourl.http.api.user.AccountResource;
+import gotourl.http.api.user.UserProblems;
+import gotourl.http.api.user.UsersResource;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.Passwords;
@@ -79,6 +82,8 @@ public final class Api {
   final QrCodeResource qrCodes;
   final IconResource icons;
   final SecretsResource secrets;
+  final UsersResource users;
+  final AccountResource account;
   final DomainsResource domains;
   final TagsResource tags;
   final HostResource hosts;
@@ -116,13 +121,21 @@ public final class Api {
     QueryPool queries = new QueryPool();
     ResultMapper mapper = new ResultMapper(urls, links, totals);
     CreationQuotas quotas = new CreationQuotas(System::nanoTime);
-    SessionStore sessions = secrets.sessions(credentials);
+    UserSessions sessions = secrets.sessions(credentials);
     this.base = base;
     this.access = new AccessScope(links);
     this.bearer = new BearerAuthentication(credentials, sessions, secrets.remoteUsers());
+    this.users = new UsersResource(secrets.users(), base);
+    this.account = new AccountResource(secrets.users(), sessions);
     this.session =
         new SessionResource(
-            credentials, secrets.signInTokens(), sessions, clicks.hasGroups(), features, base);
+            credentials,
+            secrets.signInTokens(),
+            sessions,
+            account,
+            clicks.hasGroups(),
+            features,
+            base);
     this.sessions = new SessionsResource(sessions);
     this.signInLinks = new SignInLinkResource(secrets.signInTokens(), base, InstantSource.system());
     this.creationAuthorization =
@@ -178,6 +191,8 @@ public final class Api {
       return route(call);
     } catch (ApiException refused) {
       return refused.response();
+    } catch (UserSessions.NotEndedException e) {
+      return UserProblems.response(e.reason());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (UnreachableException | CompletionException e) {

@@ -9,6 +9,7 @@ import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
+import gotourl.http.api.user.UserJson;
 import gotourl.link.LinkStore;
 import gotourl.link.TagName;
 import gotourl.link.document.UtmTemplate;
@@ -44,6 +45,7 @@ final class ApiSchemas {
     all.documents();
     all.domains();
     all.secrets();
+    all.schemas.putAll(UserJson.schemas());
     all.others();
     return all.schemas;
   }
@@ -145,7 +147,8 @@ final class ApiSchemas {
         session,
         new Spec(SessionResource.CLUSTER, SessionResource.CLUSTER_SCHEMA),
         new Spec(SessionResource.FEATURES, Features.SCHEMA),
-        SessionResource.BASE_URL);
+        SessionResource.BASE_URL,
+        SessionResource.USER);
     schemas.put("SignIn", SessionResource.SIGN_IN_SCHEMA);
     schemas.put("SessionList", SessionsResource.SCHEMA);
     schemas.put("SignInLink", SignInLinkResource.SCHEMA);

@@ -26,6 +26,7 @@ import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.StreamingApiRequest;
+import gotourl.http.api.message.WriteFailures;
 import gotourl.json.JsonWriter;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unsaved;
@@ -246,10 +247,10 @@ final class ClicksResource {
       }
     } catch (IOException e) {
       throw new ApiException(
-          ResultMapper.notSaved("the disk is not accepting writes right now", RETRY_AFTER));
+          WriteFailures.notSaved("the disk is not accepting writes right now", RETRY_AFTER));
     } catch (UnreachableException e) {
       throw new ApiException(
-          ResultMapper.outcomeUnknown(
+          WriteFailures.outcomeUnknown(
               Unsaved.Cause.UNCONFIRMED.message(),
               "Delete the clicks again to make sure.",
               e.retryAfter()));

@@ -7,6 +7,7 @@ import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.WriteFailures;
 import gotourl.json.JsonWriter;
 import gotourl.link.Domains;
 import gotourl.link.LinkService;
@@ -146,7 +147,7 @@ final class DomainsResource {
       case Domains.Missing _ -> noSuchDomain();
       case Domains.NoRoom _ -> noRoom();
       case Unlisted(Unlisted.Reason reason, Duration retryAfter) ->
-          ResultMapper.outcomeUnknown(
+          WriteFailures.outcomeUnknown(
               "the domain's codes were not all indexed: " + reason.message(),
               "Repeat the request.",
               retryAfter);
@@ -170,7 +171,7 @@ final class DomainsResource {
                   + " still has links. Permanently delete them first, including those in the trash.");
       case Unsaved unsaved -> ResultMapper.of(unsaved);
       case Unlisted unlisted ->
-          ResultMapper.notSaved(unlisted.reason().message(), unlisted.retryAfter());
+          WriteFailures.notSaved(unlisted.reason().message(), unlisted.retryAfter());
     };
   }
 

@@ -3,7 +3,6 @@ package gotourl.http.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.access.Credential;
-import gotourl.access.CredentialStore;
 import gotourl.access.Scope;
 import gotourl.http.api.click.ClickDays;
 import gotourl.http.api.message.ApiException;
@@ -13,6 +12,7 @@ import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.WriteFailures;
 import gotourl.json.JsonWriter;
 import gotourl.link.Aliases;
 import gotourl.link.Cursor;
@@ -428,27 +428,8 @@ final class ResultMapper {
       return refused(LinkField.TAGS, unsaved.cause().message());
     }
     return unsaved.mayBeSaved()
-        ? outcomeUnknown(unsaved.cause().message(), advice, unsaved.retryAfter())
-        : notSaved(unsaved.cause().message(), unsaved.retryAfter());
-  }
-
-  /** Returns the response to a failed change. The advice is given if its outcome is unknown. */
-  static ApiResponse of(CredentialStore.Unsaved unsaved, String advice) {
-    return unsaved.mayBeSaved()
-        ? outcomeUnknown(unsaved.reason(), advice, unsaved.retryAfter())
-        : notSaved(unsaved.reason(), unsaved.retryAfter());
-  }
-
-  static ApiResponse notSaved(String reason, Duration retryAfter) {
-    return Problem.later(
-        Problem.NOT_SAVED, "The change was not saved: " + reason + ".", retryAfter.toSeconds());
-  }
-
-  static ApiResponse outcomeUnknown(String reason, String advice, Duration retryAfter) {
-    return Problem.later(
-        Problem.OUTCOME_UNKNOWN,
-        "The change may have been saved, but " + reason + ". " + advice,
-        retryAfter.toSeconds());
+        ? WriteFailures.outcomeUnknown(unsaved.cause().message(), advice, unsaved.retryAfter())
+        : WriteFailures.notSaved(unsaved.cause().message(), unsaved.retryAfter());
   }
 
   /**

@@ -8,6 +8,7 @@ import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.FieldError;
+import gotourl.http.api.message.PasswordAttempts;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
@@ -121,6 +122,11 @@ final class RoutedCall implements ApiRequest {
   @Override
   public Optional<ApiResponse.Field> sessionCookie(String token) {
     return request.sessionCookie(token);
+  }
+
+  @Override
+  public PasswordAttempts passwordAttempts() {
+    return request.passwordAttempts();
   }
 
   @Override

@@ -11,13 +11,12 @@ import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
+import gotourl.http.api.message.RequestField.Spec;
 import gotourl.json.Timestamp;
 import gotourl.link.TagName;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,7 +49,7 @@ enum SecretField implements RequestField {
           .formatted(NewCredential.MAX_NAME_LENGTH)),
   SCOPES(
       "scopes",
-      (json, input) -> input.scopes = scopes(json),
+      (json, input) -> input.scopes = FieldParsers.scopes(json),
       "scopes",
       (out, stored) -> writeScopes(out, stored.credential()),
       """
@@ -243,35 +242,9 @@ enum SecretField implements RequestField {
     out.writeEndArray();
   }
 
-  private static Set<Scope> scopes(@Nullable Object json) throws InvalidValueException {
-    if (!(json instanceof List<?> items)) {
-      throw InvalidValueException.shape(
-          "must be an array of these scopes: create, read, write, admin");
-    }
-    Set<Scope> scopes = EnumSet.noneOf(Scope.class);
-    for (Object item : items) {
-      scopes.add(scope(item));
-    }
-    return scopes;
-  }
-
-  private static Scope scope(@Nullable Object item) throws InvalidValueException {
-    for (Scope scope : Scope.values()) {
-      if (item instanceof String text && text.equals(label(scope))) {
-        return scope;
-      }
-    }
-    throw InvalidValueException.shape(
-        "must be an array of these scopes: create, read, write, admin");
-  }
-
-  private static String label(Scope scope) {
-    return scope.name().toLowerCase(Locale.ROOT);
-  }
-
   private static void writeScopes(JsonGenerator out, Credential credential) {
     out.writeStartArray();
-    credential.scopes().stream().sorted().forEach(scope -> out.writeString(label(scope)));
+    credential.scopes().stream().sorted().forEach(scope -> out.writeString(scope.label()));
     out.writeEndArray();
   }
 

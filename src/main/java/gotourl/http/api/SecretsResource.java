@@ -17,6 +17,7 @@ import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.WriteFailures;
 import gotourl.json.JsonWriter;
 import gotourl.json.Timestamp;
 import gotourl.link.LinkService;
@@ -107,7 +108,7 @@ final class SecretsResource {
               "The limit of "
                   + CredentialStore.MAX_CREDENTIALS
                   + " API keys has been reached. Revoke a key first.");
-      case CredentialStore.Unsaved unsaved -> ResultMapper.of(unsaved, advice);
+      case CredentialStore.Unsaved unsaved -> WriteFailures.of(unsaved, advice);
     };
   }
 
@@ -161,7 +162,7 @@ final class SecretsResource {
       case CredentialStore.Missing _ ->
           Problem.of(Problem.NOT_FOUND, "There is no API key with this number.");
       case CredentialStore.Unsaved unsaved ->
-          ResultMapper.of(unsaved, "Revoke the key again to make sure.");
+          WriteFailures.of(unsaved, "Revoke the key again to make sure.");
     };
   }
 }

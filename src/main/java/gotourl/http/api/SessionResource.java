@@ -5,6 +5,7 @@ import gotourl.access.Credential;
 import gotourl.access.Secret.SecretHash;
 import gotourl.access.SessionStore;
 import gotourl.access.SignInTokens;
+import gotourl.access.UserSessions;
 import gotourl.http.api.Caller.Proof;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
@@ -16,6 +17,7 @@ import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField.Spec;
+import gotourl.http.api.user.AccountResource;
 import gotourl.json.JsonWriter;
 import gotourl.link.url.BaseUrl;
 import gotourl.visitor.UserAgent;
@@ -29,7 +31,11 @@ final class SessionResource {
 
   static final String SIGN_IN_SCHEMA =
       """
-      {"type": "object", "additionalProperties": false, "description": "Send either an API key or a sign-in token.", "properties": {
+      {"type": "object", "additionalProperties": false, "description": "Send an API key, a sign-in token, or a password with either an email address or an invitation.", "properties": {
+        "email": {"type": "string", "description": "The email address of a user."},
+        "invitation": {"type": "string", "description": "The one-time token that follows invitation= in an invitation link."},
+        "password": {"type": "string", "description": "The user's password. With an invitation, it is the new password."},
+        "remember": {"type": "boolean", "description": "Whether a user stays signed in for 30 days, even across restarts."},
         "secret": {"type": "string", "description": "An API key."},
         "token": {"type": "string", "description": "The one-time token that follows signin= in a sign-in link."}}}
       """;
@@ -48,6 +54,13 @@ final class SessionResource {
           {"type": "string", "format": "uri", "description": "The start of the default domain's short URLs."}
           """);
 
+  static final Spec USER =
+      new Spec(
+          "user",
+          """
+          {"type": "boolean", "description": "Present and true if the caller is a user who has signed in with a password, and who can therefore call the account routes."}
+          """);
+
   static final String FEATURES = "features";
   static final String CLUSTER = "cluster";
 
@@ -62,6 +75,7 @@ final class SessionResource {
   private final Authenticator credentials;
   private final SignInTokens tokens;
   private final SessionStore sessions;
+  private final AccountResource accounts;
   private final boolean isInCluster;
   private final Features features;
   private final BaseUrl base;
@@ -70,6 +84,7 @@ final class SessionResource {
       Authenticator credentials,
       SignInTokens tokens,
       SessionStore sessions,
+      AccountResource accounts,
       boolean isInCluster,
       Features features,
       BaseUrl base) {
@@ -79,16 +94,17 @@ final class SessionResource {
     this.credentials = credentials;
     this.tokens = tokens;
     this.sessions = sessions;
+    this.accounts = accounts;
   }
 
-  /**
-   * Starts a session. The request is authenticated only by the API key or sign-in token in its
-   * body.
-   */
+  /** Starts a session. The request is authenticated only by its body. */
   ApiResponse begin(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
     faults.throwIfAny();
+    if (AccountResource.isUserSignIn(body)) {
+      return beginForUser(call, body);
+    }
     Map.Entry<String, String> proof = proof(body);
     if (call.sessionCookie("").isEmpty()) {
       throw crossSiteError(); // Fail before the one-time token is consumed.
@@ -108,8 +124,23 @@ final class SessionResource {
                         : "The API key is invalid or has been revoked."));
     sessions.end(call.session());
     String session = sessions.create(secret.orElseThrow(), UserAgent.of(call.header("User-Agent")));
+    return begun(call, session, credential);
+  }
+
+  private ApiResponse beginForUser(ApiRequest call, Map<String, @Nullable Object> body)
+      throws ApiException {
+    if (call.sessionCookie("").isEmpty()) {
+      throw crossSiteError();
+    }
+    UserSessions.Started started = accounts.signIn(call, body);
+    sessions.end(call.session());
+    return begun(call, started.token(), started.credential());
+  }
+
+  private ApiResponse begun(ApiRequest call, String token, Credential credential)
+      throws ApiException {
     ApiResponse.Field cookie =
-        call.sessionCookie(session).orElseThrow(SessionResource::crossSiteError);
+        call.sessionCookie(token).orElseThrow(SessionResource::crossSiteError);
     return identity(credential, Proof.SESSION, 201).with(cookie.name(), cookie.value());
   }
 
@@ -163,6 +194,9 @@ final class SessionResource {
           out.writeStringProperty(PROOF, proof.name().toLowerCase(Locale.ROOT));
           out.writeStringProperty(BASE_URL.label(), base.url());
           features.write(out.writeName(FEATURES));
+          if (credential.isSignedInUser()) {
+            out.writeBooleanProperty(USER.label(), true);
+          }
           if (isInCluster) {
             out.writeBooleanProperty(CLUSTER, true);
           }

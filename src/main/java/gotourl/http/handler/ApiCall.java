@@ -3,6 +3,7 @@ package gotourl.http.handler;
 import gotourl.access.RemoteUser;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.PasswordAttempts;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;
 import java.util.List;
@@ -18,6 +19,7 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
 
   private final Request request;
   private final SessionCookies cookies;
+  private final PasswordAttemptLimiter attempts;
   private final AccessWatch watch = new AccessWatch();
   private volatile @Nullable BooleanSupplier hasAccess;
 
@@ -25,9 +27,10 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
   private boolean isCanceled;
   private @Nullable Runnable cancel;
 
-  ApiCall(Request request, SessionCookies cookies) {
+  ApiCall(Request request, SessionCookies cookies, PasswordAttemptLimiter attempts) {
     this.request = request;
     this.cookies = cookies;
+    this.attempts = attempts;
   }
 
   @Override
@@ -63,6 +66,11 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
   @Override
   public Optional<ApiResponse.Field> sessionCookie(String token) {
     return cookies.field(request, token);
+  }
+
+  @Override
+  public PasswordAttempts passwordAttempts() {
+    return attempts.of(request.client());
   }
 
   @Override

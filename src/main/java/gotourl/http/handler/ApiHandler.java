@@ -80,6 +80,8 @@ public final class ApiHandler {
   private final MemoryBudget parsed = new MemoryBudget(Footprint.scaled(MAX_PARSED_BYTES));
   private final BlockingTasks signingOut =
       new BlockingTasks("goto-sign-out", MAX_CALLS, StandardResponses.BUSY);
+  private final PasswordAttemptLimiter attempts =
+      PasswordAttemptLimiter.forAccounts(System::nanoTime);
   private final Api api;
   private final SessionCookies cookies;
 
@@ -100,7 +102,7 @@ public final class ApiHandler {
       permits.release();
       return BUSY;
     }
-    ApiCall call = new ApiCall(request, cookies);
+    ApiCall call = new ApiCall(request, cookies, attempts);
     CompletableFuture<HandlerResult.Now> response = new CompletableFuture<>();
     call.whenAccessLost(() -> response.complete(ACCESS_LOST));
     return new HandlerResult.Later<HandlerResult.Now>(
@@ -133,7 +135,7 @@ public final class ApiHandler {
   }
 
   void stream(Request request, StreamingExchange exchange) {
-    StreamedApiCall call = new StreamedApiCall(request, cookies, exchange);
+    StreamedApiCall call = new StreamedApiCall(request, cookies, attempts, exchange);
     boolean isLive = Api.isLive(call);
     Semaphore own = isLive ? livePermits : streamPermits;
     if (!own.tryAcquire()) {

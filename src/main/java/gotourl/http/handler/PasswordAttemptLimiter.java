@@ -1,5 +1,6 @@
 package gotourl.http.handler;
 
+import gotourl.http.api.message.PasswordAttempts;
 import gotourl.http.proxy.ClientAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -18,12 +19,24 @@ public final class PasswordAttemptLimiter {
   /** At this rate it takes thousands of years to try all passwords of eight lower-case letters. */
   static final Rate PER_LINK = new Rate(100, Duration.ofMinutes(1));
 
+  /** OWASP ASVS allows 100 failed attempts per hour for one account. */
+  static final Rate PER_ACCOUNT = new Rate(20, Duration.ofMinutes(15));
+
   private final ClientRateLimiter byClient;
   private final ClientRateLimiter byLink;
 
   public PasswordAttemptLimiter(LongSupplier clock) {
+    this(PER_LINK, clock);
+  }
+
+  /** Creates a limiter that counts attempts for user accounts instead of links. */
+  static PasswordAttemptLimiter forAccounts(LongSupplier clock) {
+    return new PasswordAttemptLimiter(PER_ACCOUNT, clock);
+  }
+
+  private PasswordAttemptLimiter(Rate perLink, LongSupplier clock) {
     this.byClient = new ClientRateLimiter(Optional.of(PER_CLIENT), clock);
-    this.byLink = new ClientRateLimiter(Optional.of(PER_LINK), clock);
+    this.byLink = new ClientRateLimiter(Optional.of(perLink), clock);
   }
 
   /**
@@ -46,6 +59,21 @@ public final class PasswordAttemptLimiter {
   void refund(ClientAddress client, long link) {
     byClient.refund(client);
     byLink.refund(counted(link));
+  }
+
+  /** Returns the attempts of one client. */
+  PasswordAttempts of(ClientAddress client) {
+    return new PasswordAttempts() {
+      @Override
+      public Duration spend(long account) {
+        return Duration.ofNanos(PasswordAttemptLimiter.this.spend(client, account));
+      }
+
+      @Override
+      public void refund(long account) {
+        PasswordAttemptLimiter.this.refund(client, account);
+      }
+    };
   }
 
   /** Returns the link number plus 1, because {@link ClientRateLimiter} never limits ID 0. */

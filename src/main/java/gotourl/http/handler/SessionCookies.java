@@ -3,6 +3,8 @@ package gotourl.http.handler;
 import gotourl.access.RemoteUser;
 import gotourl.access.Secret.SecretHash;
 import gotourl.access.SessionStore;
+import gotourl.access.User;
+import gotourl.access.UserSessions;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.message.Header;
 import gotourl.http.message.Request;
@@ -53,6 +55,12 @@ final class SessionCookies {
 
   private static final Response NOT_FROM_HERE =
       Response.plain(Status.FORBIDDEN, "You can only sign out from a page on this server.")
+          .with("Cache-Control", "no-store");
+
+  private static final Response NOT_SIGNED_OUT =
+      Response.plain(
+              Status.SERVICE_UNAVAILABLE,
+              "You are still signed in, because the server cannot save changes right now. Try again in a moment.")
           .with("Cache-Control", "no-store");
 
   private final SessionStore sessions;
@@ -110,8 +118,17 @@ final class SessionCookies {
     if (!CrossSite.mayUseSession(request, base)) {
       return Optional.empty();
     }
-    Header cookie = setCookie(request, name(request), token, token.isEmpty() ? EXPIRED : "");
+    Header cookie = setCookie(request, name(request), token, age(token));
     return Optional.of(new ApiResponse.Field(cookie.name(), cookie.value()));
+  }
+
+  private static String age(String token) {
+    if (token.isEmpty()) {
+      return EXPIRED;
+    }
+    return UserSessions.isRemembered(token)
+        ? "; Max-Age=" + User.RememberedSession.LIFE.toSeconds()
+        : "";
   }
 
   /** Signs the browser out, unless the request is cross-site. */
@@ -122,7 +139,11 @@ final class SessionCookies {
     if (!CrossSite.mayUseSession(request, base)) {
       return NOT_FROM_HERE;
     }
-    sessions.end(cookie(request));
+    try {
+      sessions.end(cookie(request));
+    } catch (UserSessions.NotEndedException e) {
+      return NOT_SIGNED_OUT;
+    }
     Header gone = setCookie(request, name(request), "", EXPIRED);
     return Response.empty(Status.SEE_OTHER)
         .with("Location", base.path().resolve(AddPage.PATH))

@@ -24,8 +24,12 @@ final class StreamedApiCall extends ApiCall implements StreamingApiRequest {
   private final boolean isDownload;
   private @Nullable OutputStream answer;
 
-  StreamedApiCall(Request request, SessionCookies cookies, StreamingExchange exchange) {
-    super(request, cookies);
+  StreamedApiCall(
+      Request request,
+      SessionCookies cookies,
+      PasswordAttemptLimiter attempts,
+      StreamingExchange exchange) {
+    super(request, cookies, attempts);
     this.exchange = exchange;
     this.isDownload = !Api.reportsErrorsInline(this);
   }

@@ -1,6 +1,7 @@
 package gotourl.store.cassandra;
 
 import gotourl.click.ClickStore;
+import gotourl.http.handler.Page;
 import gotourl.journal.Disk;
 import gotourl.link.AddOptions;
 import gotourl.link.Cursor;
@@ -187,6 +188,7 @@ public final class CassandraStore implements LinkStore {
     parts.add(new Part("reserved visits", () -> visits.releaseLeases(false)));
     if (!isRedirectOnly) {
       parts.add(new Part("API keys", access::refreshCredentials));
+      parts.add(new Part("users", access::refreshUsers));
       parts.add(new Part("API key usage", access::refreshUses));
       parts.add(new Part("shares and templates", documents::refresh));
       parts.add(new Part("link counts", counters::refresh));

@@ -6,6 +6,7 @@ import gotourl.access.NewCredential;
 import gotourl.access.RevokedCredential;
 import gotourl.access.Secret.SecretHash;
 import gotourl.access.StoredCredential;
+import gotourl.access.UserStore;
 import gotourl.journal.Batch;
 import gotourl.journal.SaveLoop;
 import gotourl.link.LinkStore;
@@ -30,11 +31,14 @@ public final class EmbeddedCredentials implements CredentialStore {
   private final StoreTables tables;
   private final CredentialDecisions decisions;
   private final SaveLoop saveLoop;
+  private final UserStore users;
 
-  EmbeddedCredentials(StoreTables tables, CredentialDecisions decisions, SaveLoop saveLoop) {
+  EmbeddedCredentials(
+      StoreTables tables, CredentialDecisions decisions, SaveLoop saveLoop, UserStore users) {
     this.tables = tables;
     this.decisions = decisions;
     this.saveLoop = saveLoop;
+    this.users = users;
   }
 
   @Override
@@ -97,6 +101,19 @@ public final class EmbeddedCredentials implements CredentialStore {
           return new Written();
         },
         unsaved -> unsaved);
+  }
+
+  @Override
+  public CompletionStage<Claim> claimNumber() {
+    return save(
+        RecordCodec.FRAME_OVERHEAD_BYTES,
+        batch -> decisions.rules(batch).claimNumber(),
+        unsaved -> unsaved);
+  }
+
+  @Override
+  public UserStore users() {
+    return users;
   }
 
   /** Returns the maximum size of the records for a new credential and any revocations it causes. */

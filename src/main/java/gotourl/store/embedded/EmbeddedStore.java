@@ -2,6 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.access.CredentialStore;
 import gotourl.click.ClickStore;
+import gotourl.http.handler.Page;
 import gotourl.journal.Disk;
 import gotourl.journal.Journal;
 import gotourl.journal.RawFrameReader;
@@ -175,7 +176,12 @@ public final class EmbeddedStore implements LinkStore {
     this.sequences = new EmbeddedSequences(tables, decisions.sequences(), saveLoop, timeline);
     this.tags = new EmbeddedTags(tables, decisions.tags(), saveLoop);
     this.documents = new EmbeddedDocuments(tables, decisions.documents(), saveLoop);
-    this.credentials = new EmbeddedCredentials(tables, decisions.credentials(), saveLoop);
+    this.credentials =
+        new EmbeddedCredentials(
+            tables,
+            decisions.credentials(),
+            saveLoop,
+            new EmbeddedUsers(tables, decisions.users(), saveLoop));
     this.owned = owned;
     RawFrameReader raw = new RawFrameReader(segments, disk);
     this.sources = () -> links.source(raw);

@@ -3,6 +3,7 @@ package gotourl.http.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.http.api.message.ApiRequest;
+import gotourl.http.api.message.PasswordAttempts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -74,5 +75,10 @@ public final class TestCall implements ApiRequest {
   @Override
   public String toString() {
     return method + " " + path + " " + parameters + " " + headers;
+  }
+
+  @Override
+  public PasswordAttempts passwordAttempts() {
+    throw new UnsupportedOperationException("passwords are tested over HTTP");
   }
 }

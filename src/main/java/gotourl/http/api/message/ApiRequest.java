@@ -50,6 +50,8 @@ public interface ApiRequest {
     return Optional.empty();
   }
 
+  PasswordAttempts passwordAttempts();
+
   /** Returns the request body, which is empty if there is none. */
   byte[] body();
 

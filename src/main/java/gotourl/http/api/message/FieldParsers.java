@@ -1,5 +1,6 @@
 package gotourl.http.api.message;
 
+import gotourl.access.Scope;
 import gotourl.json.JsonInteger;
 import gotourl.json.JsonReader;
 import gotourl.link.LinkSettings;
@@ -9,6 +10,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +42,19 @@ public final class FieldParsers {
       case TagName.Invalid(TagName.Fault fault) ->
           throw InvalidValueException.value(fault.message());
     };
+  }
+
+  public static Set<Scope> scopes(@Nullable Object json) throws InvalidValueException {
+    String expected = "must be an array of these scopes: create, read, write, admin";
+    if (!(json instanceof List<?> items)) {
+      throw InvalidValueException.shape(expected);
+    }
+    Set<Scope> scopes = EnumSet.noneOf(Scope.class);
+    for (Object item : items) {
+      Optional<Scope> scope = item instanceof String text ? Scope.parse(text) : Optional.empty();
+      scopes.add(scope.orElseThrow(() -> InvalidValueException.shape(expected)));
+    }
+    return scopes;
   }
 
   /** Parses a list of tags. A JSON null means no tags. */

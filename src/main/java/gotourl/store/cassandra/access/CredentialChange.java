@@ -56,7 +56,8 @@ final class CredentialChange implements CredentialRules.Table {
   }
 
   /** Ensures that the next credential number is at least {@code number}. */
-  void skipNumbers(int number) {
+  @Override
+  public void skipNumbers(int number) {
     next = Math.max(next, number);
   }
 

@@ -37,6 +37,11 @@ public final class SharedAccess {
     credentials.refresh();
   }
 
+  /** Loads the changes that other servers have made to users. */
+  public void refreshUsers() {
+    credentials.users().refresh();
+  }
+
   /** Loads the last-used times of API keys, if they were not loaded in the last few seconds. */
   public void refreshUses() {
     credentials.refreshUses();

@@ -40,6 +40,7 @@ final class SharedCredentials implements CredentialStore {
   private final ClusterExecutor calls;
   private final InstantSource clock;
   private final SharedTable<CredentialList> table;
+  private final SharedUsers users;
   private final PreparedQuery write;
   private final PreparedQuery forget;
   private final PreparedQuery readUses;
@@ -55,6 +56,7 @@ final class SharedCredentials implements CredentialStore {
     this.session = session;
     this.calls = calls;
     this.clock = clock;
+    users = new SharedUsers(session, calls);
     table =
         new SharedTable<>(
             session, "credentials", SharedCredentials::list, SharedCredentials::patch);
@@ -162,6 +164,16 @@ final class SharedCredentials implements CredentialStore {
               return new Written();
             }),
         refusal -> refusal);
+  }
+
+  @Override
+  public CompletionStage<Claim> claimNumber() {
+    return save(() -> change(pending -> pending.rules().claimNumber()), refusal -> refusal);
+  }
+
+  @Override
+  public SharedUsers users() {
+    return users;
   }
 
   @Override

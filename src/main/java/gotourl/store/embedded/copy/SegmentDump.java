@@ -147,6 +147,10 @@ public final class SegmentDump implements SegmentInspector.Visitor {
                     revision,
                     Timestamp.of(time),
                     name);
+        case LinkRecord.OfUser(long _, int number, var user, Instant time) ->
+            // The user's fields are left out, because they include a password hash.
+            "%s number=%d time=%s"
+                .formatted(user.isPresent() ? "user" : "user-deleted", number, Timestamp.of(time));
         case LinkRecord.DomainSet(NamedDomain domain, Instant time) -> domain(domain, time);
         case LinkRecord.DomainOptionsSet(int number, DomainOptions options, Instant time) ->
             "domain-options number=%d unknownTemplate=%s ignoresSeparators=%s files=%d time=%s"

@@ -1,14 +1,15 @@
 package gotourl.store.embedded.record;
 
+import gotourl.access.PackedUser;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import java.nio.ByteBuffer;
 import java.util.stream.IntStream;
 
 /**
- * Encodes and decodes auxiliary records, which describe tags, domains, credentials, visits and
- * documents. Each payload begins with a zigzag-encoded time relative to the segment's epoch. The
- * rest of the payload does not depend on the segment.
+ * Encodes and decodes auxiliary records, which describe tags, domains, credentials, visits,
+ * documents and users. Each payload begins with a zigzag-encoded time relative to the segment's
+ * epoch. The rest of the payload does not depend on the segment.
  */
 public final class AuxiliaryCodec {
 
@@ -19,7 +20,8 @@ public final class AuxiliaryCodec {
         || DomainCodec.isDomain(kind)
         || TagCodec.isTag(kind)
         || VisitCodec.isVisits(kind)
-        || DocumentCodec.isDocument(kind);
+        || DocumentCodec.isDocument(kind)
+        || UserCodec.isUser(kind);
   }
 
   public static int maxBytes() {
@@ -28,7 +30,8 @@ public final class AuxiliaryCodec {
             VisitCodec.maxBytes(),
             DomainCodec.maxBytes(),
             TagCodec.maxBytes(),
-            DocumentCodec.maxBytes())
+            DocumentCodec.maxBytes(),
+            UserCodec.maxBytes(PackedUser.MAX_BYTES))
         .max()
         .orElseThrow();
   }
@@ -42,6 +45,7 @@ public final class AuxiliaryCodec {
       case LinkRecord.OfDomain domain -> DomainCodec.encode(out, epochMillis, domain);
       case LinkRecord.OfTag tag -> TagCodec.encode(out, epochMillis, tag);
       case LinkRecord.Document document -> DocumentCodec.encode(out, epochMillis, document);
+      case LinkRecord.OfUser user -> UserCodec.encode(out, epochMillis, user);
     };
   }
 
@@ -56,6 +60,9 @@ public final class AuxiliaryCodec {
     }
     if (DocumentCodec.isDocument(kind)) {
       return DocumentCodec.decode(epochMillis, kind, in);
+    }
+    if (UserCodec.isUser(kind)) {
+      return UserCodec.decode(epochMillis, kind, in);
     }
     if (TagCodec.isTag(kind)) {
       return TagCodec.decode(epochMillis, kind, in);

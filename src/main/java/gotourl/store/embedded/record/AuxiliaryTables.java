@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The store's auxiliary tables of credentials, domains, tags, visits and documents, restored from
- * the journal. One thread writes them (first recovery, then the save loop), and any thread may read
- * them.
+ * The store's auxiliary tables of credentials, domains, tags, visits, documents and users, restored
+ * from the journal. One thread writes them (first recovery, then the save loop), and any thread may
+ * read them.
  */
 public final class AuxiliaryTables {
 
@@ -16,6 +16,7 @@ public final class AuxiliaryTables {
   private final TagTable tags;
   private final VisitTable visits;
   private final DocumentTable documents;
+  private final UserRecords users;
 
   public AuxiliaryTables() {
     this(
@@ -23,7 +24,8 @@ public final class AuxiliaryTables {
         new DomainTable(),
         new TagTable(),
         new VisitTable(),
-        new DocumentTable());
+        new DocumentTable(),
+        new UserRecords());
   }
 
   private AuxiliaryTables(
@@ -31,12 +33,14 @@ public final class AuxiliaryTables {
       DomainTable domains,
       TagTable tags,
       VisitTable visits,
-      DocumentTable documents) {
+      DocumentTable documents,
+      UserRecords users) {
     this.credentials = credentials;
     this.domains = domains;
     this.tags = tags;
     this.visits = visits;
     this.documents = documents;
+    this.users = users;
   }
 
   public CredentialTable credentials() {
@@ -59,6 +63,10 @@ public final class AuxiliaryTables {
     return documents;
   }
 
+  public UserRecords users() {
+    return users;
+  }
+
   public void apply(LinkRecord.Auxiliary record) {
     switch (record) {
       case LinkRecord.OfCredential credential -> credentials.apply(credential);
@@ -66,13 +74,19 @@ public final class AuxiliaryTables {
       case LinkRecord.OfTag tag -> tags.apply(tag);
       case LinkRecord.OfVisits visited -> visits.apply(visited);
       case LinkRecord.Document document -> documents.apply(document);
+      case LinkRecord.OfUser user -> users.apply(user);
     }
   }
 
   /** Returns a copy. The caller must prevent concurrent writes. */
   public AuxiliaryTables copy() {
     return new AuxiliaryTables(
-        credentials.copy(), domains.copy(), tags.copy(), visits.copy(), documents.copy());
+        credentials.copy(),
+        domains.copy(),
+        tags.copy(),
+        visits.copy(),
+        documents.copy(),
+        users.copy());
   }
 
   /** Returns records that rebuild these tables. The caller must prevent concurrent writes. */
@@ -82,6 +96,7 @@ public final class AuxiliaryTables {
     records.addAll(tags.records());
     records.addAll(visits.records());
     records.addAll(documents.records());
+    records.addAll(users.records());
     return records;
   }
 
@@ -96,6 +111,7 @@ public final class AuxiliaryTables {
       case LinkRecord.OfTag tag -> tags.isNeeded(tag);
       case LinkRecord.OfVisits visited -> visits.isNeeded(visited);
       case LinkRecord.Document document -> documents.isNeeded(document);
+      case LinkRecord.OfUser user -> users.isNeeded(user);
     };
   }
 

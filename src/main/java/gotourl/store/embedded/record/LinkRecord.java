@@ -1,5 +1,6 @@
 package gotourl.store.embedded.record;
 
+import gotourl.access.PackedUser;
 import gotourl.access.StoredCredential;
 import gotourl.link.Link;
 import gotourl.link.TagName;
@@ -123,6 +124,14 @@ public sealed interface LinkRecord {
    * @param body the text, or empty if the document was deleted
    */
   record Document(long revision, String name, Optional<String> body, Instant time)
+      implements Auxiliary {}
+
+  /**
+   * A revision of a user, or the deletion of a user if {@code user} is empty.
+   *
+   * @param sequence increases with each such record
+   */
+  record OfUser(long sequence, int number, Optional<PackedUser> user, Instant time)
       implements Auxiliary {}
 
   sealed interface OfDomain extends Auxiliary {

@@ -98,6 +98,11 @@ public final class CredentialDecisions {
     }
 
     @Override
+    public void skipNumbers(int next) {
+      CredentialDecisions.this.skipNumbers(batch, next);
+    }
+
+    @Override
     public void put(StoredCredential stored) {
       batch.mustSync();
       append(batch, new LinkRecord.Issued(stored.usedAt(null)));

@@ -69,6 +69,7 @@ public final class LinkDecisions {
   private final DomainDecisions domains;
   private final TagDecisions tags;
   private final DocumentDecisions documents;
+  private final UserDecisions users;
 
   public LinkDecisions(StoreTables tables, InstantSource clock, RandomGenerator random) {
     this.tables = tables;
@@ -80,6 +81,7 @@ public final class LinkDecisions {
     this.domains = new DomainDecisions(tables.auxiliary().domains(), this::now);
     this.tags = new TagDecisions(tables.auxiliary().tags(), this::now);
     this.documents = new DocumentDecisions(tables.auxiliary().documents(), this::now);
+    this.users = new UserDecisions(tables.auxiliary().users(), this::now);
   }
 
   public void forget() {
@@ -90,6 +92,7 @@ public final class LinkDecisions {
     domains.forget();
     tags.forget();
     documents.forget();
+    users.forget();
     ReuseIndex reuse = tables.secondary().reuse();
     if (reuse != null) {
       reuse.clearUnsaved();
@@ -107,6 +110,10 @@ public final class LinkDecisions {
 
   public VisitDecisions visits() {
     return visits;
+  }
+
+  public UserDecisions users() {
+    return users;
   }
 
   public DocumentDecisions documents() {

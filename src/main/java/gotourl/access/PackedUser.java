@@ -1,0 +1,255 @@
+package gotourl.access;
+
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.User.Invitation;
+import gotourl.access.User.PersonalKey;
+import gotourl.access.User.RememberedSession;
+import gotourl.io.MalformedRecordException;
+import gotourl.io.Varint;
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * A {@link User} as bytes (docs/format-records.md, "Users"). Both engines store this form, and
+ * {@link UserTable} holds it because it takes a quarter of the heap that the objects would.
+ */
+public final class PackedUser {
+
+  /** The size limit, which a user with valid fields cannot reach. */
+  public static final int MAX_BYTES = 16 << 10;
+
+  private static final int FORMAT = 1;
+
+  /** The scopes in the order of their bits. */
+  private static final List<Scope> SCOPES =
+      List.of(Scope.CREATE, Scope.READ, Scope.WRITE, Scope.ADMIN);
+
+  private final int number;
+  private final int revision;
+  private final byte[] bytes;
+
+  private PackedUser(User user, byte[] bytes) {
+    if (bytes.length > MAX_BYTES || user.number() < 1 || user.revision() < 1) {
+      throw new IllegalArgumentException("a user is too large or has an invalid number");
+    }
+    this.number = user.number();
+    this.revision = user.revision();
+    this.bytes = bytes;
+  }
+
+  public static PackedUser of(User user) {
+    Writer out = new Writer();
+    out.number(FORMAT).number(user.number()).number(user.revision());
+    UserProfile profile = user.profile();
+    out.text(profile.name()).text(profile.email()).text(profile.role().label());
+    out.number(profile.isDisabled() ? 1 : 0).time(user.created()).time(user.lastSignIn());
+    out.text(user.passwordHash()).hash(user.sessionKey());
+    out.list(
+        user.invitation().stream().toList(), each -> out.hash(each.token()).time(each.expires()));
+    out.list(
+        user.sessions(),
+        each ->
+            out.hash(each.token())
+                .text(each.browser())
+                .text(each.system())
+                .time(each.started())
+                .time(each.lastUsed()));
+    out.list(
+        user.keys(),
+        each ->
+            out.hash(each.hash())
+                .text(each.name())
+                .number(each.scopes().stream().mapToInt(PackedUser::bit).sum())
+                .time(each.created())
+                .time(each.expires())
+                .time(each.lastUsed()));
+    return new PackedUser(user, out.bytes.toByteArray());
+  }
+
+  private static int bit(Scope scope) {
+    return 1 << SCOPES.indexOf(scope);
+  }
+
+  /** Returns whether stored bytes have a format that only a newer version of Goto can read. */
+  public static boolean isNewer(ByteBuffer stored) {
+    return stored.hasRemaining() && Byte.toUnsignedInt(stored.get(stored.position())) > FORMAT;
+  }
+
+  /**
+   * Reads the remaining bytes of a buffer.
+   *
+   * @throws IllegalArgumentException if this version of Goto could not have written them
+   */
+  public static PackedUser read(ByteBuffer stored) {
+    byte[] bytes = new byte[stored.remaining()];
+    stored.get(bytes);
+    try {
+      return new PackedUser(new Reader(ByteBuffer.wrap(bytes)).user(), bytes);
+    } catch (BufferUnderflowException | MalformedRecordException e) {
+      throw new IllegalArgumentException("a user is truncated or malformed", e);
+    }
+  }
+
+  public User unpack() {
+    return new Reader(ByteBuffer.wrap(bytes)).user();
+  }
+
+  public int number() {
+    return number;
+  }
+
+  public int revision() {
+    return revision;
+  }
+
+  public int size() {
+    return bytes.length;
+  }
+
+  public ByteBuffer bytes() {
+    return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof PackedUser user && Arrays.equals(bytes, user.bytes);
+  }
+
+  @Override
+  public int hashCode() {
+    return Arrays.hashCode(bytes);
+  }
+
+  private static final class Writer {
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
+
+    Writer number(long value) {
+      Varint.write(bytes, value);
+      return this;
+    }
+
+    Writer text(String text) {
+      byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+      number(utf8.length).bytes.writeBytes(utf8);
+      return this;
+    }
+
+    Writer hash(SecretHash hash) {
+      bytes.writeBytes(hash.bytes());
+      return this;
+    }
+
+    Writer time(Instant time) {
+      return number(Varint.toZigzag(time.toEpochMilli()));
+    }
+
+    Writer time(Optional<Instant> time) {
+      return time.isEmpty() ? number(0) : number(1).time(time.get());
+    }
+
+    <T> void list(List<T> items, Consumer<T> write) {
+      number(items.size());
+      items.forEach(write);
+    }
+  }
+
+  private record Reader(ByteBuffer in) {
+
+    User user() {
+      require(count(FORMAT) == FORMAT);
+      int number = count(Integer.MAX_VALUE);
+      int revision = count(Integer.MAX_VALUE);
+      UserProfile profile = new UserProfile(text(), text(), role(), count(1) == 1);
+      Instant created = time();
+      Optional<Instant> lastSignIn = optionalTime();
+      String passwordHash = text();
+      SecretHash sessionKey = hash();
+      List<Invitation> invitation = list(1, () -> new Invitation(hash(), time()));
+      List<RememberedSession> sessions =
+          list(
+              User.MAX_SESSIONS,
+              () -> new RememberedSession(hash(), text(), text(), time(), time()));
+      List<PersonalKey> keys =
+          list(
+              User.MAX_KEYS,
+              () ->
+                  new PersonalKey(
+                      hash(), text(), scopes(), time(), optionalTime(), optionalTime()));
+      require(!in.hasRemaining());
+      return new User(
+          number,
+          revision,
+          profile,
+          created,
+          lastSignIn,
+          passwordHash,
+          invitation.stream().findAny(),
+          sessionKey,
+          sessions,
+          keys);
+    }
+
+    private int count(int max) {
+      long value = Varint.read(in);
+      require(value >= 0 && value <= max);
+      return (int) value;
+    }
+
+    private byte[] bytes(int length) {
+      byte[] bytes = new byte[length];
+      in.get(bytes);
+      return bytes;
+    }
+
+    private String text() {
+      return new String(bytes(count(MAX_BYTES)), StandardCharsets.UTF_8);
+    }
+
+    private Role role() {
+      return Role.parse(text())
+          .orElseThrow(() -> new IllegalArgumentException("a user has an unknown role"));
+    }
+
+    private Set<Scope> scopes() {
+      int bits = count((1 << SCOPES.size()) - 1);
+      return SCOPES.stream().filter(scope -> (bits & bit(scope)) != 0).collect(Collectors.toSet());
+    }
+
+    private SecretHash hash() {
+      return SecretHash.of(bytes(SecretHash.BYTES));
+    }
+
+    private Instant time() {
+      return Instant.ofEpochMilli(Varint.readZigzag(in));
+    }
+
+    private Optional<Instant> optionalTime() {
+      return count(1) == 0 ? Optional.empty() : Optional.of(time());
+    }
+
+    private <T> List<T> list(int max, Supplier<T> read) {
+      List<T> items = new ArrayList<>();
+      for (int left = count(max); left > 0; left--) {
+        items.add(read.get());
+      }
+      return items;
+    }
+
+    private static void require(boolean isValid) {
+      if (!isValid) {
+        throw new IllegalArgumentException("a user is malformed");
+      }
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package gotourl.access;
+
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.User.PersonalKey;
+import gotourl.access.User.RememberedSession;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/** Authenticates the API keys and sessions of users, and records their use. Never blocks. */
+final class UserAuthenticator {
+
+  /** The interval between saves of a last-used time, each of which rewrites the user. */
+  private static final Duration USE_PRECISION = Duration.ofHours(1);
+
+  /** The interval between such saves on this server, which bounds their load on the store. */
+  private static final Duration SAVE_PAUSE = Duration.ofMillis(200);
+
+  private final UserStore store;
+  private final InstantSource clock;
+
+  /** The time of the last save. Guarded by {@code this}. */
+  private Instant lastSave = Instant.EPOCH;
+
+  UserAuthenticator(UserStore store, InstantSource clock) {
+    this.store = store;
+    this.clock = clock;
+  }
+
+  /** Returns the credential of a personal API key or of a {@link User#sessionKey}. */
+  Optional<Credential> find(SecretHash hash, boolean isUse) {
+    User user = enabled(hash).orElse(null);
+    if (user == null) {
+      return Optional.empty();
+    }
+    if (user.sessionKey().equals(hash)) {
+      return Optional.of(user.credential());
+    }
+    Instant now = clock.instant();
+    Optional<PersonalKey> key = user.key(hash).filter(found -> found.isValidAt(now));
+    if (isUse && key.isPresent() && isDue(key.get().lastUsed().orElse(Instant.EPOCH), now)) {
+      User.Builder next = user.next();
+      next.keys.replaceAll(each -> each.hash().equals(hash) ? each.usedAt(now) : each);
+      saveUse(next);
+    }
+    return key.map(user::credential).filter(credential -> !credential.scopes().isEmpty());
+  }
+
+  /** Returns the credential of a remembered session. */
+  Optional<Credential> findSession(SecretHash token, boolean isUse) {
+    Instant now = clock.instant();
+    Optional<User> user = enabled(token);
+    Optional<RememberedSession> session =
+        user.flatMap(found -> found.session(token)).filter(found -> found.isValidAt(now));
+    if (isUse && session.isPresent() && isDue(session.get().lastUsed(), now)) {
+      User.Builder next = user.orElseThrow().next();
+      next.sessions.replaceAll(each -> each.token().equals(token) ? each.usedAt(now) : each);
+      saveUse(next);
+    }
+    return session.flatMap(_ -> user).map(User::credential);
+  }
+
+  private Optional<User> enabled(SecretHash hash) {
+    return store.table().withHash(hash).filter(user -> !user.profile().isDisabled());
+  }
+
+  private synchronized boolean isDue(Instant lastUsed, Instant now) {
+    if (now.isBefore(lastUsed.plus(USE_PRECISION))
+        || Duration.between(lastSave, now).abs().compareTo(SAVE_PAUSE) < 0) {
+      return false;
+    }
+    lastSave = now;
+    return true;
+  }
+
+  /** A save that fails or is outdated needs no handling, because the next use tries again. */
+  private void saveUse(User.Builder next) {
+    var _ = store.put(PackedUser.of(next.build()));
+  }
+}

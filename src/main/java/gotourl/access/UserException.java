@@ -1,0 +1,56 @@
+package gotourl.access;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A request about a user that cannot be carried out. */
+public final class UserException extends Exception {
+
+  public enum Reason {
+    NO_SUCH_USER,
+    NO_SUCH_KEY,
+    EMAIL_TAKEN,
+    DISABLED,
+    /** The email address or the password is wrong, or the user is disabled. */
+    WRONG_PASSWORD,
+    INVALID_INVITATION,
+    TOO_MANY_USERS,
+    TOO_MANY_KEYS,
+    /** Too many passwords are being hashed, or the user is being changed by other requests. */
+    BUSY,
+    /** See {@link #unsaved}. */
+    UNSAVED
+  }
+
+  private final Reason reason;
+  private final transient CredentialStore.@Nullable Unsaved unsaved;
+
+  UserException(Reason reason) {
+    this(reason, null);
+  }
+
+  private UserException(Reason reason, CredentialStore.@Nullable Unsaved unsaved) {
+    super(reason.name(), null, false, false);
+    this.reason = reason;
+    this.unsaved = unsaved;
+  }
+
+  static UserException of(UserStore.Failure failure) {
+    return switch (failure) {
+      case CredentialStore.Unsaved unsaved -> new UserException(Reason.UNSAVED, unsaved);
+      case UserStore.Refused.OUTDATED -> new UserException(Reason.BUSY);
+      case UserStore.Refused.EMAIL_TAKEN -> new UserException(Reason.EMAIL_TAKEN);
+      case UserStore.Refused.FULL -> new UserException(Reason.TOO_MANY_USERS);
+      case UserStore.Refused.MISSING -> new UserException(Reason.NO_SUCH_USER);
+    };
+  }
+
+  public Reason reason() {
+    return reason;
+  }
+
+  /** Returns the store's failure, if the reason is {@link Reason#UNSAVED}. */
+  public CredentialStore.Unsaved unsaved() {
+    return Objects.requireNonNull(unsaved);
+  }
+}

@@ -1,0 +1,222 @@
+package gotourl.access;
+
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.User.Invitation;
+import gotourl.access.User.PersonalKey;
+import gotourl.access.UserException.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+/** Manages users, their passwords and their API keys. Thread-safe; calls block on the store. */
+public final class UserService {
+
+  /** An invitation must last until the user reads it, which may be after a holiday weekend. */
+  public static final Duration INVITATION_LIFE = Duration.ofDays(7);
+
+  /** A link that replaces an existing password is requested when it is needed. */
+  public static final Duration RESET_LIFE = Duration.ofDays(1);
+
+  private final CredentialStore credentials;
+  private final UserWriter writer;
+  private final UserPasswords passwords;
+  private final InstantSource clock;
+  private final RandomGenerator random;
+
+  UserService(CredentialStore credentials, InstantSource clock, RandomGenerator random) {
+    this.credentials = credentials;
+    this.writer = new UserWriter(credentials.users());
+    this.passwords = new UserPasswords(random);
+    this.clock = clock;
+    this.random = random;
+  }
+
+  /** A user and the token of their new invitation, which is not stored. */
+  public record Invited(User user, String token) {}
+
+  /** A new personal API key. This is the only time its value is available. */
+  public record CreatedKey(PersonalKey key, Secret secret) {}
+
+  public UserTable all() {
+    return credentials.users().latest();
+  }
+
+  public User get(int number) throws UserException {
+    return all().find(number).orElseThrow(() -> new UserException(Reason.NO_SUCH_USER));
+  }
+
+  /** Creates a user who has no password yet. The caller must have validated the profile. */
+  public Invited invite(UserProfile profile) throws UserException {
+    if (all().withEmail(profile.email()).isPresent()) {
+      throw new UserException(Reason.EMAIL_TAKEN); // The store checks too, but after the claim.
+    }
+    int number =
+        switch (credentials.claimNumber().toCompletableFuture().join()) {
+          case CredentialStore.Claimed(int claimed) -> claimed;
+          case CredentialStore.Full _ -> throw new UserException(Reason.TOO_MANY_USERS);
+          case CredentialStore.Unsaved unsaved -> throw UserException.of(unsaved);
+        };
+    String token = SessionStore.randomToken(random);
+    User user =
+        new User(
+            number,
+            1,
+            profile,
+            now(),
+            Optional.empty(),
+            "",
+            invitation(token, INVITATION_LIFE),
+            newSessionKey(),
+            List.of(),
+            List.of());
+    writer.add(user);
+    return new Invited(user, token);
+  }
+
+  /** Replaces a user's invitation. An existing password stays valid until the new one is set. */
+  public Invited inviteAgain(int number) throws UserException {
+    String token = SessionStore.randomToken(random);
+    User user =
+        writer.update(
+            number,
+            next -> {
+              if (next.profile.isDisabled()) {
+                throw new UserException(Reason.DISABLED);
+              }
+              next.invitation =
+                  invitation(token, next.passwordHash.isEmpty() ? INVITATION_LIFE : RESET_LIFE);
+            });
+    return new Invited(user, token);
+  }
+
+  private Optional<Invitation> invitation(String token, Duration life) {
+    return Optional.of(new Invitation(SecretHash.ofText(token), now().plus(life)));
+  }
+
+  /** Changes a profile. Disabling a user ends their sessions, API keys and invitation for good. */
+  public User edit(int number, UnaryOperator<UserProfile> change) throws UserException {
+    return writer.update(
+        number,
+        next -> {
+          next.profile = change.apply(next.profile);
+          if (next.profile.isDisabled()) {
+            signOut(next);
+            next.keys.clear();
+          }
+        });
+  }
+
+  public void delete(int number) throws UserException {
+    writer.delete(number);
+  }
+
+  /** Returns the enabled user who has this email address and password. */
+  public User verify(String email, String password) throws UserException {
+    Optional<User> user = all().withEmail(email).filter(found -> !found.profile().isDisabled());
+    if (!passwords.matches(password, user.map(User::passwordHash).orElse(""))) {
+      throw new UserException(Reason.WRONG_PASSWORD);
+    }
+    return user.orElseThrow();
+  }
+
+  /** Consumes an invitation and sets the password, which ends all of the user's sessions. */
+  public User accept(String token, String password) throws UserException {
+    SecretHash hash = SecretHash.ofText(token);
+    User user =
+        all()
+            .withHash(hash)
+            .filter(found -> isValid(found.invitation(), hash))
+            .orElseThrow(() -> new UserException(Reason.INVALID_INVITATION));
+    return setPassword(
+        user, password, next -> isValid(next.invitation, hash), Reason.INVALID_INVITATION);
+  }
+
+  private boolean isValid(Optional<Invitation> invitation, SecretHash token) {
+    return invitation
+        .filter(found -> found.token().equals(token) && now().isBefore(found.expires()))
+        .isPresent();
+  }
+
+  /** Changes the password of a user whom {@link #verify} returned, and ends all their sessions. */
+  public User changePassword(User verified, String password) throws UserException {
+    return setPassword(
+        verified,
+        password,
+        next -> next.sessionKey.equals(verified.sessionKey()),
+        Reason.WRONG_PASSWORD);
+  }
+
+  private User setPassword(
+      User user, String password, Predicate<User.Builder> isStillAllowed, Reason otherwise)
+      throws UserException {
+    String hash = passwords.hash(password);
+    return writer.update(
+        user.number(),
+        next -> {
+          if (!isStillAllowed.test(next)) {
+            throw new UserException(otherwise);
+          }
+          next.passwordHash = hash;
+          signOut(next);
+        });
+  }
+
+  private void signOut(User.Builder user) {
+    user.sessionKey = newSessionKey();
+    user.sessions.clear();
+    user.invitation = Optional.empty();
+  }
+
+  /** Returns random bytes, so that no text that a client sends has this hash. */
+  private SecretHash newSessionKey() {
+    byte[] bytes = new byte[SecretHash.BYTES];
+    random.nextBytes(bytes);
+    return SecretHash.of(bytes);
+  }
+
+  /** Creates a personal API key. The caller must have validated the request. */
+  public CreatedKey createKey(int number, NewCredential request) throws UserException {
+    Secret secret = Secret.random(random);
+    PersonalKey key =
+        new PersonalKey(
+            secret.hash(),
+            request.name(),
+            request.scopes(),
+            now(),
+            Optional.ofNullable(request.expires()),
+            Optional.empty());
+    writer.update(
+        number,
+        next -> {
+          if (next.profile.isDisabled()) {
+            throw new UserException(Reason.DISABLED);
+          }
+          if (next.keys.size() == User.MAX_KEYS) {
+            throw new UserException(Reason.TOO_MANY_KEYS);
+          }
+          next.keys.add(key);
+        });
+    return new CreatedKey(key, secret);
+  }
+
+  public void revokeKey(int number, String id) throws UserException {
+    writer.update(
+        number,
+        next -> {
+          if (!next.keys.removeIf(key -> key.id().equals(id))) {
+            throw new UserException(Reason.NO_SUCH_KEY);
+          }
+        });
+  }
+
+  /** Returns the current time, with the precision that is stored. */
+  public Instant now() {
+    return clock.instant().truncatedTo(ChronoUnit.MILLIS);
+  }
+}

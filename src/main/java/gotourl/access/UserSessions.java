@@ -1,0 +1,196 @@
+package gotourl.access;
+
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.User.RememberedSession;
+import gotourl.access.UserException.Reason;
+import gotourl.visitor.UserAgent;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * Adds the sessions of users to an engine's {@link SessionStore}. An ordinary session is kept in
+ * that store, like one that was started with an API key. A remembered session is part of its {@link
+ * User}, so it survives restarts.
+ */
+public final class UserSessions implements SessionStore {
+
+  /** The tokens of remembered sessions are longer, which tells them apart. */
+  private static final int REMEMBERED_TOKEN_BYTES = 2 * TOKEN_BYTES;
+
+  private final SessionStore ordinary;
+  private final UserStore store;
+  private final UserWriter writer;
+  private final UserAuthenticator users;
+  private final InstantSource clock;
+  private final RandomGenerator random;
+
+  UserSessions(
+      SessionStore ordinary,
+      UserStore store,
+      UserAuthenticator users,
+      InstantSource clock,
+      RandomGenerator random) {
+    this.ordinary = ordinary;
+    this.store = store;
+    this.writer = new UserWriter(store);
+    this.users = users;
+    this.clock = clock;
+    this.random = random;
+  }
+
+  /** A session that has just started. */
+  public record Started(String token, Credential credential) {}
+
+  /** A remembered session could not be ended, and is still valid. */
+  public static final class NotEndedException extends RuntimeException {
+
+    private NotEndedException(UserException cause) {
+      super(cause);
+    }
+
+    public UserException reason() {
+      return (UserException) Objects.requireNonNull(getCause());
+    }
+  }
+
+  public static boolean isRemembered(String token) {
+    return token.length() == 2 * REMEMBERED_TOKEN_BYTES;
+  }
+
+  /**
+   * Starts a session for a user whose password has just been verified or set. It fails if the user
+   * has been disabled or has got another password in the meantime.
+   */
+  public Started signIn(User verified, UserAgent browser, boolean remember) throws UserException {
+    Instant now = clock.instant();
+    String token = SessionStore.randomHex(random, REMEMBERED_TOKEN_BYTES);
+    try {
+      writer.update(
+          verified.number(),
+          next -> {
+            if (!next.sessionKey.equals(verified.sessionKey())) {
+              throw new UserException(Reason.WRONG_PASSWORD);
+            }
+            next.lastSignIn = Optional.of(now);
+            next.sessions.removeIf(session -> !session.isValidAt(now));
+            if (remember) {
+              evictIfFull(next.sessions);
+              next.sessions.add(
+                  new RememberedSession(
+                      SecretHash.ofText(token), browser.browser(), browser.system(), now, now));
+            }
+          });
+    } catch (UserException e) {
+      // An ordinary session needs only the time of the sign-in saved. A full disk must not lock out
+      // the admin who is about to look into it.
+      if (remember || e.reason() != Reason.UNSAVED) {
+        throw e;
+      }
+    }
+    return new Started(
+        remember ? token : ordinary.create(verified.sessionKey(), browser), verified.credential());
+  }
+
+  private static void evictIfFull(List<RememberedSession> sessions) {
+    if (sessions.size() == User.MAX_SESSIONS) {
+      sessions.remove(
+          sessions.stream().min(Comparator.comparing(RememberedSession::lastUsed)).orElseThrow());
+    }
+  }
+
+  @Override
+  public String create(SecretHash secret, UserAgent browser) {
+    return ordinary.create(secret, browser);
+  }
+
+  /** Tries again with the latest users, since another server may have just started the session. */
+  @Override
+  public Optional<Credential> authenticate(String token) {
+    if (token.isEmpty()) {
+      return Optional.empty();
+    }
+    return use(token)
+        .or(() -> {
+          store.latest();
+          return use(token);
+        });
+  }
+
+  private Optional<Credential> use(String token) {
+    return isRemembered(token)
+        ? users.findSession(SecretHash.ofText(token), true)
+        : ordinary.authenticate(token);
+  }
+
+  @Override
+  public Optional<Credential> find(String token) {
+    return isRemembered(token)
+        ? users.findSession(SecretHash.ofText(token), false)
+        : ordinary.find(token);
+  }
+
+  /** Lists the ordinary sessions. See {@link #remembered} for the others. */
+  @Override
+  public List<SessionInfo> list(String current) {
+    return ordinary.list(current);
+  }
+
+  /** Lists the remembered sessions of one user. Those of all users would not fit in a response. */
+  public List<SessionInfo> remembered(int number, String current) {
+    SecretHash own = SecretHash.ofText(current);
+    Instant now = clock.instant();
+    return store.latest().find(number).stream()
+        .flatMap(user ->
+            user.sessions().stream()
+                .filter(session -> session.isValidAt(now))
+                .map(session ->
+                    new SessionInfo(
+                        session.id(),
+                        user.credential(),
+                        session.started(),
+                        session.lastUsed(),
+                        new UserAgent(session.browser(), session.system(), "", false),
+                        session.token().equals(own))))
+        .toList();
+  }
+
+  @Override
+  public void endById(String id) {
+    ordinary.endById(id);
+  }
+
+  /** Ends one of the sessions that {@link #remembered} lists. */
+  public void endRemembered(int number, String id) throws UserException {
+    writer.update(number, next -> next.sessions.removeIf(session -> session.id().equals(id)));
+  }
+
+  /**
+   * Ends a session of either kind.
+   *
+   * @throws NotEndedException if the store cannot save the change
+   */
+  @Override
+  public void end(String token) {
+    if (!isRemembered(token)) {
+      ordinary.end(token);
+      return;
+    }
+    SecretHash hash = SecretHash.ofText(token);
+    User user = store.latest().withHash(hash).orElse(null);
+    if (user == null || user.session(hash).isEmpty()) {
+      return;
+    }
+    try {
+      endRemembered(user.number(), user.session(hash).orElseThrow().id());
+    } catch (UserException e) {
+      if (e.reason() != Reason.NO_SUCH_USER) {
+        throw new NotEndedException(e);
+      }
+    }
+  }
+}

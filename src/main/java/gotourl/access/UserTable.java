@@ -1,0 +1,144 @@
+package gotourl.access;
+
+import gotourl.access.Secret.SecretHash;
+import gotourl.io.Varint;
+import java.util.Arrays;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable set of users, and the rules for changing it that all storage engines share. A change
+ * copies a few kilobytes and shares the rest with the previous table.
+ */
+public final class UserTable {
+
+  /** The limit on users, because every server holds all of them in memory. */
+  public static final int MAX_USERS = 100_000;
+
+  /** The limit on the packed size of all users, of whom a typical one takes 300 bytes. */
+  public static final int MAX_BYTES = 24 << 20;
+
+  private static final int CHUNK = 256;
+
+  public static final UserTable EMPTY = new UserTable(new TreeMap<>(), UserIndex.EMPTY, 0, 0);
+
+  /** The users by their number divided by {@link #CHUNK}, and then by the remainder. */
+  private final NavigableMap<Integer, @Nullable PackedUser[]> chunks;
+
+  private final UserIndex index;
+  private final int size;
+  private final long bytes;
+
+  private UserTable(
+      NavigableMap<Integer, @Nullable PackedUser[]> chunks, UserIndex index, int size, long bytes) {
+    this.chunks = chunks;
+    this.index = index;
+    this.size = size;
+    this.bytes = bytes;
+  }
+
+  public int size() {
+    return size;
+  }
+
+  public Optional<PackedUser> packed(int number) {
+    @Nullable PackedUser[] chunk = number < 0 ? null : chunks.get(number / CHUNK);
+    return Optional.ofNullable(chunk == null ? null : chunk[number % CHUNK]);
+  }
+
+  public Optional<User> find(int number) {
+    return packed(number).map(PackedUser::unpack);
+  }
+
+  /** Returns the users whose numbers are above this one, in order. */
+  public Stream<PackedUser> after(int number) {
+    return chunks.tailMap(number / CHUNK, true).values().stream()
+        .flatMap(chunk -> Arrays.stream(chunk).flatMap(Stream::ofNullable))
+        .filter(user -> user.number() > number);
+  }
+
+  public Optional<User> withEmail(String email) {
+    String wanted = UserProfile.normalize(email);
+    return indexed(wanted.hashCode()).filter(user -> emailOf(user).equals(wanted)).findAny();
+  }
+
+  /** Finds the user who has a session, an API key or an invitation with this hash. */
+  public Optional<User> withHash(SecretHash hash) {
+    return indexed(hash.hashCode()).filter(user -> user.hashes().anyMatch(hash::equals)).findAny();
+  }
+
+  private Stream<User> indexed(int hash) {
+    return index.numbers(hash).mapToObj(this::find).flatMap(Optional::stream);
+  }
+
+  /** Returns why {@link UserStore#put} must refuse a user, or empty if it may save them. */
+  public Optional<UserStore.Refused> refusal(PackedUser user) {
+    Optional<PackedUser> stored = packed(user.number());
+    if (user.revision() != stored.map(PackedUser::revision).orElse(0) + 1) {
+      return Optional.of(UserStore.Refused.OUTDATED);
+    }
+    UserProfile profile = user.unpack().profile();
+    if (withEmail(profile.email()).filter(other -> other.number() != user.number()).isPresent()) {
+      return Optional.of(UserStore.Refused.EMAIL_TAKEN);
+    }
+    return hasRoom(user, stored) ? Optional.empty() : Optional.of(UserStore.Refused.FULL);
+  }
+
+  /** A full table still accepts small changes, so that users can sign in and can be disabled. */
+  private boolean hasRoom(PackedUser user, Optional<PackedUser> stored) {
+    if (stored.isEmpty()) {
+      return size < MAX_USERS && bytes + user.size() <= MAX_BYTES - MAX_BYTES / 8;
+    }
+    int growth = user.size() - stored.get().size();
+    return growth <= Varint.MAX_LONG_BYTES || bytes + growth <= MAX_BYTES;
+  }
+
+  public UserTable with(PackedUser user) {
+    return replace(user.number(), user);
+  }
+
+  public UserTable without(int number) {
+    return packed(number).isEmpty() ? this : replace(number, null);
+  }
+
+  private UserTable replace(int number, @Nullable PackedUser user) {
+    PackedUser old = packed(number).orElse(null);
+    if (Objects.equals(old, user)) {
+      return this;
+    }
+    @Nullable PackedUser[] shared = chunks.get(number / CHUNK);
+    @Nullable PackedUser[] chunk = shared == null ? new PackedUser[CHUNK] : shared.clone();
+    chunk[number % CHUNK] = user;
+    NavigableMap<Integer, @Nullable PackedUser[]> changed = new TreeMap<>(chunks);
+    if (user == null && Arrays.stream(chunk).allMatch(Objects::isNull)) {
+      changed.remove(number / CHUNK);
+    } else {
+      changed.put(number / CHUNK, chunk);
+    }
+    return new UserTable(
+        changed,
+        index.with(number, hashCodes(old), hashCodes(user)),
+        size + (user == null ? 0 : 1) - (old == null ? 0 : 1),
+        bytes + (user == null ? 0 : user.size()) - (old == null ? 0 : old.size()));
+  }
+
+  private static Set<Integer> hashCodes(@Nullable PackedUser packed) {
+    if (packed == null) {
+      return Set.of();
+    }
+    User user = packed.unpack();
+    return Stream.concat(Stream.of(emailOf(user)), user.hashes())
+        .map(Object::hashCode)
+        .collect(Collectors.toSet());
+  }
+
+  private static String emailOf(User user) {
+    return UserProfile.normalize(user.profile().email());
+  }
+}

@@ -1,0 +1,49 @@
+package gotourl.access;
+
+/** Saves changes to users, and repeats a change if another one came first. Calls block. */
+record UserWriter(UserStore store) {
+
+  /** The limit on conflicts, each of which means that another change of the user has succeeded. */
+  private static final int MAX_ATTEMPTS = 20;
+
+  /** A change, which may be applied several times. */
+  interface Edit {
+    void apply(User.Builder next) throws UserException;
+  }
+
+  void add(User user) throws UserException {
+    require(put(user));
+  }
+
+  User update(int number, Edit edit) throws UserException {
+    for (int attempt = 1; ; attempt++) {
+      User.Builder next =
+          store
+              .latest()
+              .find(number)
+              .orElseThrow(() -> new UserException(UserException.Reason.NO_SUCH_USER))
+              .next();
+      edit.apply(next);
+      User user = next.build();
+      UserStore.Outcome outcome = put(user);
+      if (outcome != UserStore.Refused.OUTDATED || attempt == MAX_ATTEMPTS) {
+        require(outcome);
+        return user;
+      }
+    }
+  }
+
+  void delete(int number) throws UserException {
+    require(store.delete(number).toCompletableFuture().join());
+  }
+
+  private UserStore.Outcome put(User user) {
+    return store.put(PackedUser.of(user)).toCompletableFuture().join();
+  }
+
+  private static void require(UserStore.Outcome outcome) throws UserException {
+    if (outcome instanceof UserStore.Failure failure) {
+      throw UserException.of(failure);
+    }
+  }
+}

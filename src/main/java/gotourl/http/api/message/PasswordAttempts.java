@@ -1,0 +1,13 @@
+package gotourl.http.api.message;
+
+import java.time.Duration;
+
+/** Limits the wrong passwords of one request's client, and those for each account. */
+public interface PasswordAttempts {
+
+  /** Counts an attempt before it is checked. Returns zero, or the time to wait at a limit. */
+  Duration spend(long account);
+
+  /** Refunds an attempt whose password was correct or was not checked. */
+  void refund(long account);
+}

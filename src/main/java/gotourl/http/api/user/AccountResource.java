@@ -1,0 +1,180 @@
+package gotourl.http.api.user;
+
+import static gotourl.http.api.user.UserProblems.attempt;
+
+import gotourl.access.Credential;
+import gotourl.access.CredentialLimits;
+import gotourl.access.NewCredential;
+import gotourl.access.Role;
+import gotourl.access.Scope;
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.User;
+import gotourl.access.UserException;
+import gotourl.access.UserProfile;
+import gotourl.access.UserService;
+import gotourl.access.UserSessions;
+import gotourl.http.api.message.ApiException;
+import gotourl.http.api.message.ApiRequest;
+import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ContentTypes;
+import gotourl.http.api.message.FieldError;
+import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.message.FieldParsers;
+import gotourl.http.api.message.InvalidValueException;
+import gotourl.http.api.message.PasswordAttempts;
+import gotourl.http.api.message.Problem;
+import gotourl.visitor.UserAgent;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Signs users in, and serves {@code account}: their own password and API keys. */
+public record AccountResource(UserService users, UserSessions sessions) {
+
+  private static final String EMAIL = "email";
+  private static final String INVITATION = "invitation";
+  private static final String PASSWORD = "password";
+
+  /** Returns whether the body of a sign-in request is that of a user. */
+  public static boolean isUserSignIn(Map<String, @Nullable Object> body) {
+    return body.containsKey(EMAIL) || body.containsKey(INVITATION) || body.containsKey(PASSWORD);
+  }
+
+  /** Signs a user in with their password, or with an invitation and the password to set. */
+  public UserSessions.Started signIn(ApiRequest call, Map<String, @Nullable Object> json)
+      throws ApiException {
+    BodyReader body = new BodyReader(json, new FieldErrors());
+    boolean isInvited = json.containsKey(INVITATION);
+    Optional<String> identity = body.required(isInvited ? INVITATION : EMAIL, FieldParsers::text);
+    Optional<String> password =
+        body.required(PASSWORD, isInvited ? BodyReader::newPassword : FieldParsers::text);
+    boolean remember =
+        body.optional("remember", each -> FieldParsers.flag(each, false)).orElse(false);
+    body.finish();
+    return attempt(() -> {
+      User user =
+          isInvited
+              ? users.accept(identity.orElseThrow(), password.orElseThrow())
+              : verify(call, identity.orElseThrow(), password.orElseThrow());
+      return sessions.signIn(user, browser(call), remember);
+    });
+  }
+
+  /** Verifies a password. Unknown addresses are limited too, so a limit reveals no account. */
+  private User verify(ApiRequest call, String email, String password)
+      throws UserException, ApiException {
+    long account =
+        ByteBuffer.wrap(SecretHash.ofText(UserProfile.normalize(email)).bytes()).getLong();
+    PasswordAttempts attempts = call.passwordAttempts();
+    Duration wait = attempts.spend(account);
+    if (wait.isPositive()) {
+      throw new ApiException(
+          Problem.later(
+              Problem.TOO_MANY_ATTEMPTS,
+              "Too many wrong passwords were entered. Try again in a minute.",
+              wait.toSeconds() + 1));
+    }
+    boolean isWrong = false;
+    try {
+      return users.verify(email, password);
+    } catch (UserException e) {
+      isWrong = e.reason() == UserException.Reason.WRONG_PASSWORD;
+      throw e;
+    } finally {
+      if (!isWrong) {
+        attempts.refund(account);
+      }
+    }
+  }
+
+  private static UserAgent browser(ApiRequest call) {
+    return UserAgent.of(call.header("User-Agent"));
+  }
+
+  /**
+   * Requires a session that was started with a password. Otherwise a leaked API key could create
+   * others that outlive it or have more scopes.
+   */
+  public static void requireSignedInUser(Credential caller) throws ApiException {
+    if (!caller.isSignedInUser()) {
+      throw new ApiException(
+          Problem.FORBIDDEN,
+          "Sign in to the dashboard with your email address and password to manage your account.");
+    }
+  }
+
+  public ApiResponse show(Credential caller) throws ApiException {
+    return UserJson.response(200, UserJson.of(attempt(() -> users.get(caller.number()))));
+  }
+
+  /** Changes the password, which ends all sessions, and starts a new one for this browser. */
+  public ApiResponse changePassword(ApiRequest call, Credential caller) throws ApiException {
+    BodyReader body = BodyReader.of(call, ContentTypes.JSON);
+    Optional<String> current = body.required("currentPassword", FieldParsers::text);
+    Optional<String> password = body.required("newPassword", BodyReader::newPassword);
+    body.finish();
+    try {
+      User user = verify(call, users.get(caller.number()).profile().email(), current.orElseThrow());
+      User changed = users.changePassword(user, password.orElseThrow());
+      String token =
+          sessions
+              .signIn(changed, browser(call), UserSessions.isRemembered(call.session()))
+              .token();
+      ApiResponse.Field cookie = call.sessionCookie(token).orElseThrow();
+      return ApiResponse.empty(204).uncached().with(cookie.name(), cookie.value());
+    } catch (UserException e) {
+      // Status 401 would tell the dashboard that the session has ended.
+      return e.reason() == UserException.Reason.WRONG_PASSWORD
+          ? FieldError.value("currentPassword", "is wrong").response()
+          : UserProblems.response(e);
+    }
+  }
+
+  public ApiResponse createKey(ApiRequest call, Credential caller) throws ApiException {
+    BodyReader body = BodyReader.of(call, ContentTypes.JSON);
+    Optional<String> name = body.required("name", BodyReader::name);
+    Optional<Set<Scope>> scopes = body.required("scopes", json -> scopes(json, caller));
+    Instant expires = body.optional("expiresAt", this::expiry).flatMap(time -> time).orElse(null);
+    body.finish();
+    NewCredential request =
+        new NewCredential(name.orElseThrow(), scopes.orElseThrow(), CredentialLimits.NONE, expires);
+    return attempt(() -> {
+      Role role = users.get(caller.number()).profile().role();
+      UserService.CreatedKey created = users.createKey(caller.number(), request);
+      Map<String, @Nullable Object> json = UserJson.of(created.key(), role);
+      json.put("secret", created.secret().reveal());
+      return UserJson.response(201, json);
+    });
+  }
+
+  private static Set<Scope> scopes(@Nullable Object json, Credential caller)
+      throws InvalidValueException {
+    Set<Scope> scopes = FieldParsers.scopes(json);
+    if (scopes.isEmpty()) {
+      throw InvalidValueException.value("must include at least one scope");
+    }
+    if (!scopes.stream().allMatch(caller::allows)) {
+      throw InvalidValueException.value("must not include scopes that your role lacks");
+    }
+    return scopes;
+  }
+
+  private Optional<Instant> expiry(@Nullable Object json) throws InvalidValueException {
+    Optional<Instant> time = FieldParsers.timeOrNothing(json);
+    if (time.isPresent() && !time.get().isAfter(users.now())) {
+      throw InvalidValueException.value("must be in the future");
+    }
+    return time;
+  }
+
+  public ApiResponse revokeKey(Credential caller, String id) throws ApiException {
+    return attempt(() -> {
+      users.revokeKey(caller.number(), id);
+      return ApiResponse.empty(204).uncached();
+    });
+  }
+}

@@ -1,0 +1,55 @@
+package gotourl.http.api.user;
+
+import gotourl.access.User;
+import gotourl.access.UserException;
+import gotourl.http.api.message.ApiException;
+import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.WriteFailures;
+
+/** Turns the failures of {@link UserService} into responses. */
+public final class UserProblems {
+
+  private UserProblems() {}
+
+  /** A request to the user service, which may also fail for a reason of its own. */
+  interface Action<T> {
+    T run() throws UserException, ApiException;
+  }
+
+  static <T> T attempt(Action<T> action) throws ApiException {
+    try {
+      return action.run();
+    } catch (UserException e) {
+      throw new ApiException(response(e));
+    }
+  }
+
+  public static ApiResponse response(UserException failure) {
+    return switch (failure.reason()) {
+      case NO_SUCH_USER -> Problem.of(Problem.NOT_FOUND, "There is no user with this number.");
+      case NO_SUCH_KEY -> Problem.of(Problem.NOT_FOUND, "The user has no API key with this ID.");
+      case EMAIL_TAKEN -> Problem.of(Problem.EMAIL_TAKEN, "Another user has this email address.");
+      case DISABLED ->
+          Problem.of(Problem.USER_DISABLED, "The user is disabled. Enable the user first.");
+      case WRONG_PASSWORD ->
+          Problem.of(Problem.UNAUTHENTICATED, "The email address or the password is wrong.");
+      case INVALID_INVITATION ->
+          Problem.of(
+              Problem.UNAUTHENTICATED,
+              "This link has expired or has already been used. Ask an administrator for a new one.");
+      case TOO_MANY_USERS ->
+          Problem.of(
+              Problem.TOO_MANY_USERS,
+              "There is no room for more users, sessions or personal API keys. An administrator must delete unused users.");
+      case TOO_MANY_KEYS ->
+          Problem.of(
+              Problem.TOO_MANY_SECRETS,
+              "A user can have at most " + User.MAX_KEYS + " API keys. Revoke a key first.");
+      case BUSY ->
+          Problem.later(
+              Problem.BUSY, "Too many requests are in progress. Try again in a moment.", 1);
+      case UNSAVED -> WriteFailures.of(failure.unsaved(), "Check the user before you try again.");
+    };
+  }
+}

@@ -1,0 +1,46 @@
+package gotourl.store.embedded;
+
+import gotourl.access.CredentialStore;
+import gotourl.access.PackedUser;
+import gotourl.access.UserStore;
+import gotourl.access.UserTable;
+import gotourl.journal.Batch;
+import gotourl.journal.SaveLoop;
+import gotourl.store.embedded.record.RecordCodec;
+import gotourl.store.embedded.record.UserCodec;
+import gotourl.store.embedded.save.AuxiliarySave;
+import gotourl.store.embedded.save.UserDecisions;
+import gotourl.store.embedded.table.StoreTables;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** The embedded {@link UserStore}, which saves to the link journal and reads from memory. */
+record EmbeddedUsers(StoreTables tables, UserDecisions decisions, SaveLoop saveLoop)
+    implements UserStore {
+
+  @Override
+  public UserTable table() {
+    return tables.auxiliary().users().table();
+  }
+
+  @Override
+  public CompletionStage<Outcome> put(PackedUser user) {
+    return save(user.size(), batch -> decisions.put(batch, user));
+  }
+
+  @Override
+  public CompletionStage<Outcome> delete(int number) {
+    return save(0, batch -> decisions.delete(batch, number));
+  }
+
+  private CompletionStage<Outcome> save(int userBytes, Function<Batch, Outcome> decision) {
+    int frameBytes = UserCodec.maxBytes(userBytes) + RecordCodec.FRAME_OVERHEAD_BYTES;
+    return new AuxiliarySave<>(
+            tables,
+            UserDecisions.COPIES * frameBytes,
+            decisions.frames(),
+            decision,
+            unsaved -> new CredentialStore.Unsaved(unsaved.cause().message(), unsaved.retryAfter()))
+        .submitTo(saveLoop);
+  }
+}
