@@ -229,7 +229,7 @@
       </exclusions>
     </dependency>
     <!-- Needed only at compile time, because acme4j's signatures refer to it. Goto creates certificate requests with
-         the JDK, which keeps these 10 MB out of the jar. -->
+         the JDK, which keeps it out of the jar. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>

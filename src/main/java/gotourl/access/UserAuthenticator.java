@@ -23,6 +23,9 @@ final class UserAuthenticator {
   /** The time of the last save. Guarded by {@code this}. */
   private Instant lastSave = Instant.EPOCH;
 
+  /** Whether a save is running. Saves that queue up in a slow store would delay other writes. */
+  private volatile boolean isSaving;
+
   UserAuthenticator(UserStore store, InstantSource clock) {
     this.store = store;
     this.clock = clock;
@@ -39,7 +42,7 @@ final class UserAuthenticator {
     }
     Instant now = clock.instant();
     Optional<PersonalKey> key = user.key(hash).filter(found -> found.isValidAt(now));
-    if (isUse && key.isPresent() && isDue(key.get().lastUsed().orElse(Instant.EPOCH), now)) {
+    if (isUse && key.isPresent() && tryBeginSave(key.get().lastUsed().orElse(Instant.EPOCH), now)) {
       User.Builder next = user.next();
       next.keys.replaceAll(each -> each.hash().equals(hash) ? each.usedAt(now) : each);
       saveUse(next);
@@ -53,7 +56,7 @@ final class UserAuthenticator {
     Optional<User> user = enabled(token);
     Optional<RememberedSession> session =
         user.flatMap(found -> found.session(token)).filter(found -> found.isValidAt(now));
-    if (isUse && session.isPresent() && isDue(session.get().lastUsed(), now)) {
+    if (isUse && session.isPresent() && tryBeginSave(session.get().lastUsed(), now)) {
       User.Builder next = user.orElseThrow().next();
       next.sessions.replaceAll(each -> each.token().equals(token) ? each.usedAt(now) : each);
       saveUse(next);
@@ -65,17 +68,20 @@ final class UserAuthenticator {
     return store.table().withHash(hash).filter(user -> !user.profile().isDisabled());
   }
 
-  private synchronized boolean isDue(Instant lastUsed, Instant now) {
-    if (now.isBefore(lastUsed.plus(USE_PRECISION))
+  /** Returns true if the caller must now call {@link #saveUse}. */
+  private synchronized boolean tryBeginSave(Instant lastUsed, Instant now) {
+    if (isSaving
+        || now.isBefore(lastUsed.plus(USE_PRECISION))
         || Duration.between(lastSave, now).abs().compareTo(SAVE_PAUSE) < 0) {
       return false;
     }
     lastSave = now;
+    isSaving = true;
     return true;
   }
 
   /** A save that fails or is outdated needs no handling, because the next use tries again. */
   private void saveUse(User.Builder next) {
-    var _ = store.put(PackedUser.of(next.build()));
+    var _ = store.put(PackedUser.of(next.build())).whenComplete((_, _) -> isSaving = false);
   }
 }

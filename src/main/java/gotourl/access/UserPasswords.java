@@ -37,6 +37,9 @@ public final class UserPasswords {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
+  /** Each waiting caller occupies an API call, and anonymous ones must not take them all. */
+  private static final int MAX_WAITING = 32;
+
   private final RandomGenerator random;
   private final Semaphore permits;
 
@@ -101,7 +104,8 @@ public final class UserPasswords {
 
   private void acquire() throws UserException {
     try {
-      if (permits.tryAcquire(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (permits.getQueueLength() < MAX_WAITING
+          && permits.tryAcquire(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
         return;
       }
     } catch (InterruptedException e) {

@@ -10,7 +10,6 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -104,7 +103,11 @@ public final class UserService {
     return writer.update(
         number,
         next -> {
+          String email = UserProfile.normalize(next.profile.email());
           next.profile = change.apply(next.profile);
+          if (!UserProfile.normalize(next.profile.email()).equals(email)) {
+            next.invitation = Optional.empty(); // It may have been sent to a mistyped address.
+          }
           if (next.profile.isDisabled()) {
             signOut(next);
             next.keys.clear();
@@ -125,7 +128,10 @@ public final class UserService {
     return user.orElseThrow();
   }
 
-  /** Consumes an invitation and sets the password, which ends all of the user's sessions. */
+  /**
+   * Consumes an invitation and sets the password. This ends all of the user's sessions and API
+   * keys, because someone else may have had access to the account.
+   */
   public User accept(String token, String password) throws UserException {
     SecretHash hash = SecretHash.ofText(token);
     User user =
@@ -133,8 +139,17 @@ public final class UserService {
             .withHash(hash)
             .filter(found -> isValid(found.invitation(), hash))
             .orElseThrow(() -> new UserException(Reason.INVALID_INVITATION));
-    return setPassword(
-        user, password, next -> isValid(next.invitation, hash), Reason.INVALID_INVITATION);
+    String passwordHash = passwords.hash(password);
+    return writer.update(
+        user.number(),
+        next -> {
+          if (!isValid(next.invitation, hash)) {
+            throw new UserException(Reason.INVALID_INVITATION);
+          }
+          next.passwordHash = passwordHash;
+          signOut(next);
+          next.keys.clear();
+        });
   }
 
   private boolean isValid(Optional<Invitation> invitation, SecretHash token) {
@@ -145,22 +160,12 @@ public final class UserService {
 
   /** Changes the password of a user whom {@link #verify} returned, and ends all their sessions. */
   public User changePassword(User verified, String password) throws UserException {
-    return setPassword(
-        verified,
-        password,
-        next -> next.sessionKey.equals(verified.sessionKey()),
-        Reason.WRONG_PASSWORD);
-  }
-
-  private User setPassword(
-      User user, String password, Predicate<User.Builder> isStillAllowed, Reason otherwise)
-      throws UserException {
     String hash = passwords.hash(password);
     return writer.update(
-        user.number(),
+        verified.number(),
         next -> {
-          if (!isStillAllowed.test(next)) {
-            throw new UserException(otherwise);
+          if (!next.sessionKey.equals(verified.sessionKey())) {
+            throw new UserException(Reason.WRONG_PASSWORD);
           }
           next.passwordHash = hash;
           signOut(next);

@@ -1,7 +1,6 @@
 package gotourl.store.cassandra;
 
 import gotourl.click.ClickStore;
-import gotourl.http.handler.Page;
 import gotourl.journal.Disk;
 import gotourl.link.AddOptions;
 import gotourl.link.Cursor;

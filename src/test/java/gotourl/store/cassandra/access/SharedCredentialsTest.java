@@ -5,13 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
+import gotourl.access.Role;
 import gotourl.access.Scope;
 import gotourl.access.Secret;
 import gotourl.access.Secret.SecretHash;
+import gotourl.access.SecretService;
 import gotourl.access.StoredCredential;
+import gotourl.access.User;
+import gotourl.access.UserProfile;
+import gotourl.access.UserSessions;
 import gotourl.store.cassandra.TestKeyspace;
 import gotourl.support.CredentialStoreContract;
+import gotourl.visitor.UserAgent;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +47,7 @@ class SharedCredentialsTest extends CredentialStoreContract {
 
   @Override
   protected SharedCredentials create() {
-    keyspace.clear("credentials", "credential_uses");
+    keyspace.clear("credentials", "credential_uses", "users");
     return reopen();
   }
 
@@ -49,6 +56,7 @@ class SharedCredentialsTest extends CredentialStoreContract {
     SharedCredentials opened = new SharedCredentials(keyspace.session, keyspace.calls, () -> now);
     opened.refresh();
     opened.refreshUses();
+    opened.users().refresh();
     return opened;
   }
 
@@ -64,6 +72,24 @@ class SharedCredentialsTest extends CredentialStoreContract {
     assertThat(here.find(secret)).isPresent();
     here.refresh();
     assertThat(here.find(secret)).isEmpty();
+  }
+
+  @Test
+  void aUserSignsInOnOneServerAndIsDisabledOnAnother() throws Exception {
+    SharedCredentials here = create();
+    SecretService first = new SecretService(here, InstantSource.system(), new SecureRandom());
+    SecretService second = new SecretService(reopen(), InstantSource.system(), new SecureRandom());
+    UserSessions sessions = first.sessions(first);
+    UserProfile ada = new UserProfile("Ada", "ada@example.org", Role.EDITOR, false);
+
+    String invitation = first.users().invite(ada).token();
+    User user = second.users().accept(invitation, "correct horse battery");
+    String token = second.sessions(second).signIn(user, UserAgent.of(""), true).token();
+    assertThat(sessions.authenticate(token)).as("before the next poll").isPresent();
+
+    second.users().edit(user.number(), _ -> new UserProfile("Ada", ada.email(), ada.role(), true));
+    here.users().refresh();
+    assertThat(sessions.find(token)).isEmpty();
   }
 
   @Test
