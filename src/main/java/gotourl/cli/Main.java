@@ -13,6 +13,7 @@ import gotourl.cli.client.SharesCommand;
 import gotourl.cli.client.SignInCommand;
 import gotourl.cli.client.StatsCommand;
 import gotourl.cli.client.TagsCommand;
+import gotourl.cli.client.UsersCommand;
 import gotourl.cli.client.UtmCommand;
 import gotourl.cli.command.Command;
 import gotourl.cli.command.CommandLineParser;
@@ -57,6 +58,7 @@ public final class Main {
           new PurgeCommand(),
           new SecretsCommand(),
           new ClusterCommand(),
+          new UsersCommand(),
           new SignInCommand(),
           new LoginCommand(),
           new LogoutCommand(),

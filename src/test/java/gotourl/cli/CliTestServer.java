@@ -84,7 +84,7 @@ public final class CliTestServer implements AutoCloseable {
   }
 
   /** Has commands find it by its data directory, as {@link ServeCommand} does. */
-  void announce() throws IOException {
+  public void announce() throws IOException {
     ServerEndpoint endpoint =
         ServerEndpoint.ofThisMachine(wiring.listeners(), configuration.base()).orElseThrow();
     file = ServerFile.write(data, endpoint, configuration.base());
@@ -92,7 +92,7 @@ public final class CliTestServer implements AutoCloseable {
   }
 
   /** A command on the data directory, which has to find the server and its secret by itself. */
-  Output runBeside(Map<String, String> environment, String... words) {
+  public Output runBeside(Map<String, String> environment, String... words) {
     Map<String, String> all = new HashMap<>(environment);
     all.put("GOTO_FILE", data.toString());
     return run("", all, words);

@@ -135,6 +135,9 @@ class CompletionCommandTest {
   void wordsThatAnArgumentCanBeAreOffered() throws Exception {
     assertThat(offered("completion", "")).contains("bash", "zsh", "fish");
     assertThat(offered("secrets", "re")).contains("revoke", "reset").doesNotContain("new");
+    assertThat(offered("users", "re")).contains("reset", "revoke", "recover");
+    assertThat(offered("users", "edit", "2", "-role", ""))
+        .containsExactly("viewer", "editor", "admin");
   }
 
   @Test

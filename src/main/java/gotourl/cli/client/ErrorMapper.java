@@ -38,6 +38,7 @@ final class ErrorMapper {
           "order",
           "purge",
           "release",
+          "role",
           "scopes",
           "search",
           "sensitive",

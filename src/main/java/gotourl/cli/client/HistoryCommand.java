@@ -36,7 +36,7 @@ public final class HistoryCommand extends RemoteCommand {
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     HttpReply history = api.get(LinkResolver.resolve(api, input.first()).path("/history"));
-    results.print(history, reply -> lines(reply.list("versions"), SecretNames.ifAllowed(api)));
+    results.print(history, reply -> lines(api, reply.list("versions")));
     if (Boolean.TRUE.equals(history.object().get("truncated"))) {
       results
           .terminal()
@@ -45,14 +45,21 @@ public final class HistoryCommand extends RemoteCommand {
     }
   }
 
-  private static List<String> lines(
-      List<Map<String, @Nullable Object>> versions, SecretNames secrets) {
+  private static List<String> lines(ApiClient api, List<Map<String, @Nullable Object>> versions)
+      throws CommandException {
+    List<String> numbers =
+        versions.stream()
+            .map(HistoryCommand::author)
+            .filter(number -> !number.isEmpty())
+            .distinct()
+            .toList();
+    LinkAuthors authors = LinkAuthors.of(api, numbers);
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < versions.size(); i++) {
       Map<String, @Nullable Object> version = versions.get(i);
-      lines.add(heading(version));
+      lines.add(heading(version, authors));
       Columns changes = new Columns();
-      secrets.name(version.get("author")).ifPresent(name -> changes.add(" ", "author", name));
+      authors.name(author(version)).ifPresent(name -> changes.add(" ", "author", name));
       Map<String, @Nullable Object> before = i + 1 < versions.size() ? versions.get(i + 1) : null;
       version.forEach((name, value) -> {
         if (shouldShow(name, value, before)) {
@@ -64,13 +71,19 @@ public final class HistoryCommand extends RemoteCommand {
     return lines;
   }
 
-  private static String heading(Map<String, @Nullable Object> version) {
-    Object author = version.get("author");
+  /** Returns the number of a version's author, or an empty string if it has none. */
+  private static String author(Map<String, @Nullable Object> version) {
+    return JsonTree.text(version, "author");
+  }
+
+  private static String heading(Map<String, @Nullable Object> version, LinkAuthors authors) {
+    String author = author(version);
+    String kind = authors.isUser(author) ? "user " : "secret ";
     return "version %s, %s, %s"
         .formatted(
             JsonTree.text(version, "version"),
             JsonTree.text(version, "changedAt"),
-            author == null ? "without a secret" : "secret " + JsonTree.display(author));
+            author.isEmpty() ? "without a secret" : kind + author);
   }
 
   /**

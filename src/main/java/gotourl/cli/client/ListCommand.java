@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,9 +71,9 @@ public final class ListCommand extends RemoteCommand {
   private static final CommandOption AUTHOR =
       new CommandOption(
           "author",
-          "SECRET",
-          "only links last changed with this API key, given by number or name. A name "
-              + "requires the admin scope");
+          "AUTHOR",
+          "only links last changed by this user or API key, given by number, name or email "
+              + "address. Only a number works without the admin scope");
 
   private static List<Parameter> filters() {
     return List.of(
@@ -226,27 +225,23 @@ public final class ListCommand extends RemoteCommand {
   }
 
   /**
-   * Resolves an API key name to comma-separated key numbers, since several keys may have had the
-   * same name.
+   * Resolves a name or an email address to comma-separated author numbers, since several users and
+   * API keys may have the same name.
    */
   private static String authors(ApiClient api, String wanted, Terminal terminal)
       throws CommandException {
     if (wanted.matches("[0-9]{1,10}")) {
       return wanted;
     }
-    List<SecretNames.Named> called = SecretNames.of(api).withName(wanted);
-    if (called.isEmpty()) {
+    Map<String, String> authors = LinkAuthors.named(api, wanted);
+    if (authors.isEmpty()) {
       throw new CommandException(
-          "no API key is named \""
+          "no user or API key is named \""
               + wanted
-              + "\"; list keys with \"goto secrets\" or \"goto secrets -revoked\"");
+              + "\"; list them with \"goto users\", \"goto secrets\" or \"goto secrets -revoked\"");
     }
-    terminal.printError(
-        "-author: "
-            + called.stream()
-                .map(SecretNames.Named::description)
-                .collect(Collectors.joining(", ")));
-    return called.stream().map(SecretNames.Named::number).collect(Collectors.joining(","));
+    terminal.printError("-author: " + String.join(", ", authors.values()));
+    return String.join(",", authors.keySet());
   }
 
   private static int limit(CommandInput input) throws CommandException {

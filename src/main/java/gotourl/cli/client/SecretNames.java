@@ -61,9 +61,8 @@ public final class SecretNames {
    * Returns the name of the API key that made a change, such as {@code anna} or {@code anna,
    * revoked}.
    */
-  Optional<String> name(@Nullable Object author) {
-    return Optional.ofNullable(author)
-        .map(number -> byNumber.get(JsonTree.display(number)))
+  Optional<String> name(String number) {
+    return Optional.ofNullable(byNumber.get(number))
         .map(named -> named.name + (named.isRevoked ? ", revoked" : ""));
   }
 

@@ -18,7 +18,7 @@ final class HelpFormatter {
           Map.entry(
               "Links",
               "add get list stats edit rm history restore qr tags utm shares login logout"),
-          Map.entry("Server", "serve signin secrets jobs cluster"),
+          Map.entry("Server", "serve signin users secrets jobs cluster"),
           Map.entry("Data", "import export backup verify purge dump"),
           Map.entry("Other", "completion"));
 
@@ -29,9 +29,8 @@ final class HelpFormatter {
   static String program(List<Command> commands) {
     HelpFormatter help = new HelpFormatter();
     help.lines.add("Usage: goto [COMMAND] [OPTION...]");
-    help.lines.add("Goto is a link shortener. Without a command, it runs the server. Examples:");
+    help.lines.add("Goto is a link shortener. Without a command, it runs the server. Example:");
     help.lines.add("  goto add https://example.org/a/long/path -code docs");
-    help.lines.add("  goto list -search docs");
     for (Map.Entry<String, String> section : SECTIONS) {
       help.heading(section.getKey());
       for (String name : section.getValue().split(" ", -1)) {
@@ -53,7 +52,7 @@ final class HelpFormatter {
     HelpFormatter help = new HelpFormatter();
     CommandInfo info = command.info();
     String synopsis = (info.name() + " " + String.join(" ", info.arguments())).strip();
-    help.lines.add("Usage: goto " + synopsis + " [OPTION...]");
+    help.wrap("Usage: goto " + synopsis + " [OPTION...]", 0);
     help.paragraph(info.summary());
     if (info.names().size() > 1) {
       help.wrap("Aliases: " + String.join(", ", info.names().subList(1, info.names().size())), 0);

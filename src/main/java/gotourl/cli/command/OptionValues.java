@@ -1,5 +1,6 @@
 package gotourl.cli.command;
 
+import gotourl.access.Role;
 import gotourl.click.Interval;
 import gotourl.link.ExtraPath;
 import gotourl.link.LinkState;
@@ -35,6 +36,7 @@ public final class OptionValues {
           Map.entry("bots", List.of("exclude", "include", "only")),
           Map.entry("tags-mode", List.of("any", "all")),
           Map.entry("error-correction", List.of("L", "M", "Q", "H")),
+          Map.entry("role", Stream.of(Role.values()).map(Role::label).toList()),
           Map.entry("scopes", List.of("create", "read", "write", "admin")),
           Map.entry("to", List.of(ExportFormat.names().split(", ", -1))),
           Map.entry(

@@ -73,7 +73,7 @@ class SecretNamesTest {
     assertThat(both.err()).containsExactly("-author: API key 4 (anna), API key 2 (anna, revoked)");
     assertThat(server.run("list", "-author=carl").err())
         .containsExactly(
-            "goto: no API key is named \"carl\"; list keys with \"goto secrets\" or \"goto secrets -revoked\"");
+            "goto: no user or API key is named \"carl\"; list them with \"goto users\", \"goto secrets\" or \"goto secrets -revoked\"");
     assertThat(server.run("list", "-author=0").code()).isEqualTo(1);
   }
 

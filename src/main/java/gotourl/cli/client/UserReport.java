@@ -1,0 +1,67 @@
+package gotourl.cli.client;
+
+import gotourl.cli.client.UserLookup.Account;
+import gotourl.json.JsonTree;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Formats users and their API keys for {@code goto users}. */
+final class UserReport {
+
+  private UserReport() {}
+
+  /** Returns a table of users that has only its heading. */
+  static Columns emptyTable() {
+    Columns table = new Columns();
+    table.add("number", "name", "email", "role", "status", "last sign-in");
+    return table;
+  }
+
+  static void addRow(Columns table, Account user) {
+    table.add(
+        user.number(),
+        user.name(),
+        user.email(),
+        JsonTree.text(user.json(), "role"),
+        status(user),
+        ResultPrinter.date(user.json().get("lastSignInAt")));
+  }
+
+  private static String status(Account user) {
+    if (Boolean.TRUE.equals(user.json().get("disabled"))) {
+      return "disabled";
+    }
+    return Boolean.TRUE.equals(user.json().get("hasPassword")) ? "active" : "invited";
+  }
+
+  /** Formats a user's fields, followed by a table of their API keys if they have any. */
+  static List<String> details(Account user) {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>(user.json());
+    fields.remove("keys");
+    List<String> lines = new ArrayList<>(ResultPrinter.fields(fields));
+    if (!user.keys().isEmpty()) {
+      lines.add("");
+      // The table is never truncated, because revoking a key needs its whole ID.
+      lines.addAll(keys(user).lines());
+    }
+    return lines;
+  }
+
+  private static Columns keys(Account user) {
+    Columns table = new Columns();
+    table.add("API key", "name", "scopes", "created", "last used", "expires");
+    for (Map<String, @Nullable Object> key : user.keys()) {
+      table.add(
+          JsonTree.text(key, "id"),
+          JsonTree.text(key, "name"),
+          JsonTree.text(key, "scopes"),
+          ResultPrinter.date(key.get("createdAt")),
+          ResultPrinter.date(key.get("lastUsedAt")),
+          ResultPrinter.date(key.get("expiresAt")));
+    }
+    return table;
+  }
+}
