@@ -1,6 +1,7 @@
 package gotourl.http.handler;
 
 import gotourl.access.Credential;
+import gotourl.access.UserSessions;
 import gotourl.http.api.CreationAuthorization;
 import gotourl.http.message.Form;
 import gotourl.http.message.Header;
@@ -150,8 +151,13 @@ public final class AddAuthorization {
             && CreationAuthorization.secretIn(
                     request.header(HttpHeaderNames.AUTHORIZATION), request.user())
                 .isEmpty();
-    return cookies != null && isInForm && request.prefersHtml() && cookies.canBegin(request)
-        ? Visitor.signedIn(credential, cookies.begin(request, secret))
-        : visitor(request);
+    if (cookies == null || !isInForm || !request.prefersHtml() || !cookies.canBegin(request)) {
+      return visitor(request);
+    }
+    try {
+      return Visitor.signedIn(credential, cookies.begin(request, secret));
+    } catch (UserSessions.NotEndedException e) {
+      return visitor(request); // The browser keeps the session that it has.
+    }
   }
 }
