@@ -169,6 +169,11 @@ public final class ApiDescription {
     if (below.matches("/secrets/[^/]+")) {
       return "/secrets/{number}";
     }
+    if (below.matches("/(users|account)/.+")) {
+      return below
+          .replaceFirst("^/users/[^/]+", "/users/{number}")
+          .replaceFirst("/keys/[^/]+$", "/keys/{id}");
+    }
     if (below.matches("/shares/[^/]+")) {
       return "/shares/{id}";
     }
@@ -236,6 +241,9 @@ public final class ApiDescription {
           "Problem",
           "MadeSecret",
           "SecretList",
+          "User",
+          "UserPage",
+          "PersonalKey",
           "Session",
           "SessionList",
           "SignInLink",
@@ -253,6 +261,10 @@ public final class ApiDescription {
     }
     properties("NewLink").forEach(property -> named.add("makeLink " + property));
     properties("NewSecret").forEach(property -> named.add("makeSecret " + property));
+    properties("NewUser").forEach(property -> named.add("createUser " + property));
+    properties("UserChange").forEach(property -> named.add("editUser " + property));
+    properties("PasswordChange").forEach(property -> named.add("changePassword " + property));
+    properties("NewPersonalKey").forEach(property -> named.add("createPersonalKey " + property));
     properties("SignIn").forEach(property -> named.add("beginSession " + property));
     properties("NewDomain").forEach(property -> named.add("makeDomain " + property));
     properties("DomainChange").forEach(property -> named.add("editDomain " + property));

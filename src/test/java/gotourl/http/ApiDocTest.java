@@ -166,7 +166,8 @@ class ApiDocTest {
     if (!head.contains("\nHost: ")) {
       head += "\nHost: goto.example";
     }
-    if (head.contains(" " + API) && !head.contains("\nAuthorization: ")) {
+    boolean isAuthenticated = head.contains("\nAuthorization: ") || head.contains("\nCookie: ");
+    if (head.contains(" " + API) && !isAuthenticated) {
       head += "\nAuthorization: Bearer " + known.get("secret");
     }
     if (!body.isEmpty()) {

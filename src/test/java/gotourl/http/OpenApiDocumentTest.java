@@ -100,7 +100,7 @@ class OpenApiDocumentTest {
       if (node.get("properties") instanceof Map<?, ?> properties) {
         properties.forEach((name, property) -> {
           if ("uri".equals(object(property).get("format"))) {
-            assertThat(name).isIn("shortUrl", "baseUrl", "url");
+            assertThat(name).isIn("shortUrl", "baseUrl", "url", "invitationUrl");
           }
         });
       }

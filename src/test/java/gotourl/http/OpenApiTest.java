@@ -2,12 +2,16 @@ package gotourl.http;
 
 import static gotourl.http.ApiClient.LINKS;
 import static gotourl.http.ApiDescription.PATH;
+import static gotourl.http.TestAccounts.ADA;
+import static gotourl.http.TestAccounts.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.CredentialStore;
 import gotourl.access.Scope;
+import gotourl.access.UserStore;
 import gotourl.click.Click;
 import gotourl.http.ApiClient.Reply;
+import gotourl.http.TestAccounts.Caller;
 import gotourl.http.TestServer.Setup;
 import gotourl.http.api.BackupResource;
 import gotourl.link.DocumentStore;
@@ -161,6 +165,8 @@ class OpenApiTest {
     all.post(BODY, "Idempotency-Key: once");
     useSecrets(all, reader, stranger);
     useSessions(all, reader, stranger);
+    useUsers(file);
+    useAccount(file);
     useTags(all, reader, writer, stranger);
     useJobs(all, reader, writer, stranger);
     useCluster(file);
@@ -643,6 +649,98 @@ class OpenApiTest {
     all.delete(session, ours);
   }
 
+  private static void useUsers(ApiDescription file) throws IOException {
+    try (TestAccounts accounts = new TestAccounts(file)) {
+      Caller admin = accounts.admin();
+      String user = TestAccounts.path(accounts.invite(ADA, "editor"));
+      Object key = accounts.join("grace@example.org", "viewer").createKey("read").field("id");
+      String profile = "{'name': 'Alan', 'email': 'alan@example.org', 'role': 'viewer'";
+      Object next = admin.get("users?limit=1&search=example").field("next");
+      Object grace = admin.get("users?cursor=" + next).list("users").getFirst().get("number");
+      String[][] requests = {
+        {"GET", "users", ""},
+        {"GET", user, ""},
+        {"POST", "users", profile.replace("alan@", "turing@") + "}"},
+        {"POST", user + "/invitation", ""},
+        {"PATCH", user, profile + ", 'disabled': false}"},
+        {"DELETE", "users/" + grace + "/keys/" + key, ""},
+        {"DELETE", user, ""}
+      };
+      Caller reader = accounts.withKey(admin.post("secrets", "{'name': 'a', 'scopes': ['read']}"));
+      admin.post("users", profile.replace("alan@", "@") + "}");
+      admin.patch(user, "{'role': 'owner'}");
+      for (String[] request : requests) {
+        reader.send(request[0], request[1], request[2]);
+        failAndSucceed(accounts, admin, request);
+      }
+    }
+  }
+
+  private static void useAccount(ApiDescription file) throws IOException {
+    try (TestAccounts accounts = new TestAccounts(file)) {
+      Caller ada = accounts.join(ADA, "editor");
+      String change = "{'currentPassword': '%s', 'newPassword': '%s'}";
+      String remember =
+          "{'email': '%s', 'password': '%s', 'remember': true}".formatted(ADA, PASSWORD);
+      ada.post("account/keys", "{'name': '', 'scopes': []}");
+      ada.post("account/password", change.formatted(PASSWORD, "short"));
+      ada.delete("account/keys/none");
+      accounts.anonymous().post("session", "{'invitation': 'x', 'password': 'short'}");
+      Caller other =
+          accounts.withSession(
+              failAndSucceed(accounts, accounts.anonymous(), "POST", "session", remember));
+      Caller third = accounts.withSession(accounts.anonymous().post("session", remember));
+      String[][] requests = {
+        {"GET", "account", ""},
+        {
+          "POST",
+          "account/keys",
+          "{'name': 'a', 'scopes': ['read'], 'expiresAt': '9999-01-01T00:00:00Z'}"
+        },
+        {"DELETE", "account/keys/" + ada.createKey("read").field("id"), ""},
+      };
+      failAndSucceed(accounts, third, "DELETE", "session", "");
+      failAndSucceed(accounts, ada, "DELETE", "sessions/" + other.sessionId(), "");
+      for (String[] request : requests) {
+        accounts.admin().send(request[0], request[1], request[2]);
+        failAndSucceed(accounts, ada, request);
+      }
+      String same = change.formatted(PASSWORD, PASSWORD);
+      accounts.admin().post("account/password", same);
+      Caller guesser =
+          accounts.withSession(failAndSucceed(accounts, ada, "POST", "account/password", same));
+      TestAccounts.countUntilLimited(
+          _ -> guesser.post("account/password", change.formatted("wrong", PASSWORD)));
+      TestAccounts.countUntilLimited(_ -> accounts.signIn(ADA, "wrong"));
+    }
+  }
+
+  /**
+   * Sends a request in the ways in which any route can reject it, and then as it is.
+   *
+   * @param request the method, the path and the body
+   */
+  private static Reply failAndSucceed(TestAccounts accounts, Caller caller, String... request)
+      throws IOException {
+    String method = request[0];
+    String path = request[1];
+    String body = request[2];
+    accounts.anonymous().send(method, path, body.isEmpty() ? "" : "{}");
+    caller.send(method, path + "?x=1", body.isEmpty() ? "" : "{}");
+    caller.with("Expect: x").send(method, path, body);
+    if (!body.isEmpty()) {
+      caller.send(method, path, " ".repeat(70_000));
+      caller.with("Content-Encoding: gzip").send(method, path, body);
+    }
+    for (UserStore.Failure failure :
+        List.<UserStore.Failure>of(TestAccounts.DISK_FULL, UserStore.Refused.FULL)) {
+      accounts.refuseWith(failure);
+      caller.send(method, path, body);
+    }
+    accounts.refuseWith(null);
+    return caller.send(method, path, body);
+  }
+
   /** Else each new field would break the clients that check what they get. */
   @Test
   void whatIsAnsweredMayGainFieldsAndWhatIsSentMayNotHaveOthers() throws IOException {
@@ -661,10 +759,14 @@ class OpenApiTest {
             "LinkRow",
             "NewDomain",
             "NewLink",
+            "NewPersonalKey",
             "NewSecret",
             "NewShare",
+            "NewUser",
+            "PasswordChange",
             "SignIn",
             "TagChange",
+            "UserChange",
             "UtmParameters");
   }
 

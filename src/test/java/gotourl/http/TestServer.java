@@ -51,6 +51,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -78,9 +79,8 @@ public final class TestServer implements AutoCloseable {
   private final TestStore store;
   private final MemoryClicks clicks;
   private final FakeOutbound outbound = new FakeOutbound();
-  private final MemoryCredentials kept = new MemoryCredentials();
-  private final SecretService made =
-      new SecretService(kept, InstantSource.system(), new SecureRandom());
+  private final MemoryCredentials kept;
+  private final SecretService made;
 
   /** Made by the first job only. */
   private final Path jobs = Path.of("target", "test-jobs", UUID.randomUUID().toString());
@@ -260,11 +260,29 @@ public final class TestServer implements AutoCloseable {
     this(setup, null, Optional.empty(), acme);
   }
 
+  /** Starts a server that authenticates the API keys and users in a store, as a real one does. */
+  TestServer(Setup setup, MemoryCredentials kept, InstantSource clock) {
+    this(setup, kept, clock, made -> made, Optional.empty(), HttpServer.Acme.NONE);
+  }
+
   private TestServer(
       Setup setup,
       @Nullable Authenticator credentials,
       Optional<BackupResource.BackupTarget> backup,
       HttpServer.Acme acme) {
+    this(setup, new MemoryCredentials(), InstantSource.system(), _ -> credentials, backup, acme);
+  }
+
+  private TestServer(
+      Setup setup,
+      MemoryCredentials kept,
+      InstantSource clock,
+      Function<SecretService, @Nullable Authenticator> authenticator,
+      Optional<BackupResource.BackupTarget> backup,
+      HttpServer.Acme acme) {
+    this.kept = kept;
+    made = new SecretService(kept, clock, new SecureRandom());
+    Authenticator credentials = authenticator.apply(made);
     store = stores.get();
     clicks = new MemoryClicks(store.isShared());
     LinkStore around = setup.around().of(store.served());

@@ -51,6 +51,13 @@ final class Examples {
       {"name": "Newsletter", "source": "newsletter", "medium": "email", "campaign": null, "term": null, "content": null}\
       """;
 
+  private static final String USER =
+      """
+      {"number": 3, "name": "Ada Lovelace", "email": "ada@example.org", "role": "editor", "disabled": false,
+       "hasPassword": true, "createdAt": "2026-01-31T12:00:00.000Z", "lastSignInAt": "2026-01-31T12:30:00.000Z",
+       "invitationExpiresAt": null, "keys": []}\
+      """;
+
   private Examples() {}
 
   static String json() {
@@ -100,6 +107,14 @@ final class Examples {
      "NewSecret": {"value": {"name": "shop", "scopes": ["create", "read"]}},
      "MadeSecret": {"value": {%4$s, %5$s, "secret": "goto_…"}},
      "SecretList": {"value": {"secrets": [{%4$s, %5$s}], "revoked": []}},
+     "User": {"value": %8$s},
+     "UserPage": {"value": {"users": [%8$s], "next": null}},
+     "NewUser": {"value": {"name": "Ada Lovelace", "email": "ada@example.org", "role": "editor"}},
+     "UserChange": {"value": {"role": "viewer"}},
+     "PasswordChange": {"value": {"currentPassword": "correct horse battery", "newPassword": "a much better passphrase"}},
+     "NewPersonalKey": {"value": {"name": "laptop", "scopes": ["create", "read"]}},
+     "PersonalKey": {"value": {"id": "4f9c2a71d03b58e6", "name": "laptop", "scopes": ["create", "read"],
+       "createdAt": "2026-01-31T12:00:00.000Z", "expiresAt": null, "lastUsedAt": null, "secret": "goto_…"}},
      "SignIn": {"value": {"secret": "goto_…"}},
      "Session": {"value": {%4$s, "signedInBy": "session"}},
      "SessionList": {"value": {"sessions": [{"id": "4f9c2a71", "number": 2, "name": "shop", "createdAt": "2026-01-31T12:00:00.000Z",
@@ -111,6 +126,6 @@ final class Examples {
      "Problem": {"value": {"type": "urn:goto:problem:refused", "title": "A field has an invalid value", "status": 422,
        "detail": "expiredStatus must be 404 or 410.", "errors": [{"field": "expiredStatus", "reason": "must be 404 or 410"}]}}}\
     """
-        .formatted(LINK, DOMAIN, JOB, IDENTITY, KEY_DETAILS, SHARE, UTM_TEMPLATE);
+        .formatted(LINK, DOMAIN, JOB, IDENTITY, KEY_DETAILS, SHARE, UTM_TEMPLATE, USER);
   }
 }

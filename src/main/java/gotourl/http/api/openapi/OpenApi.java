@@ -166,7 +166,7 @@ public final class OpenApi {
     return switch (problem) {
       case UNAUTHENTICATED -> Stream.of(ResponseHeader.WWW_AUTHENTICATE);
       case NOT_FINISHED -> Stream.of(ResponseHeader.LOCATION);
-      case RETRY_IN_HAND, QUOTA_USED_UP, NOT_SAVED, OUTCOME_UNKNOWN, BUSY ->
+      case RETRY_IN_HAND, QUOTA_USED_UP, TOO_MANY_ATTEMPTS, NOT_SAVED, OUTCOME_UNKNOWN, BUSY ->
           Stream.of(ResponseHeader.RETRY_AFTER);
       default -> Stream.empty();
     };

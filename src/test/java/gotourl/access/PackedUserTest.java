@@ -1,0 +1,122 @@
+package gotourl.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.User.Invitation;
+import gotourl.access.User.PersonalKey;
+import gotourl.access.User.RememberedSession;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class PackedUserTest {
+
+  private static final User NEW =
+      new User(
+          1,
+          1,
+          new UserProfile("A", "a@b", Role.VIEWER, false),
+          Instant.EPOCH,
+          Optional.empty(),
+          "",
+          Optional.empty(),
+          SecretHash.ofText("session key"),
+          List.of(),
+          List.of());
+
+  static Stream<User> users() {
+    return Stream.of(NEW, typical(), largest());
+  }
+
+  /** Returns a user whose fields all differ, so that swapping any two is noticed. */
+  private static User typical() {
+    User.Builder user = NEW.next();
+    user.profile = new UserProfile("Zoë", "Zoe@example.org", Role.EDITOR, true);
+    user.lastSignIn = Optional.of(time(1));
+    user.passwordHash = "hash";
+    user.invitation = Optional.of(new Invitation(SecretHash.ofText("invitation"), time(2)));
+    user.sessions.add(
+        new RememberedSession(SecretHash.ofText("session"), "firefox", "linux", time(3), time(4)));
+    for (Scope scope : Scope.values()) {
+      user.keys.add(
+          new PersonalKey(
+              SecretHash.ofText(scope.name()),
+              scope.label(),
+              Set.of(scope),
+              time(5),
+              Optional.of(time(6)),
+              Optional.empty()));
+    }
+    return user.build();
+  }
+
+  private static Instant time(int millis) {
+    return Instant.parse("2026-01-31T08:00:00Z").plusMillis(millis);
+  }
+
+  private static User largest() {
+    String name = "😀".repeat(NewCredential.MAX_NAME_LENGTH);
+    String email = "語".repeat(UserProfile.MAX_EMAIL_LENGTH - 2) + "@語";
+    assertThat(UserProfile.isName(name) && UserProfile.isEmail(email)).isTrue();
+    Instant last = NewCredential.MAX_EXPIRES;
+    SecretHash hash = SecretHash.ofText("any");
+    String passwordHash = "$argon2id$v=19$m=19456,t=2,p=1$" + "A".repeat(22) + "$" + "A".repeat(43);
+    return new User(
+        Integer.MAX_VALUE,
+        Integer.MAX_VALUE,
+        new UserProfile(name, email, Role.EDITOR, true),
+        last,
+        Optional.of(last),
+        passwordHash,
+        Optional.of(new Invitation(hash, last)),
+        hash,
+        Collections.nCopies(
+            User.MAX_SESSIONS,
+            new RememberedSession(hash, "b".repeat(64), "s".repeat(64), last, last)),
+        Collections.nCopies(
+            User.MAX_KEYS,
+            new PersonalKey(
+                hash, name, Set.of(Scope.values()), last, Optional.of(last), Optional.of(last))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("users")
+  void aUserSurvivesARoundTrip(User user) {
+    PackedUser read = PackedUser.read(PackedUser.of(user).bytes());
+
+    assertThat(read.unpack()).isEqualTo(user);
+    assertThat(read.number()).isEqualTo(user.number());
+    assertThat(read.revision()).isEqualTo(user.revision());
+  }
+
+  @Test
+  void missingAndExtraBytesAreRejected() {
+    PackedUser packed = PackedUser.of(typical());
+    for (int length = 0; length < packed.size(); length++) {
+      ByteBuffer truncated = packed.bytes().limit(length);
+      assertThatIllegalArgumentException().isThrownBy(() -> PackedUser.read(truncated));
+    }
+    ByteBuffer longer = ByteBuffer.allocate(packed.size() + 1).put(packed.bytes()).rewind();
+    assertThatIllegalArgumentException().isThrownBy(() -> PackedUser.read(longer));
+  }
+
+  @Test
+  void aNewerFormatIsRecognizedAndRejected() {
+    PackedUser packed = PackedUser.of(NEW);
+    ByteBuffer newer =
+        ByteBuffer.allocate(packed.size()).put(packed.bytes()).put(0, (byte) 2).rewind();
+
+    assertThat(PackedUser.isNewer(packed.bytes())).isFalse();
+    assertThat(PackedUser.isNewer(newer)).isTrue();
+    assertThatIllegalArgumentException().isThrownBy(() -> PackedUser.read(newer));
+  }
+}

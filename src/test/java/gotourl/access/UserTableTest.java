@@ -1,0 +1,118 @@
+package gotourl.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.UserStore.Refused;
+import gotourl.support.Seed;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Compares the table with a sorted map that is searched linearly. */
+class UserTableTest {
+
+  /** Numbers at the edges of the table's chunks. */
+  private static final List<Integer> NUMBERS =
+      List.of(1, 2, 255, 256, 257, 511, 512, 70_000, Integer.MAX_VALUE);
+
+  /** The first four have the same hash code, because "a~" and "b_" do. */
+  private static final List<String> EMAILS =
+      List.of("a~a~@x", "a~b_@x", "b_a~@x", "b_b_@x", "c@x", "C@X", "d@x", "e@x", "f@x", "g@x");
+
+  private static final int HASHES_PER_USER = 4;
+
+  @Test
+  void itAgreesWithTheModelAndEarlierTablesNeverChange() {
+    Random random = new Random(Seed.next("UserTableTest"));
+    NavigableMap<Integer, User> model = new TreeMap<>();
+    UserTable table = UserTable.EMPTY;
+    for (int round = Seed.rounds(300, 100_000); round > 0; round--) {
+      UserTable earlier = table;
+      NavigableMap<Integer, User> earlierModel = new TreeMap<>(model);
+      int number = NUMBERS.get(random.nextInt(NUMBERS.size()));
+      if (random.nextInt(4) == 0) {
+        table = table.without(number);
+        model.remove(number);
+      } else {
+        int revision = nextRevision(model, number) + (random.nextInt(10) == 0 ? 1 : 0);
+        User user = randomUser(random, number, revision);
+        Optional<Refused> refusal = refusal(model, user);
+        assertThat(table.refusal(PackedUser.of(user))).isEqualTo(refusal);
+        if (refusal.isEmpty()) {
+          table = table.with(PackedUser.of(user));
+          model.put(number, user);
+        }
+      }
+      assertAgrees(table, model);
+      assertAgrees(earlier, earlierModel);
+    }
+  }
+
+  private static int nextRevision(NavigableMap<Integer, User> model, int number) {
+    User stored = model.get(number);
+    return stored == null ? 1 : stored.revision() + 1;
+  }
+
+  private static Optional<Refused> refusal(NavigableMap<Integer, User> model, User user) {
+    if (user.revision() != nextRevision(model, user.number())) {
+      return Optional.of(Refused.OUTDATED);
+    }
+    return withEmail(model, user.profile().email())
+        .filter(other -> other.number() != user.number())
+        .map(_ -> Refused.EMAIL_TAKEN);
+  }
+
+  private static Optional<User> withEmail(NavigableMap<Integer, User> model, String email) {
+    return model.values().stream()
+        .filter(user -> user.profile().email().equalsIgnoreCase(email))
+        .findAny();
+  }
+
+  private static User randomUser(Random random, int number, int revision) {
+    String email = EMAILS.get(random.nextInt(EMAILS.size()));
+    Optional<User.Invitation> invitation =
+        Optional.of(
+                new User.Invitation(hash(number, random.nextInt(HASHES_PER_USER)), Instant.EPOCH))
+            .filter(_ -> random.nextBoolean());
+    return new User(
+        number,
+        revision,
+        new UserProfile("Ada", email, Role.VIEWER, false),
+        Instant.EPOCH,
+        Optional.empty(),
+        "",
+        invitation,
+        hash(number, random.nextInt(HASHES_PER_USER)),
+        List.of(),
+        List.of());
+  }
+
+  private static SecretHash hash(int number, int index) {
+    return SecretHash.ofText(number + "/" + index);
+  }
+
+  private static void assertAgrees(UserTable table, NavigableMap<Integer, User> model) {
+    assertThat(table.size()).isEqualTo(model.size());
+    for (String email : EMAILS) {
+      assertThat(table.withEmail(email.toUpperCase(Locale.ROOT)))
+          .isEqualTo(withEmail(model, email));
+    }
+    for (int number : NUMBERS) {
+      Optional<User> user = Optional.ofNullable(model.get(number));
+      assertThat(table.find(number)).isEqualTo(user);
+      assertThat(table.after(number).map(PackedUser::unpack).toList())
+          .isEqualTo(List.copyOf(model.tailMap(number, false).values()));
+      for (int index = 0; index < HASHES_PER_USER; index++) {
+        SecretHash hash = hash(number, index);
+        assertThat(table.withHash(hash))
+            .isEqualTo(user.filter(found -> found.hashes().anyMatch(hash::equals)));
+      }
+    }
+  }
+}
