@@ -129,6 +129,21 @@ public record User(
         .flatMap(hashes -> hashes);
   }
 
+  /** Returns this user with the number and revision that they have in another store. */
+  public User copyAs(int number, int revision) {
+    return new User(
+        number,
+        revision,
+        profile,
+        created,
+        lastSignIn,
+        passwordHash,
+        invitation,
+        sessionKey,
+        sessions,
+        keys);
+  }
+
   /** Starts the next revision of this user. */
   public Builder next() {
     return new Builder(this);
