@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.access.CredentialStore;
+import gotourl.access.UserTable;
 import gotourl.link.LinkContent;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
  * Maps the authors of imported links to the credentials of this server. An author is stored as a
  * credential number, and the same number may belong to a different credential here. A link keeps
  * its author if that credential was imported too, or if the number is unused here, in which case
- * the number is reserved forever.
+ * the number is reserved forever. Users share the sequence of numbers, and are treated alike.
  */
 final class AuthorMapping {
 
@@ -27,7 +28,7 @@ final class AuthorMapping {
 
   /**
    * Maps credential numbers in the source to those on this server. Its size is limited to the
-   * number of credentials that a server can store.
+   * number of credentials and users that a server can store.
    */
   private final Map<Integer, Integer> importedNumbers = new HashMap<>();
 
@@ -44,9 +45,9 @@ final class AuthorMapping {
     this.skipNumbersBefore = skipNumbersBefore;
   }
 
-  /** Records the number that an imported credential has on this server. */
+  /** Records the number that an imported credential or user has on this server. */
   void add(int number, int localNumber) {
-    if (importedNumbers.size() < CredentialStore.MAX_CREDENTIALS) {
+    if (importedNumbers.size() < CredentialStore.MAX_CREDENTIALS + UserTable.MAX_USERS) {
       importedNumbers.put(number, localNumber);
     }
   }
@@ -64,17 +65,23 @@ final class AuthorMapping {
     if (author >= end && !tryReserve(author)) {
       return LinkContent.NO_AUTHOR;
     }
-    return taken.contains(author) ? LinkContent.NO_AUTHOR : author;
+    boolean isTaken =
+        taken.contains(author) || credentials.users().table().packed(author).isPresent();
+    return isTaken ? LinkContent.NO_AUTHOR : author;
+  }
+
+  /** Ensures that the next credential or user has at least this number. */
+  void skipNumbersBefore(int number) {
+    if (number > credentials.nextNumber()) {
+      skipNumbersBefore.accept(number);
+    }
   }
 
   private boolean tryReserve(int author) {
-    int next = credentials.nextNumber();
-    if (author - next >= MAX_NUMBERS_AHEAD) {
+    if (author - credentials.nextNumber() >= MAX_NUMBERS_AHEAD) {
       return false;
     }
-    if (author >= next) {
-      skipNumbersBefore.accept(author + 1);
-    }
+    skipNumbersBefore(author + 1);
     // Read the next free number first, so that credentials created concurrently have numbers at or
     // above it.
     end = credentials.nextNumber();

@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.access.StoredCredential;
+import gotourl.access.User;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -21,6 +22,7 @@ import gotourl.transfer.row.Source;
 import gotourl.transfer.row.SourceClick;
 import gotourl.transfer.row.SourceDomain;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -140,6 +142,9 @@ final class ImportRun {
           serverState.generator(place, generator, nextSecret);
       case Row.OfCredential(RowPosition place, StoredCredential credential) ->
           serverState.credential(place, credential);
+      case Row.OfUser(RowPosition place, User user) -> serverState.users().add(place, user);
+      case Row.OfAuthor(RowPosition _, int number, Instant created) ->
+          serverState.users().recognize(number, created);
       case Row.OfEnd(RowPosition _, long nextNumber) -> {
         pipeline.settleAll();
         if (!options.dryRun() && nextNumber > store.nextNumber()) {

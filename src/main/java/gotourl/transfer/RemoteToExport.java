@@ -62,6 +62,8 @@ public final class RemoteToExport {
           case Row.OfStore _,
               Row.OfGenerator _,
               Row.OfCredential _,
+              Row.OfUser _,
+              Row.OfAuthor _,
               Row.OfDocument _,
               Row.OfEnd _ ->
               throw new IllegalStateException("unexpected row from another product: " + row);

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Imports the parts of a Goto export other than links and domains: tags, documents, credentials,
- * and the state of the code generator.
+ * users, and the state of the code generator.
  */
 final class ServerStateImport {
 
@@ -27,6 +27,7 @@ final class ServerStateImport {
   private final boolean isDryRun;
   private final boolean wasEmpty;
   private final AuthorMapping authors;
+  private final UserImport users;
 
   ServerStateImport(
       LinkStore store, CredentialStore credentials, ImportPipeline pipeline, boolean isDryRun) {
@@ -36,6 +37,11 @@ final class ServerStateImport {
     this.isDryRun = isDryRun;
     this.wasEmpty = store.size() == 0;
     this.authors = new AuthorMapping(credentials, this::skipCredentialNumbersBefore);
+    this.users = new UserImport(credentials, authors, pipeline, isDryRun);
+  }
+
+  UserImport users() {
+    return users;
   }
 
   /**

@@ -6,11 +6,14 @@ import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
+import gotourl.access.PackedUser;
 import gotourl.access.RevokedCredential;
 import gotourl.access.Scope;
 import gotourl.access.Secret;
 import gotourl.access.SecretService;
 import gotourl.access.StoredCredential;
+import gotourl.access.User;
+import gotourl.access.UserStore;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -243,6 +246,83 @@ public abstract class CredentialStoreContract {
     for (CredentialStore each : List.of(store, reopen())) {
       assertThat(each.all()).extracting(StoredCredential::lastUsed).containsExactly(used, null);
     }
+  }
+
+  @Test
+  void aUserIsStoredWithTheirSessionsAndKeys() throws Exception {
+    User user = addUser("anna@example.org");
+
+    for (CredentialStore each : List.of(store, reopen())) {
+      assertThat(each.users().table().find(user.number())).contains(user);
+      assertThat(each.users().table().withEmail("Anna@Example.org")).contains(user);
+      assertThat(each.users().table().withHash(user.keys().getFirst().hash())).contains(user);
+    }
+  }
+
+  @Test
+  void anOutdatedRevisionOfAUserIsRefused() throws Exception {
+    User user = addUser("anna@example.org");
+    User changed = TestUsers.withEmail(user, "first@example.org");
+
+    assertThat(put(changed)).isEqualTo(new UserStore.Done());
+    assertThat(put(TestUsers.withEmail(user, "second@example.org")))
+        .isEqualTo(UserStore.Refused.OUTDATED);
+
+    assertThat(reopen().users().table().find(user.number())).contains(changed);
+  }
+
+  @Test
+  void anEmailAddressIsUniqueRegardlessOfCase() throws Exception {
+    addUser("anna@example.org");
+    User ben = addUser("ben@example.org");
+
+    assertThat(put(TestUsers.user(claimNumber(), "ANNA@example.org")))
+        .isEqualTo(UserStore.Refused.EMAIL_TAKEN);
+    assertThat(put(TestUsers.withEmail(ben, "Anna@example.org")))
+        .isEqualTo(UserStore.Refused.EMAIL_TAKEN);
+
+    assertThat(reopen().users().table().size()).isEqualTo(2);
+  }
+
+  @Test
+  void aDeletedUserStaysDeletedAndFreesTheirEmailAddress() throws Exception {
+    User user = addUser("anna@example.org");
+
+    assertThat(join(store.users().delete(user.number()))).isEqualTo(new UserStore.Done());
+    assertThat(join(store.users().delete(user.number()))).isEqualTo(UserStore.Refused.MISSING);
+    assertThat(put(user.next().build())).isEqualTo(UserStore.Refused.OUTDATED);
+
+    store = reopen();
+    assertThat(store.users().table().size()).isZero();
+    assertThat(addUser("anna@example.org").number()).isGreaterThan(user.number());
+  }
+
+  @Test
+  void aClaimedNumberIsNeverGivenToACredential() throws Exception {
+    make("a");
+    assertThat(claimNumber()).isEqualTo(2);
+    make("b");
+    assertThat(claimNumber()).isEqualTo(4);
+
+    store = reopen();
+    make("c");
+
+    assertThat(store.all()).extracting(each -> each.credential().number()).containsExactly(1, 3, 5);
+    assertThat(store.revoked()).isEmpty();
+  }
+
+  private User addUser(String email) {
+    User user = TestUsers.user(claimNumber(), email);
+    assertThat(put(user)).isEqualTo(new UserStore.Done());
+    return user;
+  }
+
+  private UserStore.Outcome put(User user) {
+    return join(store.users().put(PackedUser.of(user)));
+  }
+
+  private int claimNumber() {
+    return ((CredentialStore.Claimed) join(store.claimNumber())).number();
   }
 
   private StoredCredential elsewhere(int number, Scope scope, @Nullable Instant used) {

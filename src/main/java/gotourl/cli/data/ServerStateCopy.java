@@ -1,8 +1,10 @@
 package gotourl.cli.data;
 
 import gotourl.access.CredentialStore;
+import gotourl.access.PackedUser;
 import gotourl.access.RevokedCredential;
 import gotourl.access.StoredCredential;
+import gotourl.access.UserTable;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
 import gotourl.link.DocumentStore;
@@ -26,8 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Mirrors a data directory's code generator state, domains, tags, documents and API keys into a
- * cluster. Unlike an import from a file, it also applies renames, deletions and revocations.
+ * Mirrors a data directory's code generator state, domains, tags, documents, API keys and users
+ * into a cluster. Unlike an import from a file, it also applies renames, deletions and revocations.
  */
 final class ServerStateCopy {
 
@@ -39,14 +41,15 @@ final class ServerStateCopy {
 
   private final CassandraStore store;
   private final CredentialStore credentials;
+  private final UserCopy users;
 
   /** The cluster's domains, keyed by their number in the source. */
   private final Map<Integer, DomainKey> domains = new HashMap<>();
 
-  /** Maps API key numbers in the source to those in the cluster. */
+  /** Maps the numbers of API keys and users in the source to those in the cluster. */
   private final Map<Integer, Integer> authors = new HashMap<>();
 
-  /** The API key numbers in the cluster that did not come from the source. */
+  /** The numbers of API keys and users in the cluster that did not come from the source. */
   private final Set<Integer> others = new HashSet<>();
 
   private final Set<TagName> tags = new HashSet<>();
@@ -55,6 +58,7 @@ final class ServerStateCopy {
   ServerStateCopy(CassandraStore store, CredentialStore credentials) {
     this.store = store;
     this.credentials = credentials;
+    this.users = new UserCopy(credentials);
   }
 
   /**
@@ -206,14 +210,18 @@ final class ServerStateCopy {
     if (!uses.isEmpty()) {
       var _ = ClusterRetry.save(() -> credentials.recordUses(uses));
     }
+    UserTable usersInSource = source.users().table();
     // Make sure that new API keys in the cluster do not reuse the author numbers of the source.
     var _ = ClusterRetry.save(() -> credentials.skipNumbers(source.nextNumber()));
+    users.update(usersInSource);
+    authors.putAll(users.numbers());
     others.clear();
     credentials.all().stream()
         .filter(each -> !each.isAdminSecret())
         .map(each -> each.credential().number())
-        .filter(number -> !authors.containsValue(number))
         .forEach(others::add);
+    credentials.users().table().after(0).map(PackedUser::number).forEach(others::add);
+    authors.values().forEach(others::remove);
   }
 
   private static boolean isSame(StoredCredential inCluster, RevokedCredential inSource) {

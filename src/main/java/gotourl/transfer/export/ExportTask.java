@@ -71,7 +71,7 @@ public final class ExportTask {
   /**
    * Writes everything that an import needs to recreate the store.
    *
-   * @param isSensitive whether to include the hashes of API keys and passwords, and the code
+   * @param isSensitive whether to include users, the hashes of API keys and passwords, and the code
    *     generator's secret
    */
   public void everything(OutputStream out, boolean isSensitive) throws IOException {
@@ -89,11 +89,9 @@ public final class ExportTask {
     }
     writer.documents(store.documents());
     if (isSensitive) {
-      for (StoredCredential kept : credentials.all()) {
-        if (!kept.isAdminSecret()) {
-          writer.credential(kept);
-        }
-      }
+      writer.credentialsAndUsers(
+          credentials.all().stream().filter(key -> !key.isAdminSecret()).toList(),
+          credentials.users().latest());
       // Write the generator row after the credentials. Importing it advances the credential
       // counter, after which lower credential numbers are rejected.
       writer.generator(generator, nextSecret);
@@ -174,10 +172,10 @@ public final class ExportTask {
   public void forRestore(
       OutputStream out, boolean isAll, Predicate<StoredCredential> isSecretWanted)
       throws IOException {
-    RestoreWriter writer = new RestoreWriter(store, out);
-    writer.begin(credentials, isSecretWanted);
+    RestoreWriter writer = new RestoreWriter(store, credentials, out);
+    writer.begin(isSecretWanted, isAll);
     if (isAll) {
-      writer.everythingElse(credentials.nextNumber());
+      writer.everythingElse();
     }
     walk(writer);
     writer.end();
@@ -186,8 +184,8 @@ public final class ExportTask {
   /** Exports a single link from a backup. */
   public void forRestore(OutputStream out, Link link, Predicate<StoredCredential> isSecretWanted)
       throws IOException {
-    RestoreWriter writer = new RestoreWriter(store, out);
-    writer.begin(credentials, isSecretWanted);
+    RestoreWriter writer = new RestoreWriter(store, credentials, out);
+    writer.begin(isSecretWanted, false);
     NamedDomain domain = store.domains().current().of(link.key().domain()).orElseThrow();
     writer.link(link, domain);
     // The import creates an active alias for each one that has no row.

@@ -6,7 +6,11 @@ import static gotourl.transfer.row.ExportNames.DOCUMENT;
 
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
+import gotourl.access.PackedUser;
+import gotourl.access.Scope;
 import gotourl.access.StoredCredential;
+import gotourl.access.User;
+import gotourl.access.UserTable;
 import gotourl.json.JsonTree;
 import gotourl.json.JsonWriter;
 import gotourl.json.Timestamp;
@@ -38,10 +42,12 @@ import java.io.OutputStream;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -111,7 +117,77 @@ public final class ExportWriter {
         });
   }
 
-  void credential(StoredCredential stored) throws IOException {
+  /**
+   * Writes credentials and users in one ascending sequence, because an import rejects a number that
+   * is lower than one it has already seen.
+   *
+   * @param credentials sorted by number
+   */
+  void credentialsAndUsers(List<StoredCredential> credentials, UserTable users) throws IOException {
+    int written = 0;
+    for (StoredCredential stored : credentials) {
+      int number = stored.credential().number();
+      users(users.after(written).takeWhile(user -> user.number() < number).iterator());
+      credential(stored);
+      written = number;
+    }
+    users(users.after(written).iterator());
+  }
+
+  private void users(Iterator<PackedUser> users) throws IOException {
+    while (users.hasNext()) {
+      User user = users.next().unpack();
+      row(USER, () -> account(user));
+    }
+  }
+
+  /** Writes a user without their sessions and invitation, which are only valid on this server. */
+  private void account(User user) {
+    json.writeObjectPropertyStart(ACCOUNT);
+    json.writeNumberProperty(NUMBER, user.number());
+    json.writeStringProperty(NAME, user.profile().name());
+    json.writeStringProperty(EMAIL, user.profile().email());
+    json.writeStringProperty(ROLE, user.profile().role().label());
+    if (user.profile().isDisabled()) {
+      json.writeBooleanProperty(DISABLED, true);
+    }
+    time(CREATED_AT, user.created());
+    time(LAST_SIGN_IN_AT, user.lastSignIn().orElse(null));
+    text(PASSWORD_HASH, user.passwordHash());
+    if (!user.keys().isEmpty()) {
+      json.writeArrayPropertyStart(KEYS);
+      user.keys().forEach(this::personalKey);
+      json.writeEndArray();
+    }
+    json.writeEndObject();
+  }
+
+  private void personalKey(User.PersonalKey key) {
+    json.writeStartObject();
+    json.writeStringProperty(NAME, key.name());
+    scopes(key.scopes());
+    time(CREATED_AT, key.created());
+    time(EXPIRES_AT, key.expires().orElse(null));
+    time(LAST_USED_AT, key.lastUsed().orElse(null));
+    json.writeStringProperty(HASH, BASE64.encodeToString(key.hash().bytes()));
+    json.writeEndObject();
+  }
+
+  /** Writes just enough for an import to recognize a user that its server already has. */
+  void author(User user) throws IOException {
+    row(
+        AUTHOR,
+        () -> {
+          json.writeNumberProperty(NUMBER, user.number());
+          time(CREATED_AT, user.created());
+        });
+  }
+
+  private void scopes(Set<Scope> scopes) {
+    texts(SCOPES, scopes.stream().sorted().map(ExportNames::scopeName).toList());
+  }
+
+  private void credential(StoredCredential stored) throws IOException {
     Credential credential = stored.credential();
     CredentialLimits limits = credential.limits();
     row(
@@ -119,12 +195,7 @@ public final class ExportWriter {
         () -> {
           json.writeNumberProperty(NUMBER, credential.number());
           json.writeStringProperty(NAME, credential.name());
-          texts(
-              SCOPES,
-              credential.scopes().stream()
-                  .sorted()
-                  .map(scope -> ExportNames.scopeName(scope))
-                  .toList());
+          scopes(credential.scopes());
           texts(DOMAINS, limits.domains().stream().sorted().toList());
           texts(TAGS, limits.tags().stream().sorted().toList());
           if (limits.creationsPerHour() != CredentialLimits.NO_QUOTA) {

@@ -2,6 +2,8 @@ package gotourl.transfer.export;
 
 import gotourl.access.CredentialStore;
 import gotourl.access.StoredCredential;
+import gotourl.access.User;
+import gotourl.access.UserTable;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.TagStore;
@@ -10,6 +12,7 @@ import gotourl.transfer.row.ExportedLinks;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -20,13 +23,16 @@ import java.util.function.Predicate;
 final class RestoreWriter implements ExportedLinks.Each {
 
   private final LinkStore backup;
+  private final CredentialStore credentials;
   private final ExportWriter writer;
 
   private final Set<Integer> domains = new HashSet<>();
+  private final Set<Integer> authors = new HashSet<>();
 
   private long links;
 
-  RestoreWriter(LinkStore backup, OutputStream out) {
+  RestoreWriter(LinkStore backup, CredentialStore credentials, OutputStream out) {
+    this.credentials = credentials;
     this.backup = backup;
     this.writer = new ExportWriter(out, true);
   }
@@ -37,21 +43,18 @@ final class RestoreWriter implements ExportedLinks.Each {
    * @param isSecretWanted selects the credentials to include, which the import uses to identify the
    *     authors of links
    */
-  void begin(CredentialStore credentials, Predicate<StoredCredential> isSecretWanted)
-      throws IOException {
+  void begin(Predicate<StoredCredential> isSecretWanted, boolean includesUsers) throws IOException {
     writer.begin(backup.domain().foldsCase());
-    for (StoredCredential kept : credentials.all()) {
-      if (isSecretWanted.test(kept)) {
-        writer.credential(kept);
-      }
-    }
+    writer.credentialsAndUsers(
+        credentials.all().stream().filter(isSecretWanted).toList(),
+        includesUsers ? credentials.users().table() : UserTable.EMPTY);
   }
 
   /**
    * Writes all domains, tags and documents, including unused ones, and the state of the code
    * generator.
    */
-  void everythingElse(int nextSecret) throws IOException {
+  void everythingElse() throws IOException {
     for (NamedDomain domain : backup.domains().current().all()) {
       domain(domain);
     }
@@ -59,7 +62,7 @@ final class RestoreWriter implements ExportedLinks.Each {
       writer.tag(tag.name());
     }
     writer.documents(backup.documents());
-    writer.generator(backup.generator(), nextSecret);
+    writer.generator(backup.generator(), credentials.nextNumber());
   }
 
   private void domain(NamedDomain domain) throws IOException {
@@ -69,13 +72,20 @@ final class RestoreWriter implements ExportedLinks.Each {
   }
 
   /**
-   * Writes a link, preceded by its domain if necessary. The default domain is skipped, because
-   * every store has its own.
+   * Writes a link, preceded by its domain and author if necessary. The default domain is skipped,
+   * because every store has its own.
    */
   @Override
   public void link(Link link, NamedDomain domain) throws IOException {
     if (!domain.isDefault()) {
       domain(domain);
+    }
+    Optional<User> author =
+        authors.add(link.author())
+            ? credentials.users().table().find(link.author())
+            : Optional.empty();
+    if (author.isPresent()) {
+      writer.author(author.get());
     }
     writer.link(link, domain, backup.visits(link.number()));
     links++;

@@ -10,6 +10,7 @@ import gotourl.access.NewCredential;
 import gotourl.access.Scope;
 import gotourl.access.Secret.SecretHash;
 import gotourl.access.StoredCredential;
+import gotourl.access.User;
 import gotourl.link.ImportOrigin;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
@@ -25,6 +26,7 @@ import gotourl.transfer.click.ClickFileColumn;
 import gotourl.transfer.row.ExportNames;
 import gotourl.transfer.row.InvalidRowException;
 import gotourl.transfer.row.JsonRules;
+import gotourl.transfer.row.JsonUser;
 import gotourl.transfer.row.JsonValues;
 import gotourl.transfer.row.QuotedText;
 import gotourl.transfer.row.Row;
@@ -34,8 +36,6 @@ import gotourl.transfer.row.SourceLink;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +100,7 @@ final class ExportLine {
   private Optional<Instant> changed = Optional.empty();
   private Optional<Instant> expires = Optional.empty();
   private Optional<Instant> lastUsed = Optional.empty();
+  private @Nullable User account;
 
   /** The visit-specific fields, or {@code null} if the line has none. */
   private @Nullable ClickFields visit;
@@ -223,6 +224,7 @@ final class ExportLine {
       case EXPIRES_AT -> expires = Optional.of(values.time(member));
       case LAST_USED_AT -> lastUsed = Optional.of(values.time(member));
       case HASH -> hash = values.bytes(member);
+      case ACCOUNT -> account = new JsonUser(in, values).user();
       case LINKS -> linkCount = values.number(member, Long.MAX_VALUE);
       default -> visitMember(member);
     }
@@ -256,6 +258,9 @@ final class ExportLine {
     if (visit != null && !type.equals(VISIT)) {
       throw unknown(visitMember);
     }
+    if (account != null && !type.equals(USER)) {
+      throw unknown(ACCOUNT);
+    }
     return switch (type) {
       case LINK -> link();
       case VISIT -> visit();
@@ -263,6 +268,8 @@ final class ExportLine {
       case DOMAIN -> domain();
       case TAG -> new Row.OfTag(place, name);
       case CREDENTIAL -> new Row.OfCredential(place, credential());
+      case USER -> user();
+      case AUTHOR -> author();
       case DOCUMENT -> new Row.OfDocument(place, name, body);
       case GENERATOR -> generator();
       case END -> new Row.OfEnd(place, nextNumber);
@@ -341,14 +348,7 @@ final class ExportLine {
   }
 
   private StoredCredential credential() throws InvalidRowException {
-    Set<Scope> allowed = EnumSet.noneOf(Scope.class);
-    for (String word : scopes) {
-      allowed.add(
-          Arrays.stream(Scope.values())
-              .filter(scope -> ExportNames.scopeName(scope).equals(word))
-              .findFirst()
-              .orElseThrow(() -> new InvalidRowException("unknown scope " + QuotedText.of(word))));
-    }
+    Set<Scope> allowed = ExportNames.scopes(scopes);
     CredentialLimits limits =
         new CredentialLimits(new HashSet<>(domains), new HashSet<>(tags), (int) creationsPerHour);
     Instant createdAt = created.orElseThrow(() -> new InvalidRowException("createdAt is missing"));
@@ -369,6 +369,20 @@ final class ExportLine {
         createdAt,
         expires.orElse(null),
         lastUsed.orElse(null));
+  }
+
+  private Row user() throws InvalidRowException {
+    if (account == null) {
+      throw new InvalidRowException("account is missing");
+    }
+    return new Row.OfUser(place, account);
+  }
+
+  private Row author() throws InvalidRowException {
+    if (created.isEmpty() || number < 1 || number >= JsonValues.MAX_INT) {
+      throw new InvalidRowException("the author's number or createdAt is missing or invalid");
+    }
+    return new Row.OfAuthor(place, (int) number, created.get());
   }
 
   private Row generator() throws InvalidRowException {

@@ -2,6 +2,9 @@ package gotourl.transfer.row;
 
 import gotourl.access.Scope;
 import gotourl.link.field.LinkAttribute;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -38,6 +41,14 @@ public final class ExportNames {
   public static final String EXPIRES_AT = "expiresAt";
   public static final String LAST_USED_AT = "lastUsedAt";
   public static final String HASH = "hash";
+
+  public static final String USER = "user";
+  public static final String ACCOUNT = "account";
+  public static final String EMAIL = "email";
+  public static final String ROLE = "role";
+  public static final String DISABLED = "disabled";
+  public static final String LAST_SIGN_IN_AT = "lastSignInAt";
+  public static final String KEYS = "keys";
 
   public static final String DOMAIN = "domain";
   public static final String BASE = "baseUrlRedirect";
@@ -122,6 +133,18 @@ public final class ExportNames {
   /** Returns whether a member with this name suggests that Goto wrote the link. */
   public static boolean isLinkMember(String name) {
     return OTHER_LINK_MEMBERS.contains(name) || PARSED_FIELDS.containsKey(name);
+  }
+
+  public static Set<Scope> scopes(List<String> names) throws InvalidRowException {
+    Set<Scope> scopes = EnumSet.noneOf(Scope.class);
+    for (String name : names) {
+      scopes.add(
+          Arrays.stream(Scope.values())
+              .filter(scope -> scopeName(scope).equals(name))
+              .findFirst()
+              .orElseThrow(() -> new InvalidRowException("unknown scope " + QuotedText.of(name))));
+    }
+    return scopes;
   }
 
   public static String scopeName(Scope scope) {

@@ -1,8 +1,11 @@
 package gotourl.transfer.row;
 
+import gotourl.access.PackedUser;
 import gotourl.access.StoredCredential;
+import gotourl.access.User;
 import gotourl.link.code.KeyGenerator.Generator;
 import gotourl.memory.Footprint;
+import java.time.Instant;
 import java.util.List;
 
 public sealed interface Row {
@@ -23,8 +26,9 @@ public sealed interface Row {
           case Unreadable row -> Footprint.of(row.reason) + row.diagnostic.footprint();
           case UnreadableClick row -> Footprint.of(row.reason);
           case Warning row -> Footprint.of(row.message) + row.diagnostic.footprint();
+          case OfUser _ -> PackedUser.MAX_BYTES;
           // These rows were validated while parsing, so they are always small.
-          case OfStore _, OfEnd _, OfGenerator _, OfCredential _ -> 0;
+          case OfStore _, OfEnd _, OfGenerator _, OfCredential _, OfAuthor _ -> 0;
         };
   }
 
@@ -76,6 +80,11 @@ public sealed interface Row {
   record OfGenerator(RowPosition position, Generator generator, int nextSecret) implements Row {}
 
   record OfCredential(RowPosition position, StoredCredential credential) implements Row {}
+
+  record OfUser(RowPosition position, User user) implements Row {}
+
+  /** Identifies the user who is the author of later links, without importing that user. */
+  record OfAuthor(RowPosition position, int number, Instant created) implements Row {}
 
   /**
    * A row that is not a link, or a link that cannot be imported unchanged. The reason is shown in

@@ -9,7 +9,6 @@ import gotourl.link.code.SipHash;
 import gotourl.store.embedded.index.NumberSet;
 import gotourl.store.embedded.record.AuxiliaryCodec;
 import gotourl.store.embedded.record.LinkRecord;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,7 +25,8 @@ import java.util.UUID;
  * @param claimed the next unclaimed number of each sequence
  * @param purging the link numbers that are being purged
  * @param retries the idempotency keys
- * @param auxiliary the records that restore credentials, domains, tags and visit counts
+ * @param auxiliary the records that restore credentials, domains, tags, visit counts, documents and
+ *     users
  * @param numbersEnd one more than the highest link number with an entry
  */
 @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
@@ -83,13 +83,13 @@ public record CheckpointMap(
     return new ReplayStart(journal, segments.stream().map(Segment::remembered).toList(), mark);
   }
 
-  byte[] encode() {
+  ByteBuffer encode() {
     int entries = segments.size() + blocks.size() + purging.size() + retries.size();
-    byte[] records = encodeAuxiliary();
+    int auxiliaryBytes = auxiliaryBytes();
     int crawlableBytes = crawlable.size() * CRAWLABLE_PAGE_BYTES;
     ByteBuffer out =
         ByteBuffer.allocate(
-            MAX_FIXED_BYTES + MAX_ENTRY_BYTES * entries + records.length + crawlableBytes);
+            MAX_FIXED_BYTES + MAX_ENTRY_BYTES * entries + auxiliaryBytes + crawlableBytes);
     out.putLong(journal.getMostSignificantBits());
     out.putLong(journal.getLeastSignificantBits());
     out.putLong(mark.segment());
@@ -105,8 +105,8 @@ public record CheckpointMap(
     }
     out.putInt(purging.size());
     purging.forEach(out::putLong);
-    out.putInt(records.length);
-    out.put(records);
+    out.putInt(auxiliaryBytes);
+    encodeAuxiliary(out);
     out.putInt(retries.size());
     for (RetryTable.Entry entry : retries) {
       out.putLong(entry.key().high());
@@ -141,24 +141,26 @@ public record CheckpointMap(
       out.putInt(block.bytes);
       out.putInt(block.check);
     }
-    byte[] bytes = new byte[out.position()];
-    out.flip().get(bytes);
+    return out.flip();
+  }
+
+  /** Measures the records first, because users make them too large for a buffer that grows. */
+  private int auxiliaryBytes() {
+    ByteBuffer payload = ByteBuffer.allocate(AuxiliaryCodec.maxBytes());
+    int bytes = 0;
+    for (LinkRecord.Auxiliary record : auxiliary) {
+      var _ = AuxiliaryCodec.encode(payload.clear(), AUXILIARY_EPOCH_MILLIS, record);
+      bytes += AUXILIARY_HEAD_BYTES + payload.position();
+    }
     return bytes;
   }
 
-  private byte[] encodeAuxiliary() {
+  private void encodeAuxiliary(ByteBuffer out) {
     ByteBuffer payload = ByteBuffer.allocate(AuxiliaryCodec.maxBytes());
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (LinkRecord.Auxiliary record : auxiliary) {
       int kind = AuxiliaryCodec.encode(payload.clear(), AUXILIARY_EPOCH_MILLIS, record);
-      out.writeBytes(
-          ByteBuffer.allocate(AUXILIARY_HEAD_BYTES)
-              .putInt(kind)
-              .putInt(payload.position())
-              .array());
-      out.write(payload.array(), 0, payload.position());
+      out.putInt(kind).putInt(payload.position()).put(payload.flip());
     }
-    return out.toByteArray();
   }
 
   private static List<LinkRecord.Auxiliary> decodeAuxiliary(ByteBuffer in) {

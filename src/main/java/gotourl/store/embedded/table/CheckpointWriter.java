@@ -72,12 +72,12 @@ public final class CheckpointWriter implements AutoCloseable {
   }
 
   public void finish(CheckpointMap map) throws IOException {
-    byte[] bytes = map.encode();
-    append(ByteBuffer.wrap(bytes));
+    ByteBuffer bytes = map.encode();
+    append(bytes.duplicate());
     ByteBuffer trailer = ByteBuffer.allocate(CheckpointFile.TRAILER_BYTES);
     trailer
-        .putInt(bytes.length)
-        .putInt(CheckpointFile.check(MemorySegment.ofArray(bytes)))
+        .putInt(bytes.remaining())
+        .putInt(CheckpointFile.check(MemorySegment.ofBuffer(bytes)))
         .putLong(CheckpointFile.MAGIC);
     append(trailer.flip());
     flush();

@@ -235,6 +235,11 @@ public final class Recovery implements ReplayListener {
           "the damaged data may include an API key revocation; review the active API keys (%d)"
               .formatted(secrets));
     }
+    int users = tables.auxiliary().users().table().size();
+    if (damages > 0 && users > 0) {
+      findings.accept(
+          "the damaged data may include changes to users; review the users (%d)".formatted(users));
+    }
   }
 
   public long frames() {

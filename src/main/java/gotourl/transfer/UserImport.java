@@ -1,0 +1,120 @@
+package gotourl.transfer;
+
+import gotourl.access.CredentialStore;
+import gotourl.access.PackedUser;
+import gotourl.access.User;
+import gotourl.access.UserStore;
+import gotourl.access.UserTable;
+import gotourl.transfer.row.QuotedText;
+import gotourl.transfer.row.Row.RowPosition;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Imports the users of a Goto export. An existing user is never changed. */
+final class UserImport {
+
+  private static final String EMAIL_TAKEN = "another user on this server has this email address";
+  private static final String FULL = "the maximum number of users has been reached";
+
+  private final CredentialStore credentials;
+  private final AuthorMapping authors;
+  private final ImportPipeline pipeline;
+  private final boolean isDryRun;
+
+  UserImport(
+      CredentialStore credentials,
+      AuthorMapping authors,
+      ImportPipeline pipeline,
+      boolean isDryRun) {
+    this.credentials = credentials;
+    this.authors = authors;
+    this.pipeline = pipeline;
+    this.isDryRun = isDryRun;
+  }
+
+  /** Lets links keep an author, provided that this server has the same user. */
+  void recognize(int number, Instant created) {
+    if (find(credentials.users().latest(), number, created).isPresent()) {
+      authors.add(number, number);
+    }
+  }
+
+  private static Optional<User> find(UserTable users, int number, Instant created) {
+    return users.find(number).filter(found -> found.created().equals(created));
+  }
+
+  void add(RowPosition place, User user) {
+    UserTable users = credentials.users().latest();
+    String email = user.profile().email();
+    Optional<User> same =
+        find(users, user.number(), user.created())
+            .or(() ->
+                users.withEmail(email).filter(found -> found.created().equals(user.created())));
+    if (same.isPresent()) {
+      authors.add(user.number(), same.get().number());
+      return;
+    }
+    obstacle(users, user)
+        .or(() -> isDryRun ? Optional.empty() : claimAndSave(user))
+        .ifPresent(
+            reason -> pipeline.refuse(place, "user " + QuotedText.of(email) + ": " + reason));
+  }
+
+  private Optional<String> obstacle(UserTable users, User user) {
+    if (users.withEmail(user.profile().email()).isPresent()) {
+      return Optional.of(EMAIL_TAKEN);
+    }
+    int ahead = user.number() - credentials.nextNumber();
+    if (ahead < 0) {
+      // The user may have been deleted here, and an import must not restore their access.
+      return Optional.of(
+          "the number %d has already been used on this server; invite the user again"
+              .formatted(user.number()));
+    }
+    if (ahead >= AuthorMapping.MAX_NUMBERS_AHEAD) {
+      return Optional.of("the number " + user.number() + " is too high");
+    }
+    return user.keys().stream()
+        .filter(key ->
+            users.withHash(key.hash()).isPresent() || credentials.find(key.hash()).isPresent())
+        .findFirst()
+        .map(key -> "the API key " + QuotedText.of(key.name()) + " already exists on this server");
+  }
+
+  /**
+   * Saves a user, or returns why that failed. The user keeps their number, unless a concurrent
+   * request takes it first.
+   */
+  private Optional<String> claimAndSave(User user) {
+    authors.skipNumbersBefore(user.number());
+    for (int tries = 1; ; tries++) {
+      switch (credentials.claimNumber().toCompletableFuture().join()) {
+        case CredentialStore.Claimed(int number) -> {
+          return save(user, number);
+        }
+        case CredentialStore.Full _ -> {
+          return Optional.of(FULL);
+        }
+        case CredentialStore.Unsaved unsaved -> pipeline.pause(tries, unsaved);
+      }
+    }
+  }
+
+  private Optional<String> save(User user, int number) {
+    PackedUser packed = PackedUser.of(user.copyAs(number, 1));
+    for (int tries = 1; ; tries++) {
+      UserStore.Outcome outcome = credentials.users().put(packed).toCompletableFuture().join();
+      if (outcome instanceof CredentialStore.Unsaved unsaved) {
+        pipeline.pause(tries, unsaved);
+      } else if (outcome == UserStore.Refused.EMAIL_TAKEN) {
+        return Optional.of(EMAIL_TAKEN);
+      } else if (outcome == UserStore.Refused.FULL) {
+        return Optional.of(FULL);
+      } else {
+        // The number is ours, so OUTDATED means that an unconfirmed attempt was saved.
+        authors.add(user.number(), number);
+        return Optional.empty();
+      }
+    }
+  }
+}

@@ -1,0 +1,165 @@
+package gotourl.transfer.row;
+
+import static gotourl.transfer.row.ExportNames.*;
+
+import gotourl.access.CredentialLimits;
+import gotourl.access.NewCredential;
+import gotourl.access.Role;
+import gotourl.access.Scope;
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.User;
+import gotourl.access.User.PersonalKey;
+import gotourl.access.UserPasswords;
+import gotourl.access.UserProfile;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+
+/** Reads and validates a user account in a Goto export. */
+public final class JsonUser {
+
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final JsonParser in;
+  private final JsonValues values;
+
+  public JsonUser(JsonParser in, JsonValues values) {
+    this.in = in;
+    this.values = values;
+  }
+
+  /** Reads the object at the current token. The user has no sessions and no invitation. */
+  public User user() throws InvalidRowException {
+    long number = 0;
+    String name = "";
+    String email = "";
+    String role = "";
+    boolean isDisabled = false;
+    Optional<Instant> created = Optional.empty();
+    Optional<Instant> lastSignIn = Optional.empty();
+    String passwordHash = "";
+    List<PersonalKey> keys = List.of();
+    values.openObject(ACCOUNT);
+    Set<String> seen = new HashSet<>();
+    for (String member = next(seen); member != null; member = next(seen)) {
+      switch (member) {
+        case NUMBER -> number = values.number(member, JsonValues.MAX_INT - 1);
+        case NAME -> name = values.text(member);
+        case EMAIL -> email = values.text(member);
+        case ROLE -> role = values.text(member);
+        case DISABLED -> isDisabled = values.flag(member);
+        case CREATED_AT -> created = Optional.of(values.time(member));
+        case LAST_SIGN_IN_AT -> lastSignIn = Optional.of(values.time(member));
+        case PASSWORD_HASH -> passwordHash = values.text(member);
+        case KEYS -> keys = keys();
+        default -> throw unknown(member);
+      }
+    }
+    require(number > 0, "the user's number is missing or invalid");
+    require(
+        passwordHash.isEmpty() || UserPasswords.isHash(passwordHash),
+        "passwordHash is not an Argon2id hash that this version of Goto can verify");
+    require(!isDisabled || keys.isEmpty(), "a disabled user cannot have API keys");
+    return new User(
+        (int) number,
+        1,
+        profile(name, email, role, isDisabled),
+        created.orElseThrow(() -> new InvalidRowException("createdAt is missing")),
+        lastSignIn,
+        passwordHash,
+        Optional.empty(),
+        newSessionKey(),
+        List.of(),
+        keys);
+  }
+
+  private static UserProfile profile(String name, String email, String role, boolean isDisabled)
+      throws InvalidRowException {
+    require(UserProfile.isName(name), QuotedText.of(name) + " is not a valid name for a user");
+    require(UserProfile.isEmail(email), QuotedText.of(email) + " is not a valid email address");
+    Role parsed =
+        Role.parse(role)
+            .orElseThrow(() -> new InvalidRowException("unknown role " + QuotedText.of(role)));
+    return new UserProfile(name, email, parsed, isDisabled);
+  }
+
+  private static SecretHash newSessionKey() {
+    byte[] bytes = new byte[SecretHash.BYTES];
+    RANDOM.nextBytes(bytes);
+    return SecretHash.of(bytes);
+  }
+
+  private List<PersonalKey> keys() throws InvalidRowException {
+    values.openArray(KEYS);
+    List<PersonalKey> keys = new ArrayList<>();
+    while (in.nextToken() != JsonToken.END_ARRAY) {
+      require(keys.size() < User.MAX_KEYS, "a user can have up to " + User.MAX_KEYS + " API keys");
+      keys.add(key());
+    }
+    return keys;
+  }
+
+  private PersonalKey key() throws InvalidRowException {
+    byte[] hash = {};
+    String name = "";
+    Set<Scope> scopes = Set.of();
+    Optional<Instant> created = Optional.empty();
+    Optional<Instant> expires = Optional.empty();
+    Optional<Instant> lastUsed = Optional.empty();
+    values.openObject("an API key");
+    Set<String> seen = new HashSet<>();
+    for (String member = next(seen); member != null; member = next(seen)) {
+      switch (member) {
+        case HASH -> hash = values.bytes(member);
+        case NAME -> name = values.text(member);
+        case SCOPES -> scopes = ExportNames.scopes(values.texts(member));
+        case CREATED_AT -> created = Optional.of(values.time(member));
+        case EXPIRES_AT -> expires = Optional.of(values.time(member));
+        case LAST_USED_AT -> lastUsed = Optional.of(values.time(member));
+        default -> throw unknown(member);
+      }
+    }
+    List<NewCredential.Fault> faults =
+        new NewCredential(name, scopes, CredentialLimits.NONE, null).faults(Instant.EPOCH);
+    if (!faults.isEmpty()) {
+      throw new InvalidRowException(
+          "an API key's " + faults.getFirst().part() + " " + faults.getFirst().reason());
+    }
+    require(hash.length == SecretHash.BYTES, "an API key's hash is missing or invalid");
+    return new PersonalKey(
+        SecretHash.of(hash),
+        name,
+        scopes,
+        created.orElseThrow(() -> new InvalidRowException("an API key's createdAt is missing")),
+        expires,
+        lastUsed);
+  }
+
+  /** Moves to the value of the object's next member and returns its name, or null at the end. */
+  private @Nullable String next(Set<String> seen) throws InvalidRowException {
+    if (in.nextToken() != JsonToken.PROPERTY_NAME) {
+      return null;
+    }
+    String member = in.currentName();
+    require(seen.add(member), member + " appears twice");
+    in.nextToken();
+    return member;
+  }
+
+  private static InvalidRowException unknown(String member) {
+    return new InvalidRowException("unknown field " + QuotedText.of(member));
+  }
+
+  private static void require(boolean isValid, String otherwise) throws InvalidRowException {
+    if (!isValid) {
+      throw new InvalidRowException(otherwise);
+    }
+  }
+}

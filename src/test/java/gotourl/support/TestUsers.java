@@ -1,0 +1,55 @@
+package gotourl.support;
+
+import gotourl.access.Role;
+import gotourl.access.Scope;
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.User;
+import gotourl.access.UserProfile;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Creates users for tests. */
+public final class TestUsers {
+
+  /** A well-formed hash that matches no known password. */
+  public static final String PASSWORD_HASH =
+      "$argon2id$v=19$m=19456,t=2,p=1$" + "A".repeat(22) + "$" + "A".repeat(43);
+
+  private static final Instant TIME = Instant.parse("2026-11-23T12:00:00Z");
+
+  private TestUsers() {}
+
+  /** Returns a new editor who has a password, a remembered session and an API key. */
+  public static User user(int number, String email) {
+    Instant created = TIME.plusMillis(email.hashCode());
+    return new User(
+        number,
+        1,
+        new UserProfile("User " + number, email, Role.EDITOR, false),
+        created,
+        Optional.of(created),
+        PASSWORD_HASH,
+        Optional.empty(),
+        SecretHash.ofText("session key of " + email),
+        List.of(
+            new User.RememberedSession(
+                SecretHash.ofText("session of " + email), "Firefox", "Linux", created, created)),
+        List.of(
+            new User.PersonalKey(
+                SecretHash.ofText("key of " + email),
+                "laptop",
+                Set.of(Scope.READ, Scope.WRITE),
+                created,
+                Optional.of(created.plusSeconds(60)),
+                Optional.of(created))));
+  }
+
+  /** Returns the next revision of a user, with another email address. */
+  public static User withEmail(User user, String email) {
+    User.Builder next = user.next();
+    next.profile = new UserProfile(next.profile.name(), email, next.profile.role(), false);
+    return next.build();
+  }
+}

@@ -1,0 +1,185 @@
+package gotourl.transfer;
+
+import static gotourl.support.Keys.key;
+import static gotourl.support.TestUsers.user;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.access.CredentialLimits;
+import gotourl.access.NewCredential;
+import gotourl.access.PackedUser;
+import gotourl.access.Scope;
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.User;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkFilter;
+import gotourl.link.url.BaseUrl;
+import gotourl.link.url.UrlPolicy;
+import gotourl.support.MemoryCredentials;
+import gotourl.support.MemoryStore;
+import gotourl.support.TestUsers;
+import gotourl.transfer.row.RowReport.Outcome;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UserImportTest {
+
+  private static final BaseUrl BASE = new BaseUrl("http", "localhost:3000");
+  private static final UrlPolicy POLICY = new UrlPolicy(new UrlPolicy.Options(BASE, Set.of()));
+
+  private final User anna = user(2, "anna@example.org");
+  private final User ben = user(4, "ben@example.org");
+  private final Server source = new Server();
+  private final Server target = new Server();
+
+  /** Creates Anna, an API key and Ben, in the order of their numbers, and a link by Anna. */
+  @BeforeEach
+  void fillSource() throws IOException {
+    source.run("{\"shortCode\":\"a\",\"longUrl\":\"https://example.org/\",\"author\":2}\n");
+    source.add(anna);
+    source.credentials.add(
+        new NewCredential("shop", Set.of(Scope.READ), CredentialLimits.NONE, null),
+        SecretHash.ofText("shop"));
+    source.add(ben);
+  }
+
+  @Test
+  void aSensitiveExportMovesUsersWithoutTheirSessions() throws IOException {
+    String export = source.export(true);
+
+    assertThat(target.run(export)).isEmpty();
+
+    assertThat(target.export(true)).isEqualTo(export);
+    User imported = target.users().getFirst();
+    assertThat(imported)
+        .usingRecursiveComparison()
+        .ignoringFields("sessionKey", "sessions")
+        .isEqualTo(anna);
+    assertThat(imported.sessions()).isEmpty();
+    assertThat(imported.sessionKey()).isNotEqualTo(anna.sessionKey());
+    assertThat(target.author()).isEqualTo(2);
+  }
+
+  @Test
+  void anOrdinaryExportHasNoUsers() throws IOException {
+    assertThat(source.export(false)).doesNotContain("@example.org", "argon2");
+  }
+
+  @Test
+  void aDryRunChangesNothing() throws IOException {
+    assertThat(target.run(source.export(true), ImportOptions.DEFAULT.dry())).isEmpty();
+
+    assertThat(target.users()).isEmpty();
+  }
+
+  @Test
+  void aSecondImportChangesNothingAndRestoresNoDeletedUser() throws IOException {
+    target.run(source.export(true));
+    User renamed = TestUsers.withEmail(target.users().getFirst(), "new@example.org");
+    target.credentials.users().put(PackedUser.of(renamed));
+    target.credentials.users().delete(ben.number());
+
+    assertThat(target.run(source.export(true)))
+        .singleElement()
+        .asString()
+        .contains("ben@example.org", "the number 4 has already been used");
+    assertThat(target.users()).containsExactly(renamed);
+  }
+
+  @Test
+  void anotherUserIsNeitherOverwrittenNorMadeAnAuthor() throws IOException {
+    User other = user(2, "ANNA@example.org");
+    target.add(other);
+
+    assertThat(target.run(source.export(true)))
+        .singleElement()
+        .asString()
+        .contains("another user on this server has this email address");
+    assertThat(target.users()).hasSize(2).startsWith(other);
+    assertThat(target.author()).isEqualTo(LinkContent.NO_AUTHOR);
+  }
+
+  @Test
+  void restoredLinksKeepTheirAuthorsAndAddNoUsers() throws IOException {
+    target.add(anna);
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    source.transfer.exporting(LinkFilter.ALL).forRestore(out, false, _ -> false);
+
+    assertThat(target.run(out.toString(UTF_8))).isEmpty();
+
+    assertThat(target.author()).isEqualTo(2);
+    assertThat(target.users()).containsExactly(anna);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "anna@example.org, anna, is not a valid email address",
+    "User 2, '', is not a valid name",
+    "editor, owner, unknown role",
+    "m=19456, m=99999999, passwordHash is not",
+    "laptop, '', an API key's",
+    "lastSignInAt, sessions, unknown field",
+    "lastSignInAt, createdAt, appears twice",
+    "'\"number\":2,\"name', '\"number\":2000000000,\"name', is too high",
+    "'\"role\"', '\"disabled\":true,\"role\"', a disabled user cannot have API keys"
+  })
+  void anInvalidUserIsReported(String valid, String invalid, String message) throws IOException {
+    List<String> refusals = target.run(source.export(true).replaceFirst(valid, invalid));
+
+    assertThat(refusals).singleElement().asString().contains(message);
+    assertThat(target.users()).map(User::number).containsExactly(ben.number());
+  }
+
+  private static final class Server {
+    final MemoryStore store = new MemoryStore();
+    final MemoryCredentials credentials = new MemoryCredentials();
+    final Transfer transfer = new Transfer(store, credentials, POLICY, BASE);
+
+    void add(User user) {
+      credentials.skipNumbers(user.number() + 1);
+      credentials.users().put(PackedUser.of(user));
+    }
+
+    List<User> users() {
+      return credentials.users().table().after(0).map(PackedUser::unpack).toList();
+    }
+
+    int author() {
+      return store.find(key("a")).toCompletableFuture().join().orElseThrow().author();
+    }
+
+    String export(boolean isSensitive) throws IOException {
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      transfer.exporting(LinkFilter.ALL).everything(out, isSensitive);
+      return out.toString(UTF_8);
+    }
+
+    List<String> run(String export) throws IOException {
+      return run(export, ImportOptions.DEFAULT);
+    }
+
+    /** Imports an export, and returns the messages about rows that were refused. */
+    List<String> run(String export, ImportOptions options) throws IOException {
+      List<String> refusals = new ArrayList<>();
+      transfer
+          .importing(
+              "export",
+              options,
+              row -> {
+                if (row.outcome() == Outcome.REFUSED) {
+                  refusals.add(row.message());
+                }
+              })
+          .run(new ByteArrayInputStream(export.getBytes(UTF_8)));
+      return refusals;
+    }
+  }
+}
