@@ -2,7 +2,6 @@ package gotourl.store.embedded;
 
 import gotourl.access.CredentialStore;
 import gotourl.click.ClickStore;
-import gotourl.http.handler.Page;
 import gotourl.journal.Disk;
 import gotourl.journal.Journal;
 import gotourl.journal.RawFrameReader;
