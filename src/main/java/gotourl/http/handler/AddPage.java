@@ -24,6 +24,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Serves {@code /add} in a way that is compatible with the original Go program. A request without a
@@ -81,7 +82,7 @@ public final class AddPage {
       return StandardResponses.ADD_METHODS;
     }
     if (authorization.isOff()) {
-      return refuse(request, StandardResponses.ADD_OFF, Entry.NOTHING);
+      return withSession(request, () -> refuse(request, StandardResponses.ADD_OFF, Entry.NOTHING));
     }
     return authorization
         .registerProxyUser(request)
@@ -90,9 +91,12 @@ public final class AddPage {
   }
 
   private HandlerResult read(Request request) {
-    return authorization.mayBlock(request)
-        ? sessions.start(() -> readNow(request))
-        : readNow(request);
+    return withSession(request, () -> readNow(request));
+  }
+
+  /** Runs a step that looks up the request's session, off the event loop if that may block. */
+  private HandlerResult withSession(Request request, Supplier<HandlerResult> step) {
+    return authorization.mayBlock(request) ? sessions.start(step) : step.get();
   }
 
   private HandlerResult readNow(Request request) {

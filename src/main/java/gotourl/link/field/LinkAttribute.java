@@ -137,7 +137,7 @@ public enum LinkAttribute {
       "author",
       integer(1, Integer.MAX_VALUE),
       Access.READ_ONLY_OR_NULL,
-      "The number of the API key that saved this version, or null if no key was used."),
+      "The number of the API key or user that saved this version, or null if there was neither."),
   CREATED_AT("createdAt", TIME, Access.READ_ONLY, "When the link was created."),
   CHANGED_AT("changedAt", TIME, Access.READ_ONLY, "When this version was saved."),
   STATE(

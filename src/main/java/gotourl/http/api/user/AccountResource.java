@@ -59,16 +59,22 @@ public record AccountResource(UserService users, UserSessions sessions) {
       User user =
           isInvited
               ? users.accept(identity.orElseThrow(), password.orElseThrow())
-              : verify(call, identity.orElseThrow(), password.orElseThrow());
+              : verify(
+                  call,
+                  accountOf(identity.orElseThrow()),
+                  identity.orElseThrow(),
+                  password.orElseThrow());
       return sessions.signIn(user, browser(call), remember);
     });
   }
 
-  /** Verifies a password. Unknown addresses are limited too, so a limit reveals no account. */
-  private User verify(ApiRequest call, String email, String password)
+  /** Returns the ID for rate limits. Unknown addresses have one too, so a limit reveals nothing. */
+  private static long accountOf(String email) {
+    return ByteBuffer.wrap(SecretHash.ofText(UserProfile.normalize(email)).bytes()).getLong();
+  }
+
+  private User verify(ApiRequest call, long account, String email, String password)
       throws UserException, ApiException {
-    long account =
-        ByteBuffer.wrap(SecretHash.ofText(UserProfile.normalize(email)).bytes()).getLong();
     PasswordAttempts attempts = call.passwordAttempts();
     Duration wait = attempts.spend(account);
     if (wait.isPositive()) {
@@ -118,7 +124,9 @@ public record AccountResource(UserService users, UserSessions sessions) {
     Optional<String> password = body.required("newPassword", BodyReader::newPassword);
     body.finish();
     try {
-      User user = verify(call, users.get(caller.number()).profile().email(), current.orElseThrow());
+      // Attempts count by number here, so that failed sign-ins by others cannot prevent the change.
+      String email = users.get(caller.number()).profile().email();
+      User user = verify(call, caller.number(), email, current.orElseThrow());
       User changed = users.changePassword(user, password.orElseThrow());
       String token =
           sessions

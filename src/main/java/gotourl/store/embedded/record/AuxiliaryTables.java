@@ -124,7 +124,9 @@ public final class AuxiliaryTables {
 
   /** Returns whether the record is of a kind that is superseded frequently. */
   public static boolean isShortLived(LinkRecord.Auxiliary record) {
-    return record instanceof LinkRecord.Used || record instanceof LinkRecord.Visited;
+    return record instanceof LinkRecord.Used
+        || record instanceof LinkRecord.Visited
+        || record instanceof LinkRecord.OfUser;
   }
 
   /**
