@@ -31,6 +31,7 @@ const VIEWS = {
   '#/settings': '#sessions',
   '#/settings?part=secrets&new=true': 'dialog',
   '#/settings?part=domains&new=true': 'dialog',
+  '#/settings?part=users': '#first-user',
   '#/settings?part=tags': '.items .tag',
   '#/settings?part=utm': '#add-item',
   '#/settings?part=shares': '.items li',

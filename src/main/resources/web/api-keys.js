@@ -7,8 +7,8 @@ import { currentUser } from './session.js';
 /**
  * @typedef {object} Permissions the scopes and restrictions of an API key
  * @property {('create' | 'read' | 'write' | 'admin')[]} scopes
- * @property {string[] | null} domains
- * @property {string[] | null} tags
+ * @property {string[] | null} [domains]
+ * @property {string[] | null} [tags]
  * @property {number | null} [creationsPerHour]
  * @property {string | null} [expiresAt]
  *

@@ -4,6 +4,7 @@ import { html, nothing, render } from './lib/lit-html.js';
 import { route, onRouteChange, go, link } from './route.js';
 import { brand, siteName } from './brand.js';
 import { icon } from './icons.js';
+import { hasInvitation, invitationView, takeInvitation } from './invitation.js';
 import { initial } from './labels.js';
 import { lazy } from './lazy.js';
 import { menu, SEPARATOR } from './menu.js';
@@ -55,7 +56,7 @@ let isReady = false;
 let shown = '';
 
 function currentView() {
-  return views[route().name];
+  return hasInvitation() ? undefined : views[route().name];
 }
 
 /** Whether the route is a page of shared statistics, which needs no session and has no navigation. */
@@ -115,6 +116,9 @@ function page() {
   if (!isReady) {
     return html`<main id="main">${loading()}</main>`;
   }
+  if (hasInvitation()) {
+    return invitationView.render();
+  }
   if (isPublic()) {
     return currentView()?.render() ?? html`<main id="main">${withoutView()}</main>`;
   }
@@ -126,11 +130,12 @@ function page() {
 
 onRedraw(() => {
   render(page(), root);
-  const view = currentUser() || isPublic() ? currentView() : signInView;
+  const view = hasInvitation() ? invitationView : currentUser() || isPublic() ? currentView() : signInView;
   document.title = `${view?.title() ?? t.common.notFound} · ${siteName}`;
 });
 
 document.documentElement.lang = language;
+takeInvitation();
 await takeToken();
 await resume();
 isReady = true;
@@ -145,7 +150,7 @@ async function load(/** @type {string} */ name) {
 
 /** Opens the view for a route. When the view changes, the focus moves to the main content for screen readers. */
 async function open(/** @type {import('./route.js').Route} */ { name, query }) {
-  if (!currentUser() && !isPublic()) {
+  if (hasInvitation() || (!currentUser() && !isPublic())) {
     redraw();
     return;
   }

@@ -6,6 +6,9 @@ import { redraw } from './redraw.js';
 /**
  * @typedef {'clicks' | 'countries' | 'siteIcons' | 'linkChecks'} Feature an optional feature of the server
  *
+ * @typedef {{password: string, remember: boolean} & ({email: string} | {invitation: string})} PasswordCredentials
+ * @typedef {{secret: string} | {token: string} | PasswordCredentials} Credentials
+ *
  * @typedef {object} User
  * @property {number} number the author ID that is recorded with the user's changes
  * @property {string} name
@@ -15,6 +18,7 @@ import { redraw } from './redraw.js';
  * @property {'secret' | 'session' | 'proxy'} signedInBy an authenticating proxy also handles signing out
  * @property {string} baseUrl the start of the default domain's short URLs
  * @property {Record<Feature, boolean>} features
+ * @property {boolean} [user] whether the user has signed in with a password, and can therefore manage their account
  * @property {boolean} [cluster] whether the server is part of a cluster, which does not support every query
  */
 
@@ -71,7 +75,7 @@ export async function resume() {
 
 /**
  * Starts a session.
- * @param {{secret: string} | {token: string}} by the credential, which is an API key or the token of a sign-in link
+ * @param {Credentials} by an API key, the token of a sign-in link, or a password
  * @throws {Problem}
  */
 export async function signIn(by) {

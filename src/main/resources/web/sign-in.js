@@ -1,16 +1,15 @@
-// The sign-in page. Users sign in with an API key or with a one-time sign-in link.
+// The sign-in page. Users sign in with a password, an API key or a one-time sign-in link.
 
 import { html, nothing } from './lib/lit-html.js';
-import { Problem } from './api.js';
-import { brand, siteName } from './brand.js';
-import { redraw } from './redraw.js';
-import { hasNoAccess, signIn, currentUser } from './session.js';
+import { siteName } from './brand.js';
+import { hasNoAccess, currentUser } from './session.js';
+import { passwordOf, rememberBox, SignInForm, signInPage } from './sign-in-form.js';
 import { t } from './texts.js';
 
 const TOKEN = /^#signin=([0-9A-Za-z_-]+)$/;
 
-let error = '';
-let isBusy = false;
+const byPassword = new SignInForm();
+const byKey = new SignInForm();
 
 /**
  * Signs in with the one-time token in the URL. The token is removed first, so that it does not stay in the browser history.
@@ -23,7 +22,7 @@ export async function takeToken() {
     return false;
   }
   history.replaceState(null, '', '#/');
-  await attempt({ token }, t.session.linkUsed);
+  await byKey.attempt({ token }, t.session.linkUsed);
   return true;
 }
 
@@ -34,59 +33,47 @@ addEventListener('hashchange', async () => {
   }
 });
 
-/**
- * @param {{secret: string} | {token: string}} by
- * @param {string} refusal the error to show if the server rejects the credentials
- */
-async function attempt(by, refusal) {
-  isBusy = true;
-  error = '';
-  redraw();
-  try {
-    await signIn(by);
-  } catch (problem) {
-    const isRefused = problem instanceof Problem && [401, 422].includes(problem.status);
-    error = isRefused ? refusal : problem instanceof Problem ? problem.message : t.common.offline;
-  }
-  isBusy = false;
-  redraw();
-}
+const submitPassword = (/** @type {SubmitEvent} */ event) =>
+  byPassword.submit(event, (data) => ({ email: String(data.get('email')).trim(), ...passwordOf(data) }), t.session.wrongPassword);
 
-async function submit(/** @type {SubmitEvent} */ event) {
-  event.preventDefault();
-  const field = /** @type {HTMLInputElement} */ (document.getElementById('secret'));
-  await attempt({ secret: field.value.trim() }, t.session.invalidKey);
-  if (error) {
-    field.focus();
-  } else {
-    location.reload();
-  }
-}
+const submitKey = (/** @type {SubmitEvent} */ event) =>
+  byKey.submit(event, (data) => ({ secret: String(data.get('secret')).trim() }), t.session.invalidKey);
+
+// The email field is a text field, because type="email" rejects or rewrites internationalized addresses.
+const passwordForm = () => html`<form @submit=${submitPassword}>
+  <div class="field">
+    <label for="email">${t.session.email}</label>
+    <input id="email" name="email" inputmode="email" required autocomplete="username" autocapitalize="none" spellcheck="false" autofocus>
+  </div>
+  <div class="field">
+    <label for="password">${t.session.password}</label>
+    <input id="password" name="password" type="password" required autocomplete="current-password" aria-describedby="password-error">
+    <p id="password-error" class="error" role="alert">${byPassword.error || nothing}</p>
+  </div>
+  ${rememberBox()}
+  <button type="submit" ?disabled=${byPassword.isBusy}>${t.session.withEmail}</button>
+</form>`;
+
+const keyForm = () => html`<form @submit=${submitKey}>
+  <div class="field">
+    <label for="secret">${t.session.apiKey}</label>
+    <input id="secret" name="secret" type="password" required autocomplete="section-key current-password" spellcheck="false"
+      maxlength="512" aria-describedby="error">
+    <p id="error" class="error" role="alert">${byKey.error || (hasNoAccess() ? t.session.noAccess : nothing)}</p>
+  </div>
+  <button type="submit" class="quiet" ?disabled=${byKey.isBusy}>${t.session.withKey}</button>
+</form>`;
+
+const help = () => html`<section class="help">
+  <h2>${t.session.helpTitle}</h2>
+  <ul>
+    <li>${t.session.helpUser}</li>
+    <li>${t.session.helpFile} <code>admin-secret</code>.</li>
+    <li>${t.session.helpCommand} <code>goto signin</code></li>
+  </ul>
+</section>`;
 
 export const signInView = {
   title: () => t.session.signIn,
-  render: () => html`<main id="main" class="sign-in">
-    <p class="brand">${brand()}</p>
-    <div class="card">
-      <h1>${t.session.title(siteName)}</h1>
-      <p class="hint">${t.session.server(location.host)}</p>
-      <form @submit=${submit}>
-        <div class="field">
-          <label for="secret">${t.session.apiKey}</label>
-          <input id="secret" name="secret" type="password" required autocomplete="current-password" spellcheck="false"
-            maxlength="512" autofocus aria-describedby="error">
-          <p id="error" class="error" role="alert">${error || (hasNoAccess() ? t.session.noAccess : nothing)}</p>
-        </div>
-        <button type="submit" ?disabled=${isBusy}>${t.session.signIn}</button>
-      </form>
-    </div>
-    <section class="help">
-      <h2>${t.session.helpTitle}</h2>
-      <ul>
-        <li>${t.session.helpUser}</li>
-        <li>${t.session.helpFile} <code>admin-secret</code>.</li>
-        <li>${t.session.helpCommand} <code>goto signin</code></li>
-      </ul>
-    </section>
-  </main>`,
+  render: () => signInPage(t.session.title(siteName), html`${passwordForm()}${keyForm()}`, help()),
 };

@@ -21,7 +21,7 @@
  * @property {string[]} [ruleIds] the IDs of the rules in statistics; absent if there are no rules
  * @property {boolean} hasPassword
  * @property {number} version
- * @property {number | null} author the number of an API key
+ * @property {number | null} author the number of a user or an API key
  * @property {string} createdAt
  * @property {string} changedAt
  * @property {'active' | 'disabled' | 'scheduled' | 'expired' | 'binned' | 'used-up' | 'moved'} state
@@ -52,6 +52,21 @@
  * @property {'device' | 'browser' | 'language' | 'preferredLanguage' | 'country' | 'address' | 'query' | 'date' | 'share'} type
  * @property {string | null} value
  * @property {string} [name] the name of a query parameter
+ *
+ * @typedef {object} Account a user
+ * @property {number} number
+ * @property {string} name
+ * @property {string} email
+ * @property {'viewer' | 'editor' | 'admin'} role
+ * @property {boolean} disabled
+ * @property {boolean} hasPassword
+ * @property {string | null} lastSignInAt
+ * @property {string | null} invitationExpiresAt
+ * @property {PersonalKey[]} keys
+ *
+ * @typedef {Account & {invitationUrl: string, invitationExpiresAt: string}} InvitedAccount
+ *
+ * @typedef {import('./api-keys.js').Permissions & {id: string, name: string, lastUsedAt: string | null}} PersonalKey
  *
  * @typedef {object} Job a background job on the server
  * @property {number} id

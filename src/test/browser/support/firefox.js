@@ -139,7 +139,7 @@ async function signIn(/** @type {Page} */ page, /** @type {Goto} */ server) {
   await page.goto(`${server.url}/-/`);
   await page.waitForSelector('header nav, .sign-in');
   if (await page.$('.sign-in')) {
-    await page.locator('.sign-in input[type=password]').fill(server.secret);
+    await page.locator('#secret').fill(server.secret);
     await page.keyboard.press('Enter');
     await page.waitForSelector('header nav');
   }

@@ -5,11 +5,11 @@ import { repeat } from '../lib/directives/repeat.js';
 import { callJson, get, path, Problem } from '../api.js';
 import { moment, relative } from '../format.js';
 import { redraw } from '../redraw.js';
-import { allApiKeys, authorName } from '../api-keys.js';
 import { may } from '../session.js';
 import { failed, loading } from '../states.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../toasts.js';
+import { authorLabel, loadAuthors } from './authors.js';
 import { changesOf } from './changes.js';
 
 /**
@@ -58,7 +58,10 @@ async function find(code, domain) {
 
 async function load(/** @type {Link} */ { shortCode, domain }) {
   const now = requested;
-  const [found] = await Promise.allSettled([find(shortCode, domain), may('admin') && allApiKeys.load()]);
+  const [found] = await Promise.allSettled([find(shortCode, domain)]);
+  if (found.status === 'fulfilled') {
+    await loadAuthors(found.value.versions.map(({ author }) => author));
+  }
   if (now !== requested) {
     return;
   }
@@ -147,7 +150,7 @@ function versionRow(version, before, link, restored) {
       <strong>${t.history.version(number)}</strong>
       ${number === link.version ? html`<span class="badge good">${t.history.current}</span>` : nothing}
       <span class="soft"><time datetime=${changedAt} title=${moment(changedAt)}>${relative(changedAt)}</time>
-        ${author === null ? t.history.anonymous : t.history.by(authorName(author) ?? t.history.apiKey(author))}</span>
+        ${author === null ? t.history.anonymous : t.history.by(authorLabel(author))}</span>
       ${canRestore
         ? html`<button type="button" class="quiet" aria-label=${t.history.restoreVersion(number)}
             @click=${() => restore(link, number, restored).catch(toastError)}>${t.common.restore}</button>`

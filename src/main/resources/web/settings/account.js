@@ -1,10 +1,12 @@
-// The account page: the signed-in user, their permissions and their sessions.
+// The account page: the signed-in user, their permissions, their credentials and their sessions.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { initial } from '../labels.js';
 import { currentUser } from '../session.js';
 import { t } from '../texts.js';
 import { facts, item, listCard } from './cards.js';
+import { credentials, forgetCreatedKey, ownAccount } from './credentials.js';
+import { firstUserOffer, updateFirstUserOffer } from './first-user.js';
 import { limitsOf, scopeBadges } from './permissions.js';
 import { loadSessions, refreshSessions, sessions } from './sessions.js';
 
@@ -18,10 +20,22 @@ const profile = (/** @type {import('../session.js').User} */ me) =>
 /** @type {import('./view.js').Part} */
 export const accountPart = {
   icon: 'user',
-  show: () => void loadSessions(),
-  refresh: refreshSessions,
+  show() {
+    void loadSessions();
+    updateFirstUserOffer();
+    if (currentUser()?.user) {
+      void ownAccount.load();
+    }
+  },
+  refresh() {
+    refreshSessions();
+    if (currentUser()?.user) {
+      ownAccount.refresh();
+    }
+  },
+  leave: forgetCreatedKey,
   render() {
     const me = currentUser();
-    return html`${me ? listCard([profile(me)]) : nothing}${sessions()}`;
+    return html`${me ? listCard([profile(me)]) : nothing}${me?.user ? credentials() : firstUserOffer()}${sessions()}`;
   },
 };

@@ -6,7 +6,7 @@ import { callJson, path } from '../api.js';
 import { allApiKeys } from '../api-keys.js';
 import { confirm } from '../dialogs.js';
 import { focusOn } from '../focus.js';
-import { moment, relative } from '../format.js';
+import { moment } from '../format.js';
 import { initial } from '../labels.js';
 import { currentUser } from '../session.js';
 import { t } from '../texts.js';
@@ -14,7 +14,7 @@ import { toastError, toast } from '../toasts.js';
 import { addButton, facts, item, listCard } from './cards.js';
 import { createdApiKey } from './created-api-key.js';
 import { askForApiKey } from './new-api-key.js';
-import { limitsOf, scopeBadges } from './permissions.js';
+import { lastUse, limitsOf, scopeBadges } from './permissions.js';
 
 /**
  * @typedef {import('../api-keys.js').ApiKey} ApiKey
@@ -60,12 +60,11 @@ async function revoke(/** @type {ApiKey} */ key) {
 
 function row(/** @type {ApiKey} */ key) {
   const texts = t.settings.apiKeys;
-  const used = key.lastUsedAt ? html`<span title=${moment(key.lastUsedAt)}>${texts.used(relative(key.lastUsedAt))}</span>` : texts.neverUsed;
   return item({
     picture: initial(key.name),
     title: html`<strong><bdi>${key.name}</bdi></strong>
       ${isOwn(key) ? html`<span class="badge good">${texts.own}</span>` : nothing} ${scopeBadges(key)}`,
-    details: facts(used, ...limitsOf(key)),
+    details: facts(lastUse(key), ...limitsOf(key)),
     actions: html`<button type="button" class="quiet" aria-label=${texts.revokeOne(key.name)} @click=${() => revoke(key)}>${texts.revoke}</button>`,
   });
 }

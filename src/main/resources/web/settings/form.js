@@ -128,16 +128,17 @@ export class Form {
    * @param {string} [more.placeholder]
    * @param {string} [more.type]
    * @param {string} [more.keyboard] the inputmode
+   * @param {string} [more.autocomplete]
    * @param {string | null | undefined} [more.value] the initial value
    * @param {boolean} [more.isRequired]
    * @param {number} [more.maxLength]
    */
-  input(name, label, { hint, placeholder, type = 'text', keyboard, value, isRequired = false, maxLength } = {}) {
+  input(name, label, { hint, placeholder, type = 'text', keyboard, autocomplete = 'off', value, isRequired = false, maxLength } = {}) {
     return html`<div class="field">
       <label for=${name}>${label}</label>
       <input id=${name} name=${name} type=${type} value=${value ?? ''} placeholder=${placeholder ?? nothing} ?required=${isRequired}
         inputmode=${keyboard ?? nothing} maxlength=${maxLength ?? nothing} min=${type === 'number' ? 1 : nothing}
-        autocomplete="off" spellcheck="false" autocapitalize="none"
+        autocomplete=${autocomplete} spellcheck="false" autocapitalize="none"
         aria-invalid=${name in this.errors ? 'true' : nothing} aria-describedby="${name}-error ${name}-hint">
       ${this.notes(name, hint)}
     </div>`;

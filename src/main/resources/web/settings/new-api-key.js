@@ -1,9 +1,10 @@
-// The form for a new API key: its name, scopes and restrictions.
+// The forms for a new API key: its name, scopes and restrictions.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { callJson } from '../api.js';
 import { allDomains, domainName } from '../domains.js';
 import { redraw } from '../redraw.js';
+import { may } from '../session.js';
 import { tagField } from '../tag-field.js';
 import { t } from '../texts.js';
 import { checkbox, Form, textOf } from './form.js';
@@ -24,19 +25,21 @@ function endOf(/** @type {string} */ date) {
   return time.toISOString();
 }
 
+function commonFields(/** @type {FormData} */ data) {
+  const expires = textOf(data, 'expiresAt');
+  return { name: textOf(data, 'name'), scopes: data.getAll('scopes'), expiresAt: expires ? endOf(expires) : null };
+}
+
 /** @returns {Promise<{name: string, secret: string}>} */
 function create(/** @type {FormData} */ data) {
   const chosen = data.getAll('domains');
   const quota = textOf(data, 'creationsPerHour');
-  const expires = textOf(data, 'expiresAt');
   return callJson('POST', 'secrets', {
     body: {
-      name: textOf(data, 'name'),
-      scopes: data.getAll('scopes'),
+      ...commonFields(data),
       domains: chosen.length > 0 ? chosen : null,
       tags: isAdmin ? [] : tags,
       creationsPerHour: quota ? Number(quota) : null,
-      expiresAt: expires ? endOf(expires) : null,
     },
   });
 }
@@ -57,7 +60,7 @@ function keepTags(/** @type {string[]} */ now) {
 const scopes = (/** @type {Form} */ form) => html`<fieldset aria-describedby="scopes-error" @change=${chooseScope}>
   <legend>${t.settings.newApiKey.scopes}</legend>
   <div class="field-grid">
-    ${SCOPES.map((scope) =>
+    ${SCOPES.filter(may).map((scope) =>
       checkbox('scopes', t.settings.scopes[scope], {
         value: scope,
         hint: t.settings.scopeHints[scope],
@@ -104,4 +107,22 @@ export function askForApiKey() {
     </fieldset>
     ${form.input('expiresAt', texts.expires, { hint: texts.expiresHint, type: 'date' })}`;
   return Form.open({ title: t.settings.apiKeys.new, action: texts.create, fields, send: create });
+}
+
+/**
+ * Shows the form for a personal API key, which has no restrictions other than its scopes.
+ *
+ * @returns {Promise<{name: string, secret: string} | null>} null if the user cancels
+ */
+export function askForPersonalKey() {
+  const texts = t.settings.newApiKey;
+  isAdmin = false;
+  return Form.open({
+    title: t.settings.apiKeys.new,
+    action: texts.create,
+    fields: (form) => html`${form.input('name', texts.name, { hint: texts.personalNameHint, isRequired: true, maxLength: 100 })}
+      ${scopes(form)}
+      ${form.input('expiresAt', texts.expires, { hint: texts.expiresHint, type: 'date' })}`,
+    send: (data) => callJson('POST', 'account/keys', { body: commonFields(data) }),
+  });
 }

@@ -1,8 +1,8 @@
-// Describes the scopes and restrictions of an API key.
+// Describes the scopes, restrictions and last use of an API key.
 
 import { html } from '../lib/lit-html.js';
 import { domainName } from '../domains.js';
-import { anyOf, day, number } from '../format.js';
+import { anyOf, day, moment, number, relative } from '../format.js';
 import { t } from '../texts.js';
 
 /** @typedef {import('../api-keys.js').Permissions} Permissions */
@@ -26,6 +26,9 @@ export function limitsOf(/** @type {Permissions} */ { domains, tags, creationsPe
     expiresAt ? end(expiresAt) : '',
   ].filter((limit) => limit);
 }
+
+export const lastUse = (/** @type {{lastUsedAt: string | null}} */ { lastUsedAt }) =>
+  lastUsedAt ? html`<span title=${moment(lastUsedAt)}>${t.settings.apiKeys.used(relative(lastUsedAt))}</span>` : t.settings.apiKeys.neverUsed;
 
 export const scopeBadges = (/** @type {Permissions} */ { scopes }) =>
   scopes.map((scope) => html`<span class="badge">${t.settings.scopes[scope]}</span> `);

@@ -16,8 +16,8 @@ import { card, facts, item, items } from './cards.js';
 /**
  * @typedef {object} Session
  * @property {string} id
- * @property {number} number the number of the session's API key
- * @property {string} name the name of that API key
+ * @property {number} number the number of the session's user or API key
+ * @property {string} name the name of that user or API key
  * @property {string} createdAt
  * @property {string} lastUsedAt
  * @property {string} browser the browser ID as in statistics, or '' if it is unknown

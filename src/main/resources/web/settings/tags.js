@@ -92,7 +92,7 @@ function list(/** @type {Found} */ { tags: found, next, wanted }) {
   }
   return html`${found.length < SEARCHED && !wanted
       ? nothing
-      : html`<div class="tag-search">
+      : html`<div class="list-search">
           <input type="search" aria-label=${texts.search} placeholder=${texts.search} .value=${search} @input=${filter}
             autocomplete="off" spellcheck="false">
           <span class="soft" role="status">${wanted && !next ? many(found.length, texts.found) : nothing}</span>

@@ -15,6 +15,7 @@ import { serverInfo } from './server-info.js';
 import { serverPart } from './server.js';
 import { sharesPart } from './shares.js';
 import { tagsPart } from './tags.js';
+import { usersPart } from './users.js';
 import { utmTemplatesPart } from './utm-templates.js';
 
 /**
@@ -35,6 +36,7 @@ const PARTS = {
   tags: tagsPart,
   utm: utmTemplatesPart,
   shares: sharesPart,
+  users: usersPart,
   secrets: apiKeysPart,
   server: serverPart,
   jobs: jobsPart,

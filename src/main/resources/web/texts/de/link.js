@@ -305,7 +305,7 @@ export const link = {
   history: {
     truncated: 'Der Verlauf ist zu groß für die Anzeige. Ältere Versionen sind nicht aufgeführt.',
     anonymous: 'anonym',
-    apiKey: (number) => `API-Schlüssel ${number}`,
+    unknownAuthor: (number) => `Benutzer oder API-Schlüssel ${number}`,
     by: (name) => `von ${name}`,
     current: 'Aktuell',
     code: (code) => `Kurzcode in ${code} geändert`,

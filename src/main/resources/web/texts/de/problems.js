@@ -21,6 +21,11 @@ export const TYPES = {
   'domain-in-use': 'Die Domain hat noch Links. Löschen Sie diese zuerst endgültig, auch die im Papierkorb.',
   'tag-taken': 'Es gibt bereits einen Tag mit diesem Namen.',
   'too-many-secrets': 'Die Höchstzahl an API-Schlüsseln ist erreicht. Widerrufen Sie zuerst einen Schlüssel.',
+  'email-taken': 'Ein anderer Benutzer hat bereits diese E-Mail-Adresse.',
+  'user-disabled': 'Der Benutzer ist deaktiviert. Aktivieren Sie ihn zuerst.',
+  'too-many-users':
+    'Es ist kein Platz für weitere Benutzer, Sitzungen oder persönliche API-Schlüssel. Ein Administrator muss nicht mehr benötigte Benutzer löschen.',
+  'too-many-attempts': 'Es wurden zu viele falsche Passwörter eingegeben. Versuchen Sie es in einer Minute noch einmal.',
   'no-room': 'Es ist kein Platz für weitere Freigaben und UTM-Vorlagen. Löschen Sie zuerst nicht mehr benötigte.',
   'retry-in-hand': `Dieselbe Anfrage wird noch bearbeitet. ${RETRY}`,
   'retry-gone': 'Der Link aus der ursprünglichen Anfrage wurde inzwischen gelöscht.',
@@ -75,6 +80,7 @@ export const CODES = {
 const URL_TEXT = 'Die URL ist ungültig oder auf diesem Server nicht erlaubt. Erwartet wird eine URL wie https://example.com/seite.';
 const TEXT = 'Der Text ist zu lang oder enthält unzulässige Zeichen.';
 const POSITIVE = 'Geben Sie eine ganze Zahl ab 1 ein, oder lassen Sie das Feld leer.';
+const PASSWORD = 'Das Passwort muss 12 bis 256 Zeichen lang sein.';
 const PERIOD = 'Der Zeitraum ist ungültig. Der Beginn muss vor dem Ende liegen.';
 
 /**
@@ -111,6 +117,11 @@ const FIELDS = {
   domains: 'Eine der Domains existiert nicht, oder es sind zu viele.',
   creationsPerHour: 'Diese Anzahl ist zu klein oder zu groß. Lassen Sie das Feld leer, wenn kein Limit gelten soll.',
   expiresAt: 'Das Datum muss in der Zukunft und vor dem Jahr 10000 liegen.',
+  email: 'Geben Sie eine E-Mail-Adresse ein, etwa ada@example.org.',
+  currentPassword: 'Das Passwort ist falsch.',
+  newPassword: PASSWORD,
+  'session.password': PASSWORD,
+  'account.scopes': 'Wählen Sie mindestens eine Berechtigung, die Ihre Rolle erlaubt.',
   from: PERIOD,
   to: PERIOD,
   interval: 'Für diesen Zeitraum ist das Intervall zu klein.',

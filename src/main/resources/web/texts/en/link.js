@@ -298,7 +298,7 @@ export const link = {
   history: {
     truncated: 'The history is too large to show in full. Older versions are not listed.',
     anonymous: 'anonymously',
-    apiKey: (/** @type {number} */ number) => `API key ${number}`,
+    unknownAuthor: (/** @type {number} */ number) => `user or API key ${number}`,
     by: (/** @type {string} */ name) => `by ${name}`,
     current: 'Current',
     code: (/** @type {string} */ code) => `Short code changed to ${code}`,

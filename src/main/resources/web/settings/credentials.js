@@ -1,0 +1,78 @@
+// The password and the personal API keys of a user who has signed in with a password.
+
+import { html, nothing } from '../lib/lit-html.js';
+import { callJson, get } from '../api.js';
+import { focusOn } from '../focus.js';
+import { Remote } from '../remote.js';
+import { PASSWORD_LENGTH } from '../sign-in-form.js';
+import { t } from '../texts.js';
+import { toast } from '../toasts.js';
+import { addButton, card } from './cards.js';
+import { createdApiKey } from './created-api-key.js';
+import { Form } from './form.js';
+import { askForPersonalKey } from './new-api-key.js';
+import { personalKeys } from './personal-keys.js';
+import { loadSessions } from './sessions.js';
+
+/** @typedef {import('../types.js').Account} Account */
+
+/** @type {Remote<Account>} */
+export const ownAccount = new Remote(() => get('account'));
+
+/** @type {{name: string, secret: string} | null} the key that was just created, with its value */
+let created = null;
+
+export function forgetCreatedKey() {
+  created = null;
+}
+
+async function changePassword(/** @type {Account} */ { email }) {
+  const texts = t.settings.account;
+  const isChanged = await Form.open({
+    title: texts.changePassword,
+    action: t.common.save,
+    // The hidden field tells password managers which entry to update.
+    fields: (form) => html`<input hidden autocomplete="username" value=${email}>
+      ${form.input('currentPassword', texts.currentPassword, { type: 'password', autocomplete: 'current-password', isRequired: true })}
+      ${form.input('newPassword', t.session.newPassword, {
+        type: 'password',
+        autocomplete: 'new-password',
+        hint: t.session.passwordHint(PASSWORD_LENGTH),
+        isRequired: true,
+      })}`,
+    async send(data) {
+      await callJson('POST', 'account/password', { body: Object.fromEntries(data) });
+      return true;
+    },
+  });
+  if (isChanged) {
+    toast(texts.passwordChanged);
+    await loadSessions();
+  }
+}
+
+async function createKey() {
+  const key = await askForPersonalKey();
+  if (key) {
+    created = key;
+    void ownAccount.load();
+    focusOn('#created-key');
+  }
+}
+
+function closeCreatedKey() {
+  forgetCreatedKey();
+  focusOn('#add-item');
+}
+
+function cards(/** @type {Account} */ account) {
+  const texts = t.settings.account;
+  const change = html`<button type="button" class="quiet" @click=${() => changePassword(account)}>${texts.changePassword}</button>`;
+  return html`${card({ id: 'own-password', title: t.session.password, about: texts.passwordAbout(account.email), action: change })}
+    ${card(
+      { id: 'own-keys', title: texts.keys, about: texts.keysAbout, action: addButton(t.settings.apiKeys.new, createKey) },
+      personalKeys(account.keys, 'account', () => ownAccount.load()),
+    )}`;
+}
+
+export const credentials = () => html`${created ? createdApiKey(created, closeCreatedKey) : nothing}${ownAccount.show(cards)}`;

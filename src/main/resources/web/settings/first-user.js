@@ -1,0 +1,45 @@
+// Offers an account to an administrator who has signed in with an API key, as long as the server has no users.
+
+import { html, nothing } from '../lib/lit-html.js';
+import { get } from '../api.js';
+import { focusOn } from '../focus.js';
+import { Remote } from '../remote.js';
+import { currentUser, may } from '../session.js';
+import { t } from '../texts.js';
+import { card } from './cards.js';
+import { createFirstAdmin } from './user-form.js';
+
+const DISMISSED = 'goto-first-user-dismissed';
+
+const hasNoUsers = new Remote(async () => (await get('users', { limit: 1 })).users.length === 0);
+
+const isWanted = () => may('admin') && !currentUser()?.user && currentUser()?.signedInBy !== 'proxy' && !localStorage.getItem(DISMISSED);
+
+export function updateFirstUserOffer() {
+  if (isWanted()) {
+    hasNoUsers.refresh();
+  }
+}
+
+async function accept() {
+  const invited = await createFirstAdmin();
+  if (invited) {
+    // The link's host is the server's public one, which may not be the one in this browser.
+    location.hash = new URL(invited.invitationUrl).hash;
+  }
+}
+
+function dismiss() {
+  localStorage.setItem(DISMISSED, 'true');
+  focusOn('#part');
+}
+
+export function firstUserOffer() {
+  if (!hasNoUsers.value || !isWanted()) {
+    return nothing;
+  }
+  const texts = t.settings.firstUser;
+  const action = html`<button type="button" @click=${accept}>${texts.accept}</button>
+    <button type="button" class="quiet" @click=${dismiss}>${texts.dismiss}</button>`;
+  return card({ id: 'first-user', title: texts.title, about: texts.about, action });
+}

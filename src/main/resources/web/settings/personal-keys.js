@@ -1,0 +1,43 @@
+// The list of a user's personal API keys, for the user and for administrators.
+
+import { html } from '../lib/lit-html.js';
+import { callJson, path } from '../api.js';
+import { confirm } from '../dialogs.js';
+import { focusOn } from '../focus.js';
+import { t } from '../texts.js';
+import { toastError, toast } from '../toasts.js';
+import { facts, item, items } from './cards.js';
+import { lastUse, limitsOf, scopeBadges } from './permissions.js';
+
+/** @typedef {import('../types.js').PersonalKey} PersonalKey */
+
+/**
+ * @param {PersonalKey[]} keys
+ * @param {string} owner the API path of the keys' user
+ * @param {() => Promise<void>} reload called after a key was revoked
+ */
+export function personalKeys(keys, owner, reload) {
+  const texts = t.settings.apiKeys;
+
+  async function revoke(/** @type {PersonalKey} */ { id, name }) {
+    if (!(await confirm(texts.revokeTitle(name), texts.revokeText, texts.revoke))) {
+      return;
+    }
+    try {
+      await callJson('DELETE', owner + path`/keys/${id}`);
+      toast(texts.revoked(name));
+    } catch (error) {
+      toastError(error);
+    }
+    await reload();
+    focusOn('#part');
+  }
+
+  const row = (/** @type {PersonalKey} */ key) =>
+    item({
+      title: html`<strong><bdi>${key.name}</bdi></strong> ${scopeBadges(key)}`,
+      details: facts(lastUse(key), ...limitsOf(key)),
+      actions: html`<button type="button" class="quiet" aria-label=${texts.revokeOne(key.name)} @click=${() => revoke(key)}>${texts.revoke}</button>`,
+    });
+  return items(keys.map(row));
+}

@@ -1,0 +1,202 @@
+// The list of users, where administrators invite and manage them.
+
+import { html, nothing } from '../lib/lit-html.js';
+import { repeat } from '../lib/directives/repeat.js';
+import { callJson, get, path } from '../api.js';
+import { confirm } from '../dialogs.js';
+import { focusOn } from '../focus.js';
+import { moment, relative } from '../format.js';
+import { initial } from '../labels.js';
+import { SEPARATOR } from '../menu.js';
+import { Remote } from '../remote.js';
+import { currentUser, resume } from '../session.js';
+import { t } from '../texts.js';
+import { toastError, toast } from '../toasts.js';
+import { addButton, emptyCard, facts, item, listCard, rowMenu } from './cards.js';
+import { firstUserOffer, updateFirstUserOffer } from './first-user.js';
+import { personalKeys } from './personal-keys.js';
+import { shownOnce } from './shown-once.js';
+import { editUser, inviteUser } from './user-form.js';
+
+/**
+ * @typedef {import('../types.js').Account} Account
+ * @typedef {import('../types.js').InvitedAccount} InvitedAccount
+ * @typedef {{users: Account[], next: string | null, wanted: string, trail: string[]}} Page
+ */
+
+const PAGE_SIZE = 50;
+
+let search = '';
+
+/** The cursors that lead from the first page to the current one. @type {string[]} */
+let cursors = [];
+
+/** @type {InvitedAccount | null} the user whose link was just created */
+let invited = null;
+
+/** @type {Remote<Page>} */
+const page = new Remote(async () => {
+  const [wanted, trail] = [search.trim(), cursors];
+  return { ...(await get('users', { search: wanted, cursor: trail.at(-1), limit: PAGE_SIZE })), wanted, trail };
+});
+
+const pathOf = (/** @type {Account} */ { number }) => path`users/${number}`;
+
+const isOwn = (/** @type {Account} */ { number }) => number === currentUser()?.number;
+
+async function reload() {
+  updateFirstUserOffer();
+  await page.load();
+}
+
+function showLink(/** @type {InvitedAccount | null} */ user) {
+  if (user) {
+    invited = user;
+    void reload();
+    focusOn('#invitation');
+  }
+}
+
+function forgetLink() {
+  invited = null;
+  focusOn('#add-item');
+}
+
+const invite = async () => showLink(await inviteUser());
+
+const createLink = (/** @type {Account} */ user) => callJson('POST', `${pathOf(user)}/invitation`).then(showLink, toastError);
+
+async function edit(/** @type {Account} */ user) {
+  const edited = await editUser(user);
+  if (edited) {
+    toast(t.settings.users.saved(edited.name));
+    await (isOwn(user) ? Promise.all([resume(), reload()]) : reload());
+    focusOn('#part');
+  }
+}
+
+/**
+ * Reports the result of a request that enables, disables or deletes a user.
+ *
+ * @param {Account} user
+ * @param {Promise<unknown>} request
+ * @param {string} success
+ */
+async function changeAccess(user, request, success) {
+  try {
+    await request;
+    toast(success);
+    if (invited?.number === user.number) {
+      invited = null; // The link no longer works.
+    }
+  } catch (error) {
+    toastError(error);
+  }
+  await reload();
+  focusOn('#part');
+}
+
+const warn = (/** @type {Account} */ user, /** @type {string} */ text) => (isOwn(user) ? `${t.settings.users.ownWarning} ${text}` : text);
+
+const enable = (/** @type {Account} */ user) =>
+  changeAccess(user, callJson('PATCH', pathOf(user), { body: { disabled: false } }), t.settings.users.enabled(user.name));
+
+async function disable(/** @type {Account} */ user) {
+  const texts = t.settings.users;
+  if (await confirm(texts.disableTitle(user.name), warn(user, texts.disableText), texts.disable)) {
+    await changeAccess(user, callJson('PATCH', pathOf(user), { body: { disabled: true } }), texts.disabled(user.name));
+  }
+}
+
+async function remove(/** @type {Account} */ user) {
+  const texts = t.settings.users;
+  if (await confirm(texts.deleteTitle(user.name), warn(user, texts.deleteText), t.common.delete)) {
+    await changeAccess(user, callJson('DELETE', pathOf(user)), texts.deleted(user.name));
+  }
+}
+
+function status(/** @type {Account} */ { disabled, hasPassword, invitationExpiresAt }) {
+  const texts = t.settings.users;
+  if (disabled) {
+    return html`<span class="badge bad">${texts.states.disabled}</span>`;
+  }
+  const isInvited = invitationExpiresAt && Date.parse(invitationExpiresAt) > Date.now();
+  return hasPassword ? nothing : html`<span class="badge warning">${isInvited ? texts.states.invited : texts.states.expired}</span>`;
+}
+
+const keysOf = (/** @type {Account} */ user) =>
+  user.keys.length > 0
+    ? html`<details><summary>${t.settings.users.keys(user.keys.length)}</summary>${personalKeys(user.keys, pathOf(user), reload)}</details>`
+    : nothing;
+
+function row(/** @type {Account} */ user) {
+  const texts = t.settings.users;
+  return item({
+    picture: initial(user.name),
+    title: html`<strong><bdi>${user.name}</bdi></strong> ${isOwn(user) ? html`<span class="badge good">${texts.own}</span>` : nothing}
+      <span class="badge">${t.settings.roles[user.role]}</span> ${status(user)}`,
+    details: html`${facts(html`<bdi>${user.email}</bdi>`, user.lastSignInAt && texts.lastSignIn(relative(user.lastSignInAt)))}${keysOf(user)}`,
+    actions: rowMenu(user.number, user.name, () => [
+      { label: t.common.edit, icon: 'edit', run: () => edit(user) },
+      !user.disabled && { label: user.hasPassword ? texts.resetPassword : texts.inviteAgain, icon: 'lock', run: () => createLink(user) },
+      user.disabled ? { label: texts.enable, icon: 'check', run: () => enable(user) } : { label: texts.disable, icon: 'off', run: () => disable(user) },
+      SEPARATOR,
+      { label: t.common.delete, icon: 'bin', isDestructive: true, run: () => remove(user) },
+    ]),
+  });
+}
+
+function filter(/** @type {Event} */ event) {
+  search = /** @type {HTMLInputElement} */ (event.target).value;
+  cursors = [];
+  void page.load();
+}
+
+async function turnTo(/** @type {string[]} */ trail) {
+  cursors = trail;
+  await page.load();
+  focusOn('#part');
+}
+
+const pager = (/** @type {Page} */ { next, trail }) => html`<div class="actions">
+  <button type="button" class="quiet" ?disabled=${trail.length === 0} @click=${() => turnTo(trail.slice(0, -1))}>${t.settings.users.previous}</button>
+  <button type="button" class="quiet" ?disabled=${!next} @click=${() => next && turnTo([...trail, next])}>${t.settings.users.next}</button>
+</div>`;
+
+function list(/** @type {Page} */ found) {
+  const texts = t.settings.users;
+  const { users, next, wanted, trail } = found;
+  if (users.length === 0 && !wanted && trail.length === 0) {
+    return emptyCard('user', texts.none, html`<p>${texts.noneText}</p>`);
+  }
+  return html`<div class="list-search">
+      <input type="search" aria-label=${texts.search} placeholder=${texts.search} .value=${search} @input=${filter}
+        autocomplete="off" spellcheck="false">
+      <span class="soft" role="status">${users.length === 0 ? texts.notFound : nothing}</span>
+    </div>
+    ${users.length > 0 ? listCard([repeat(users, ({ number }) => number, row)]) : nothing}
+    ${next || trail.length > 0 ? pager(found) : nothing}`;
+}
+
+function linkCard(/** @type {InvitedAccount} */ { name, hasPassword, invitationUrl, invitationExpiresAt }) {
+  const texts = t.settings.userLink;
+  const label = hasPassword ? texts.reset : texts.invitation;
+  const warning = html`<strong>${texts.once}</strong> ${texts.send}`;
+  const hint = texts.validUntil(moment(invitationExpiresAt));
+  return shownOnce({ id: 'invitation', title: texts.title(name), label, value: invitationUrl, warning, hint }, forgetLink);
+}
+
+/** @type {import('./view.js').Part} */
+export const usersPart = {
+  icon: 'user',
+  scope: 'admin',
+  show: () => void reload(),
+  refresh: () => page.refresh(),
+  leave() {
+    search = '';
+    cursors = [];
+    invited = null;
+  },
+  action: () => addButton(t.settings.users.invite, invite),
+  render: () => html`${invited ? linkCard(invited) : firstUserOffer()}${page.show(list)}`,
+};
