@@ -66,8 +66,18 @@ class PasswordSignInTest {
   }
 
   @Test
-  void usingAResetLinkEndsAllSessionsAndTheOldPassword() throws IOException {
+  void anInvitationEndsWhenTheEmailAddressIsCorrected() throws IOException {
+    Reply mistyped = accounts.invite("adda@example.org", "editor");
+
+    accounts.admin().patch(TestAccounts.path(mistyped), "{'email': '%s'}".formatted(ADA));
+
+    assertThat(accounts.accept(mistyped, PASSWORD).status()).isEqualTo(401);
+  }
+
+  @Test
+  void usingAResetLinkEndsAllSessionsAndKeysAndTheOldPassword() throws IOException {
     Caller ada = accounts.join(ADA, "editor");
+    Caller key = accounts.withKey(ada.createKey("read"));
     Reply reset = accounts.admin().post(ada.user() + "/invitation", "");
     Caller remembered = accounts.withSession(accounts.staySignedIn(ADA));
     assertThat(ada.isAuthenticated()).isTrue();
@@ -75,6 +85,7 @@ class PasswordSignInTest {
     Caller renewed = accounts.withSession(accounts.accept(reset, "another password"));
 
     assertThat(renewed.isAuthenticated()).isTrue();
+    assertThat(key.isAuthenticated()).isFalse();
     assertThat(ada.isAuthenticated()).isFalse();
     assertThat(remembered.isAuthenticated()).isFalse();
     assertThat(accounts.signIn(ADA, PASSWORD).status()).isEqualTo(401);
