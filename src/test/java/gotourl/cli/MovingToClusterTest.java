@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.CredentialLimits;
+import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
+import gotourl.access.PackedUser;
 import gotourl.access.Scope;
 import gotourl.access.Secret.SecretHash;
 import gotourl.console.ExitCode;
@@ -30,6 +32,7 @@ import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.support.CassandraKeyspaces;
 import gotourl.support.RandomLinkContent;
+import gotourl.support.TestUsers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -153,6 +156,8 @@ class MovingToClusterTest {
       done(store.credentials().add(made, SecretHash.ofText("secret of " + name)));
     }
     done(store.credentials().revoke(2));
+    int user = ((CredentialStore.Claimed) done(store.credentials().claimNumber())).number();
+    done(store.credentials().users().put(PackedUser.of(TestUsers.user(user, "ada@example.org"))));
     for (int i = 0; i < LINKS; i++) {
       Key key = i % 5 == 0 ? key(other, "d" + i) : key("c" + i);
       saved(store.add(key, RandomLinkContent.of(random, "https://example.org/" + i)));

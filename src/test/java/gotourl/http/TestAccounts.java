@@ -182,8 +182,8 @@ final class TestAccounts implements AutoCloseable {
   }
 
   Reply accept(Reply invited, String password) throws IOException {
-    String body = "{'invitation': '%s', 'password': '%s'}";
-    return anonymous().post("session", body.formatted(invitation(invited), password));
+    String body = "{'invitation': '%s', 'password': '%s'}".formatted(invitation(invited), password);
+    return anonymous().post("session", body);
   }
 
   /** Creates a user with {@link #PASSWORD}, and returns their signed-in browser. */
