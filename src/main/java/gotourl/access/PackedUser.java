@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -123,7 +124,7 @@ public final class PackedUser {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof PackedUser user && Arrays.equals(bytes, user.bytes);
+    return other instanceof PackedUser user && MessageDigest.isEqual(bytes, user.bytes);
   }
 
   @Override

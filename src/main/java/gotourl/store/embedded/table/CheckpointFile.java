@@ -25,9 +25,9 @@ public final class CheckpointFile implements AutoCloseable {
   public static final String TEMPORARY_SUFFIX = ".tmp";
 
   /** The magic number. Its last byte is the format version, and other versions are ignored. */
-  public static final long MAGIC = 0x474F544F_43484B06L;
+  public static final long MAGIC = 0x474F544F_43484B07L;
 
-  /** The magic of checkpoints from before documents existed. Their layout is the same. */
+  /** The magic of checkpoints from before documents and users existed. Their layout is the same. */
   private static final long PREVIOUS_MAGIC = 0x474F544F_43484B05L;
 
   static final int TRAILER_BYTES = 16;
