@@ -98,7 +98,7 @@ public final class UserService {
     return Optional.of(new Invitation(SecretHash.ofText(token), now().plus(life)));
   }
 
-  /** Changes a profile. Disabling a user ends their sessions, API keys and invitation for good. */
+  /** Changes a profile. Disabling a user permanently ends their sessions, keys and invitation. */
   public User edit(int number, UnaryOperator<UserProfile> change) throws UserException {
     return writer.update(
         number,

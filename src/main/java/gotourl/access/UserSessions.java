@@ -140,7 +140,7 @@ public final class UserSessions implements SessionStore {
     return ordinary.list(current);
   }
 
-  /** Lists the remembered sessions of one user. Those of all users would not fit in a response. */
+  /** Lists the remembered sessions of one user. A list for all users would be too long. */
   public List<SessionInfo> remembered(int number, String current) {
     SecretHash own = SecretHash.ofText(current);
     Instant now = clock.instant();

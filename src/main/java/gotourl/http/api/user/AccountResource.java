@@ -39,7 +39,7 @@ public record AccountResource(UserService users, UserSessions sessions) {
   private static final String INVITATION = "invitation";
   private static final String PASSWORD = "password";
 
-  /** Returns whether the body of a sign-in request is that of a user. */
+  /** Returns whether a sign-in request has a user's fields rather than an API key or token. */
   public static boolean isUserSignIn(Map<String, @Nullable Object> body) {
     return body.containsKey(EMAIL) || body.containsKey(INVITATION) || body.containsKey(PASSWORD);
   }
