@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * A user account, with everything that can authenticate it. It is stored as one record, so that
  * disabling a user ends all of their sessions and API keys in one write.
  *
- * @param number the author number in link histories, from the same sequence as those of API keys
+ * @param number the author number in link histories, which no API key has
  * @param revision starts at 1 and increases with each change; see {@link UserStore#put}
  * @param passwordHash an Argon2id hash, or an empty string until the user has chosen a password
  * @param sessionKey a random value that the user's sessions in the {@link SessionStore} refer to.

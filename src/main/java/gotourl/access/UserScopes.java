@@ -7,7 +7,6 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -143,7 +142,7 @@ public final class UserScopes {
 
   private static @Nullable Scope scope(String word) {
     for (Scope scope : Scope.values()) {
-      if (scope.name().toLowerCase(Locale.ROOT).equals(word)) {
+      if (scope.label().equals(word)) {
         return scope;
       }
     }

@@ -19,7 +19,7 @@ import tools.jackson.core.JsonGenerator;
 
 /**
  * Serves {@code sessions}: lists and ends browser sessions. A caller can access the sessions of its
- * own API key or account. An admin can also access those of others, except remembered ones.
+ * own API key or account. An admin can access every session that is not remembered.
  */
 final class SessionsResource {
 

@@ -5,7 +5,6 @@ import gotourl.link.field.LinkAttribute;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -148,6 +147,6 @@ public final class ExportNames {
   }
 
   public static String scopeName(Scope scope) {
-    return scope.name().toLowerCase(Locale.ROOT);
+    return scope.label();
   }
 }

@@ -117,7 +117,7 @@ public final class OpenApi {
   private static String access(Operation operation) {
     Scope scope = operation.scope();
     if (scope != null) {
-      return "Requires the " + scope.name().toLowerCase(Locale.ROOT) + " scope.";
+      return "Requires the " + scope.label() + " scope.";
     }
     return operation.isPublic() ? "Requires no authentication." : "Requires no particular scope.";
   }
