@@ -109,8 +109,10 @@ class ClickKillTest {
             .isBetween(before / 2L, visitors.answers.size() + (long) CLIENTS);
       }
       visitors.stop();
+      assertThat(visitors.failures).isEmpty();
       assertThat(server.terminate().exitCode()).isZero();
     }
+    assertThat(Visitors.counted(dir, "goto-data")).isEqualTo(visitors.answers.size());
     try (GotoProcess backup = GotoProcess.start(dir, "backup", "copy")) {
       assertThat(backup.exitCode()).isZero();
     }

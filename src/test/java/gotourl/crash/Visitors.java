@@ -2,8 +2,10 @@ package gotourl.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.http.RawClient;
 import gotourl.support.GotoProcess;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,6 +25,9 @@ final class Visitors {
 
   /** In {@link System#nanoTime}. */
   final Queue<Long> answers = new ConcurrentLinkedQueue<>();
+
+  /** Why clients have ended early, as they do when the server ends. */
+  final Queue<IOException> failures = new ConcurrentLinkedQueue<>();
 
   private final int clients;
   private final HttpClient http = HttpClient.newHttpClient();
@@ -50,17 +55,21 @@ final class Visitors {
     }
   }
 
+  /**
+   * Uses a plain socket. The JDK's client silently repeats a GET if a pooled connection closes, and
+   * the server would then count more clicks than there were answers.
+   */
   private void follow(URI uri) {
-    HttpRequest request = HttpRequest.newBuilder(uri).build();
-    try {
+    String request =
+        "GET %s HTTP/1.1\r\nHost: %s\r\n\r\n".formatted(uri.getPath(), uri.getAuthority());
+    try (RawClient client = new RawClient(new InetSocketAddress(uri.getHost(), uri.getPort()))) {
       while (!stopped) {
-        assertThat(http.send(request, BodyHandlers.discarding()).statusCode()).isEqualTo(302);
+        client.send(request);
+        assertThat(client.read().status()).isEqualTo(302);
         answers.add(System.nanoTime());
       }
     } catch (IOException e) {
-      assertThat(e).isNotNull(); // The server has ended.
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("nobody interrupts the visitors", e);
+      failures.add(e);
     }
   }
 
