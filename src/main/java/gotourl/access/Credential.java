@@ -7,18 +7,23 @@ import java.util.Set;
  *
  * @param number a unique number that is never reused, because link history refers to it
  * @param limits the links that the key can access, and its quota
- * @param isSignedInUser whether this is a {@link User} who has signed in with their password, and
- *     who may therefore manage their account
+ * @param isSignedInUser whether this is a {@link User} who has signed in as a person rather than
+ *     with an API key, and who may therefore manage their account
  */
 public record Credential(
-    int number, String name, Set<Scope> scopes, CredentialLimits limits, boolean isSignedInUser) {
+    int number,
+    String name,
+    Set<Scope> scopes,
+    CredentialLimits limits,
+    Ownership ownership,
+    boolean isSignedInUser) {
 
   public Credential {
     scopes = Set.copyOf(scopes);
   }
 
   public Credential(int number, String name, Set<Scope> scopes, CredentialLimits limits) {
-    this(number, name, scopes, limits, false);
+    this(number, name, scopes, limits, Ownership.NONE, false);
   }
 
   public Credential(int number, String name, Set<Scope> scopes) {

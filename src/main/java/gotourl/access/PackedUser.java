@@ -6,6 +6,7 @@ import gotourl.access.User.PersonalKey;
 import gotourl.access.User.RememberedSession;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
+import gotourl.owner.Owner;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
 public final class PackedUser {
 
   /** The size limit, which a user with valid fields cannot reach. */
-  public static final int MAX_BYTES = 16 << 10;
+  public static final int MAX_BYTES = 64 << 10;
 
   private static final int FORMAT = 1;
 
@@ -51,10 +52,13 @@ public final class PackedUser {
 
   public static PackedUser of(User user) {
     Writer out = new Writer();
-    out.number(FORMAT).number(user.number()).number(user.revision());
+    out.number(FORMAT).number(user.number()).number(user.revision()).text(user.id().text());
     UserProfile profile = user.profile();
     out.text(profile.name()).text(profile.email()).text(profile.role().label());
     out.number(profile.isDisabled() ? 1 : 0).time(user.created()).time(user.lastSignIn());
+    out.list(profile.groups(), out::text);
+    out.list(
+        user.identity().stream().toList(), each -> out.text(each.issuer()).text(each.subject()));
     out.text(user.passwordHash()).hash(user.sessionKey());
     out.list(
         user.invitation().stream().toList(), each -> out.hash(each.token()).time(each.expires()));
@@ -74,6 +78,16 @@ public final class PackedUser {
                 .number(each.scopes().stream().mapToInt(PackedUser::bit).sum())
                 .time(each.created())
                 .time(each.expires())
+                .time(each.lastUsed()));
+    out.list(
+        user.passkeys(),
+        each ->
+            out.text(each.id())
+                .text(each.name())
+                .text(each.publicKey())
+                .number(each.signCount())
+                .number(each.isBackupEligible() ? 1 : 0)
+                .time(each.created())
                 .time(each.lastUsed()));
     return new PackedUser(user, out.bytes.toByteArray());
   }
@@ -171,9 +185,16 @@ public final class PackedUser {
       require(count(FORMAT) == FORMAT);
       int number = count(Integer.MAX_VALUE);
       int revision = count(Integer.MAX_VALUE);
-      UserProfile profile = new UserProfile(text(), text(), role(), count(1) == 1);
+      Owner id = new Owner(text());
+      String name = text();
+      String email = text();
+      Role role = role();
+      boolean isDisabled = count(1) == 1;
       Instant created = time();
       Optional<Instant> lastSignIn = optionalTime();
+      List<String> groups = list(UserProfile.MAX_GROUPS, this::text);
+      require(groups.stream().allMatch(Owner::isGroupName));
+      List<ExternalIdentity> identity = list(1, () -> new ExternalIdentity(text(), text()));
       String passwordHash = text();
       SecretHash sessionKey = hash();
       List<Invitation> invitation = list(1, () -> new Invitation(hash(), time()));
@@ -187,18 +208,33 @@ public final class PackedUser {
               () ->
                   new PersonalKey(
                       hash(), text(), scopes(), time(), optionalTime(), optionalTime()));
+      List<Passkey> passkeys =
+          list(
+              User.MAX_PASSKEYS,
+              () ->
+                  new Passkey(
+                      text(),
+                      text(),
+                      text(),
+                      Varint.read(in),
+                      count(1) == 1,
+                      time(),
+                      optionalTime()));
       require(!in.hasRemaining());
       return new User(
           number,
+          id,
           revision,
-          profile,
+          new UserProfile(name, email, role, groups, isDisabled),
+          identity.stream().findAny(),
           created,
           lastSignIn,
           passwordHash,
           invitation.stream().findAny(),
           sessionKey,
           sessions,
-          keys);
+          keys,
+          passkeys);
     }
 
     private int count(int max) {

@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 public enum Role {
   /** Reads links and statistics. */
   VIEWER,
-  /** Creates, edits and deletes links. */
+  /** Creates links, and edits and deletes their own links and their groups' links. */
+  MEMBER,
+  /** Creates, edits and deletes all links. */
   EDITOR,
   /** Also manages users, API keys, domains and the server. */
   ADMIN;
@@ -18,7 +20,7 @@ public enum Role {
   public Set<Scope> scopes() {
     return switch (this) {
       case VIEWER -> Set.of(Scope.READ);
-      case EDITOR -> Set.of(Scope.CREATE, Scope.READ, Scope.WRITE);
+      case MEMBER, EDITOR -> Set.of(Scope.CREATE, Scope.READ, Scope.WRITE);
       case ADMIN -> Set.of(Scope.ADMIN);
     };
   }

@@ -27,6 +27,7 @@ public final class SecretService implements Authenticator, AutoCloseable {
   private final Function<Authenticator, SessionStore> sessions;
   private final RemoteUsers remoteUsers;
   private final UserService users;
+  private final UserCredentials userCredentials = new UserCredentials();
   private final UserAuthenticator userAuthenticator;
 
   /**
@@ -62,7 +63,7 @@ public final class SecretService implements Authenticator, AutoCloseable {
     this.sessions = sessions;
     this.remoteUsers = new RemoteUsers(store, uses, clock);
     this.users = new UserService(store, clock, random);
-    this.userAuthenticator = new UserAuthenticator(store.users(), clock);
+    this.userAuthenticator = new UserAuthenticator(store.users(), userCredentials, clock);
   }
 
   public sealed interface CreateOutcome permits Created, Refused, CredentialStore.NotAdded {}
@@ -104,11 +105,21 @@ public final class SecretService implements Authenticator, AutoCloseable {
   /** Creates the store for browser sessions. Call this only once. */
   public UserSessions sessions(Authenticator credentials) {
     return new UserSessions(
-        sessions.apply(credentials), store.users(), userAuthenticator, clock, random);
+        sessions.apply(credentials),
+        store.users(),
+        userAuthenticator,
+        userCredentials,
+        clock,
+        random);
   }
 
   public UserService users() {
     return users;
+  }
+
+  /** Sets whether members see only the links that they can change. */
+  public void showMembersOnlyOwnLinks(boolean isOn) {
+    userCredentials.showMembersOnlyOwnLinks(isOn);
   }
 
   public RemoteUsers remoteUsers() {

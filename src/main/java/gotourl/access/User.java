@@ -1,6 +1,7 @@
 package gotourl.access;
 
 import gotourl.access.Secret.SecretHash;
+import gotourl.owner.Owner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,7 +16,9 @@ import java.util.stream.Stream;
  * disabling a user ends all of their sessions and API keys in one write.
  *
  * @param number the author number in link histories, which no API key has
+ * @param id the random ID that the user's links refer to
  * @param revision starts at 1 and increases with each change; see {@link UserStore#put}
+ * @param identity who the user is at an identity provider or proxy
  * @param passwordHash an Argon2id hash, or an empty string until the user has chosen a password
  * @param sessionKey a random value that the user's sessions in the {@link SessionStore} refer to.
  *     Replacing it ends them.
@@ -23,21 +26,26 @@ import java.util.stream.Stream;
  */
 public record User(
     int number,
+    Owner id,
     int revision,
     UserProfile profile,
+    Optional<ExternalIdentity> identity,
     Instant created,
     Optional<Instant> lastSignIn,
     String passwordHash,
     Optional<Invitation> invitation,
     SecretHash sessionKey,
     List<RememberedSession> sessions,
-    List<PersonalKey> keys) {
+    List<PersonalKey> keys,
+    List<Passkey> passkeys) {
 
-  /** The limit on personal API keys. With {@link #MAX_SESSIONS}, it keeps a user below 16 KiB. */
+  /** The limit on personal API keys. With the other limits, it keeps a user below 64 KiB. */
   public static final int MAX_KEYS = 20;
 
   /** The limit on remembered sessions. Another one ends the least recently used. */
   public static final int MAX_SESSIONS = 10;
+
+  public static final int MAX_PASSKEYS = 10;
 
   /** A one-time token with which the user chooses a password. */
   public record Invitation(SecretHash token, Instant expires) {}
@@ -94,21 +102,34 @@ public record User(
   public User {
     sessions = List.copyOf(sessions);
     keys = List.copyOf(keys);
+    passkeys = List.copyOf(passkeys);
+    if (!id.isUser()) {
+      throw new IllegalArgumentException("not the ID of a user: " + id.text());
+    }
+  }
+
+  /** Returns the first revision of a user, who has no way to sign in yet. */
+  public static User create(
+      int number, Owner id, UserProfile profile, Instant created, SecretHash sessionKey) {
+    return new User(
+        number,
+        id,
+        1,
+        profile,
+        Optional.empty(),
+        created,
+        Optional.empty(),
+        "",
+        Optional.empty(),
+        sessionKey,
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   /** Returns a prefix of a hash, which identifies a session or key and grants no access. */
   private static String idOf(SecretHash hash) {
     return HexFormat.of().formatHex(hash.bytes(), 0, 8);
-  }
-
-  /** Returns the credential of a session that the user started with their password. */
-  Credential credential() {
-    return new Credential(
-        number, profile.name(), profile.role().scopes(), CredentialLimits.NONE, true);
-  }
-
-  Credential credential(PersonalKey key) {
-    return new Credential(number, profile.name(), profile.role().limit(key.scopes()));
   }
 
   Optional<PersonalKey> key(SecretHash hash) {
@@ -133,15 +154,18 @@ public record User(
   public User copyAs(int number, int revision) {
     return new User(
         number,
+        id,
         revision,
         profile,
+        identity,
         created,
         lastSignIn,
         passwordHash,
         invitation,
         sessionKey,
         sessions,
-        keys);
+        keys,
+        passkeys);
   }
 
   /** Starts the next revision of this user. */
@@ -159,36 +183,52 @@ public record User(
   public static final class Builder {
     private final User previous;
     public UserProfile profile;
+    public Optional<ExternalIdentity> identity;
     public Optional<Instant> lastSignIn;
     public String passwordHash;
     public Optional<Invitation> invitation;
     public SecretHash sessionKey;
     public final List<RememberedSession> sessions;
     public final List<PersonalKey> keys;
+    public final List<Passkey> passkeys;
 
     private Builder(User user) {
       previous = user;
       profile = user.profile;
+      identity = user.identity;
       lastSignIn = user.lastSignIn;
       passwordHash = user.passwordHash;
       invitation = user.invitation;
       sessionKey = user.sessionKey;
       sessions = new ArrayList<>(user.sessions);
       keys = new ArrayList<>(user.keys);
+      passkeys = new ArrayList<>(user.passkeys);
     }
 
     public User build() {
+      return build(previous.revision + 1);
+    }
+
+    /** Returns the user without increasing the revision, for a user who is not saved yet. */
+    public User buildUnsaved() {
+      return build(previous.revision);
+    }
+
+    private User build(int revision) {
       return new User(
           previous.number,
-          previous.revision + 1,
+          previous.id,
+          revision,
           profile,
+          identity,
           previous.created,
           lastSignIn,
           passwordHash,
           invitation,
           sessionKey,
           sessions,
-          keys);
+          keys,
+          passkeys);
     }
   }
 }

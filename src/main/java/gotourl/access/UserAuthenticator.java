@@ -18,6 +18,7 @@ final class UserAuthenticator {
   private static final Duration SAVE_PAUSE = Duration.ofMillis(200);
 
   private final UserStore store;
+  private final UserCredentials credentials;
   private final InstantSource clock;
 
   /** The time of the last save. Guarded by {@code this}. */
@@ -26,7 +27,8 @@ final class UserAuthenticator {
   /** Whether a save is running. Saves that queue up in a slow store would delay other writes. */
   private volatile boolean isSaving;
 
-  UserAuthenticator(UserStore store, InstantSource clock) {
+  UserAuthenticator(UserStore store, UserCredentials credentials, InstantSource clock) {
+    this.credentials = credentials;
     this.store = store;
     this.clock = clock;
   }
@@ -38,7 +40,7 @@ final class UserAuthenticator {
       return Optional.empty();
     }
     if (user.sessionKey().equals(hash)) {
-      return Optional.of(user.credential());
+      return Optional.of(credentials.of(user));
     }
     Instant now = clock.instant();
     Optional<PersonalKey> key = user.key(hash).filter(found -> found.isValidAt(now));
@@ -47,7 +49,8 @@ final class UserAuthenticator {
       next.keys.replaceAll(each -> each.hash().equals(hash) ? each.usedAt(now) : each);
       saveUse(next);
     }
-    return key.map(user::credential).filter(credential -> !credential.scopes().isEmpty());
+    return key.map(found -> credentials.of(user, found))
+        .filter(credential -> !credential.scopes().isEmpty());
   }
 
   /** Returns the credential of a remembered session. */
@@ -61,7 +64,7 @@ final class UserAuthenticator {
       next.sessions.replaceAll(each -> each.token().equals(token) ? each.usedAt(now) : each);
       saveUse(next);
     }
-    return session.flatMap(_ -> user).map(User::credential);
+    return session.flatMap(_ -> user).map(credentials::of);
   }
 
   private Optional<User> enabled(SecretHash hash) {

@@ -10,6 +10,7 @@ public final class UserException extends Exception {
     NO_SUCH_USER,
     NO_SUCH_KEY,
     EMAIL_TAKEN,
+    IDENTITY_TAKEN,
     DISABLED,
     /** The email address or the password is wrong, or the user is disabled. */
     WRONG_PASSWORD,
@@ -40,6 +41,7 @@ public final class UserException extends Exception {
       case CredentialStore.Unsaved unsaved -> new UserException(Reason.UNSAVED, unsaved);
       case UserStore.Refused.OUTDATED -> new UserException(Reason.BUSY);
       case UserStore.Refused.EMAIL_TAKEN -> new UserException(Reason.EMAIL_TAKEN);
+      case UserStore.Refused.IDENTITY_TAKEN -> new UserException(Reason.IDENTITY_TAKEN);
       case UserStore.Refused.FULL -> new UserException(Reason.TOO_MANY_USERS);
       case UserStore.Refused.MISSING -> new UserException(Reason.NO_SUCH_USER);
     };

@@ -4,11 +4,11 @@ import gotourl.access.Secret.SecretHash;
 import gotourl.access.User.Invitation;
 import gotourl.access.User.PersonalKey;
 import gotourl.access.UserException.Reason;
+import gotourl.owner.Owner;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -52,6 +52,13 @@ public final class UserService {
 
   /** Creates a user who has no password yet. The caller must have validated the profile. */
   public Invited invite(UserProfile profile) throws UserException {
+    String token = SessionStore.randomToken(random);
+    return new Invited(
+        add(profile, user -> user.invitation = invitation(token, INVITATION_LIFE)), token);
+  }
+
+  /** Creates a user, to whom {@code signIn} gives a way to sign in. */
+  User add(UserProfile profile, UserWriter.Edit signIn) throws UserException {
     if (all().withEmail(profile.email()).isPresent()) {
       throw new UserException(Reason.EMAIL_TAKEN); // The store checks too, but after the claim.
     }
@@ -61,21 +68,12 @@ public final class UserService {
           case CredentialStore.Full _ -> throw new UserException(Reason.TOO_MANY_USERS);
           case CredentialStore.Unsaved unsaved -> throw UserException.of(unsaved);
         };
-    String token = SessionStore.randomToken(random);
-    User user =
-        new User(
-            number,
-            1,
-            profile,
-            now(),
-            Optional.empty(),
-            "",
-            invitation(token, INVITATION_LIFE),
-            newSessionKey(),
-            List.of(),
-            List.of());
+    User.Builder first =
+        User.create(number, Owner.newUser(random), profile, now(), newSessionKey()).next();
+    signIn.apply(first);
+    User user = first.buildUnsaved();
     writer.add(user);
-    return new Invited(user, token);
+    return user;
   }
 
   /** Replaces a user's invitation. An existing password stays valid until the new one is set. */

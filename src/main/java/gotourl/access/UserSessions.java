@@ -26,6 +26,7 @@ public final class UserSessions implements SessionStore {
   private final UserStore store;
   private final UserWriter writer;
   private final UserAuthenticator users;
+  private final UserCredentials credentials;
   private final InstantSource clock;
   private final RandomGenerator random;
 
@@ -33,12 +34,14 @@ public final class UserSessions implements SessionStore {
       SessionStore ordinary,
       UserStore store,
       UserAuthenticator users,
+      UserCredentials credentials,
       InstantSource clock,
       RandomGenerator random) {
     this.ordinary = ordinary;
     this.store = store;
     this.writer = new UserWriter(store);
     this.users = users;
+    this.credentials = credentials;
     this.clock = clock;
     this.random = random;
   }
@@ -93,7 +96,8 @@ public final class UserSessions implements SessionStore {
       }
     }
     return new Started(
-        remember ? token : ordinary.create(verified.sessionKey(), browser), verified.credential());
+        remember ? token : ordinary.create(verified.sessionKey(), browser),
+        credentials.of(verified));
   }
 
   private static void evictIfFull(List<RememberedSession> sessions) {
@@ -151,7 +155,7 @@ public final class UserSessions implements SessionStore {
                 .map(session ->
                     new SessionInfo(
                         session.id(),
-                        user.credential(),
+                        credentials.of(user),
                         session.started(),
                         session.lastUsed(),
                         new UserAgent(session.browser(), session.system(), "", false),

@@ -35,6 +35,8 @@ public interface UserStore {
     /** The user has been changed or deleted since this revision was read. */
     OUTDATED,
     EMAIL_TAKEN,
+    /** Another user has this ID or this external identity. */
+    IDENTITY_TAKEN,
     /** The change would exceed a limit of {@link UserTable}. */
     FULL,
     /** The user to delete does not exist. */

@@ -2,12 +2,14 @@ package gotourl.access;
 
 import gotourl.access.Secret.SecretHash;
 import gotourl.io.Varint;
+import gotourl.owner.Owner;
 import java.util.Arrays;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +67,19 @@ public final class UserTable {
 
   public Optional<User> withEmail(String email) {
     String wanted = UserProfile.normalize(email);
-    return indexed(wanted.hashCode()).filter(user -> emailOf(user).equals(wanted)).findAny();
+    return wanted.isEmpty()
+        ? Optional.empty()
+        : indexed(wanted.hashCode()).filter(user -> emailOf(user).equals(wanted)).findAny();
+  }
+
+  public Optional<User> withId(Owner id) {
+    return indexed(id.hashCode()).filter(user -> user.id().equals(id)).findAny();
+  }
+
+  public Optional<User> withIdentity(ExternalIdentity identity) {
+    return indexed(identity.hashCode())
+        .filter(user -> user.identity().equals(Optional.of(identity)))
+        .findAny();
   }
 
   /** Finds the user who has a session, an API key or an invitation with this hash. */
@@ -83,8 +97,13 @@ public final class UserTable {
     if (user.revision() != stored.map(PackedUser::revision).orElse(0) + 1) {
       return Optional.of(UserStore.Refused.OUTDATED);
     }
-    UserProfile profile = user.unpack().profile();
-    if (withEmail(profile.email()).filter(other -> other.number() != user.number()).isPresent()) {
+    User unpacked = user.unpack();
+    Predicate<User> isOther = other -> other.number() != user.number();
+    if (withId(unpacked.id()).filter(isOther).isPresent()
+        || unpacked.identity().flatMap(this::withIdentity).filter(isOther).isPresent()) {
+      return Optional.of(UserStore.Refused.IDENTITY_TAKEN);
+    }
+    if (withEmail(unpacked.profile().email()).filter(isOther).isPresent()) {
       return Optional.of(UserStore.Refused.EMAIL_TAKEN);
     }
     return hasRoom(user, stored) ? Optional.empty() : Optional.of(UserStore.Refused.FULL);
@@ -133,7 +152,12 @@ public final class UserTable {
       return Set.of();
     }
     User user = packed.unpack();
-    return Stream.concat(Stream.of(emailOf(user)), user.hashes())
+    return Stream.of(
+            Stream.of(emailOf(user)).filter(email -> !email.isEmpty()),
+            Stream.of(user.id()),
+            user.identity().stream(),
+            user.hashes())
+        .flatMap(keys -> keys)
         .map(Object::hashCode)
         .collect(Collectors.toSet());
   }

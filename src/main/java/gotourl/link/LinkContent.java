@@ -36,6 +36,7 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
     bytes += settings.preview().footprint();
     bytes += settings.template().map(template -> Footprint.of(template.text())).orElse(0);
     bytes += Footprint.of(metadata.title()) + Footprint.of(metadata.note());
+    bytes += metadata.owner().isNone() ? 0 : Footprint.of(metadata.owner().text());
     for (TagName tag : metadata.tags().names()) {
       bytes += Footprint.of(tag.text());
     }
@@ -78,11 +79,12 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
    * @param keepsAlias whether the old code keeps redirecting as an alias
    */
   public LinkContent movedTo(String code, boolean keepsAlias) {
-    // Keep the target for Goto versions without alias support, and the tags for access control.
+    // Keep the target for Goto versions without alias support. Access control needs the
+    // tags and the owner.
     return new LinkContent(
         target,
         LinkSettings.NONE.withEnabled(keepsAlias).withMovedTo(Optional.of(code)),
-        new LinkMetadata("", "", metadata.tags()),
+        new LinkMetadata("", "", metadata.tags()).withOwner(metadata.owner()),
         author);
   }
 }

@@ -2,6 +2,7 @@ package gotourl.link;
 
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.code.Key;
+import gotourl.owner.Owner;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ public record LinkFilter(List<Condition> conditions) {
           WithCode,
           CreatedBetween,
           SavedBy,
+          OwnedBy,
           NotInTrash,
           InState,
           Overdue,
@@ -123,6 +125,19 @@ public record LinkFilter(List<Condition> conditions) {
     @Override
     public boolean isMetBy(Link link) {
       return authors.contains(link.author());
+    }
+  }
+
+  /** Matches links that have one of these owners, which may include {@link Owner#NONE}. */
+  public record OwnedBy(Set<Owner> owners) implements Condition {
+
+    public OwnedBy {
+      owners = Set.copyOf(owners);
+    }
+
+    @Override
+    public boolean isMetBy(Link link) {
+      return owners.contains(link.metadata().owner());
     }
   }
 

@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import gotourl.owner.Owner;
 import gotourl.text.Utf16;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
  *     domain, and its {@link LinkSettings#movedTo} names the current code.
  * @param aliases the additional codes that users gave the link. They are stored like previous
  *     codes.
+ * @param owner the user or group that the link belongs to
  */
 public record LinkMetadata(
     String title,
@@ -21,7 +23,8 @@ public record LinkMetadata(
     Tags tags,
     long importedVisits,
     List<String> previousCodes,
-    List<String> aliases) {
+    List<String> aliases,
+    Owner owner) {
 
   /**
    * The maximum number of previous codes and aliases per link, taken together. That many codes take
@@ -61,7 +64,7 @@ public record LinkMetadata(
 
   public LinkMetadata(
       String title, String note, Tags tags, long importedVisits, List<String> previousCodes) {
-    this(title, note, tags, importedVisits, previousCodes, List.of());
+    this(title, note, tags, importedVisits, previousCodes, List.of(), Owner.NONE);
   }
 
   public LinkMetadata(String title, String note, Tags tags, long importedVisits) {
@@ -77,27 +80,31 @@ public record LinkMetadata(
   }
 
   public LinkMetadata withTitle(String other) {
-    return new LinkMetadata(other, note, tags, importedVisits, previousCodes, aliases);
+    return new LinkMetadata(other, note, tags, importedVisits, previousCodes, aliases, owner);
   }
 
   public LinkMetadata withNote(String other) {
-    return new LinkMetadata(title, other, tags, importedVisits, previousCodes, aliases);
+    return new LinkMetadata(title, other, tags, importedVisits, previousCodes, aliases, owner);
   }
 
   public LinkMetadata withTags(Tags other) {
-    return new LinkMetadata(title, note, other, importedVisits, previousCodes, aliases);
+    return new LinkMetadata(title, note, other, importedVisits, previousCodes, aliases, owner);
   }
 
   public LinkMetadata withImportedVisits(long count) {
-    return new LinkMetadata(title, note, tags, count, previousCodes, aliases);
+    return new LinkMetadata(title, note, tags, count, previousCodes, aliases, owner);
   }
 
   public LinkMetadata withPreviousCodes(List<String> others) {
-    return new LinkMetadata(title, note, tags, importedVisits, others, aliases);
+    return new LinkMetadata(title, note, tags, importedVisits, others, aliases, owner);
   }
 
   public LinkMetadata withAliases(List<String> others) {
-    return new LinkMetadata(title, note, tags, importedVisits, previousCodes, others);
+    return new LinkMetadata(title, note, tags, importedVisits, previousCodes, others, owner);
+  }
+
+  public LinkMetadata withOwner(Owner other) {
+    return new LinkMetadata(title, note, tags, importedVisits, previousCodes, aliases, other);
   }
 
   /**
@@ -118,6 +125,7 @@ public record LinkMetadata(
         tags,
         importedVisits,
         codes.stream().filter(code -> !aliases.contains(code)).toList(),
-        codes.stream().filter(aliases::contains).toList());
+        codes.stream().filter(aliases::contains).toList(),
+        owner);
   }
 }

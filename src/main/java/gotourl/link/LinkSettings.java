@@ -26,6 +26,7 @@ import java.util.function.Consumer;
  * @param preview the card that link preview bots get instead of the redirect
  * @param extraPath what happens to a path after the short code that the template does not take
  * @param template the target for requests with a path after the short code
+ * @param isPrivate whether only signed-in visitors may follow the link
  * @param movedTo the link's current code in the same domain, if this is a previous code. An enabled
  *     previous code is served with that link's settings ({@link LinkStore#peekCurrent}).
  */
@@ -44,6 +45,7 @@ public record LinkSettings(
     SocialPreview preview,
     ExtraPath extraPath,
     Optional<UrlTemplate> template,
+    boolean isPrivate,
     Optional<String> movedTo) {
 
   /** The maximum cache time: one year, as the HTTP RFCs recommend. */
@@ -82,6 +84,7 @@ public record LinkSettings(
           SocialPreview.NONE,
           ExtraPath.NONE,
           Optional.empty(),
+          false,
           Optional.empty());
 
   public LinkSettings {
@@ -154,6 +157,11 @@ public record LinkSettings(
     return takesPaths() && code.chars().filter(c -> c == '/').count() >= MAX_PREFIX_SEGMENTS;
   }
 
+  /** Returns whether older versions of Goto must see the link as disabled. */
+  public boolean mustBeWithheld() {
+    return isPrivate || rules.mustBeWithheld();
+  }
+
   public boolean hasSamePathsAs(LinkSettings other) {
     return extraPath == other.extraPath && template.equals(other.template);
   }
@@ -218,6 +226,10 @@ public record LinkSettings(
     return with(builder -> builder.template = other);
   }
 
+  public LinkSettings withPrivate(boolean other) {
+    return with(builder -> builder.isPrivate = other);
+  }
+
   public LinkSettings withMovedTo(Optional<String> other) {
     return with(builder -> builder.movedTo = other);
   }
@@ -243,6 +255,7 @@ public record LinkSettings(
     private SocialPreview preview;
     private ExtraPath extraPath;
     private Optional<UrlTemplate> template;
+    private boolean isPrivate;
     private Optional<String> movedTo;
 
     Builder(LinkSettings settings) {
@@ -260,6 +273,7 @@ public record LinkSettings(
       preview = settings.preview;
       extraPath = settings.extraPath;
       template = settings.template;
+      isPrivate = settings.isPrivate;
       movedTo = settings.movedTo;
     }
 
@@ -279,6 +293,7 @@ public record LinkSettings(
           preview,
           extraPath,
           template,
+          isPrivate,
           movedTo);
     }
   }

@@ -115,7 +115,8 @@ final class LinkValidator {
         };
     LinkMetadata metadata =
         new LinkMetadata(
-            title(link), note(link), tags(link), link.visits(), formerCodes(domain, link));
+                title(link), note(link), tags(link), link.visits(), formerCodes(domain, link))
+            .withOwner(link.metadata().owner());
     LinkSettings settings = settings(link);
     if (settings.movedTo().isPresent()) {
       settings =

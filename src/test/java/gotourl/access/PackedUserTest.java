@@ -7,12 +7,13 @@ import gotourl.access.Secret.SecretHash;
 import gotourl.access.User.Invitation;
 import gotourl.access.User.PersonalKey;
 import gotourl.access.User.RememberedSession;
+import gotourl.owner.Owner;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,17 +22,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PackedUserTest {
 
   private static final User NEW =
-      new User(
+      User.create(
           1,
-          1,
+          new Owner("user:000000000000"),
           new UserProfile("A", "a@b", Role.VIEWER, false),
           Instant.EPOCH,
-          Optional.empty(),
-          "",
-          Optional.empty(),
-          SecretHash.ofText("session key"),
-          List.of(),
-          List.of());
+          SecretHash.ofText("session key"));
 
   static Stream<User> users() {
     return Stream.of(NEW, typical(), largest());
@@ -72,8 +68,19 @@ class PackedUserTest {
     String passwordHash = "$argon2id$v=19$m=19456,t=2,p=1$" + "A".repeat(22) + "$" + "A".repeat(43);
     return new User(
         Integer.MAX_VALUE,
+        new Owner("user:ffffffffffff"),
         Integer.MAX_VALUE,
-        new UserProfile(name, email, Role.EDITOR, true),
+        new UserProfile(
+            name,
+            email,
+            Role.EDITOR,
+            IntStream.range(0, UserProfile.MAX_GROUPS)
+                .mapToObj(i -> Character.toString(0x1F600 + i).repeat(Owner.MAX_GROUP_LENGTH))
+                .toList(),
+            true),
+        Optional.of(
+            new ExternalIdentity(
+                "€".repeat(ExternalIdentity.MAX_LENGTH), "€".repeat(ExternalIdentity.MAX_LENGTH))),
         last,
         Optional.of(last),
         passwordHash,
@@ -85,7 +92,17 @@ class PackedUserTest {
         Collections.nCopies(
             User.MAX_KEYS,
             new PersonalKey(
-                hash, name, Set.of(Scope.values()), last, Optional.of(last), Optional.of(last))));
+                hash, name, Set.of(Scope.values()), last, Optional.of(last), Optional.of(last))),
+        Collections.nCopies(
+            User.MAX_PASSKEYS,
+            new Passkey(
+                "i".repeat(Passkey.MAX_ENCODED_LENGTH),
+                name,
+                "k".repeat(Passkey.MAX_ENCODED_LENGTH),
+                0xFFFF_FFFFL,
+                true,
+                last,
+                Optional.of(last))));
   }
 
   @ParameterizedTest

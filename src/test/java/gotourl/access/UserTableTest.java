@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.Secret.SecretHash;
 import gotourl.access.UserStore.Refused;
+import gotourl.owner.Owner;
 import gotourl.support.Seed;
 import java.time.Instant;
 import java.util.List;
@@ -82,13 +83,16 @@ class UserTableTest {
             .filter(_ -> random.nextBoolean());
     return new User(
         number,
+        new Owner("user:%012x".formatted(number)),
         revision,
         new UserProfile("Ada", email, Role.VIEWER, false),
+        Optional.empty(),
         Instant.EPOCH,
         Optional.empty(),
         "",
         invitation,
         hash(number, random.nextInt(HASHES_PER_USER)),
+        List.of(),
         List.of(),
         List.of());
   }

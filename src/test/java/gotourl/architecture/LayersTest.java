@@ -65,6 +65,7 @@ class LayersTest {
             "gotourl.memory..",
             "gotourl.io..",
             "gotourl.text..",
+            "gotourl.owner..",
             "gotourl.console..",
             "gotourl.acme..",
             "gotourl.concurrent..")

@@ -24,6 +24,7 @@ public final class SampleValues {
       case INTEGER -> type.min() + 7;
       case LINE, TEXT ->
           switch (type.format()) {
+            case OWNER -> "group:Marketing";
             case ANY -> "sample";
             case URL -> "https://example.org/sample.png";
             case TEMPLATE -> "https://example.org/{1}?q={path}";

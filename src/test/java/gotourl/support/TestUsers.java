@@ -5,9 +5,11 @@ import gotourl.access.Scope;
 import gotourl.access.Secret.SecretHash;
 import gotourl.access.User;
 import gotourl.access.UserProfile;
+import gotourl.owner.Owner;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 
 /** Creates users for tests. */
@@ -26,8 +28,10 @@ public final class TestUsers {
     Instant created = TIME.plusMillis(email.hashCode());
     return new User(
         number,
+        Owner.newUser(new Random(email.hashCode())),
         1,
         new UserProfile("User " + number, email, Role.EDITOR, false),
+        Optional.empty(),
         created,
         Optional.of(created),
         PASSWORD_HASH,
@@ -43,7 +47,8 @@ public final class TestUsers {
                 Set.of(Scope.READ, Scope.WRITE),
                 created,
                 Optional.of(created.plusSeconds(60)),
-                Optional.of(created))));
+                Optional.of(created))),
+        List.of());
   }
 
   /** Returns the next revision of a user, with another email address. */

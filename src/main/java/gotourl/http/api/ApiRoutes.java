@@ -8,7 +8,6 @@ import static gotourl.http.api.openapi.ResponseHeader.CONTENT_DISPOSITION;
 import static gotourl.http.api.openapi.ResponseHeader.ETAG;
 import static gotourl.http.api.openapi.ResponseHeader.LOCATION;
 import static gotourl.http.api.openapi.ResponseHeader.REPLAYED;
-import static gotourl.http.api.openapi.ResponseHeader.SET_COOKIE;
 
 import gotourl.http.api.ApiRoute.Guard;
 import gotourl.http.api.ApiRoute.Streaming;
@@ -18,7 +17,6 @@ import gotourl.http.api.click.ClickParameter;
 import gotourl.http.api.click.LiveClicks;
 import gotourl.http.api.job.ExportParameter;
 import gotourl.http.api.job.ImportParameter;
-import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
@@ -26,8 +24,6 @@ import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
 import gotourl.http.api.openapi.Operation.Content;
 import gotourl.http.api.route.RouteTable;
-import gotourl.http.api.user.AccountResource;
-import gotourl.http.api.user.UsersResource;
 import gotourl.transfer.export.ExportFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,8 +43,6 @@ final class ApiRoutes {
    * with a slash or ends with the name of a sub-route, such as "/explain".
    */
   private static final String LINK = "/links/{shortCode...}";
-
-  private static final String USER = "/users/{number}";
 
   private static final Spec IF_MATCH =
       new Spec(
@@ -96,10 +90,7 @@ final class ApiRoutes {
     domains();
     transfer();
     jobs();
-    secrets();
-    users();
-    account();
-    sessions();
+    routes.addAll(AccessRoutes.all());
     server();
     return new RouteTable<>(routes);
   }
@@ -444,153 +435,6 @@ final class ApiRoutes {
         .returns(202, "Job", LOCATION)
         .problems(Problem.NOT_UNDOABLE)
         .handler((api, call) -> api.jobs.undo(call));
-  }
-
-  private void secrets() {
-    tag = "API keys";
-    route("GET", "/secrets", "listSecrets", "List API keys, without their values")
-        .needs(ADMIN)
-        .returns(200, "SecretList")
-        .handler((api, _) -> api.secrets.list());
-    route("POST", "/secrets", "makeSecret", "Create an API key")
-        .describe("Only this response contains the value of the key.")
-        .needs(ADMIN)
-        .body(Content.json("NewSecret"))
-        .returns(201, "MadeSecret")
-        .problems(
-            Problem.TOO_MANY_SECRETS, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
-        .handler((api, call) -> api.secrets.create(call));
-    route("DELETE", "/secrets/{number...}", "revokeSecret", "Revoke an API key")
-        .needs(ADMIN)
-        .returns(204)
-        .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
-        .handler((api, call) -> api.secrets.revoke(call));
-  }
-
-  private void users() {
-    tag = "Users";
-    route("GET", "/users", "listUsers", "List users")
-        .needs(ADMIN)
-        .query(UsersResource.PARAMETERS)
-        .returns(200, "UserPage")
-        .handler((api, call) -> api.users.list(call));
-    userChange("POST", "/users", "createUser", "Invite a user")
-        .describe("Only this response contains the invitation link. Goto sends no email.")
-        .body(Content.json("NewUser"))
-        .returns(201, "User")
-        .problems(Problem.EMAIL_TAKEN, Problem.TOO_MANY_USERS, Problem.REFUSED)
-        .handler((api, call) -> api.users.create(call));
-    route("GET", USER, "showUser", "Get a user")
-        .needs(ADMIN)
-        .returns(200, "User")
-        .handler((api, call) -> api.users.show(call.variable("number")));
-    userChange("PATCH", USER, "editUser", "Update, disable or enable a user")
-        .body(Content.mergePatch("UserChange"))
-        .returns(200, "User")
-        .problems(Problem.EMAIL_TAKEN, Problem.TOO_MANY_USERS, Problem.REFUSED)
-        .handler((api, call) -> api.users.edit(call, call.variable("number")));
-    userChange("DELETE", USER, "deleteUser", "Delete a user")
-        .describe("The user's links are kept.")
-        .returns(204)
-        .handler((api, call) -> api.users.delete(call.variable("number")));
-    userChange("POST", USER + "/invitation", "inviteUser", "Create a link to set a user's password")
-        .describe(
-            "This replaces any earlier link. The current password works until the link is used.")
-        .returns(201, "User")
-        .problems(Problem.USER_DISABLED, Problem.TOO_MANY_USERS)
-        .handler((api, call) -> api.users.invite(call.variable("number")));
-    userChange("DELETE", USER + "/keys/{id}", "revokeUserKey", "Revoke a user's API key")
-        .returns(204)
-        .handler((api, call) -> api.users.revokeKey(call.variable("number"), call.variable("id")));
-  }
-
-  private ApiRoute userChange(String method, String path, String operationId, String summary) {
-    return route(method, path, operationId, summary)
-        .needs(ADMIN)
-        .problems(Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN);
-  }
-
-  private void account() {
-    tag = "Account";
-    accountRoute("GET", "/account", "showAccount", "Get your own user")
-        .returns(200, "User")
-        .handler((api, call) -> api.account.show(call.credential()));
-    accountRoute("POST", "/account/password", "changePassword", "Change your password")
-        .body(Content.json("PasswordChange"))
-        .returns(204, SET_COOKIE)
-        .problems(
-            Problem.REFUSED,
-            Problem.TOO_MANY_ATTEMPTS,
-            Problem.BUSY,
-            Problem.NOT_SAVED,
-            Problem.OUTCOME_UNKNOWN)
-        .handler((api, call) -> api.account.changePassword(call, call.credential()));
-    accountRoute("POST", "/account/keys", "createPersonalKey", "Create a personal API key")
-        .body(Content.json("NewPersonalKey"))
-        .returns(201, "PersonalKey")
-        .problems(
-            Problem.TOO_MANY_SECRETS,
-            Problem.TOO_MANY_USERS,
-            Problem.REFUSED,
-            Problem.NOT_SAVED,
-            Problem.OUTCOME_UNKNOWN)
-        .handler((api, call) -> api.account.createKey(call, call.credential()));
-    accountRoute("DELETE", "/account/keys/{id}", "revokePersonalKey", "Revoke a personal API key")
-        .returns(204)
-        .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
-        .handler((api, call) -> api.account.revokeKey(call.credential(), call.variable("id")));
-  }
-
-  private ApiRoute accountRoute(String method, String path, String operationId, String summary) {
-    return route(method, path, operationId, summary)
-        .describe("This needs the session of a user who has signed in with a password.")
-        .guard((_, call) -> AccountResource.requireSignedInUser(call.credential()))
-        .problems(Problem.FORBIDDEN);
-  }
-
-  private void sessions() {
-    tag = "Sessions";
-    route("GET", "/session", "showSession", "Get the identity and permissions of the caller")
-        .pathGuard((_, call) -> AccessDenied.requireNoParameters(call))
-        .returns(200, "Session")
-        .handler((api, call) -> api.session.show(call));
-    route(
-            "POST",
-            "/session",
-            "beginSession",
-            "Sign in with a password, an API key or a one-time link")
-        .describe("Only this server's dashboard can call this endpoint.")
-        .anonymous()
-        .body(Content.json("SignIn"))
-        .returns(201, "Session", SET_COOKIE)
-        .problems(Problem.UNAUTHENTICATED, Problem.FORBIDDEN, Problem.REFUSED)
-        .problems(
-            Problem.TOO_MANY_USERS,
-            Problem.TOO_MANY_ATTEMPTS,
-            Problem.BUSY,
-            Problem.NOT_SAVED,
-            Problem.OUTCOME_UNKNOWN)
-        .handler((api, call) -> api.session.begin(call));
-    route("DELETE", "/session", "endSession", "Sign out")
-        .describe("Only this server's dashboard can call this endpoint.")
-        .returns(204, SET_COOKIE)
-        .problems(Problem.FORBIDDEN, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
-        .handler((api, call) -> api.session.end(call));
-    route("GET", "/sessions", "listSessions", "List browser sessions")
-        .describe(
-            "Callers see the sessions of their own API key or account. An admin also sees all other sessions that were started without \"Stay signed in\".")
-        .returns(200, "SessionList")
-        .handler((api, call) -> api.sessions.list(call));
-    route("DELETE", "/sessions/{id}", "revokeSession", "End a browser session")
-        .returns(204)
-        .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
-        .handler((api, call) -> api.sessions.end(call));
-    route("POST", "/sign-in-links", "makeSignin", "Create a one-time sign-in link")
-        .describe("The request must be authenticated with an API key, not with a session.")
-        .needs(ADMIN)
-        .returns(201, "SignInLink")
-        .problems(Problem.FORBIDDEN)
-        .handler((api, call) -> api.signInLinks.create(call));
   }
 
   private void server() {

@@ -22,6 +22,7 @@ import gotourl.link.SocialPreview;
 import gotourl.link.Tags;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.UrlTemplate;
+import gotourl.owner.Owner;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -207,6 +208,18 @@ public enum LinkAttribute {
       list(LinkMetadata.MAX_PREVIOUS_CODES),
       metadata(LinkMetadata::aliases, LinkMetadata::withAliases),
       "The complete list of aliases. An alias is another short code in the same domain that shares the link's settings and statistics."),
+  OWNER(
+      "owner",
+      ValueType.owner(),
+      metadata(
+          metadata -> metadata.owner().text(),
+          (metadata, text) -> metadata.withOwner(Owner.of(text))),
+      "The user or group that owns the link, as user:ID or group:NAME. Members can change only their own links and their groups' links."),
+  PRIVATE(
+      "private",
+      BOOLEAN,
+      setting(LinkSettings::isPrivate, LinkSettings::withPrivate),
+      "Whether visitors must sign in to follow the link."),
   CODE_LENGTH(
       "codeLength",
       integer(1, 10),

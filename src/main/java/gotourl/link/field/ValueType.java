@@ -3,6 +3,7 @@ package gotourl.link.field;
 import gotourl.link.LinkMetadata;
 import gotourl.link.url.UrlTemplate;
 import gotourl.link.url.WebUrl;
+import gotourl.owner.Owner;
 import gotourl.text.Utf16;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,10 @@ public record ValueType(Kind kind, long min, long max, List<?> choices, Format f
     URL,
 
     /** A {@link UrlTemplate}. */
-    TEMPLATE
+    TEMPLATE,
+
+    /** An {@link Owner}. */
+    OWNER
   }
 
   private ValueType(Kind kind, long min, long max, List<?> choices) {
@@ -91,6 +95,10 @@ public record ValueType(Kind kind, long min, long max, List<?> choices, Format f
     return new ValueType(Kind.LINE, 0, UrlTemplate.MAX_LENGTH, List.of(), Format.TEMPLATE);
   }
 
+  static ValueType owner() {
+    return new ValueType(Kind.LINE, 0, Owner.MAX_LENGTH, List.of(), Format.OWNER);
+  }
+
   static ValueType list(long maxItems) {
     return new ValueType(Kind.LIST, 0, maxItems, List.of());
   }
@@ -129,6 +137,10 @@ public record ValueType(Kind kind, long min, long max, List<?> choices, Format f
     }
     return switch (text.isEmpty() ? Format.ANY : format) {
       case ANY -> Optional.empty();
+      case OWNER ->
+          Owner.parse(text).isPresent()
+              ? Optional.empty()
+              : Optional.of("must be user:ID or group:NAME");
       case URL -> urlViolation(text);
       case TEMPLATE ->
           UrlTemplate.parse(text) instanceof UrlTemplate.Invalid(String reason)

@@ -20,6 +20,7 @@ import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.UrlTemplate;
+import gotourl.owner.Owner;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
 import java.time.Instant;
@@ -40,12 +41,12 @@ final class LinkRowCodec {
         valid_until, forwards_query, redirect_status, cache_seconds, crawlable, max_visits, password,
         rules, moved_to, title, note, tags, imported_visits, former_codes, author, created, changed,
         web_title, web_description, web_image, with_extra_path, with_template, with_aliases,
-        withheld_enabled, withheld_rules)
+        with_owner, withheld_enabled, withheld_private, withheld_rules)
       VALUES (:domain, :code, :number, :version, :claim, :target, :disabled, :binned, :valid_since,
         :valid_until, :forwards_query, :redirect_status, :cache_seconds, :crawlable, :max_visits, :password,
         :rules, :moved_to, :title, :note, :tags, :imported_visits, :former_codes, :author, :created, :changed,
         :web_title, :web_description, :web_image, :with_extra_path, :with_template, :with_aliases,
-        :withheld_enabled, :withheld_rules)
+        :with_owner, :withheld_enabled, :withheld_private, :withheld_rules)
       USING TTL :ttl
       """;
 
@@ -90,8 +91,9 @@ final class LinkRowCodec {
 
   private void write(BoundStatementBuilder row, LinkSettings settings) {
     boolean withholdsRules = settings.rules().mustBeWithheld();
-    set(row, "disabled", !settings.enabled() || withholdsRules);
-    set(row, "withheld_enabled", settings.enabled() && withholdsRules);
+    set(row, "disabled", !settings.enabled() || settings.mustBeWithheld());
+    set(row, "withheld_enabled", settings.enabled() && settings.mustBeWithheld());
+    set(row, "withheld_private", settings.isPrivate());
     set(row, "binned", settings.trashed());
     settings.validSince().ifPresent(time -> row.setInstant("valid_since", time));
     settings.validUntil().ifPresent(time -> row.setInstant("valid_until", time));
@@ -138,6 +140,7 @@ final class LinkRowCodec {
   private static void write(BoundStatementBuilder row, LinkMetadata metadata) {
     set(row, "title", metadata.title());
     set(row, "note", metadata.note());
+    set(row, "with_owner", metadata.owner().text());
     if (!metadata.tags().isEmpty()) {
       row.setSet("tags", NumberedTagSet.numbers(metadata.tags()), Integer.class);
     }
@@ -202,6 +205,7 @@ final class LinkRowCodec {
                 .map(ExtraPath::of)
                 .orElse(ExtraPath.NONE),
             Optional.ofNullable(row.getString("with_template")).map(UrlTemplate::new),
+            row.getBoolean("withheld_private"),
             Optional.ofNullable(row.getString("moved_to")));
     return settings.equals(LinkSettings.NONE) ? LinkSettings.NONE : settings;
   }
@@ -214,7 +218,10 @@ final class LinkRowCodec {
                 textOrEmpty(row, "title"),
                 textOrEmpty(row, "note"),
                 NumberedTagSet.of(numbers, tags),
-                row.getLong("imported_visits"))
+                row.getLong("imported_visits"),
+                List.of(),
+                List.of(),
+                Owner.of(textOrEmpty(row, "with_owner")))
             .withOtherCodes(
                 orEmpty(row.getList("former_codes", String.class)),
                 orEmpty(row.getList("with_aliases", String.class)));

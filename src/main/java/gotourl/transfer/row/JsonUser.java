@@ -11,6 +11,7 @@ import gotourl.access.User;
 import gotourl.access.User.PersonalKey;
 import gotourl.access.UserPasswords;
 import gotourl.access.UserProfile;
+import gotourl.owner.Owner;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,15 +70,18 @@ public final class JsonUser {
     require(!isDisabled || keys.isEmpty(), "a disabled user cannot have API keys");
     return new User(
         (int) number,
+        Owner.newUser(RANDOM),
         1,
         profile(name, email, role, isDisabled),
+        Optional.empty(),
         created.orElseThrow(() -> new InvalidRowException("createdAt is missing")),
         lastSignIn,
         passwordHash,
         Optional.empty(),
         newSessionKey(),
         List.of(),
-        keys);
+        keys,
+        List.of());
   }
 
   private static UserProfile profile(String name, String email, String role, boolean isDisabled)

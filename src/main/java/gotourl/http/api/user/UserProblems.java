@@ -30,6 +30,8 @@ public final class UserProblems {
       case NO_SUCH_USER -> Problem.of(Problem.NOT_FOUND, "There is no user with this number.");
       case NO_SUCH_KEY -> Problem.of(Problem.NOT_FOUND, "The user has no API key with this ID.");
       case EMAIL_TAKEN -> Problem.of(Problem.EMAIL_TAKEN, "Another user has this email address.");
+      case IDENTITY_TAKEN ->
+          Problem.of(Problem.REFUSED, "This single sign-on identity belongs to another user.");
       case DISABLED ->
           Problem.of(Problem.USER_DISABLED, "The user is disabled. Enable the user first.");
       case WRONG_PASSWORD ->

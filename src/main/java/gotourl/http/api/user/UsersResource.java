@@ -125,6 +125,7 @@ public record UsersResource(UserService users, BaseUrl base) {
                 name.orElse(old.name()),
                 email.orElse(old.email()),
                 role.orElse(old.role()),
+                old.groups(),
                 disabled.orElse(old.isDisabled()));
     return UserJson.response(200, UserJson.of(attempt(() -> users.edit(number(number), change))));
   }
@@ -158,7 +159,7 @@ public record UsersResource(UserService users, BaseUrl base) {
 
   private static Role role(@Nullable Object json) throws InvalidValueException {
     return Role.parse(FieldParsers.text(json))
-        .orElseThrow(() -> InvalidValueException.value("must be viewer, editor or admin"));
+        .orElseThrow(() -> InvalidValueException.value("must be viewer, member, editor or admin"));
   }
 
   /** Rejects null, which must not enable a user by accident. */

@@ -23,7 +23,7 @@ public final class RedirectSnapshotFile {
   public static final String NAME = "redirect-snapshot";
 
   /** The version of the encoding. The file is a cache, so other versions are simply ignored. */
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
 
   /** The size limit, which is well above the largest snapshot that a server creates. */
   private static final int MAX_BYTES = 64 << 20;

@@ -18,6 +18,7 @@ import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.UrlTemplate;
+import gotourl.owner.Owner;
 import gotourl.store.cassandra.snapshot.RedirectSnapshot.SavedLink;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -95,6 +96,7 @@ final class SnapshotDecoder {
             new SocialPreview(text(), text(), text()),
             ExtraPath.of(text()),
             optional(this::text).map(UrlTemplate::new),
+            in.readBoolean(),
             optional(this::text));
     return settings.equals(LinkSettings.NONE) ? LinkSettings.NONE : settings;
   }
@@ -117,7 +119,13 @@ final class SnapshotDecoder {
 
   private LinkMetadata metadata() throws IOException {
     return new LinkMetadata(
-        text(), text(), Tags.NONE, in.readLong(), list(this::text), list(this::text));
+        text(),
+        text(),
+        Tags.NONE,
+        in.readLong(),
+        list(this::text),
+        list(this::text),
+        Owner.of(text()));
   }
 
   private Instant time() throws IOException {

@@ -94,6 +94,7 @@ final class SnapshotEncoder {
     text(settings.preview().image());
     text(settings.extraPath().label());
     optional(settings.template().map(UrlTemplate::text), this::text);
+    out.writeBoolean(settings.isPrivate());
     optional(settings.movedTo(), this::text);
   }
 
@@ -114,6 +115,7 @@ final class SnapshotEncoder {
     out.writeLong(metadata.importedVisits());
     list(metadata.previousCodes(), this::text);
     list(metadata.aliases(), this::text);
+    text(metadata.owner().text());
   }
 
   private void time(Instant time) throws IOException {

@@ -12,6 +12,7 @@ import gotourl.link.Tags;
 import gotourl.link.code.Key;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.UrlTemplate;
+import gotourl.owner.Owner;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -86,6 +87,14 @@ public record LinkFields(
 
   private static final int ALIASES_FIELD_BYTES = 7;
 
+  static final int OWNER = 26;
+
+  /**
+   * Marks a private link, with a byte that is 1 if the link is enabled. The disabled flag is always
+   * set too, so that Goto versions that do not know this field see a disabled link.
+   */
+  private static final int PRIVATE = 27;
+
   /**
    * Replaces {@link #RULES} for rules that {@linkplain Rules#mustBeWithheld must be withheld}, and
    * starts with a byte that is 1 if the link is enabled. The disabled flag is always set too,
@@ -113,7 +122,7 @@ public record LinkFields(
   private static final int MAX_STATUS = 308;
 
   /** The maximum size of all numeric fields plus the tag and length prefixes of other fields. */
-  private static final int MAX_NUMBERS_BYTES = 128;
+  private static final int MAX_NUMBERS_BYTES = 136;
 
   private static final int MAX_UTF_8_BYTES = 3;
 
@@ -133,7 +142,8 @@ public record LinkFields(
         || tag == TAGS
         || tag == IMPORTED_VISITS
         || tag == PREVIOUS_CODES
-        || tag == ALIASES;
+        || tag == ALIASES
+        || tag == OWNER;
   }
 
   /** Returns the metadata with the tag names resolved. */
@@ -149,7 +159,8 @@ public record LinkFields(
         && metadata.title().isEmpty()
         && metadata.note().isEmpty()
         && metadata.importedVisits() == 0
-        && metadata.otherCodes().isEmpty();
+        && metadata.otherCodes().isEmpty()
+        && metadata.owner().isNone();
   }
 
   /** Returns an upper bound for the length of {@link #write}'s result. */
@@ -165,6 +176,7 @@ public record LinkFields(
     return bytes
         + maxBytes(metadata.title())
         + maxBytes(metadata.note())
+        + maxBytes(metadata.owner().text())
         + maxBytes(password())
         + maxBytes(settings.preview().title())
         + maxBytes(settings.preview().description())
@@ -243,6 +255,8 @@ public record LinkFields(
     }
     writeText(out, TEMPLATE, template());
     writeBytes(out, ALIASES, aliasMark(metadata.aliases()));
+    writeText(out, OWNER, metadata.owner().text());
+    writeBytes(out, PRIVATE, settings.isPrivate() ? afterEnabled(NO_BYTES) : NO_BYTES);
     writeBytes(out, WITHHELD_RULES, withholdsRules ? rules : NO_BYTES);
     out.put(unknown);
     byte[] block = new byte[out.position()];
@@ -293,7 +307,7 @@ public record LinkFields(
 
   private int flags() {
     return (settings.enabled() && settings.movedTo().isEmpty() ? 0 : DISABLED)
-        | (settings.rules().mustBeWithheld() ? DISABLED : 0)
+        | (settings.mustBeWithheld() ? DISABLED : 0)
         | (settings.trashed() ? TRASHED : 0)
         | (settings.forwardsQuery() ? FORWARDS_QUERY : 0)
         | (settings.crawlable() ? CRAWLABLE : 0);
@@ -392,6 +406,8 @@ public record LinkFields(
     private SocialPreview preview = SocialPreview.NONE;
     private ExtraPath extraPath = ExtraPath.NONE;
     private Optional<UrlTemplate> template = Optional.empty();
+    private boolean isPrivate;
+    private Owner owner = Owner.NONE;
     private String title = "";
     private String note = "";
     private int author = LinkContent.NO_AUTHOR;
@@ -433,10 +449,12 @@ public record LinkFields(
                 preview,
                 extraPath,
                 template,
+                isPrivate,
                 movedTo);
         byte[] rest = new byte[unknown.position()];
         unknown.get(0, rest);
-        LinkMetadata metadata = new LinkMetadata(title, note, Tags.NONE, importedVisits);
+        LinkMetadata metadata =
+            new LinkMetadata(title, note, Tags.NONE, importedVisits, List.of(), List.of(), owner);
         // Links without settings share one object.
         return new LinkFields(
             read.equals(LinkSettings.NONE) ? LinkSettings.NONE : read,
@@ -520,6 +538,11 @@ public record LinkFields(
                   default -> ExtraPath.NONE;
                 };
         case TEMPLATE -> template = Optional.of(new UrlTemplate(text(value)));
+        case OWNER -> owner = Owner.of(text(value));
+        case PRIVATE -> {
+          redirects = value.get() == 1;
+          isPrivate = true;
+        }
         case AUTHOR -> author = upTo(Integer.MAX_VALUE, Varint.read(value));
         default -> {
           return false;

@@ -43,6 +43,7 @@ interface FrameCondition {
       case LinkFilter.WithPrefix(String prefix) -> hasPrefix(prefix);
       case TextFilter text -> hasWords(text.alternatives().getFirst(), tags);
       case LinkFilter.Overdue _,
+          LinkFilter.OwnedBy _,
           LinkFilter.WithCode _,
           LinkFilter.WithImportedVisits _,
           TargetHostFilter _ ->

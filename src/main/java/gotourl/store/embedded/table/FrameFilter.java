@@ -93,6 +93,7 @@ public final class FrameFilter {
         }
         case LinkFilter.WithPrefix _ -> isSelective = true;
         case TextFilter _,
+            LinkFilter.OwnedBy _,
             LinkFilter.WithCode _,
             LinkFilter.WithImportedVisits _,
             LinkFilter.WithNumber _,

@@ -100,7 +100,7 @@ class RecordCodecTest {
     List<String> codes =
         Collections.nCopies(LinkMetadata.MAX_PREVIOUS_CODES, "x".repeat(Key.MAX_CODE_BYTES));
     LinkMetadata metadata =
-        new LinkMetadata(title, note, Tags.NONE, Long.MAX_VALUE, List.of(), codes);
+        new LinkMetadata(title, note, Tags.NONE, Long.MAX_VALUE).withAliases(codes);
     LinkContent draft = new LinkContent(target, settings, metadata, Integer.MAX_VALUE);
     assertReadBack(link(draft, 2), LinkFields.NO_BYTES);
 

@@ -1,0 +1,5 @@
+/** The owners of links, which both links and users refer to. */
+@NullMarked
+package gotourl.owner;
+
+import org.jspecify.annotations.NullMarked;
