@@ -14,6 +14,7 @@ import { t } from './texts.js';
  * @property {string | null} expiredRedirect
  * @property {404 | 410} expiredStatus
  * @property {boolean} ignoreSeparators
+ * @property {boolean} private
  * @property {string | null} appleAppSiteAssociation
  * @property {string | null} assetLinks
  */

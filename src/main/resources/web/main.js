@@ -37,6 +37,7 @@ const LAZY_VIEWS = {
   statistics: async () => (await import('./statistics/view.js')).statisticsView,
   moving: async () => (await import('./transfer/view.js')).transferView,
   shared: async () => (await import('./statistics/shared.js')).sharedView,
+  visit: async () => (await import('./visit.js')).visitView,
   settings: async () => (await import('./settings/view.js')).settingsView,
 };
 

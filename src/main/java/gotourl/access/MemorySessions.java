@@ -128,8 +128,8 @@ public final class MemorySessions implements SessionStore {
     return bearer;
   }
 
-  /** Extends a session and returns the hash of its API key, or empty if it has ended. */
-  private synchronized Optional<SecretHash> use(SecretHash token) {
+  @Override
+  public synchronized Optional<SecretHash> use(SecretHash token) {
     long now = nanos.getAsLong();
     Session session = sessions.get(token);
     if (session == null || session.isOver(now)) {

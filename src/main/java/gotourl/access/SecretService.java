@@ -113,6 +113,10 @@ public final class SecretService implements Authenticator, AutoCloseable {
         random);
   }
 
+  public VisitPasses visitPasses(Authenticator credentials, SessionStore sessions) {
+    return new VisitPasses(credentials, sessions, signInTokens, store, remoteUsers, clock);
+  }
+
   public UserService users() {
     return users;
   }

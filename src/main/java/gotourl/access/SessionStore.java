@@ -58,6 +58,12 @@ public interface SessionStore {
    */
   Optional<Credential> authenticate(String token);
 
+  /**
+   * Extends the session whose token has this hash, and returns the hash of its API key. Returns
+   * empty if the session has ended. The caller must still authenticate the key.
+   */
+  Optional<SecretHash> use(SecretHash token);
+
   /** Like {@link #authenticate}, but does not extend the session or record a use of its key. */
   Optional<Credential> find(String token);
 

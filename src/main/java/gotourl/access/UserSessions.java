@@ -132,6 +132,15 @@ public final class UserSessions implements SessionStore {
   }
 
   @Override
+  public Optional<SecretHash> use(SecretHash token) {
+    return users
+        .findSession(token, true)
+        .flatMap(credential -> store.table().find(credential.number()))
+        .map(User::sessionKey)
+        .or(() -> ordinary.use(token));
+  }
+
+  @Override
   public Optional<Credential> find(String token) {
     return isRemembered(token)
         ? users.findSession(SecretHash.ofText(token), false)

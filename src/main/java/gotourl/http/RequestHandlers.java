@@ -13,6 +13,7 @@ import gotourl.http.handler.OpenSearch;
 import gotourl.http.handler.PasswordAttemptLimiter;
 import gotourl.http.handler.PasswordChallenge;
 import gotourl.http.handler.PreviewPage;
+import gotourl.http.handler.PrivateVisits;
 import gotourl.http.handler.RedirectHandler;
 import gotourl.http.handler.RedirectServices;
 import gotourl.http.handler.RobotsPage;
@@ -62,12 +63,16 @@ record RequestHandlers(Router router, HealthProbes probes, Histogram addNanos) {
             new UnknownCodeHandler(options.unknown(), rateLimiter, site),
             new PasswordChallenge(
                 services.passwords(), new PasswordAttemptLimiter(System::nanoTime), site),
-            new UncountedVisits(options.freePreviews()));
+            new UncountedVisits(options.freePreviews()),
+            new PrivateVisits(api, urls, site));
     Histogram addNanos = Histogram.ofNanos();
     AddPage add =
         new AddPage(
             new AddAuthorization(
-                options.add(), api == null ? null : api.creationAuthorization(), options.base()),
+                options.add(),
+                api == null ? null : api.creationAuthorization(),
+                options.base(),
+                store.domains()),
             options.base(),
             shortener,
             site,

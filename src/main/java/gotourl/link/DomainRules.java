@@ -1,6 +1,7 @@
 package gotourl.link;
 
 import gotourl.link.code.DomainKey;
+import gotourl.link.code.Key;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import java.util.Optional;
@@ -71,5 +72,22 @@ public final class DomainRules {
   /** Returns whether the domain exists and is not the default domain. */
   public static boolean isRemovable(DomainList domains, int number) {
     return number != DomainKey.DEFAULT_NUMBER && domains.of(number).isPresent();
+  }
+
+  /** Returns whether a link, or the domain that it is in, requires a signed-in visitor. */
+  public static boolean isPrivate(DomainList domains, Link link) {
+    return link.settings().isPrivate() || domains.isPrivate(link.key().domain());
+  }
+
+  /**
+   * Returns the content as a store must save it under this key. Older releases do not know private
+   * domains, so each link in one is withheld from them. An alias only refers to its link.
+   */
+  public static LinkContent toSave(DomainList domains, Key key, LinkContent content) {
+    LinkSettings settings = content.settings();
+    boolean isWithheld = domains.isPrivate(key.domain()) && settings.movedTo().isEmpty();
+    return isWithheld == settings.isWithheldForDomain()
+        ? content
+        : content.withSettings(settings.withWithheldForDomain(isWithheld));
   }
 }

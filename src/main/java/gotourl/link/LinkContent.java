@@ -63,10 +63,13 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
     return new LinkContent(target, settings, other, author);
   }
 
-  /** Returns whether the contents are equal, ignoring the author and previous codes. */
+  /**
+   * Returns whether the contents are equal, ignoring the author, previous codes and {@link
+   * LinkSettings#isWithheldForDomain}.
+   */
   public boolean hasSameContentAs(LinkContent other) {
     return target.equals(other.target)
-        && settings.equals(other.settings)
+        && settings.equals(other.settings.withWithheldForDomain(settings.isWithheldForDomain()))
         && metadata
             .withPreviousCodes(List.of())
             .equals(other.metadata.withPreviousCodes(List.of()));

@@ -317,6 +317,11 @@ public final class LinkService {
                         unreadable(key).<Edited>map(why -> why).orElseGet(Missing::new))));
   }
 
+  /** Saves the link's content again, as {@link DomainRules#toSave} now requires. */
+  public CompletionStage<LinkStore.Replaced> saveAgain(Link link) {
+    return store.replace(link.key(), link.version(), link.content());
+  }
+
   /**
    * Moves the link to the trash. It stops redirecting but keeps its code, and can be restored until
    * the cleanup deletes it.

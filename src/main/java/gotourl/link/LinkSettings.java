@@ -27,6 +27,8 @@ import java.util.function.Consumer;
  * @param extraPath what happens to a path after the short code that the template does not take
  * @param template the target for requests with a path after the short code
  * @param isPrivate whether only signed-in visitors may follow the link
+ * @param isWithheldForDomain whether this version was saved in a private domain. Only the store
+ *     sets it, and its only effect is that older releases see the link as disabled.
  * @param movedTo the link's current code in the same domain, if this is a previous code. An enabled
  *     previous code is served with that link's settings ({@link LinkStore#peekCurrent}).
  */
@@ -46,6 +48,7 @@ public record LinkSettings(
     ExtraPath extraPath,
     Optional<UrlTemplate> template,
     boolean isPrivate,
+    boolean isWithheldForDomain,
     Optional<String> movedTo) {
 
   /** The maximum cache time: one year, as the HTTP RFCs recommend. */
@@ -84,6 +87,7 @@ public record LinkSettings(
           SocialPreview.NONE,
           ExtraPath.NONE,
           Optional.empty(),
+          false,
           false,
           Optional.empty());
 
@@ -159,7 +163,7 @@ public record LinkSettings(
 
   /** Returns whether older versions of Goto must see the link as disabled. */
   public boolean mustBeWithheld() {
-    return isPrivate || rules.mustBeWithheld();
+    return isPrivate || isWithheldForDomain || rules.mustBeWithheld();
   }
 
   public boolean hasSamePathsAs(LinkSettings other) {
@@ -230,6 +234,12 @@ public record LinkSettings(
     return with(builder -> builder.isPrivate = other);
   }
 
+  public LinkSettings withWithheldForDomain(boolean other) {
+    return other == isWithheldForDomain
+        ? this
+        : with(builder -> builder.isWithheldForDomain = other);
+  }
+
   public LinkSettings withMovedTo(Optional<String> other) {
     return with(builder -> builder.movedTo = other);
   }
@@ -256,6 +266,7 @@ public record LinkSettings(
     private ExtraPath extraPath;
     private Optional<UrlTemplate> template;
     private boolean isPrivate;
+    private boolean isWithheldForDomain;
     private Optional<String> movedTo;
 
     Builder(LinkSettings settings) {
@@ -274,6 +285,7 @@ public record LinkSettings(
       extraPath = settings.extraPath;
       template = settings.template;
       isPrivate = settings.isPrivate;
+      isWithheldForDomain = settings.isWithheldForDomain;
       movedTo = settings.movedTo;
     }
 
@@ -294,6 +306,7 @@ public record LinkSettings(
           extraPath,
           template,
           isPrivate,
+          isWithheldForDomain,
           movedTo);
     }
   }

@@ -30,6 +30,11 @@ public record ShortUrls(BaseUrl base, Domains domains) {
     return domain.isDefault() ? base : SingleLabelHosts.baseOf(domain.name(), base);
   }
 
+  /** Like {@link #baseOf(NamedDomain)}, but a single-label domain may have a certificate. */
+  public BaseUrl baseOf(NamedDomain domain, boolean isSecure) {
+    return isSecure && !domain.isDefault() ? base.at(domain.name()) : baseOf(domain);
+  }
+
   /**
    * Returns the domain and code of a pasted short URL, or empty if the URL is not on this server.
    * The scheme, port and {@code www.} are optional. A trailing slash, a trailing {@code +} (as in

@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.link.Domains;
+import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
@@ -11,14 +12,17 @@ import gotourl.link.domain.DomainName;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.privacy.DomainWithholding;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
 import gotourl.transfer.row.DomainChoice;
 import gotourl.transfer.row.InvalidRowException;
 import gotourl.transfer.row.QuotedText;
 import gotourl.transfer.row.SourceDomain;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the domains of imported links, and creates missing ones. */
 final class ImportDomains {
@@ -30,6 +34,9 @@ final class ImportDomains {
   private final UrlPolicy policy;
   private final DomainChoice choice;
   private final boolean createsDomains;
+
+  /** The names of the source's private domains, of which an export has a limited number. */
+  private final Set<String> privateInSource = new HashSet<>();
 
   /** The caller must resolve {@code choice} first, so it is never {@link DomainChoice.Default}. */
   ImportDomains(LinkStore store, UrlPolicy policy, DomainChoice choice, boolean createsDomains) {
@@ -94,6 +101,9 @@ final class ImportDomains {
    */
   Optional<String> create(SourceDomain domain) {
     try {
+      if (domain.options().isPrivate()) {
+        rememberPrivate(domain.name());
+      }
       Fallbacks fallbacks =
           new Fallbacks(
               target(domain.base()),
@@ -113,6 +123,22 @@ final class ImportDomains {
     }
   }
 
+  private void rememberPrivate(String name) throws InvalidRowException {
+    if (privateInSource.size() > Domains.MAX_DOMAINS) {
+      throw new InvalidRowException("the maximum number of domains has been reached");
+    }
+    privateInSource.add(name);
+  }
+
+  /**
+   * Returns whether a link comes from a private domain and is imported into a public one. It must
+   * then be private on its own.
+   */
+  boolean wouldPublish(String own, NamedDomain destination) {
+    return !destination.isPrivate()
+        && privateInSource.contains(own.isEmpty() ? DomainKey.DEFAULT_NAME : own);
+  }
+
   private void takeDefault(Fallbacks fallbacks, DomainOptions options) throws InvalidRowException {
     NamedDomain now = store.domains().current().ofDefault();
     NamedDomain imported = now.withFallbacks(fallbacks).withOptions(options);
@@ -120,13 +146,24 @@ final class ImportDomains {
       return;
     }
     switch (store.domains().update(now.number(), _ -> imported).toCompletableFuture().join()) {
-      case Domains.Saved _ -> {}
+      case Domains.Saved(NamedDomain saved) -> withholdLinks(saved);
       case Domains.NoRoom _ -> throw noRoom();
       case Unlisted unlisted ->
           throw new InvalidRowException(
               "its codes were not all indexed, because " + unlisted.reason().message());
       case Domains.Missing _ -> throw new IllegalStateException("the default domain is missing");
       case Unsaved unsaved -> throw new InvalidRowException(unsaved.message());
+    }
+  }
+
+  private void withholdLinks(NamedDomain domain) throws InvalidRowException {
+    if (!domain.isPrivate()) {
+      return;
+    }
+    var failure = new DomainWithholding(new LinkService(store, policy)).update(domain.number());
+    if (failure.isPresent()) {
+      throw new InvalidRowException(
+          "its links were not all hidden from older versions, because " + failure.get().message());
     }
   }
 
@@ -148,7 +185,10 @@ final class ImportDomains {
       }
     }
     return new DomainOptions(
-        template(source.unknownTemplate()), source.ignoresSeparators(), source.files());
+        template(source.unknownTemplate()),
+        source.ignoresSeparators(),
+        source.isPrivate(),
+        source.files());
   }
 
   private Optional<UrlTemplate> template(String text) throws InvalidRowException {

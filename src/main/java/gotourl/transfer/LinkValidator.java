@@ -121,6 +121,8 @@ final class LinkValidator {
     if (settings.movedTo().isPresent()) {
       settings =
           settings.withMovedTo(Optional.of(otherCode(domain, link, settings.movedTo().get())));
+    } else if (domains.wouldPublish(link.domain(), named)) {
+      settings = settings.withPrivate(true);
     }
     LinkContent content = new LinkContent(target, settings, metadata, link.author());
     if (!link.metadata().aliases().isEmpty()) {

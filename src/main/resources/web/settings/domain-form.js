@@ -19,13 +19,15 @@ const settings = (/** @type {FormData} */ data) => ({
   ...Object.fromEntries([...FALLBACKS, ...FILES].map((field) => [field, textOf(data, field) || null])),
   expiredStatus: data.has('expiredStatus') ? 410 : 404,
   ignoreSeparators: data.has('ignoreSeparators'),
+  private: data.has('private'),
 });
 
 function redirectFields(/** @type {Form} */ form, /** @type {Domain | null} */ domain) {
   const texts = t.settings.domainForm;
   return html`${FALLBACKS.map((field) => form.input(field, texts[field], { hint: texts[`${field}Hint`], value: domain?.[field], keyboard: 'url' }))}
     ${checkbox('expiredStatus', texts.expiredStatus, { hint: texts.expiredStatusHint, isChecked: domain?.expiredStatus === 410 })}
-    ${checkbox('ignoreSeparators', texts.ignoreSeparators, { hint: texts.ignoreSeparatorsHint, isChecked: domain?.ignoreSeparators ?? false })}`;
+    ${checkbox('ignoreSeparators', texts.ignoreSeparators, { hint: texts.ignoreSeparatorsHint, isChecked: domain?.ignoreSeparators ?? false })}
+    ${checkbox('private', texts.private, { hint: texts.privateHint, isChecked: domain?.private ?? false })}`;
 }
 
 function fileFields(/** @type {Form} */ form, /** @type {Domain | null} */ domain) {

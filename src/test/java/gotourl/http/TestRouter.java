@@ -10,6 +10,7 @@ import gotourl.http.handler.OpenSearch;
 import gotourl.http.handler.PasswordAttemptLimiter;
 import gotourl.http.handler.PasswordChallenge;
 import gotourl.http.handler.PreviewPage;
+import gotourl.http.handler.PrivateVisits;
 import gotourl.http.handler.Rate;
 import gotourl.http.handler.RedirectHandler;
 import gotourl.http.handler.RedirectServices;
@@ -71,9 +72,10 @@ public final class TestRouter {
             new SocialPreviewPage(urls, site),
             unknown,
             new PasswordChallenge(passwords, new PasswordAttemptLimiter(System::nanoTime), site),
-            new UncountedVisits(true)),
+            new UncountedVisits(true),
+            new PrivateVisits(null, urls, site)),
         new AddPage(
-            new AddAuthorization(AddMode.OPEN, null, base),
+            new AddAuthorization(AddMode.OPEN, null, base, store.domains()),
             base,
             shortener,
             site,

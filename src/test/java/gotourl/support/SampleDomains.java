@@ -14,6 +14,7 @@ public final class SampleDomains {
       new DomainOptions(
           Optional.of(UrlTemplate.of("https://old.example/{path}")),
           true,
+          true,
           Map.of(
               AppLinkFile.APPLE,
               "{\"ä\": []}" + "\n".repeat(AppLinkFile.MAX_BYTES - 10),

@@ -8,6 +8,7 @@ import gotourl.http.api.message.Problem;
 import gotourl.http.api.openapi.Operation.Content;
 import gotourl.http.api.user.AccountResource;
 import gotourl.http.api.user.UsersResource;
+import gotourl.http.api.user.VisitTokensResource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -177,6 +178,17 @@ final class AccessRoutes {
         .returns(204)
         .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
         .handler((api, call) -> api.sessions.end(call));
+    route("POST", "/visit-tokens", "createVisitToken", "Let this browser follow private links")
+        .describe("Only this server's dashboard can call this endpoint.")
+        .body(Content.json("NewVisitToken"))
+        .returns(201, "VisitToken")
+        .problems(Problem.FORBIDDEN, Problem.REFUSED)
+        .handler((api, call) ->
+            switch (call.caller().proof()) {
+              case SESSION -> api.visitTokens.createForSession(call, call.credential());
+              case PROXY -> api.visitTokens.createForProxyUser(call, call.credential());
+              case SECRET -> throw VisitTokensResource.needsSession();
+            });
     route("POST", "/sign-in-links", "makeSignin", "Create a one-time sign-in link")
         .describe("The request must be authenticated with an API key, not with a session.")
         .needs(ADMIN)

@@ -6,6 +6,7 @@ import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.access.SecretService;
 import gotourl.access.UserSessions;
+import gotourl.access.VisitPasses;
 import gotourl.click.ClickStore;
 import gotourl.click.UnsupportedQueryException;
 import gotourl.http.api.ApiRoute.Streaming;
@@ -22,6 +23,7 @@ import gotourl.http.api.route.RouteTable.Match;
 import gotourl.http.api.user.AccountResource;
 import gotourl.http.api.user.UserProblems;
 import gotourl.http.api.user.UsersResource;
+import gotourl.http.api.user.VisitTokensResource;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.Passwords;
@@ -72,6 +74,7 @@ public final class Api {
   final SessionResource session;
   final SessionsResource sessions;
   final SignInLinkResource signInLinks;
+  final VisitTokensResource visitTokens;
 
   final LinksResource links;
   final BulkCreation bulk;
@@ -138,6 +141,7 @@ public final class Api {
             base);
     this.sessions = new SessionsResource(sessions);
     this.signInLinks = new SignInLinkResource(secrets.signInTokens(), base, InstantSource.system());
+    this.visitTokens = new VisitTokensResource(secrets.visitPasses(credentials, sessions), urls);
     this.creationAuthorization =
         new CreationAuthorization(credentials, sessions, secrets.remoteUsers(), quotas);
     LinkCreation creation = new LinkCreation(shortener, links, passwords, quotas);
@@ -169,6 +173,10 @@ public final class Api {
   /** Returns the authorization for creating links outside the API, such as with the web form. */
   public CreationAuthorization creationAuthorization() {
     return creationAuthorization;
+  }
+
+  public VisitPasses visitPasses() {
+    return visitTokens.passes();
   }
 
   /** Returns the links within a credential's tag limits. The caller checks scopes and domains. */

@@ -10,6 +10,7 @@ import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
 import gotourl.http.api.user.UserJson;
+import gotourl.http.api.user.VisitTokensResource;
 import gotourl.link.LinkStore;
 import gotourl.link.TagName;
 import gotourl.link.document.UtmTemplate;
@@ -152,6 +153,8 @@ final class ApiSchemas {
     schemas.put("SignIn", SessionResource.SIGN_IN_SCHEMA);
     schemas.put("SessionList", SessionsResource.SCHEMA);
     schemas.put("SignInLink", SignInLinkResource.SCHEMA);
+    schemas.put("NewVisitToken", VisitTokensResource.REQUEST_SCHEMA);
+    schemas.put("VisitToken", VisitTokensResource.RESPONSE_SCHEMA);
   }
 
   private void others() {

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * Selects the links whose clicks a request covers, restricted to those that its credential can
@@ -78,6 +79,22 @@ record ClickScope(LinkService links, LinkClicks totals) {
   Links links(ApiRequest call, Credential credential, Selection choice, Reservation memory)
       throws ApiException {
     return links(call, credential, choice, memory, LinkSelection::clicked);
+  }
+
+  /**
+   * Selects the links of a tag that pass a test. A cluster uses its totals for the tag only if all
+   * of them pass.
+   */
+  Links tagged(ApiRequest call, TagName tag, Predicate<Link> test, Reservation memory)
+      throws ApiException {
+    LinkSelection selection =
+        new LinkSelection(links, totals, AccessScope.endAllWith(call), memory::tryAdd).only(test);
+    LinkFilter filter = LinkFilter.of(new Tagged(Set.of(tag), false));
+    if (!totals.clicks().hasGroups()) {
+      return selected(selection.clicked(filter), memory);
+    }
+    Links passing = selected(selection.all(filter), memory);
+    return selection.hasExcluded() ? passing : LinkGroup.ofTag(tag.folded());
   }
 
   /** Finds all selected links, for a live stream that has to notice a link's first click. */

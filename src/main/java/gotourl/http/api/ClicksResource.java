@@ -28,6 +28,7 @@ import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.StreamingApiRequest;
 import gotourl.http.api.message.WriteFailures;
 import gotourl.json.JsonWriter;
+import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
@@ -40,6 +41,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Serves {@code stats}, {@code stats/live} and {@code clicks} for the links that a credential can
@@ -86,8 +88,11 @@ final class ClicksResource {
     StatisticsOptions options = query.statisticsOptions();
     ClickFilter filter = query.filter();
     faults.throwIfAny();
-    return statistics(
-        call, call.credential(), choice, filter, options, result -> result.json(labels, _ -> {}));
+    try (Reservation memory = queries.reservation()) {
+      ClickFilter chosen = filter.on(scope.links(call, call.credential(), choice, memory));
+      return statistics(
+          call, call.credential(), chosen, options, result -> result.json(labels, _ -> {}));
+    }
   }
 
   /**
@@ -97,37 +102,39 @@ final class ClicksResource {
       ApiRequest call,
       Credential reader,
       Selection choice,
+      Predicate<Link> isShareable,
       ClickFilter filter,
       StatisticsOptions options,
       JsonWriter.Content subject)
       throws ApiException {
-    return statistics(
-        call,
-        reader,
-        choice,
-        filter,
-        options,
-        result -> result.json(labels.hidingInaccessible(), subject));
+    try (Reservation memory = queries.reservation()) {
+      Links chosen =
+          choice.tag().isPresent()
+              ? scope.tagged(call, choice.tag().get(), isShareable, memory)
+              : scope.links(call, reader, choice, memory);
+      return statistics(
+          call,
+          reader,
+          filter.on(chosen),
+          options,
+          result -> result.json(labels.hidingInaccessible(), subject));
+    }
   }
 
   private ApiResponse statistics(
       ApiRequest call,
       Credential credential,
-      Selection choice,
-      ClickFilter filter,
+      ClickFilter chosen,
       StatisticsOptions options,
       Function<StatisticsResponse, byte[]> toJson)
       throws ApiException {
     TagClicks tags = scope.tags(credential);
-    try (Reservation memory = queries.reservation()) {
-      ClickFilter chosen = filter.on(scope.links(call, credential, choice, memory));
-      byte[] json =
-          queries.query(
-              call,
-              budget ->
-                  toJson.apply(StatisticsResponse.compute(clicks, tags, chosen, options, budget)));
-      return ApiResponse.json(200, json).uncached();
-    }
+    byte[] json =
+        queries.query(
+            call,
+            budget ->
+                toJson.apply(StatisticsResponse.compute(clicks, tags, chosen, options, budget)));
+    return ApiResponse.json(200, json).uncached();
   }
 
   /** Returns a page of clicks, or the headers of a file for a HEAD request. */

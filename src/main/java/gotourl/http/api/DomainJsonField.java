@@ -112,6 +112,17 @@ enum DomainJsonField implements RequestField {
       """
       {"type": ["boolean", "null"], "description": "Whether hyphens and underscores in custom codes are ignored, so that /meeting-notes and /meetingnotes find the same link. Null means false."}
       """),
+  PRIVATE(
+      "private",
+      false,
+      (json, links, input) -> {
+        boolean isPrivate = FieldParsers.flag(json, false);
+        input.changeOptions(options -> options.withPrivate(isPrivate));
+      },
+      (out, domain) -> out.writeBoolean(domain.isPrivate()),
+      """
+      {"type": ["boolean", "null"], "description": "Whether only signed-in visitors can follow the links of the domain. Null means false."}
+      """),
   APPLE_APP_SITE_ASSOCIATION(AppLinkFile.APPLE, "apple-app-site-association"),
   ASSET_LINKS(AppLinkFile.ANDROID, "assetlinks.json");
 

@@ -17,6 +17,7 @@ import gotourl.link.ShortUrls;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.privacy.DomainWithholding;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
@@ -143,7 +144,8 @@ final class DomainsResource {
     DomainJsonField.Input input = DomainJsonField.read(body, links, false, faults);
     faults.throwIfAny();
     return switch (domains.update(before.number(), input::applyTo).toCompletableFuture().join()) {
-      case Domains.Saved(NamedDomain domain) -> shown(200, domain);
+      case Domains.Saved(NamedDomain domain) ->
+          before.isPrivate() || domain.isPrivate() ? afterWithholding(domain) : shown(200, domain);
       case Domains.Missing _ -> noSuchDomain();
       case Domains.NoRoom _ -> noRoom();
       case Unlisted(Unlisted.Reason reason, Duration retryAfter) ->
@@ -153,6 +155,17 @@ final class DomainsResource {
               retryAfter);
       case Unsaved unsaved -> ResultMapper.of(unsaved);
     };
+  }
+
+  private ApiResponse afterWithholding(NamedDomain domain) {
+    return new DomainWithholding(links)
+        .update(domain.number())
+        .map(failure ->
+            WriteFailures.outcomeUnknown(
+                "the domain's links were not all updated for older versions: " + failure.message(),
+                "Repeat the request.",
+                failure.retryAfter()))
+        .orElseGet(() -> shown(200, domain));
   }
 
   ApiResponse remove(RoutedCall call) throws ApiException {

@@ -100,6 +100,7 @@ final class SharedStatisticsResource {
           call,
           reader(selection),
           selection,
+          shares::isShareable,
           query.filter(),
           options,
           out -> JsonTree.write(out.writeName("subject"), subject));
@@ -133,7 +134,7 @@ final class SharedStatisticsResource {
         Link link =
             shares
                 .link(shared)
-                .filter(found -> !found.settings().trashed())
+                .filter(found -> !found.settings().trashed() && shares.isShareable(found))
                 .orElseThrow(SharedStatisticsResource::notShared);
         String title = link.metadata().title();
         description.put("shortUrl", urls.shortUrl(link.key()));

@@ -136,6 +136,13 @@ final class SharesResource {
             given.get(SHORT_CODE),
             given.get(DOMAIN),
             given.get(TAG));
+    if (subject instanceof Share.OfLink shared
+        && shares.link(shared).filter(shares::isShareable).isEmpty()) {
+      throw new ApiException(
+          FieldError.value(
+                  SHORT_CODE.label(), "is a private link, whose statistics cannot be shared")
+              .response());
+    }
     if (shares.all().stream().filter(each -> isSame(subject, each.subject())).count()
         >= MAX_PER_SUBJECT) {
       throw new ApiException(

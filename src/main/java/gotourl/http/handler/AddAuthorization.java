@@ -7,6 +7,7 @@ import gotourl.http.message.Form;
 import gotourl.http.message.Header;
 import gotourl.http.message.PercentDecoder;
 import gotourl.http.message.Request;
+import gotourl.link.Domains;
 import gotourl.link.url.BaseUrl;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
@@ -23,13 +24,15 @@ public final class AddAuthorization {
       new CreationAuthorization.Anonymous();
 
   private final AddMode mode;
+  private final Domains domains;
   private final @Nullable CreationAuthorization authorization;
   private final @Nullable SessionCookies cookies;
 
   /** Creates an instance. {@code authorization} is {@code null} if the API is turned off. */
   public AddAuthorization(
-      AddMode mode, @Nullable CreationAuthorization authorization, BaseUrl base) {
+      AddMode mode, @Nullable CreationAuthorization authorization, BaseUrl base, Domains domains) {
     this.mode = mode;
+    this.domains = domains;
     this.authorization = authorization;
     this.cookies =
         authorization == null ? null : new SessionCookies(authorization.sessions(), base);
@@ -61,11 +64,13 @@ public final class AddAuthorization {
 
   /** Returns whether the client needs an API key to add links. */
   boolean needsSecret(Request request) {
-    return switch (mode) {
-      case OPEN -> false;
-      case LOCAL -> !isLocal(request);
-      case SECRET, OFF -> true;
-    };
+    // A code that is already taken would tell an anonymous client that a private link exists.
+    return domains.current().ofDefault().isPrivate()
+        || switch (mode) {
+          case OPEN -> false;
+          case LOCAL -> !isLocal(request);
+          case SECRET, OFF -> true;
+        };
   }
 
   /**

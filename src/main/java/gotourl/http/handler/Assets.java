@@ -42,6 +42,7 @@ final class Assets {
     byPath.put("-/goto.css", Asset.of("goto.css", STYLE));
     byPath.put("-/copy.js", Asset.of("copy.js", SCRIPT));
     byPath.put("-/missing.js", Asset.of("missing.js", SCRIPT));
+    byPath.put("-/visit.js", Asset.of("visit.js", SCRIPT));
     byPath.put("-/icon.svg", icon);
     byPath.put("favicon.ico", icon);
     site.logo().ifPresent(logo -> byPath.put(Logo.PATH, logo.asset()));

@@ -73,7 +73,7 @@ public final class HttpsRedirectHandler extends RequestHandler {
     if (!hasCertificate.test(domain.isDefault() ? host : domain.name())) {
       return !domain.isDefault() && SingleLabelHosts.isSingleLabel(domain.name())
           ? serveSingleLabel(request)
-          : servePlain(request, StandardResponses.NO_CERTIFICATE_YET);
+          : servePlain(request, StandardResponses.NO_CERTIFICATE_YET, false);
     }
     return request.isGetOrHead()
         ? redirect(request, origin(domain))
@@ -83,13 +83,21 @@ public final class HttpsRedirectHandler extends RequestHandler {
   /** Serves a domain that will never get a certificate. Its users sign in on the main host. */
   private HandlerResult serveSingleLabel(Request request) {
     String path = request.path();
+    if (PrivateVisits.has(path)) {
+      return router.route(request);
+    }
     return request.isGetOrHead() && path != null && !isPublic(path)
         ? redirect(request, https.origin())
-        : servePlain(request, StandardResponses.PLAIN_HTTP_ONLY);
+        : servePlain(request, StandardResponses.PLAIN_HTTP_ONLY, request.prefersHtml());
   }
 
-  /** Serves only links and health probes, because other pages are unsafe over plain HTTP. */
-  private HandlerResult servePlain(Request request, Response refusal) {
+  /**
+   * Serves only links and health probes, because other pages are unsafe over plain HTTP.
+   *
+   * @param maySignIn whether a private link may send the browser to the main host to sign in. That
+   *     is the only page with status 401.
+   */
+  private HandlerResult servePlain(Request request, Response refusal, boolean maySignIn) {
     String path = request.path();
     if (!request.isGetOrHead()
         || path == null
@@ -97,7 +105,7 @@ public final class HttpsRedirectHandler extends RequestHandler {
         || !request.header(HttpHeaderNames.AUTHORIZATION).isEmpty()) {
       return refusal;
     }
-    return withoutForms(router.route(request), refusal);
+    return withoutForms(router.route(request), refusal, maySignIn);
   }
 
   private boolean isPublic(String path) {
@@ -107,12 +115,14 @@ public final class HttpsRedirectHandler extends RequestHandler {
   }
 
   /** Replaces a link's password prompt with an error, to keep passwords off plain HTTP. */
-  private static HandlerResult withoutForms(HandlerResult answer, Response refusal) {
+  private static HandlerResult withoutForms(
+      HandlerResult answer, Response refusal, boolean maySignIn) {
     return switch (answer) {
       case Response reply when reply.status() == Status.FORBIDDEN -> refusal;
-      case Response reply when reply.status() == Status.UNAUTHORIZED -> refusal;
+      case Response reply when reply.status() == Status.UNAUTHORIZED && !maySignIn -> refusal;
       case HandlerResult.Now now -> now;
-      case HandlerResult.Later<?> later -> later.map(next -> withoutForms(next, refusal));
+      case HandlerResult.Later<?> later ->
+          later.map(next -> withoutForms(next, refusal, maySignIn));
     };
   }
 

@@ -62,6 +62,7 @@ public final class RedirectHandler {
   private final VisitorFactory visitors;
   private final PasswordChallenge passwordChallenge;
   private final UncountedVisits uncounted;
+  private final PrivateVisits privateVisits;
 
   public RedirectHandler(
       LinkStore store,
@@ -71,7 +72,8 @@ public final class RedirectHandler {
       SocialPreviewPage socialPreview,
       UnknownCodeHandler unknownCodes,
       PasswordChallenge passwordChallenge,
-      UncountedVisits uncounted) {
+      UncountedVisits uncounted,
+      PrivateVisits privateVisits) {
     this.store = store;
     this.codeResolver = new CodeResolver(store);
     this.domainResolver = new DomainResolver(store.domains());
@@ -83,6 +85,11 @@ public final class RedirectHandler {
     this.unknownCodes = unknownCodes;
     this.passwordChallenge = passwordChallenge;
     this.uncounted = uncounted;
+    this.privateVisits = privateVisits;
+  }
+
+  PrivateVisits privateVisits() {
+    return privateVisits;
   }
 
   ClientRateLimiter rateLimiter() {
@@ -101,11 +108,17 @@ public final class RedirectHandler {
    * Redirects a request for a domain's root path, or returns {@code otherwise} if the domain has no
    * root redirect.
    */
-  Response answerRoot(Request request, Response otherwise) {
+  HandlerResult answerRoot(Request request, Response otherwise) {
     if (BrowserSignals.isPrefetch(request)) {
       return StandardResponses.PREFETCH_DECLINED;
     }
     NamedDomain domain = domainResolver.of(request);
+    return domain.isPrivate()
+        ? privateVisits.admit(request, domain, () -> root(request, domain, otherwise))
+        : root(request, domain, otherwise);
+  }
+
+  private Response root(Request request, NamedDomain domain, Response otherwise) {
     return redirector
         .base(domain)
         .filter(target ->
@@ -129,6 +142,17 @@ public final class RedirectHandler {
       return StandardResponses.PREFETCH_DECLINED;
     }
     NamedDomain domain = domainResolver.of(request);
+    if (!domain.isPrivate()) {
+      return lookUp(request, domain, path);
+    }
+    // The visitor is checked before the lookup, so the response is the same for every code.
+    Optional<Response> file = path == null ? Optional.empty() : AppLinkFiles.answer(domain, path);
+    return file.isPresent() && request.isGetOrHead()
+        ? file.get()
+        : privateVisits.admit(request, domain, () -> lookUp(request, domain, path));
+  }
+
+  private HandlerResult lookUp(Request request, NamedDomain domain, @Nullable String path) {
     if (path == null) {
       return unknown(request, notFound(request, domain, request.rawPath(), Miss.NOT_A_CODE));
     }
@@ -170,6 +194,30 @@ public final class RedirectHandler {
    * @param isCounted whether the request has already been counted toward that limit
    */
   private HandlerResult respond(
+      Request request, NamedDomain domain, String path, Result result, boolean isCounted) {
+    if (result instanceof Match match && domain.isPrivate()) {
+      return respondAdmitted(request, domain, path, asPrivate(match), isCounted);
+    }
+    if (result instanceof Match match && match.link().settings().isPrivate()) {
+      if (isCounted) {
+        unknownCodes.refund(request);
+      }
+      return privateVisits.admit(
+          request, domain, () -> respondAdmitted(request, domain, path, match, false));
+    }
+    return respondAdmitted(request, domain, path, result, isCounted);
+  }
+
+  /** Makes a link of a private domain respond like a private link, which is never cached. */
+  private static Match asPrivate(Match match) {
+    Link link = match.link();
+    return new Match(
+        link.withContent(link.content().withSettings(link.settings().withPrivate(true))),
+        match.isPreview(),
+        match.suffix());
+  }
+
+  private HandlerResult respondAdmitted(
       Request request, NamedDomain domain, String path, Result result, boolean isCounted) {
     Optional<HandlerResult> response =
         result instanceof Match match ? answerLink(request, match) : Optional.empty();
@@ -226,6 +274,9 @@ public final class RedirectHandler {
   /** Like {@link #redirect(String, String, HeaderLookup, Peer)}, but for the given domain. */
   HandlerResult.@Nullable Redirect redirect(
       DomainKey domain, String code, String query, HeaderLookup fields, Peer peer) {
+    if (domainResolver.domains().isPrivate(domain.number())) {
+      return null;
+    }
     if (Key.parse(domain, code) instanceof Key.Valid(Key key)
         && store.peekToRedirect(key) instanceof Peek.Found(Link link)) {
       if (redirector.isPlainRedirect(link)) {
@@ -245,7 +296,8 @@ public final class RedirectHandler {
 
   private HandlerResult.@Nullable Redirect decideWithSettings(
       Link link, HeaderLookup fields, RequestContext context) {
-    return !SocialPreviewPage.isFor(link, fields)
+    return !link.settings().isPrivate()
+            && !SocialPreviewPage.isFor(link, fields)
             && redirector.decide(link, context) instanceof FollowWithSettings decision
         ? withSettings(link, decision)
         : null;
@@ -253,16 +305,20 @@ public final class RedirectHandler {
 
   /**
    * Returns whether the body may be a password form: the request is a POST to a link that has a
-   * password or is not in memory yet.
+   * password or is not in memory yet. Private links always count, so that this reveals nothing.
    */
   boolean readsBody(Request request) {
     String path = request.path();
     if (path == null || !HttpMethod.POST.equals(request.method())) {
       return false;
     }
-    return switch (codeResolver.resolve(
-        domainResolver.of(request).domain(), path, request::segments)) {
-      case Match match -> match.link().settings().password().isPresent();
+    NamedDomain domain = domainResolver.of(request);
+    if (domain.isPrivate()) {
+      return true;
+    }
+    return switch (codeResolver.resolve(domain.domain(), path, request::segments)) {
+      case Match(Link link, _, _) ->
+          link.settings().password().isPresent() || link.settings().isPrivate();
       case Miss _ -> false;
       case Pending _ -> true;
     };

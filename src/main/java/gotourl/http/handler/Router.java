@@ -202,6 +202,9 @@ public final class Router extends RequestHandler {
     if (dashboard != null && Dashboard.has(path)) {
       return dashboard.answer(request, path);
     }
+    if (PrivateVisits.has(path)) {
+      return redirects.privateVisits().answer(request, domainResolver().of(request));
+    }
     return switch (path) {
       case "" ->
           request.isGetOrHead()

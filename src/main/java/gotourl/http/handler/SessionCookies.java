@@ -15,6 +15,7 @@ import gotourl.link.url.BaseUrl;
 import gotourl.visitor.UserAgent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -156,11 +157,30 @@ final class SessionCookies {
    * the session may expire earlier.
    */
   private Header setCookie(Request request, String name, String value, String age) {
+    return setCookie(request, name, value, "Strict", age);
+  }
+
+  /** Returns the value of a cookie that {@link #setLaxCookie} has set, or an empty string. */
+  String laxCookie(Request request, String suffix) {
+    return cookie(request, name(request) + suffix);
+  }
+
+  /**
+   * Sets another cookie of this host, which browsers also send when they follow a link from another
+   * site. Without a lifetime, it lasts until the browser closes.
+   */
+  Header setLaxCookie(Request request, String suffix, String value, @Nullable Duration life) {
+    String age = life == null ? "" : "; Max-Age=" + life.toSeconds();
+    return setCookie(request, name(request) + suffix, value, "Lax", age);
+  }
+
+  private Header setCookie(
+      Request request, String name, String value, String sameSite, String age) {
     String path = base.path().isEmpty() ? "/" : base.path().text();
     return new Header(
         "Set-Cookie",
         name
-            + ("=" + value + "; Path=" + path + "; HttpOnly; SameSite=Strict")
+            + ("=" + value + "; Path=" + path + "; HttpOnly; SameSite=" + sameSite)
             + (request.client().secure() ? "; Secure" : "")
             + age);
   }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /**
  * Collects the link numbers of all links that match a filter, for use in one click query. Its
@@ -37,6 +38,8 @@ public final class LinkSelection {
   private final IntPredicate memory;
   private final LinkNumbers.Builder numbers = new LinkNumbers.Builder();
   private long reserved;
+  private Predicate<Link> isIncluded = _ -> true;
+  private boolean hasExcluded;
 
   /**
    * Creates a selection.
@@ -54,6 +57,17 @@ public final class LinkSelection {
     this.totals = totals;
     this.searches = searches;
     this.memory = memory;
+  }
+
+  /** Leaves out the links that fail this test, together with their previous codes. */
+  public LinkSelection only(Predicate<Link> test) {
+    isIncluded = test;
+    return this;
+  }
+
+  /** Returns whether {@link #only} has left out any link that matches the filter. */
+  public boolean hasExcluded() {
+    return hasExcluded;
   }
 
   /** Selects all links that match the filter. */
@@ -101,7 +115,9 @@ public final class LinkSelection {
 
   /** Adds a link with its previous codes. These are skipped on their own: their tags may be old. */
   private void add(Link link) {
-    if (!link.hasOtherCodes()) {
+    if (!isIncluded.test(link)) {
+      hasExcluded = true;
+    } else if (!link.hasOtherCodes()) {
       numbers.add(link.number());
     } else if (totals.currentLink(link).equals(link)) {
       totals.numbers(link).stream().forEach(numbers::add);

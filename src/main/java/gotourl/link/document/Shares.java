@@ -2,6 +2,7 @@ package gotourl.link.document;
 
 import gotourl.link.DocumentStore;
 import gotourl.link.DocumentStore.Outcome;
+import gotourl.link.DomainRules;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.TagName;
@@ -49,6 +50,11 @@ public record Shares(LinkService links) {
                 : Optional.empty())
         .flatMap(this::current)
         .filter(link -> link.created().equals(shared.created()));
+  }
+
+  /** Returns whether a link's clicks may appear in shared statistics. */
+  public boolean isShareable(Link link) {
+    return !DomainRules.isPrivate(links.domains().current(), link);
   }
 
   /** Returns the link that a previous code belongs to, or any other link unchanged. */

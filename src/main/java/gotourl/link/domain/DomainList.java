@@ -21,6 +21,7 @@ public final class DomainList {
   private final Map<String, NamedDomain> byName = new HashMap<>();
   private final Map<Integer, NamedDomain> byNumber = new HashMap<>();
   private final Set<Integer> ignoringSeparators = new HashSet<>();
+  private final boolean hasPrivate;
 
   /** Creates a snapshot. {@code others} holds all non-default domains, ordered by number. */
   public DomainList(NamedDomain ofDefault, Collection<NamedDomain> others) {
@@ -28,13 +29,16 @@ public final class DomainList {
     List<NamedDomain> together = new ArrayList<>(List.of(ofDefault));
     together.addAll(others);
     this.all = List.copyOf(together);
+    boolean isAnyPrivate = false;
     for (NamedDomain each : all) {
       byName.put(each.name(), each);
       byNumber.put(each.number(), each);
+      isAnyPrivate |= each.isPrivate();
       if (each.options().ignoresSeparators()) {
         ignoringSeparators.add(each.number());
       }
     }
+    this.hasPrivate = isAnyPrivate;
   }
 
   public boolean hasOnlyDefault() {
@@ -76,6 +80,11 @@ public final class DomainList {
   /** Returns whether the domain with this number ignores hyphens and underscores in codes. */
   public boolean ignoresSeparators(int number) {
     return !ignoringSeparators.isEmpty() && ignoringSeparators.contains(number);
+  }
+
+  /** Returns whether the domain with this number requires a signed-in visitor. */
+  public boolean isPrivate(int number) {
+    return hasPrivate && of(number).filter(NamedDomain::isPrivate).isPresent();
   }
 
   public Optional<NamedDomain> of(int number) {

@@ -12,14 +12,17 @@ import java.util.Optional;
  * @param unknownTemplate the target for unknown paths. {@link Fallbacks#unknown} takes precedence,
  *     because an older release can set that without clearing the template.
  * @param ignoresSeparators whether lookups ignore hyphens and underscores in custom codes
+ * @param isPrivate whether only signed-in visitors may follow the domain's links
  * @param files the content of each file that the domain serves
  */
 public record DomainOptions(
     Optional<UrlTemplate> unknownTemplate,
     boolean ignoresSeparators,
+    boolean isPrivate,
     Map<AppLinkFile, String> files) {
 
-  public static final DomainOptions NONE = new DomainOptions(Optional.empty(), false, Map.of());
+  public static final DomainOptions NONE =
+      new DomainOptions(Optional.empty(), false, false, Map.of());
 
   public DomainOptions {
     files = Map.copyOf(files);
@@ -30,17 +33,21 @@ public record DomainOptions(
   }
 
   public DomainOptions withUnknownTemplate(Optional<UrlTemplate> other) {
-    return new DomainOptions(other, ignoresSeparators, files);
+    return new DomainOptions(other, ignoresSeparators, isPrivate, files);
   }
 
   public DomainOptions withIgnoresSeparators(boolean other) {
-    return new DomainOptions(unknownTemplate, other, files);
+    return new DomainOptions(unknownTemplate, other, isPrivate, files);
+  }
+
+  public DomainOptions withPrivate(boolean other) {
+    return new DomainOptions(unknownTemplate, ignoresSeparators, other, files);
   }
 
   public DomainOptions withFile(AppLinkFile file, Optional<String> content) {
     Map<AppLinkFile, String> others = new EnumMap<>(AppLinkFile.class);
     others.putAll(files);
     content.ifPresentOrElse(text -> others.put(file, text), () -> others.remove(file));
-    return new DomainOptions(unknownTemplate, ignoresSeparators, others);
+    return new DomainOptions(unknownTemplate, ignoresSeparators, isPrivate, others);
   }
 }

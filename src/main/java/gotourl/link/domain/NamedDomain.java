@@ -26,6 +26,10 @@ public record NamedDomain(
     return domain.number() == DomainKey.DEFAULT_NUMBER;
   }
 
+  public boolean isPrivate() {
+    return options.isPrivate();
+  }
+
   public NamedDomain withFallbacks(Fallbacks other) {
     return new NamedDomain(domain, name, other, options);
   }

@@ -237,6 +237,7 @@ public final class Redirector {
 
   boolean isCrawlable(Link link) {
     return link.settings().crawlable()
+        && !link.settings().isPrivate()
         && link.settings().isActiveAt(clock.instant())
         && policy.permits(link.target());
   }
@@ -267,7 +268,9 @@ public final class Redirector {
    * Returns the cache lifetime, capped at the time until the link expires or a date rule changes.
    */
   private static int cacheSeconds(LinkSettings settings, Instant now) {
-    if (settings.cacheSeconds() == 0 || settings.maxVisits() != LinkSettings.NO_VISIT_LIMIT) {
+    if (settings.cacheSeconds() == 0
+        || settings.isPrivate()
+        || settings.maxVisits() != LinkSettings.NO_VISIT_LIMIT) {
       return 0;
     }
     Instant until = settings.rules().nextChange(now);

@@ -81,9 +81,11 @@ public final class RobotsTxt {
     return begin + end;
   }
 
-  /** Returns whether the domain has any crawlable link, active or not. Never blocks. */
+  /**
+   * Returns whether the domain is public and has any crawlable link, active or not. Never blocks.
+   */
   public boolean hasCrawlableLinks(int domain) {
-    return store.hasCrawlable(domain);
+    return store.hasCrawlable(domain) && !store.domains().current().isPrivate(domain);
   }
 
   /** Builds the current robots.txt. This is slow, because it reads many links. */

@@ -5,6 +5,7 @@ import gotourl.journal.Disk;
 import gotourl.link.AddOptions;
 import gotourl.link.Cursor;
 import gotourl.link.DocumentStore;
+import gotourl.link.DomainRules;
 import gotourl.link.Domains;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.JobTables;
@@ -469,7 +470,8 @@ public final class CassandraStore implements LinkStore {
   @Override
   public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
     return calls.saveAtomically(
-        () -> locks.withLock(key, () -> editor.add(key, content, options)), unsaved -> unsaved);
+        () -> locks.withLock(key, () -> editor.add(key, toSave(key, content), options)),
+        unsaved -> unsaved);
   }
 
   @Override
@@ -485,14 +487,21 @@ public final class CassandraStore implements LinkStore {
   @Override
   public CompletionStage<Replaced> replace(Key key, int version, LinkContent content) {
     return calls.saveAtomically(
-        () -> locks.withLock(key, () -> editor.replace(key, version, content)), unsaved -> unsaved);
+        () -> locks.withLock(key, () -> editor.replace(key, version, toSave(key, content))),
+        unsaved -> unsaved);
+  }
+
+  private LinkContent toSave(Key key, LinkContent content) {
+    return DomainRules.toSave(domains.current(), key, content);
   }
 
   @Override
   public CompletionStage<Moved> move(
       Key key, int version, Key to, LinkContent content, boolean redirectsOldCode) {
     return calls.save(
-        () -> locks.withLock(key, () -> editor.move(key, version, to, content, redirectsOldCode)),
+        () ->
+            locks.withLock(
+                key, () -> editor.move(key, version, to, toSave(to, content), redirectsOldCode)),
         unsaved -> unsaved);
   }
 

@@ -41,12 +41,12 @@ final class LinkRowCodec {
         valid_until, forwards_query, redirect_status, cache_seconds, crawlable, max_visits, password,
         rules, moved_to, title, note, tags, imported_visits, former_codes, author, created, changed,
         web_title, web_description, web_image, with_extra_path, with_template, with_aliases,
-        with_owner, withheld_enabled, withheld_private, withheld_rules)
+        with_owner, withheld_enabled, withheld_private, withheld_private_domain, withheld_rules)
       VALUES (:domain, :code, :number, :version, :claim, :target, :disabled, :binned, :valid_since,
         :valid_until, :forwards_query, :redirect_status, :cache_seconds, :crawlable, :max_visits, :password,
         :rules, :moved_to, :title, :note, :tags, :imported_visits, :former_codes, :author, :created, :changed,
         :web_title, :web_description, :web_image, :with_extra_path, :with_template, :with_aliases,
-        :with_owner, :withheld_enabled, :withheld_private, :withheld_rules)
+        :with_owner, :withheld_enabled, :withheld_private, :withheld_private_domain, :withheld_rules)
       USING TTL :ttl
       """;
 
@@ -94,6 +94,7 @@ final class LinkRowCodec {
     set(row, "disabled", !settings.enabled() || settings.mustBeWithheld());
     set(row, "withheld_enabled", settings.enabled() && settings.mustBeWithheld());
     set(row, "withheld_private", settings.isPrivate());
+    set(row, "withheld_private_domain", settings.isWithheldForDomain());
     set(row, "binned", settings.trashed());
     settings.validSince().ifPresent(time -> row.setInstant("valid_since", time));
     settings.validUntil().ifPresent(time -> row.setInstant("valid_until", time));
@@ -206,6 +207,7 @@ final class LinkRowCodec {
                 .orElse(ExtraPath.NONE),
             Optional.ofNullable(row.getString("with_template")).map(UrlTemplate::new),
             row.getBoolean("withheld_private"),
+            row.getBoolean("withheld_private_domain"),
             Optional.ofNullable(row.getString("moved_to")));
     return settings.equals(LinkSettings.NONE) ? LinkSettings.NONE : settings;
   }

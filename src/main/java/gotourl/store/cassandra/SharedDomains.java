@@ -115,10 +115,11 @@ final class SharedDomains implements Domains {
         session.prepare(
             "INSERT INTO domains"
                 + " (scope, id, name, folds_case, closed, base, unknown, expired, expired_is_gone,"
-                + " with_unknown_template, with_ignored_separators, with_apple_file, with_android_file)"
+                + " with_unknown_template, with_ignored_separators, with_apple_file, with_android_file,"
+                + " with_private)"
                 + " VALUES"
                 + " (0, :id, :name, :folds_case, :closed, :base, :unknown, :expired, :expired_is_gone,"
-                + " :template, :ignores_separators, :apple_file, :android_file)");
+                + " :template, :ignores_separators, :apple_file, :android_file, :is_private)");
     delete = session.prepare("DELETE FROM domains WHERE scope = 0 AND id = :id");
   }
 
@@ -169,6 +170,7 @@ final class SharedDomains implements Domains {
             .withUnknownTemplate(
                 Optional.ofNullable(row.getString("with_unknown_template")).map(UrlTemplate::new))
             .withIgnoresSeparators(row.getBoolean("with_ignored_separators"))
+            .withPrivate(row.getBoolean("with_private"))
             .withFile(AppLinkFile.APPLE, Optional.ofNullable(row.getString("with_apple_file")))
             .withFile(
                 AppLinkFile.ANDROID, Optional.ofNullable(row.getString("with_android_file"))));
@@ -228,18 +230,22 @@ final class SharedDomains implements Domains {
   private Changed updateNow(int number, UnaryOperator<NamedDomain> change) {
     AtomicBoolean needsIndexing = new AtomicBoolean();
     UnaryOperator<NamedDomain> watched = DomainRules.watchIndexing(change, needsIndexing);
+    boolean wasPrivate = current().isPrivate(number);
     Changed changed =
         table.change(
             seen -> store(seen, DomainRules.change(seen.state().domains, number, watched), 0));
-    if (changed instanceof Saved && needsIndexing.get()) {
+    if (changed instanceof Saved(NamedDomain domain)
+        && (needsIndexing.get() || domain.isPrivate() != wasPrivate)) {
       try {
-        // After this pause, every server indexes the codes that it adds.
+        // After this pause, every server indexes or withholds the links that it saves.
         Thread.sleep(PROPAGATION);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return new Unlisted(Unlisted.Reason.CLOSED, CassandraSession.RETRY_AFTER);
       }
-      indexer.accept(number);
+      if (needsIndexing.get()) {
+        indexer.accept(number);
+      }
     }
     return changed;
   }
@@ -276,6 +282,7 @@ final class SharedDomains implements Domains {
         .setBoolean("expired_is_gone", fallbacks.expiredIsGone())
         .setString("template", options.unknownTemplate().map(UrlTemplate::text).orElse(null))
         .setBoolean("ignores_separators", options.ignoresSeparators())
+        .setBoolean("is_private", options.isPrivate())
         .setString("apple_file", options.file(AppLinkFile.APPLE).orElse(null))
         .setString("android_file", options.file(AppLinkFile.ANDROID).orElse(null));
   }

@@ -10,6 +10,7 @@ import gotourl.journal.Segments;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.AddOptions;
 import gotourl.link.DocumentStore;
+import gotourl.link.DomainRules;
 import gotourl.link.Domains;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.ImportOrigin;
@@ -269,7 +270,8 @@ public final class EmbeddedStore implements LinkStore {
 
   @Override
   @SuppressWarnings("ReferenceEquality") // ImportOrigin.LOCAL is a shared constant.
-  public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
+  public CompletionStage<Added> add(Key key, LinkContent requested, AddOptions options) {
+    LinkContent content = toSave(key, requested);
     boolean isPlain = content.metadata().tags().isEmpty() && options.origin() == ImportOrigin.LOCAL;
     return submit(
         isPlain
@@ -302,14 +304,26 @@ public final class EmbeddedStore implements LinkStore {
 
   @Override
   public CompletionStage<Replaced> replace(Key key, int version, LinkContent content) {
-    return submit(new ReplaceSave(decisions, tables, links.hashed(key), version, content));
+    return submit(
+        new ReplaceSave(decisions, tables, links.hashed(key), version, toSave(key, content)));
+  }
+
+  private LinkContent toSave(Key key, LinkContent content) {
+    return DomainRules.toSave(domains().current(), key, content);
   }
 
   @Override
   public CompletionStage<Moved> move(
       Key key, int version, Key to, LinkContent content, boolean redirectsOldCode) {
     return submit(
-        new MoveSave(decisions, tables, links.hashed(key), version, to, content, redirectsOldCode));
+        new MoveSave(
+            decisions,
+            tables,
+            links.hashed(key),
+            version,
+            to,
+            toSave(to, content),
+            redirectsOldCode));
   }
 
   @Override

@@ -3,6 +3,7 @@ package gotourl.transfer.export;
 import static gotourl.transfer.row.ExportNames.*;
 import static gotourl.transfer.row.ExportNames.BODY;
 import static gotourl.transfer.row.ExportNames.DOCUMENT;
+import static gotourl.transfer.row.ExportNames.PRIVATE_DOMAIN;
 
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
@@ -222,6 +223,7 @@ public final class ExportWriter {
             new SourceDomain.Options(
                 options.unknownTemplate().map(UrlTemplate::text).orElse(""),
                 options.ignoresSeparators(),
+                options.isPrivate(),
                 options.files())));
   }
 
@@ -242,6 +244,9 @@ public final class ExportWriter {
           text(UNKNOWN_TEMPLATE, options.unknownTemplate());
           if (options.ignoresSeparators()) {
             json.writeBooleanProperty(IGNORE_SEPARATORS, true);
+          }
+          if (options.isPrivate()) {
+            json.writeBooleanProperty(PRIVATE_DOMAIN, true);
           }
           text(APPLE_FILE, options.files().getOrDefault(AppLinkFile.APPLE, ""));
           text(ANDROID_FILE, options.files().getOrDefault(AppLinkFile.ANDROID, ""));

@@ -64,7 +64,8 @@ final class StaticLinkFilter {
             takesPaths ? settings.extraPath() : ExtraPath.NONE,
             settings.template().filter(_ -> takesPaths),
             losses(settings));
-    Optional<String> obstacle = obstacle(link);
+    Optional<String> obstacle =
+        settings.isPrivate() || domain.isPrivate() ? Optional.of("it is private") : obstacle(link);
     if (obstacle.isPresent()) {
       omit(judged, obstacle.get());
       return Optional.empty();

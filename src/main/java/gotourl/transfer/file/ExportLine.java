@@ -3,6 +3,7 @@ package gotourl.transfer.file;
 import static gotourl.transfer.row.ExportNames.*;
 import static gotourl.transfer.row.ExportNames.BODY;
 import static gotourl.transfer.row.ExportNames.DOCUMENT;
+import static gotourl.transfer.row.ExportNames.PRIVATE_DOMAIN;
 
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
@@ -82,6 +83,7 @@ final class ExportLine {
   private long expiredStatus;
   private String unknownTemplate = "";
   private boolean ignoresSeparators;
+  private boolean isPrivateDomain;
   private @Nullable String appleFile;
   private @Nullable String androidFile;
   private boolean hasPassword;
@@ -210,6 +212,7 @@ final class ExportLine {
       case EXPIRED_STATUS -> expiredStatus = values.number(member, JsonValues.MAX_INT);
       case UNKNOWN_TEMPLATE -> unknownTemplate = values.text(member);
       case IGNORE_SEPARATORS -> ignoresSeparators = values.flag(member);
+      case PRIVATE_DOMAIN -> isPrivateDomain = values.flag(member);
       case APPLE_FILE -> appleFile = values.text(member);
       case ANDROID_FILE -> androidFile = values.text(member);
       case FORMAT_NAME -> format = values.number(member, JsonValues.MAX_INT);
@@ -340,7 +343,8 @@ final class ExportLine {
             .withFile(AppLinkFile.APPLE, Optional.ofNullable(appleFile))
             .withFile(AppLinkFile.ANDROID, Optional.ofNullable(androidFile))
             .files();
-    var options = new SourceDomain.Options(unknownTemplate, ignoresSeparators, files);
+    var options =
+        new SourceDomain.Options(unknownTemplate, ignoresSeparators, isPrivateDomain, files);
     return new Row.OfDomain(
         place,
         new SourceDomain(

@@ -111,7 +111,8 @@ final class ShlinkDomains {
                 hasPath ? "" : fallback,
                 target(place, host, redirects, EXPIRED),
                 false,
-                new SourceDomain.Options(hasPath ? template(fallback) : "", false, Map.of()))));
+                new SourceDomain.Options(
+                    hasPath ? template(fallback) : "", false, false, Map.of()))));
   }
 
   /** Translates Shlink's placeholder, whose value starts with a slash, into {@code {path}}. */

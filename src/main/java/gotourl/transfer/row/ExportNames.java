@@ -55,6 +55,7 @@ public final class ExportNames {
   public static final String EXPIRED = "expiredRedirect";
   public static final String EXPIRED_STATUS = "expiredStatus";
   public static final String IGNORE_SEPARATORS = "ignoreSeparators";
+  public static final String PRIVATE_DOMAIN = "privateDomain";
   public static final String APPLE_FILE = "appleAppSiteAssociation";
   public static final String ANDROID_FILE = "assetLinks";
 

@@ -31,9 +31,12 @@ public record SourceDomain(
    * @param unknownTemplate the template for unknown paths, or an empty string
    */
   public record Options(
-      String unknownTemplate, boolean ignoresSeparators, Map<AppLinkFile, String> files) {
+      String unknownTemplate,
+      boolean ignoresSeparators,
+      boolean isPrivate,
+      Map<AppLinkFile, String> files) {
 
-    public static final Options NONE = new Options("", false, Map.of());
+    public static final Options NONE = new Options("", false, false, Map.of());
   }
 
   public SourceDomain(

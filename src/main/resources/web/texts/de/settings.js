@@ -198,6 +198,8 @@ export const settings = {
       expiredStatusHint: 'So wird erkennbar, dass es den Link gab (Status 410). Andernfalls erhalten Besucher den Status 404.',
       ignoreSeparators: 'Binde- und Unterstriche ignorieren',
       ignoreSeparatorsHint: '/team-plan, /team_plan und /teamplan öffnen denselben Link.',
+      private: 'Private Domain',
+      privateHint: 'Nur angemeldete Besucher können die Links dieser Domain öffnen.',
       appLinks: 'App-Links',
       appleAppSiteAssociation: 'Universal Links für iOS',
       appleAppSiteAssociationHint: 'Das JSON, das unter /.well-known/apple-app-site-association ausgeliefert wird.',

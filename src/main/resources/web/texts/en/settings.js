@@ -195,6 +195,8 @@ export const settings = {
       expiredStatusHint: 'This reveals that the link existed (410 Gone). Otherwise, visitors get 404 Not Found.',
       ignoreSeparators: 'Ignore hyphens and underscores',
       ignoreSeparatorsHint: '/meeting-notes, /meeting_notes and /meetingnotes open the same link.',
+      private: 'Private domain',
+      privateHint: 'Only signed-in visitors can open the links of this domain.',
       appLinks: 'App links',
       appleAppSiteAssociation: 'iOS Universal Links',
       appleAppSiteAssociationHint: 'The JSON to serve at /.well-known/apple-app-site-association.',

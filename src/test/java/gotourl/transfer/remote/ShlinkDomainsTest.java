@@ -89,7 +89,7 @@ class ShlinkDomainsTest {
                 "",
                 "",
                 false,
-                new SourceDomain.Options("https://bbb.example/x/{path}", false, Map.of())),
+                new SourceDomain.Options("https://bbb.example/x/{path}", false, false, Map.of())),
             new SourceDomain(
                 "ccc.example",
                 false,

@@ -18,7 +18,7 @@ final class Examples {
   private static final String DOMAIN =
       """
       {"name": "go.example", "caseSensitive": false, "baseUrlRedirect": "https://example.org/", "unknownRedirect": null,
-       "expiredRedirect": null, "expiredStatus": 404, "ignoreSeparators": false,
+       "expiredRedirect": null, "expiredStatus": 404, "ignoreSeparators": false, "private": false,
        "appleAppSiteAssociation": null, "assetLinks": null}\
       """;
 
@@ -120,6 +120,8 @@ final class Examples {
      "SessionList": {"value": {"sessions": [{"id": "4f9c2a71", "number": 2, "name": "shop", "createdAt": "2026-01-31T12:00:00.000Z",
        "lastUsedAt": "2026-01-31T12:30:00.000Z", "browser": "firefox", "system": "linux", "current": true}]}},
      "SignInLink": {"value": {"url": "https://go.example/-/#signin=TOKEN", "expiresAt": "2026-01-31T12:10:00.000Z"}},
+     "NewVisitToken": {"value": {"domain": "go.example", "challenge": "CHALLENGE", "secure": true}},
+     "VisitToken": {"value": {"url": "https://go.example/-/visit#TOKEN"}},
      "Server": {"value": {"name": "Goto", "version": "0.2.0", "baseUrl": "https://go.example", "startedAt": "2026-01-31T12:00:00.000Z",
        "health": [{"what": "saving", "state": "ok", "words": "Changes are being saved."}], "certificates": [], "settings": [],
        "backupDirectory": null}},

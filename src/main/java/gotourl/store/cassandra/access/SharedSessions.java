@@ -136,24 +136,34 @@ final class SharedSessions implements SessionStore {
 
   @Override
   public Optional<Credential> authenticate(String token) {
+    return hashOf(token).flatMap(this::use).flatMap(credentials::authenticate);
+  }
+
+  @Override
+  public Optional<SecretHash> use(SecretHash token) {
     Instant now = clock.instant();
     Optional<Stored> stored = findAlive(token, now);
     stored
         .filter(found -> now.isAfter(found.lastUsed.plus(EXTEND_EVERY)))
         .ifPresent(found -> write(found.usedAt(now)));
-    return stored.flatMap(found -> credentials.authenticate(found.secret));
+    return stored.map(Stored::secret);
   }
 
   @Override
   public Optional<Credential> find(String token) {
-    return findAlive(token, clock.instant()).flatMap(found -> credentials.find(found.secret));
+    return hashOf(token)
+        .flatMap(hash -> findAlive(hash, clock.instant()))
+        .flatMap(found -> credentials.find(found.secret));
   }
 
-  private Optional<Stored> findAlive(String token, Instant now) {
-    if (token.length() != 2 * TOKEN_BYTES) {
-      return Optional.empty();
-    }
-    return Optional.ofNullable(recent.get(SecretHash.ofText(token), this::read))
+  private static Optional<SecretHash> hashOf(String token) {
+    return token.length() == 2 * TOKEN_BYTES
+        ? Optional.of(SecretHash.ofText(token))
+        : Optional.empty();
+  }
+
+  private Optional<Stored> findAlive(SecretHash token, Instant now) {
+    return Optional.ofNullable(recent.get(token, this::read))
         .filter(stored -> isAlive(stored, now));
   }
 

@@ -63,6 +63,7 @@ final class SnapshotDecoder {
         DomainOptions.NONE
             .withUnknownTemplate(optional(this::text).map(UrlTemplate::new))
             .withIgnoresSeparators(in.readBoolean())
+            .withPrivate(in.readBoolean())
             .withFile(AppLinkFile.APPLE, optional(this::text))
             .withFile(AppLinkFile.ANDROID, optional(this::text)));
   }
@@ -96,6 +97,7 @@ final class SnapshotDecoder {
             new SocialPreview(text(), text(), text()),
             ExtraPath.of(text()),
             optional(this::text).map(UrlTemplate::new),
+            in.readBoolean(),
             in.readBoolean(),
             optional(this::text));
     return settings.equals(LinkSettings.NONE) ? LinkSettings.NONE : settings;

@@ -58,6 +58,7 @@ final class SnapshotEncoder {
     DomainOptions options = domain.options();
     optional(options.unknownTemplate().map(UrlTemplate::text), this::text);
     out.writeBoolean(options.ignoresSeparators());
+    out.writeBoolean(options.isPrivate());
     optional(options.file(AppLinkFile.APPLE), this::text);
     optional(options.file(AppLinkFile.ANDROID), this::text);
   }
@@ -95,6 +96,7 @@ final class SnapshotEncoder {
     text(settings.extraPath().label());
     optional(settings.template().map(UrlTemplate::text), this::text);
     out.writeBoolean(settings.isPrivate());
+    out.writeBoolean(settings.isWithheldForDomain());
     optional(settings.movedTo(), this::text);
   }
 

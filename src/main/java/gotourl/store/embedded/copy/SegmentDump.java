@@ -153,11 +153,12 @@ public final class SegmentDump implements SegmentInspector.Visitor {
                 .formatted(user.isPresent() ? "user" : "user-deleted", number, Timestamp.of(time));
         case LinkRecord.DomainSet(NamedDomain domain, Instant time) -> domain(domain, time);
         case LinkRecord.DomainOptionsSet(int number, DomainOptions options, Instant time) ->
-            "domain-options number=%d unknownTemplate=%s ignoresSeparators=%s files=%d time=%s"
+            "domain-options number=%d unknownTemplate=%s ignoresSeparators=%s private=%s files=%d time=%s"
                 .formatted(
                     number,
                     options.unknownTemplate().map(UrlTemplate::text).orElse(""),
                     options.ignoresSeparators(),
+                    options.isPrivate(),
                     options.files().size(),
                     Timestamp.of(time));
         case LinkRecord.DomainRemoved(int number, Instant time) ->

@@ -41,8 +41,9 @@ public final class DomainCodec {
   private static final int EXPIRED_IS_GONE = 1 << 1;
   private static final int FLAGS_KNOWN = FOLDS_CASE | EXPIRED_IS_GONE;
 
-  /** The only flag of an options frame. */
+  // The flags of an options frame.
   private static final int IGNORES_SEPARATORS = 1;
+  private static final int PRIVATE = 1 << 1;
 
   /** An upper bound for the size of a payload, excluding its strings. */
   private static final int MAX_FIXED_BYTES = 64;
@@ -103,7 +104,10 @@ public final class DomainCodec {
   }
 
   private static void encode(ByteBuffer out, DomainOptions options) {
-    out.put((byte) (options.ignoresSeparators() ? IGNORES_SEPARATORS : 0));
+    out.put(
+        (byte)
+            ((options.ignoresSeparators() ? IGNORES_SEPARATORS : 0)
+                | (options.isPrivate() ? PRIVATE : 0)));
     write(out, options.unknownTemplate().map(UrlTemplate::text).orElse(""));
     write(out, options.file(AppLinkFile.APPLE).orElse(""));
     write(out, options.file(AppLinkFile.ANDROID).orElse(""));
@@ -162,11 +166,12 @@ public final class DomainCodec {
 
   private static DomainOptions decodeOptions(ByteBuffer in) {
     int flags = in.get() & 0xff;
-    if ((flags & ~IGNORES_SEPARATORS) != 0) {
+    if ((flags & ~(IGNORES_SEPARATORS | PRIVATE)) != 0) {
       throw new NewerVersionException("a domain has unknown options");
     }
     return DomainOptions.NONE
-        .withIgnoresSeparators(flags == IGNORES_SEPARATORS)
+        .withIgnoresSeparators((flags & IGNORES_SEPARATORS) != 0)
+        .withPrivate((flags & PRIVATE) != 0)
         .withUnknownTemplate(optional(in).map(DomainCodec::template))
         .withFile(AppLinkFile.APPLE, optional(in))
         .withFile(AppLinkFile.ANDROID, optional(in));

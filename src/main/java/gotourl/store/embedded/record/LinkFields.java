@@ -95,6 +95,9 @@ public record LinkFields(
    */
   private static final int PRIVATE = 27;
 
+  /** Marks a link that was saved in a private domain, in the same way as {@link #PRIVATE}. */
+  private static final int IN_PRIVATE_DOMAIN = 28;
+
   /**
    * Replaces {@link #RULES} for rules that {@linkplain Rules#mustBeWithheld must be withheld}, and
    * starts with a byte that is 1 if the link is enabled. The disabled flag is always set too,
@@ -122,7 +125,7 @@ public record LinkFields(
   private static final int MAX_STATUS = 308;
 
   /** The maximum size of all numeric fields plus the tag and length prefixes of other fields. */
-  private static final int MAX_NUMBERS_BYTES = 136;
+  private static final int MAX_NUMBERS_BYTES = 139;
 
   private static final int MAX_UTF_8_BYTES = 3;
 
@@ -257,6 +260,8 @@ public record LinkFields(
     writeBytes(out, ALIASES, aliasMark(metadata.aliases()));
     writeText(out, OWNER, metadata.owner().text());
     writeBytes(out, PRIVATE, settings.isPrivate() ? afterEnabled(NO_BYTES) : NO_BYTES);
+    writeBytes(
+        out, IN_PRIVATE_DOMAIN, settings.isWithheldForDomain() ? afterEnabled(NO_BYTES) : NO_BYTES);
     writeBytes(out, WITHHELD_RULES, withholdsRules ? rules : NO_BYTES);
     out.put(unknown);
     byte[] block = new byte[out.position()];
@@ -407,6 +412,7 @@ public record LinkFields(
     private ExtraPath extraPath = ExtraPath.NONE;
     private Optional<UrlTemplate> template = Optional.empty();
     private boolean isPrivate;
+    private boolean isWithheldForDomain;
     private Owner owner = Owner.NONE;
     private String title = "";
     private String note = "";
@@ -450,6 +456,7 @@ public record LinkFields(
                 extraPath,
                 template,
                 isPrivate,
+                isWithheldForDomain,
                 movedTo);
         byte[] rest = new byte[unknown.position()];
         unknown.get(0, rest);
@@ -542,6 +549,10 @@ public record LinkFields(
         case PRIVATE -> {
           redirects = value.get() == 1;
           isPrivate = true;
+        }
+        case IN_PRIVATE_DOMAIN -> {
+          redirects = value.get() == 1;
+          isWithheldForDomain = true;
         }
         case AUTHOR -> author = upTo(Integer.MAX_VALUE, Varint.read(value));
         default -> {
