@@ -71,17 +71,18 @@ export function browserTests({ flags = [], servers = 1, basePath = '', prepare }
   /**
    * @param {string} name a sentence
    * @param {(fixture: Fixture) => Promise<void>} run
-   * @param {import('playwright-core').BrowserContextOptions & {signedIn?: boolean, insecure?: boolean, skip?: string | false}} [options]
+   * @param {import('playwright-core').BrowserContextOptions & {signedIn?: boolean, insecure?: boolean, hosts?: string[], skip?: string | false}} [options]
    *   insecure: the page is on plain HTTP outside localhost, as in a home network
+   *   hosts: other host names that the page may request
    *   skip: why the test is skipped
    */
-  return (name, run, { signedIn = true, insecure = false, skip = false, ...options } = {}) =>
+  return (name, run, { signedIn = true, insecure = false, hosts = [], skip = false, ...options } = {}) =>
     test(name, { skip }, async () => {
       const home = insecure ? server.url.replace('localhost', INSECURE_HOST) : server.url;
       const context = await browser.newContext({ locale: 'en-GB', timezoneId: 'Europe/Berlin', baseURL: home, ...options });
       context.setDefaultTimeout(PATIENCE_MILLIS);
       const page = await context.newPage();
-      const wrongs = watch(page, home);
+      const wrongs = watch(page, home, hosts);
       try {
         if (signedIn) {
           await signIn(page, server, home);
@@ -128,7 +129,7 @@ async function signIn(/** @type {Page} */ page, /** @type {Goto} */ server, /** 
 }
 
 /** Collects what must not happen. */
-function watch(/** @type {Page} */ page, /** @type {string} */ home) {
+function watch(/** @type {Page} */ page, /** @type {string} */ home, /** @type {string[]} */ hosts) {
   /** @type {string[]} */
   const wrongs = [];
   page.on('pageerror', (error) => wrongs.push(`a script failed: ${error.stack}`));
@@ -139,7 +140,7 @@ function watch(/** @type {Page} */ page, /** @type {string} */ home) {
     }
   });
   page.on('request', (request) => {
-    if (!/^(data|blob):/.test(request.url()) && !`${request.url()}/`.startsWith(`${home}/`)) {
+    if (!/^(data|blob):/.test(request.url()) && !`${request.url()}/`.startsWith(`${home}/`) && !hosts.includes(new URL(request.url()).hostname)) {
       wrongs.push(`a request outside of the server's URL: ${request.url()}`);
     }
   });

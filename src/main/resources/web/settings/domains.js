@@ -62,6 +62,7 @@ function row(/** @type {Domain} */ domain, /** @type {number} */ index) {
     picture: iconTile('globe'),
     title: html`<strong>${isDefault ? readable(serverInfo.value?.baseUrl ?? location.origin) : name}</strong>
       ${isDefault ? html`<span class="badge">${t.common.mainDomain}</span>` : nothing}
+      ${domain.private ? html`<span class="badge">${t.settings.domainForm.private}</span>` : nothing}
       ${certificate(isDefault ? hostOfServer() : name)}`,
     details: redirects.some((each) => each) ? facts(...redirects) : facts(texts.noRedirects),
     actions: rowMenu(index, domainName(name), () => [

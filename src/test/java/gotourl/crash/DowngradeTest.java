@@ -30,6 +30,28 @@ class DowngradeTest {
     serve(Builds.CURRENT, NewerLinks::assertServed);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"d487062", "5243dd06"})
+  void aReleaseServesNoLinkOfAPrivateDefaultDomain(String commit) throws Exception {
+    String link = "{\"shortCode\": \"wiki\", \"longUrl\": \"https://a.example/\"}";
+    serve(
+        Builds.CURRENT,
+        current -> {
+          assertThat(current.send("POST", "/-/api/v1/links", link).status()).isEqualTo(201);
+          assertThat(
+                  current
+                      .send("PATCH", "/-/api/v1/domains/DEFAULT", "{\"private\": true}")
+                      .status())
+              .isEqualTo(200);
+        });
+    serve(
+        Builds.release(commit),
+        release -> assertThat(release.send("HEAD", "/wiki", "").status()).isEqualTo(404));
+    serve(
+        Builds.CURRENT,
+        current -> assertThat(current.send("HEAD", "/wiki", "").status()).isEqualTo(401));
+  }
+
   private void serve(String jar, ThrowingConsumer<FailoverClient> requests) throws Exception {
     try (GotoProcess process = Builds.start(jar, dir, List.of("-http", "127.0.0.1:0"))) {
       process.out().await(line -> line.startsWith("Server listening at "));

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,9 +74,12 @@ final class FailoverClient implements AutoCloseable {
 
   /** Sends a request. Throws if every server breaks the connection. */
   Answer send(String method, String path, String body, String... headers) throws IOException {
-    StringBuilder request = new StringBuilder(method + " " + path + " HTTP/1.1\r\nHost: localhost");
+    StringBuilder request = new StringBuilder(method + " " + path + " HTTP/1.1");
+    if (Stream.of(headers).noneMatch(header -> header.startsWith("Host:"))) {
+      request.append("\r\nHost: localhost");
+    }
     if (path.startsWith("/-/")) {
-      request.append("\r\nAuthorization: Bearer ").append(secret);
+      request.append("\r\n").append(authorization());
     }
     for (String header : headers) {
       request.append("\r\n").append(header);
@@ -97,6 +101,10 @@ final class FailoverClient implements AutoCloseable {
       }
     }
     throw new IOException("no server has answered", failure);
+  }
+
+  String authorization() {
+    return "Authorization: Bearer " + secret;
   }
 
   private Answer exchange(byte[] request, int attempt, boolean isHead) throws IOException {

@@ -44,6 +44,16 @@ final class NewerLinks {
           "/shop", "https://a.example/fr",
           "/not/here", "https://old.example/not/here");
 
+  private static final String SECRET_TARGET = "https://a.example/secret";
+
+  /** The host of each link that needs a signed-in visitor. */
+  private static final Map<String, String> PRIVATE_HOSTS =
+      Map.of(
+          "/plans", "localhost",
+          "/plans-alias", "localhost",
+          "/existed", "team.example",
+          "/added", "team.example");
+
   private NewerLinks() {}
 
   static void create(FailoverClient current) throws IOException {
@@ -52,6 +62,21 @@ final class NewerLinks {
     }
     assertSaved(current.send("PATCH", LINKS + "/shop", RULES));
     assertSaved(current.send("PATCH", "/-/api/v1/domains/DEFAULT", FALLBACK));
+    createPrivate(current);
+  }
+
+  /** Makes links private by an edit, because a release might fall back to an earlier version. */
+  private static void createPrivate(FailoverClient current) throws IOException {
+    String link = "{\"shortCode\": \"%s\", \"longUrl\": \"" + SECRET_TARGET + "\", %s}";
+    String onDomain = "\"domain\": \"team.example\"";
+    String makePrivate = "{\"private\": true}";
+    assertSaved(
+        current.send("POST", LINKS, link.formatted("plans", "\"aliases\": [\"plans-alias\"]")));
+    assertSaved(current.send("PATCH", LINKS + "/plans", makePrivate));
+    assertSaved(current.send("POST", "/-/api/v1/domains", "{\"name\": \"team.example\"}"));
+    assertSaved(current.send("POST", LINKS, link.formatted("existed", onDomain)));
+    assertSaved(current.send("PATCH", "/-/api/v1/domains/team.example", makePrivate));
+    assertSaved(current.send("POST", LINKS, link.formatted("added", onDomain)));
   }
 
   private static void assertSaved(Answer answer) {
@@ -64,6 +89,14 @@ final class NewerLinks {
           .as(expected.getKey())
           .isEqualTo(expected.getValue());
     }
+    for (var link : PRIVATE_HOSTS.entrySet()) {
+      String host = "Host: " + link.getValue();
+      assertThat(current.send("HEAD", link.getKey(), "", host).status())
+          .as(link.getKey())
+          .isEqualTo(401);
+      assertThat(current.send("HEAD", link.getKey(), "", host, current.authorization()).location())
+          .isEqualTo(SECRET_TARGET);
+    }
   }
 
   static void assertServedCorrectlyOrNotAtAll(FailoverClient release) throws IOException {
@@ -73,6 +106,11 @@ final class NewerLinks {
       if (answer.status() != 404) {
         assertThat(answer.location()).as(expected.getKey()).isEqualTo(expected.getValue());
       }
+    }
+    for (var link : PRIVATE_HOSTS.entrySet()) {
+      assertThat(release.send("HEAD", link.getKey(), "", "Host: " + link.getValue()).status())
+          .as(link.getKey())
+          .isEqualTo(404);
     }
   }
 

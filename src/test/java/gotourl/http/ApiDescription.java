@@ -247,6 +247,7 @@ public final class ApiDescription {
           "Session",
           "SessionList",
           "SignInLink",
+          "VisitToken",
           "TagPage",
           "Statistics",
           "ClickPage",

@@ -79,6 +79,34 @@ class ApiSharesTest {
   }
 
   @Test
+  void aPrivateLinkIsLeftOutOfAllSharesThatAlreadyExist() throws IOException {
+    create("plans", "shop", 4);
+    Reply ofLink = share(admin, "{'shortCode': 'plans'}");
+    Reply ofTag = share(admin, "{'tag': 'shop'}");
+    assertThat(statistics(ofTag, "").field("clicks")).isEqualTo(7L);
+
+    admin.patch(API + "links/plans", "{\"private\": true, \"shortCode\": \"plans2\"}");
+
+    assertThat(statistics(ofLink, "").status()).isEqualTo(404);
+    Reply shared = statistics(ofTag, "&by=link");
+    assertThat(shared.field("clicks")).isEqualTo(3L);
+    assertThat(shared.response().body()).contains("docs").doesNotContain("plans");
+    assertThat(share(admin, "{'shortCode': 'plans2'}").errors())
+        .containsExactly("shortCode: is a private link, whose statistics cannot be shared");
+  }
+
+  @Test
+  void theLinksOfAPrivateDomainAreLeftOutOfShares() throws IOException {
+    Reply ofLink = share(admin, "{'shortCode': 'docs'}");
+    Reply ofTag = share(admin, "{'tag': 'shop'}");
+
+    admin.patch(API + "domains/DEFAULT", "{\"private\": true}");
+
+    assertThat(statistics(ofLink, "").status()).isEqualTo(404);
+    assertThat(statistics(ofTag, "").field("clicks")).isEqualTo(0L);
+  }
+
+  @Test
   void aMissingOrWrongTokenRevealsNothing() throws IOException {
     Reply share = share(admin, "{'shortCode': 'docs'}");
     assertThat(anybody.get(STATS).status()).isEqualTo(404);

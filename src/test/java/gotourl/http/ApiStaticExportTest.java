@@ -66,6 +66,30 @@ class ApiStaticExportTest {
   }
 
   @Test
+  void privateLinksAreOnlyInTheReport() throws IOException {
+    admin.patch(ApiClient.LINKS + "/a", "{\"extraPath\": \"append\"}");
+    admin.post(
+        """
+        {"shortCode": "a/hidden", "longUrl": "https://hidden.example/", "private": true, "aliases": ["hidden-alias"]}
+        """);
+    String domain = "{\"name\": \"team.example\", \"private\": true}";
+    admin.send("POST", "/-/api/v1/domains", domain, "Content-Type: application/json");
+    admin.post(
+        """
+        {"shortCode": "hidden", "longUrl": "https://hidden.example/", "domain": "team.example"}
+        """);
+
+    for (String form : new String[] {"nginx-map", "netlify", "html-dir"}) {
+      Reply export = admin.get(EXPORT + form);
+      assertThat(export.status()).isEqualTo(200);
+      assertThat(export.response().body()).as(form).doesNotContain("hidden");
+      assertThat(admin.get(export.header("Location") + "/report").response().body().lines())
+          .filteredOn(line -> line.contains("is omitted: it is private"))
+          .hasSize(3);
+    }
+  }
+
+  @Test
   void theJobsReportNamesWhatIsLeftOut() throws IOException {
     Reply told = admin.get(EXPORT + "nginx-map");
     Reply report = admin.get(told.header("Location") + "/report");

@@ -113,6 +113,20 @@ class ClicksRecordedTest {
   }
 
   @Test
+  void onlyAnAdmittedVisitToAPrivateLinkIsAClick() throws IOException {
+    long link = make("go", ", \"private\": true");
+    server.get("/go");
+    api.patch("/-/api/v1/domains/DEFAULT", "{\"private\": true}");
+    server.get("/go");
+    server.get("/unknown");
+    server.get("/");
+    assertThat(clicks.take()).isEmpty();
+
+    server.get("/go", "Authorization: Bearer " + api.secret());
+    assertThat(clicks.take()).containsExactly(plain(link));
+  }
+
+  @Test
   void clientHintsAreRecordedOverEveryProtocol() throws IOException {
     make("go", "");
     String brands = "\"Brave\";v=\"143\", \"Chromium\";v=\"143\"";

@@ -91,6 +91,11 @@ class OnClusterTest {
   }
 
   @Nested
+  class PrivateLinks extends PrivateLinksTest {
+    PrivateLinks() throws IOException {}
+  }
+
+  @Nested
   class Shares extends ApiSharesTest {
     Shares() throws IOException {}
   }

@@ -485,7 +485,7 @@ class OpenApiTest {
         """
         "baseUrlRedirect": "https://example.org/", "unknownRedirect": "https://example.org/u",
          "expiredRedirect": "https://example.org/e", "expiredStatus": 410,
-         "ignoreSeparators": true, "appleAppSiteAssociation": "{}", "assetLinks": "[]"}
+         "ignoreSeparators": true, "private": true, "appleAppSiteAssociation": "{}", "assetLinks": "[]"}
         """;
     String body = "{\"name\": \"d.example\", \"caseSensitive\": false, " + fallbacks;
     String json = "Content-Type: application/json";
@@ -629,6 +629,16 @@ class OpenApiTest {
     stranger.send("POST", session, secret, json, ours, "Expect: x");
     cookie = "Cookie: " + cookie.substring(0, cookie.indexOf(';'));
     stranger.send("POST", links, "", cookie, ours);
+    String visits = "/-/api/v1/visit-tokens";
+    String visit = "{\"domain\": \"DEFAULT\", \"challenge\": \"%s\", \"secure\": false}";
+    for (String body :
+        List.of(visit.formatted("0".repeat(64)), visit.formatted("x"), "{", " ".repeat(70_000))) {
+      stranger.send("POST", visits, body, json, cookie, ours);
+    }
+    stranger.send("POST", visits, "x", "Content-Type: text/plain", cookie, ours);
+    stranger.send("POST", visits, "", "Expect: x");
+    stranger.send("POST", visits, "");
+    all.send("POST", visits, "");
     for (ApiClient client : List.of(all, reader, stranger)) {
       for (String path : new String[] {session, sessions}) {
         client.get(path);

@@ -70,6 +70,26 @@ class ProxySignInTest {
   }
 
   @Test
+  void aProxyUserFollowsPrivateLinksEvenWhereTheProxyDoesNotNameThem() throws IOException {
+    browser.post(
+        "{\"longUrl\": \"https://example.org/\", \"shortCode\": \"plans\", \"private\": true}",
+        ADA,
+        OURS);
+    assertThat(server.get("/plans", ADA, "Sec-Fetch-Site: cross-site").status()).isEqualTo(302);
+
+    Handoff handoff = Handoff.start(server, "h");
+    String json = "Content-Type: application/json";
+    String pass =
+        handoff.pass(
+            browser.send("POST", "/-/api/v1/visit-tokens", handoff.request(), json, ADA, OURS));
+    assertThat(server.get("/plans", pass).status()).isEqualTo(302);
+
+    permit("ada = none");
+    assertThat(server.get("/plans", pass).status()).isEqualTo(401);
+    assertThat(server.get("/plans", ADA).status()).isEqualTo(401);
+  }
+
+  @Test
   void whoeverIsNoTrustedProxyIsNotBelieved() throws IOException {
     for (Setup other : List.of(setup("192.0.2.1"), Setup.USUAL.proxies(HERE))) {
       try (TestServer strict = new TestServer(other, secrets)) {

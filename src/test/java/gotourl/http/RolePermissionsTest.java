@@ -82,6 +82,7 @@ class RolePermissionsTest {
       DELETE /users/{number}                             | admin
       POST /users/{number}/invitation                    | admin
       DELETE /users/{number}/keys/{id}                   | admin
+      POST /visit-tokens                                 | viewer editor admin
       POST /sign-in-links                                | admin
       GET /server                                        | admin
       POST /backup                                       | admin

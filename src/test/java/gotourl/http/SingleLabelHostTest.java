@@ -14,6 +14,7 @@ import gotourl.link.ShortUrls;
 import gotourl.link.code.Key;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.url.BaseUrl;
+import gotourl.support.KnownSecrets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -65,6 +66,29 @@ class SingleLabelHostTest {
   }
 
   @Test
+  void aPrivateLinkOnPlainHttpSignsItsVisitorInOnTheMainHost() throws IOException {
+    try (TestServer server = new TestServer(setup(TestCertificate.LOCALHOST), new KnownSecrets())) {
+      Key plans = addDomain(server).withCode("plans");
+      server
+          .store()
+          .add(
+              plans,
+              LinkContent.to("http://wiki/").withSettings(LinkSettings.NONE.withPrivate(true)));
+
+      Response prompt = get(server, "/plans", "Accept: text/html");
+      assertThat(prompt.status()).isEqualTo(401);
+      assertThat(prompt.body()).contains("href=\"http://go/-/visit/start\"");
+      assertThat(get(server, "/-/visit.js").status()).isEqualTo(200);
+      Response start = get(server, "/-/visit/start");
+      assertThat(start.one("Location"))
+          .startsWith("https://go.corp.example:8443/-/#/visit?domain=go&");
+      assertThat(start.one("Set-Cookie")).doesNotContain("Secure");
+      assertThat(new Handoff(server, "go", start).finish("wrong").body())
+          .contains("token has expired");
+    }
+  }
+
+  @Test
   void aDomainThatTheCertificateListsRedirectsToHttps() throws IOException {
     try (TestServer server =
         server(TestCertificate.of(TestCertificate.usual().addSanDnsName("go")))) {
@@ -94,10 +118,13 @@ class SingleLabelHostTest {
   }
 
   private static TestServer server(TestCertificate certificate) {
+    return new TestServer(setup(certificate));
+  }
+
+  private static Setup setup(TestCertificate certificate) {
     Listener listener =
         new Listener(
             Listener.Kind.TO_HTTPS, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    return new TestServer(
-        Setup.USUAL.listening(new Listening(List.of(listener), certificate.files(), 600, BASE)));
+    return Setup.USUAL.listening(new Listening(List.of(listener), certificate.files(), 600, BASE));
   }
 }

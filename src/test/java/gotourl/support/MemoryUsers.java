@@ -3,6 +3,8 @@ package gotourl.support;
 import gotourl.access.PackedUser;
 import gotourl.access.UserStore;
 import gotourl.access.UserTable;
+import gotourl.link.UnreachableException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +14,24 @@ public final class MemoryUsers implements UserStore {
 
   private UserTable table = UserTable.EMPTY;
   private @Nullable Failure refusing;
+  private boolean isDisconnected;
 
   /** Makes every later write fail in this way, or succeed again if the failure is null. */
   public synchronized void refuseWith(@Nullable Failure failure) {
     refusing = failure;
+  }
+
+  /** Behaves like a cluster's server that has lost its database, and has only its cache. */
+  public synchronized void disconnect() {
+    isDisconnected = true;
+  }
+
+  @Override
+  public synchronized UserTable latest() {
+    if (isDisconnected) {
+      throw new UnreachableException("the database is not responding", Duration.ofSeconds(1));
+    }
+    return table;
   }
 
   @Override

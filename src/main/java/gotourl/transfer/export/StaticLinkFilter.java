@@ -64,8 +64,12 @@ final class StaticLinkFilter {
             takesPaths ? settings.extraPath() : ExtraPath.NONE,
             settings.template().filter(_ -> takesPaths),
             losses(settings));
-    Optional<String> obstacle =
-        settings.isPrivate() || domain.isPrivate() ? Optional.of("it is private") : obstacle(link);
+    if (settings.isPrivate() || domain.isPrivate()) {
+      // The rules for paths are not told, because they would write the code into the export.
+      omissions.accept(named(domain, judged.code()) + " is omitted: it is private");
+      return Optional.empty();
+    }
+    Optional<String> obstacle = obstacle(link);
     if (obstacle.isPresent()) {
       omit(judged, obstacle.get());
       return Optional.empty();

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.access.Authenticator;
 import gotourl.access.Scope;
 import gotourl.access.Secret.SecretHash;
+import gotourl.access.SecretService;
 import gotourl.access.SessionStore;
+import gotourl.access.VisitPasses;
 import gotourl.store.cassandra.TestKeyspace;
 import gotourl.support.KnownSecrets;
+import gotourl.support.MemoryCredentials;
 import gotourl.visitor.UserAgent;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -82,6 +85,30 @@ class SharedSessionsTest {
     Thread.sleep(Duration.ofSeconds(1));
     assertThat(there.authenticate(token)).isEmpty();
     assertThat(there.authenticate(another)).isPresent();
+  }
+
+  @Test
+  void aVisitIsHandedOffOnceOnAnyServerAndEndsWithItsSession() throws Exception {
+    String session = signIn(secret);
+    VisitPasses first = passes(here);
+    VisitPasses second = passes(there);
+    String token = first.issueToken(session, 0, VisitPasses.challenge("verifier"));
+
+    String pass = second.redeem(token, 0, "verifier").orElseThrow().text();
+    assertThat(first.redeem(token, 0, "verifier")).isEmpty();
+    assertThat(first.authenticate(pass, 0)).isEqualTo(secrets.authenticate(secret));
+    assertThat(second.authenticate(pass, 0)).isPresent();
+
+    here.end(session);
+    Thread.sleep(Duration.ofSeconds(1));
+    assertThat(second.authenticate(pass, 0)).isEmpty();
+  }
+
+  private VisitPasses passes(SharedSessions sessions) {
+    SecureRandom random = new SecureRandom();
+    var tokens = new SharedSignInTokens(keyspace.session, random);
+    return new SecretService(new MemoryCredentials(), () -> now, random, tokens, _ -> sessions)
+        .visitPasses(secrets, sessions);
   }
 
   @Test

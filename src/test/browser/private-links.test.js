@@ -1,0 +1,69 @@
+// A visitor of a private link signs in on the dashboard's host, and returns to the link's domain with a cookie for it.
+
+import assert from 'node:assert/strict';
+import { createServer } from 'node:http';
+import { after } from 'node:test';
+import { browserTests } from './support/browser.js';
+
+/** Another site, which is both the link's target and the page that links to it. */
+const site = createServer((_, response) => response.setHeader('Content-Type', 'text/html').end(`<a href="${shortUrl}">Plans</a>`));
+await new Promise((resolve) => site.listen(0, '127.0.0.1', () => resolve(undefined)));
+after(() => site.close());
+const SITE = `http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (site.address()).port}`;
+const TARGET = `${SITE}/wiki/2027?tab=a%20b#budget`;
+const hosts = ['team.localhost', 'www.team.localhost', '127.0.0.1'];
+let shortUrl = '';
+
+const browserTest = browserTests({
+  basePath: '/s',
+  async prepare(server) {
+    await server.ask('POST', 'domains', { name: 'team.localhost', private: true });
+    await server.add({ longUrl: `${SITE}/wiki`, shortCode: 'plans', domain: 'team.localhost', extraPath: 'append', forwardQuery: true });
+    shortUrl = `${server.url.replace('localhost', 'team.localhost')}/plans/2027?tab=a%20b#budget`;
+  },
+});
+
+browserTest(
+  'a click on another site leads through the sign-in to the target, and later clicks go straight there',
+  async ({ page, server }) => {
+    await page.goto(SITE);
+    await page.getByRole('link').click();
+    await page.locator('#secret').fill(server.secret);
+    await page.locator('#secret').press('Enter');
+    await page.waitForURL(TARGET);
+
+    /** @type {string[]} */
+    const requested = [];
+    await page.goto(SITE);
+    page.on('request', (request) => request.isNavigationRequest() && requested.push(new URL(request.url()).pathname));
+    await page.getByRole('link').click();
+    await page.waitForURL(TARGET);
+    assert.deepEqual(requested, ['/s/plans/2027', '/wiki/2027']);
+  },
+  { signedIn: false, hosts },
+);
+
+browserTest(
+  'a signed-in user needs no step, even from an alias of the domain',
+  async ({ page }) => {
+    await page.goto(SITE);
+    await page.evaluate((url) => location.assign(url), shortUrl.replace('team.', 'www.team.'));
+    await page.waitForURL(TARGET);
+  },
+  { hosts },
+);
+
+browserTest(
+  'a browser that drops the cookies of the domain gets an explanation instead of a loop',
+  async ({ page }) => {
+    await page.route('**/visit-tokens', async (route) => {
+      await page.context().clearCookies({ domain: 'team.localhost' });
+      await route.continue();
+    });
+    await page.goto(shortUrl, { waitUntil: 'commit' });
+    await page.getByRole('alert').getByText('allows cookies').waitFor();
+    assert.equal(new URL(page.url()).hash, '');
+    await page.screenshot({ path: '/tmp/private-shot.png' });
+  },
+  { hosts },
+);
