@@ -63,7 +63,6 @@ browserTest(
     await page.goto(shortUrl, { waitUntil: 'commit' });
     await page.getByRole('alert').getByText('allows cookies').waitFor();
     assert.equal(new URL(page.url()).hash, '');
-    await page.screenshot({ path: '/tmp/private-shot.png' });
   },
   { hosts },
 );

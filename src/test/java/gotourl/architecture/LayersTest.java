@@ -149,6 +149,7 @@ class LayersTest {
                   "DomainOptions",
                   "Fallbacks",
                   "NamedDomain")),
+          entry("link.privacy", Set.of("DomainWithholding")),
           entry("link.field", Set.of("LinkAttribute", "LinkValues", "ValueType")),
           entry(
               "link.redirect",

@@ -773,6 +773,7 @@ class OpenApiTest {
             "NewSecret",
             "NewShare",
             "NewUser",
+            "NewVisitToken",
             "PasswordChange",
             "SignIn",
             "TagChange",

@@ -5,19 +5,27 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.Aliases;
+import gotourl.link.Domains;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkEdit;
+import gotourl.link.LinkFilter;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkService;
 import gotourl.link.LinkService.Edited;
+import gotourl.link.LinkState;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.ListRequest;
 import gotourl.link.Shortener;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.VersionMatch;
 import gotourl.link.code.Key;
+import gotourl.link.domain.DomainOptions;
+import gotourl.link.domain.Fallbacks;
+import gotourl.link.domain.NamedDomain;
+import gotourl.link.privacy.DomainWithholding;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import java.time.Duration;
@@ -66,6 +74,37 @@ public abstract class AliasContract extends LinkStoreContract {
     assertThat(stored("b")).isEmpty();
     assertThat(metadata("a").previousCodes()).containsExactly("docs", "manual");
     assertThat(resolved("docs")).isEqualTo(stored("a"));
+  }
+
+  @Test
+  void theLinksOfAPrivateDomainAreWithheldButStayActive() {
+    NamedDomain domain =
+        ((Domains.Saved) await(store.domains().create("team.example", false, Fallbacks.NONE)))
+            .domain();
+    Key before = Key.ofStored(domain.domain(), "before");
+    Key after = before.withCode("after");
+    Key renamed = before.withCode("renamed");
+    LinkContent content = LinkContent.to("http://a/");
+    LinkService service = new LinkService(store, POLICY);
+    await(store.add(before, content));
+
+    await(
+        store
+            .domains()
+            .update(domain.number(), old -> old.withOptions(DomainOptions.NONE.withPrivate(true))));
+    assertThat(new DomainWithholding(service).update(domain.number())).isEmpty();
+    await(store.add(after, content));
+    assertThat(await(store.find(after)).orElseThrow().settings().mustBeWithheld()).isTrue();
+    await(store.move(after, 1, renamed, content, true));
+
+    LinkFilter active =
+        LinkFilter.of(new LinkFilter.InState(Set.of(LinkState.ACTIVE), service.states()));
+    var page =
+        (LinkStore.Page)
+            store.list(ListRequest.first(ListRequest.Order.OLDEST, 10).withFilter(active)).join();
+    assertThat(page.links()).extracting(Link::key).containsExactly(before, renamed);
+    assertThat(page.links())
+        .allMatch(link -> link.settings().mustBeWithheld() && !link.settings().isPrivate());
   }
 
   @Test

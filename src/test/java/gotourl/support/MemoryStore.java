@@ -4,6 +4,7 @@ import gotourl.link.AddOptions;
 import gotourl.link.CodeChangeRules;
 import gotourl.link.Cursor;
 import gotourl.link.DocumentStore;
+import gotourl.link.DomainRules;
 import gotourl.link.Domains;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.ImportOrigin;
@@ -188,7 +189,7 @@ public class MemoryStore implements TestStore {
       return CompletableFuture.completedFuture(new Taken(holder));
     }
     return CompletableFuture.completedFuture(
-        tags.intern(draft)
+        tags.intern(DomainRules.toSave(domains.current(), key, draft))
             .<Added>map(spelled -> new Saved(put(newLink(key, spelled, origin))))
             .orElse(TOO_MANY_TAGS));
   }
@@ -271,7 +272,7 @@ public class MemoryStore implements TestStore {
       return CompletableFuture.completedFuture(new Stale(link));
     }
     return CompletableFuture.completedFuture(
-        tags.intern(draft)
+        tags.intern(DomainRules.toSave(domains.current(), key, draft))
             .<Replaced>map(spelled -> new Saved(next(link, spelled)))
             .orElse(TOO_MANY_TAGS));
   }
@@ -297,7 +298,7 @@ public class MemoryStore implements TestStore {
       return CompletableFuture.completedFuture(new TooManyCodes());
     }
     former.add(link);
-    Optional<LinkContent> spelled = tags.intern(draft);
+    Optional<LinkContent> spelled = tags.intern(DomainRules.toSave(domains.current(), to, draft));
     if (spelled.isEmpty()) {
       return CompletableFuture.completedFuture(TOO_MANY_TAGS);
     }
