@@ -40,6 +40,7 @@
     <httpcore.version>5.4.3</httpcore.version>
     <jsoup.version>1.24.1</jsoup.version>
     <bouncycastle.version>1.84</bouncycastle.version>
+    <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -241,6 +242,19 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
       <version>${bouncycastle.version}</version>
+    </dependency>
+    <!-- Verifies passkeys. -->
+    <dependency>
+      <groupId>com.webauthn4j</groupId>
+      <artifactId>webauthn4j-core</artifactId>
+      <version>${webauthn4j.version}</version>
+      <exclusions>
+        <!-- Needed only for ML-DSA private keys. -->
+        <exclusion>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The shaded driver is used because it needs an older Netty than the server. The exclusions drop its native
          process ID lookup and its metrics. -->

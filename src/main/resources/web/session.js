@@ -7,7 +7,7 @@ import { redraw } from './redraw.js';
  * @typedef {'clicks' | 'countries' | 'siteIcons' | 'linkChecks'} Feature an optional feature of the server
  *
  * @typedef {{password: string, remember: boolean} & ({email: string} | {invitation: string})} PasswordCredentials
- * @typedef {{secret: string} | {token: string} | PasswordCredentials} Credentials
+ * @typedef {{secret: string} | {token: string} | {passkey: object, remember: boolean} | PasswordCredentials} Credentials
  *
  * @typedef {object} User
  * @property {number} number the author ID that is recorded with the user's changes

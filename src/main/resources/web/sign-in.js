@@ -1,7 +1,8 @@
-// The sign-in page. Users sign in with a password, an API key or a one-time sign-in link.
+// The sign-in page. Users sign in with a password, a passkey, an API key or a one-time sign-in link.
 
 import { html, nothing } from './lib/lit-html.js';
 import { siteName } from './brand.js';
+import { passkeyButton } from './passkey-button.js';
 import { hasNoAccess, currentUser } from './session.js';
 import { passwordOf, rememberBox, SignInForm, signInPage } from './sign-in-form.js';
 import { t } from './texts.js';
@@ -52,6 +53,7 @@ const passwordForm = () => html`<form @submit=${submitPassword}>
   </div>
   ${rememberBox()}
   <button type="submit" ?disabled=${byPassword.isBusy}>${t.session.withEmail}</button>
+  ${passkeyButton()}
 </form>`;
 
 const keyForm = () => html`<form @submit=${submitKey}>

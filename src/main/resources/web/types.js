@@ -63,10 +63,13 @@
  * @property {string | null} lastSignInAt
  * @property {string | null} invitationExpiresAt
  * @property {PersonalKey[]} keys
+ * @property {Passkey[]} passkeys
  *
  * @typedef {Account & {invitationUrl: string, invitationExpiresAt: string}} InvitedAccount
  *
  * @typedef {import('./api-keys.js').Permissions & {id: string, name: string, lastUsedAt: string | null}} PersonalKey
+ *
+ * @typedef {{id: string, name: string, synced: boolean, createdAt: string, lastUsedAt: string | null}} Passkey
  *
  * @typedef {object} Job a background job on the server
  * @property {number} id

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** Stores the {@link SignInTokens} of a single server in memory. Its methods never block. */
 final class MemorySignInTokens implements SignInTokens {
@@ -17,6 +18,9 @@ final class MemorySignInTokens implements SignInTokens {
 
   /** The unused tokens by hash, oldest first. Guarded by {@code this}. */
   private final LinkedHashMap<SecretHash, Issued> tokens = new LinkedHashMap<>();
+
+  /** Created on first use. Guarded by {@code this}. */
+  private @Nullable SecretHash signingKey;
 
   private record Issued(SecretHash secret, long time) {
 
@@ -56,5 +60,13 @@ final class MemorySignInTokens implements SignInTokens {
     return issued == null || issued.isOver(nanos.getAsLong())
         ? Optional.empty()
         : Optional.of(issued.secret());
+  }
+
+  @Override
+  public synchronized SecretHash signingKey() {
+    if (signingKey == null) {
+      signingKey = SecretHash.ofText(SessionStore.randomToken(random));
+    }
+    return signingKey;
   }
 }

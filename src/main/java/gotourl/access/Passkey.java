@@ -1,6 +1,8 @@
 package gotourl.access;
 
+import gotourl.access.Secret.SecretHash;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Optional;
 
 /**
@@ -10,6 +12,7 @@ import java.util.Optional;
  * @param publicKey the COSE key, in base64url
  * @param signCount the authenticator's last signature counter, which is 0 if it has none
  * @param isBackupEligible whether the passkey can be synced between devices
+ * @param lastUsed when the last sign-in began; see {@link PasskeyChallenges}
  */
 public record Passkey(
     String id,
@@ -22,4 +25,18 @@ public record Passkey(
 
   /** The limit on the ID and on the key: 1,023 bytes, the longest ID that WebAuthn allows. */
   public static final int MAX_ENCODED_LENGTH = 1364;
+
+  /** Returns the ID in the API. A credential ID can be too long for URLs and tables. */
+  public String shortId() {
+    return HexFormat.of().formatHex(SecretHash.ofText(id).bytes(), 0, 8);
+  }
+
+  Passkey withName(String name) {
+    return new Passkey(id, name, publicKey, signCount, isBackupEligible, created, lastUsed);
+  }
+
+  Passkey usedAt(Instant time, long signCount, boolean isBackupEligible) {
+    return new Passkey(
+        id, name, publicKey, signCount, isBackupEligible, created, Optional.of(time));
+  }
 }

@@ -117,6 +117,10 @@ public final class SecretService implements Authenticator, AutoCloseable {
     return users;
   }
 
+  public PasskeyService passkeys() {
+    return new PasskeyService(store.users(), signInTokens, clock, random);
+  }
+
   /** Sets whether members see only the links that they can change. */
   public void showMembersOnlyOwnLinks(boolean isOn) {
     userCredentials.showMembersOnlyOwnLinks(isOn);

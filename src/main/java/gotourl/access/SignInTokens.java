@@ -23,4 +23,10 @@ public interface SignInTokens {
    * already used or expired.
    */
   Optional<SecretHash> redeem(String token);
+
+  /**
+   * Returns a random key that all servers share. It signs short-lived values that anonymous clients
+   * can request, and that therefore cannot be stored.
+   */
+  SecretHash signingKey();
 }

@@ -17,6 +17,13 @@ public final class UserException extends Exception {
     INVALID_INVITATION,
     TOO_MANY_USERS,
     TOO_MANY_KEYS,
+    NO_SUCH_PASSKEY,
+    PASSKEY_EXISTS,
+    TOO_MANY_PASSKEYS,
+    /** The challenge for a new passkey is unknown, used, expired or for another user. */
+    INVALID_CHALLENGE,
+    /** A sign-in with a passkey has failed, for a reason that the client must not learn. */
+    WRONG_PASSKEY,
     /** Too many passwords are being hashed, or the user is being changed by other requests. */
     BUSY,
     /** See {@link #unsaved}. */

@@ -14,6 +14,7 @@ import { t } from '../texts.js';
 import { toastError, toast } from '../toasts.js';
 import { addButton, emptyCard, facts, item, listCard, rowMenu } from './cards.js';
 import { firstUserOffer, updateFirstUserOffer } from './first-user.js';
+import { passkeysOf } from './passkeys.js';
 import { personalKeys } from './personal-keys.js';
 import { shownOnce } from './shown-once.js';
 import { editUser, inviteUser } from './user-form.js';
@@ -135,7 +136,7 @@ function row(/** @type {Account} */ user) {
     picture: initial(user.name),
     title: html`<strong><bdi>${user.name}</bdi></strong> ${isOwn(user) ? html`<span class="badge good">${texts.own}</span>` : nothing}
       <span class="badge">${t.settings.roles[user.role]}</span> ${status(user)}`,
-    details: html`${facts(html`<bdi>${user.email}</bdi>`, user.lastSignInAt && texts.lastSignIn(relative(user.lastSignInAt)))}${keysOf(user)}`,
+    details: html`${facts(html`<bdi>${user.email}</bdi>`, user.lastSignInAt && texts.lastSignIn(relative(user.lastSignInAt)))}${keysOf(user)}${passkeysOf(user, reload)}`,
     actions: rowMenu(user.number, user.name, () => [
       { label: t.common.edit, icon: 'edit', run: () => edit(user) },
       !user.disabled && { label: user.hasPassword ? texts.resetPassword : texts.inviteAgain, icon: 'lock', run: () => createLink(user) },

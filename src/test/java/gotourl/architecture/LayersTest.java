@@ -68,6 +68,7 @@ class LayersTest {
             "gotourl.owner..",
             "gotourl.console..",
             "gotourl.acme..",
+            "gotourl.webauthn..",
             "gotourl.concurrent..")
         .whereLayer("7 cli")
         .mayNotBeAccessedByAnyLayer()
@@ -271,6 +272,7 @@ class LayersTest {
         "gotourl.cli..",
         "gotourl.accesslog..",
         "gotourl.console..",
+        "gotourl.webauthn",
         "gotourl.json..");
     stays("io.prometheus..", "gotourl.metrics..");
     stays("com.maxmind..", "gotourl.visitor..");
@@ -281,6 +283,7 @@ class LayersTest {
     stays("org.shredzone..", "gotourl.acme..");
     stays("org.apache.hc..", "gotourl.outbound");
     stays("org.bouncycastle.crypto..", "gotourl.access");
+    stays("com.webauthn4j..", "gotourl.webauthn");
     stays("org.jsoup..", "gotourl.outbound.page");
     noClasses()
         .that()

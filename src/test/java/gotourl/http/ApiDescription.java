@@ -172,6 +172,7 @@ public final class ApiDescription {
     if (below.matches("/(users|account)/.+")) {
       return below
           .replaceFirst("^/users/[^/]+", "/users/{number}")
+          .replaceFirst("/passkeys/[^/]+$", "/passkeys/{id}")
           .replaceFirst("/keys/[^/]+$", "/keys/{id}");
     }
     if (below.matches("/shares/[^/]+")) {
@@ -244,6 +245,8 @@ public final class ApiDescription {
           "User",
           "UserPage",
           "PersonalKey",
+          "Passkey",
+          "PasskeyOptions",
           "Session",
           "SessionList",
           "SignInLink",

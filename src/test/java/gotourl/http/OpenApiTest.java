@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.CredentialStore;
 import gotourl.access.Scope;
+import gotourl.access.User;
 import gotourl.access.UserStore;
 import gotourl.click.Click;
 import gotourl.http.ApiClient.Reply;
@@ -27,6 +28,7 @@ import gotourl.support.ForwardingStore;
 import gotourl.support.JsonSchema;
 import gotourl.support.KnownSecrets;
 import gotourl.support.MemoryStore;
+import gotourl.support.SoftwarePasskey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -167,6 +169,7 @@ class OpenApiTest {
     useSessions(all, reader, stranger);
     useUsers(file);
     useAccount(file);
+    usePasskeys(file);
     useTags(all, reader, writer, stranger);
     useJobs(all, reader, writer, stranger);
     useCluster(file);
@@ -715,6 +718,50 @@ class OpenApiTest {
     }
   }
 
+  private static void usePasskeys(ApiDescription file) throws IOException {
+    try (TestAccounts accounts = new TestAccounts(file)) {
+      Caller ada = accounts.join(ADA, "editor");
+      Caller browser = accounts.anonymous();
+      SoftwarePasskey passkey = PasskeysTest.newPasskey();
+      String path = "account/passkeys/" + PasskeysTest.add(ada, passkey).field("id");
+      accounts.admin().post("session/passkey-options", "");
+      Reply options = failAndSucceed(accounts, browser, "POST", "session/passkey-options", "");
+      browser.post("session", "{'passkey': " + passkey.get(options.field("publicKey")) + "}");
+      for (UserStore.Failure failure :
+          List.<UserStore.Failure>of(TestAccounts.DISK_FULL, UserStore.Refused.FULL)) {
+        accounts.refuseWith(failure);
+        PasskeysTest.send(ada, PasskeysTest.newPasskey().create(PasskeysTest.creationOptions(ada)));
+      }
+      accounts.refuseWith(null);
+      ada.patch(path, "{'name': ''}");
+      String[][] requests = {
+        {"POST", "account/passkey-options", "{'currentPassword': 'wrong'}"},
+        {
+          "POST",
+          "account/passkeys",
+          "{'name': 'a', 'credential': " + passkey.create(PasskeysTest.creationOptions(ada)) + "}"
+        },
+        {"PATCH", path, "{'name': 'laptop'}"},
+        {"DELETE", path, ""},
+        {"PATCH", path, "{'name': 'laptop'}"},
+        {"DELETE", path, ""}
+      };
+      for (String[] request : requests) {
+        accounts.admin().send(request[0], request[1], request[2]);
+        failAndSucceed(accounts, ada, request);
+      }
+      String other = ada.user() + "/passkeys/" + PasskeysTest.add(ada, passkey).field("id");
+      ada.delete(other);
+      failAndSucceed(accounts, accounts.admin(), "DELETE", other, "");
+      Caller grace = accounts.join("grace@example.org", "viewer");
+      for (int i = 0; i < User.MAX_PASSKEYS; i++) {
+        PasskeysTest.add(grace, PasskeysTest.newPasskey());
+      }
+      String confirmation = "{'currentPassword': '%s'}".formatted(PASSWORD);
+      TestAccounts.countUntilLimited(_ -> grace.post("account/passkey-options", confirmation));
+    }
+  }
+
   /**
    * Sends a request in the ways in which any route can reject it, and then as it is.
    *
@@ -759,11 +806,14 @@ class OpenApiTest {
             "LinkRow",
             "NewDomain",
             "NewLink",
+            "NewPasskey",
             "NewPersonalKey",
             "NewSecret",
             "NewShare",
             "NewUser",
+            "PasskeyChange",
             "PasswordChange",
+            "PasswordConfirmation",
             "SignIn",
             "TagChange",
             "UserChange",

@@ -42,6 +42,11 @@ class RolePermissionsTest {
       POST /account/password                             | viewer editor admin
       POST /account/keys                                 | viewer editor admin
       DELETE /account/keys/{id}                          | viewer editor admin
+      POST /account/passkey-options                      | viewer editor admin
+      POST /account/passkeys                             | viewer editor admin
+      PATCH /account/passkeys/{id}                       | viewer editor admin
+      DELETE /account/passkeys/{id}                      | viewer editor admin
+      POST /session/passkey-options                      | viewer editor admin
       GET /session                                       | viewer editor admin
       POST /session                                      | viewer editor admin
       DELETE /session                                    | viewer editor admin
@@ -82,6 +87,7 @@ class RolePermissionsTest {
       DELETE /users/{number}                             | admin
       POST /users/{number}/invitation                    | admin
       DELETE /users/{number}/keys/{id}                   | admin
+      DELETE /users/{number}/passkeys/{id}               | admin
       POST /sign-in-links                                | admin
       GET /server                                        | admin
       POST /backup                                       | admin

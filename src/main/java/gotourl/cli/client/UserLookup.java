@@ -37,6 +37,10 @@ record UserLookup(ApiClient api) {
       return JsonTree.objects(json.get("keys"));
     }
 
+    List<Map<String, @Nullable Object>> passkeys() {
+      return JsonTree.objects(json.get("passkeys"));
+    }
+
     boolean hasEmail(String email) {
       return UserProfile.normalize(email()).equals(UserProfile.normalize(email));
     }

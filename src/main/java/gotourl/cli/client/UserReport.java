@@ -37,15 +37,20 @@ final class UserReport {
     return Boolean.TRUE.equals(user.json().get("hasPassword")) ? "active" : "invited";
   }
 
-  /** Formats a user's fields, followed by a table of their API keys if they have any. */
+  /** Formats a user's fields, followed by tables of their API keys and passkeys, if any. */
   static List<String> details(Account user) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(user.json());
     fields.remove("keys");
+    fields.remove("passkeys");
     List<String> lines = new ArrayList<>(ResultPrinter.fields(fields));
     if (!user.keys().isEmpty()) {
       lines.add("");
       // The table is never truncated, because revoking a key needs its whole ID.
       lines.addAll(keys(user).lines());
+    }
+    if (!user.passkeys().isEmpty()) {
+      lines.add("");
+      lines.addAll(passkeys(user).lines());
     }
     return lines;
   }
@@ -61,6 +66,19 @@ final class UserReport {
           ResultPrinter.date(key.get("createdAt")),
           ResultPrinter.date(key.get("lastUsedAt")),
           ResultPrinter.date(key.get("expiresAt")));
+    }
+    return table;
+  }
+
+  private static Columns passkeys(Account user) {
+    Columns table = new Columns();
+    table.add("passkey", "name", "created", "last used");
+    for (Map<String, @Nullable Object> passkey : user.passkeys()) {
+      table.add(
+          JsonTree.text(passkey, "id"),
+          JsonTree.text(passkey, "name"),
+          ResultPrinter.date(passkey.get("createdAt")),
+          ResultPrinter.date(passkey.get("lastUsedAt")));
     }
     return table;
   }

@@ -30,18 +30,19 @@ public final class UsersCommand extends RemoteCommand {
   @Override
   public CommandInfo info() {
     return CommandInfo.of(
-        "users [list|show|invite|edit|disable|enable|reset|revoke|rm|recover] [USER] [KEY]",
+        "users [list|show|invite|edit|disable|enable|reset|revoke|rm-passkey|rm|recover] [USER] [KEY]",
         Setting.Use.CLIENT,
         "Invites and manages users.",
         "USER is a user's number or email address. This command requires an API key with the admin scope.",
         "list (default): lists all users, or those that match -search.",
-        "show USER: prints a user and their personal API keys.",
+        "show USER: prints a user, their personal API keys and their passkeys.",
         "invite EMAIL -name NAME -role ROLE: creates a user and prints a one-time link with which they choose a password. Goto sends no email.",
         "edit USER: changes a user's -name, -email or -role.",
         "disable USER: blocks a user, and permanently ends their sessions, API keys and invitation.",
         "enable USER: lets a disabled user sign in again.",
         "reset USER: prints a one-time link with which the user chooses a new password. The current password works until then.",
         "revoke USER KEY: revokes a personal API key, given by its ID or name.",
+        "rm-passkey USER KEY: removes a passkey, given by its ID or name.",
         "rm USER: permanently deletes a user. Their links are kept.",
         "recover EMAIL: enables a user, makes them an admin and prints a link like reset. Run it on the server, where it uses the admin secret.",
         SERVER_HELP,
@@ -65,11 +66,12 @@ public final class UsersCommand extends RemoteCommand {
       case "enable" -> setDisabled(api, input, false, results);
       case "reset" -> reset(api, input, results);
       case "revoke" -> revoke(api, input, results);
+      case "rm-passkey" -> removePasskey(api, input, results);
       case "rm" -> remove(api, input, results);
       case "recover" -> recover(api, input, results);
       default ->
           throw CommandException.usageError(
-              "\"goto users\" expects list, show, invite, edit, disable, enable, reset, revoke, rm or recover, not \""
+              "\"goto users\" expects list, show, invite, edit, disable, enable, reset, revoke, rm-passkey, rm or recover, not \""
                   + input.first()
                   + "\"");
     }
@@ -158,11 +160,22 @@ public final class UsersCommand extends RemoteCommand {
       throws CommandException {
     expect(input, "revoke USER KEY");
     Account user = user(api, input);
-    String id = keyId(user, input.at(2));
+    String id = keyId(user, user.keys(), "API key", input.at(2));
     var _ = api.delete(user.path() + "/keys/" + ApiClient.segment(id), "");
     results.print(
         Map.of("revoked", id),
         "revoked API key " + id + " of " + user.description() + api.locationSuffix());
+  }
+
+  private void removePasskey(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    expect(input, "rm-passkey USER KEY");
+    Account user = user(api, input);
+    String id = keyId(user, user.passkeys(), "passkey", input.at(2));
+    var _ = api.delete(user.path() + "/passkeys/" + ApiClient.segment(id), "");
+    results.print(
+        Map.of("removed", id),
+        "removed passkey " + id + " of " + user.description() + api.locationSuffix());
   }
 
   private void remove(ApiClient api, CommandInput input, ResultPrinter results)
@@ -202,24 +215,26 @@ public final class UsersCommand extends RemoteCommand {
   }
 
   /** Resolves an ID or a name. An ID comes first, so that no name can make it ambiguous. */
-  private static String keyId(Account user, String wanted) throws CommandException {
-    if (user.keys().stream().anyMatch(key -> wanted.equals(key.get("id")))) {
+  private static String keyId(
+      Account user, List<Map<String, @Nullable Object>> keys, String kind, String wanted)
+      throws CommandException {
+    if (keys.stream().anyMatch(key -> wanted.equals(key.get("id")))) {
       return wanted;
     }
     List<String> ids =
-        user.keys().stream()
+        keys.stream()
             .filter(key -> wanted.equals(key.get("name")))
             .map(key -> JsonTree.text(key, "id"))
             .toList();
     if (ids.isEmpty()) {
       throw new CommandException(
-          "%s has no API key \"%s\"; run \"goto users show %s\" to list their keys"
-              .formatted(user.description(), wanted, user.number()));
+          "%s has no %s \"%s\"; run \"goto users show %s\" to list their keys"
+              .formatted(user.description(), kind, wanted, user.number()));
     }
     if (ids.size() > 1) {
       throw CommandException.usageError(
-          "\"%s\" is the name of %d API keys; specify the ID instead: %s"
-              .formatted(wanted, ids.size(), String.join(" or ", ids)));
+          "\"%s\" is the name of %d %ss; specify the ID instead: %s"
+              .formatted(wanted, ids.size(), kind, String.join(" or ", ids)));
     }
     return ids.getFirst();
   }

@@ -28,6 +28,7 @@ final class AccessRoutes {
     table.secrets();
     table.users();
     table.account();
+    table.passkeys();
     table.sessions();
     return table.routes;
   }
@@ -133,6 +134,41 @@ final class AccessRoutes {
         .handler((api, call) -> api.account.revokeKey(call.credential(), call.variable("id")));
   }
 
+  private void passkeys() {
+    tag = "Passkeys";
+    accountRoute("POST", "/account/passkey-options", "beginPasskey", "Start adding a passkey")
+        .body(Content.json("PasswordConfirmation"))
+        .returns(200, "PasskeyOptions")
+        .problems(Problem.REFUSED, Problem.TOO_MANY_PASSKEYS, Problem.TOO_MANY_ATTEMPTS)
+        .handler((api, call) -> api.passkeys.creationOptions(call, call.credential()));
+    accountRoute("POST", "/account/passkeys", "addPasskey", "Add a passkey")
+        .body(Content.json("NewPasskey"))
+        .returns(201, "Passkey")
+        .problems(Problem.REFUSED, Problem.TOO_MANY_PASSKEYS, Problem.TOO_MANY_USERS)
+        .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .handler((api, call) -> api.passkeys.add(call, call.credential()));
+    accountRoute("PATCH", "/account/passkeys/{id}", "renamePasskey", "Rename a passkey")
+        .body(Content.mergePatch("PasskeyChange"))
+        .returns(200, "Passkey")
+        .problems(Problem.NOT_FOUND, Problem.REFUSED, Problem.TOO_MANY_USERS)
+        .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .handler((api, call) -> api.passkeys.rename(call, call.credential(), call.variable("id")));
+    accountRoute("DELETE", "/account/passkeys/{id}", "removePasskey", "Remove a passkey")
+        .returns(204)
+        .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .handler(
+            (api, call) -> api.passkeys.remove(call.credential().number(), call.variable("id")));
+    userChange("DELETE", USER + "/passkeys/{id}", "removeUserPasskey", "Remove a user's passkey")
+        .returns(204)
+        .handler((api, call) -> api.passkeys.remove(call.variable("number"), call.variable("id")));
+    route("POST", "/session/passkey-options", "beginPasskeySignIn", "Start a passkey sign-in")
+        .describe("Only this server's dashboard can call this endpoint.")
+        .anonymous()
+        .returns(200, "PasskeyOptions")
+        .problems(Problem.FORBIDDEN)
+        .handler((api, call) -> api.passkeys.requestOptions(call));
+  }
+
   private ApiRoute accountRoute(String method, String path, String operationId, String summary) {
     return route(method, path, operationId, summary)
         .describe("This needs the session of a user who has signed in with a password.")
@@ -150,7 +186,7 @@ final class AccessRoutes {
             "POST",
             "/session",
             "beginSession",
-            "Sign in with a password, an API key or a one-time link")
+            "Sign in with a password, a passkey, an API key or a one-time link")
         .describe("Only this server's dashboard can call this endpoint.")
         .anonymous()
         .body(Content.json("SignIn"))

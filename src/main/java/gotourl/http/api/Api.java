@@ -20,6 +20,7 @@ import gotourl.http.api.openapi.OpenApi;
 import gotourl.http.api.openapi.Operation;
 import gotourl.http.api.route.RouteTable.Match;
 import gotourl.http.api.user.AccountResource;
+import gotourl.http.api.user.PasskeysResource;
 import gotourl.http.api.user.UserProblems;
 import gotourl.http.api.user.UsersResource;
 import gotourl.link.IdempotentCreation;
@@ -84,6 +85,7 @@ public final class Api {
   final SecretsResource secrets;
   final UsersResource users;
   final AccountResource account;
+  final PasskeysResource passkeys;
   final DomainsResource domains;
   final TagsResource tags;
   final HostResource hosts;
@@ -127,12 +129,14 @@ public final class Api {
     this.bearer = new BearerAuthentication(credentials, sessions, secrets.remoteUsers());
     this.users = new UsersResource(secrets.users(), base);
     this.account = new AccountResource(secrets.users(), sessions);
+    this.passkeys = new PasskeysResource(secrets.passkeys(), account, base);
     this.session =
         new SessionResource(
             credentials,
             secrets.signInTokens(),
             sessions,
             account,
+            passkeys,
             clicks.hasGroups(),
             features,
             base);

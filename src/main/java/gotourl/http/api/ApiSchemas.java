@@ -9,6 +9,7 @@ import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
+import gotourl.http.api.user.PasskeyJson;
 import gotourl.http.api.user.UserJson;
 import gotourl.link.LinkStore;
 import gotourl.link.TagName;
@@ -46,6 +47,7 @@ final class ApiSchemas {
     all.domains();
     all.secrets();
     all.schemas.putAll(UserJson.schemas());
+    all.schemas.putAll(PasskeyJson.schemas());
     all.others();
     return all.schemas;
   }

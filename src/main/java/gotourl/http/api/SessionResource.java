@@ -18,6 +18,7 @@ import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.user.AccountResource;
+import gotourl.http.api.user.PasskeysResource;
 import gotourl.json.JsonWriter;
 import gotourl.link.url.BaseUrl;
 import gotourl.visitor.UserAgent;
@@ -31,9 +32,10 @@ final class SessionResource {
 
   static final String SIGN_IN_SCHEMA =
       """
-      {"type": "object", "additionalProperties": false, "description": "Send an API key, a sign-in token, or a password with either an email address or an invitation.", "properties": {
+      {"type": "object", "additionalProperties": false, "description": "Send an API key, a sign-in token, a passkey, or a password with either an email address or an invitation.", "properties": {
         "email": {"type": "string", "description": "The email address of a user."},
         "invitation": {"type": "string", "description": "The one-time token that follows invitation= in an invitation link."},
+        "passkey": {"type": "object", "description": "The result of navigator.credentials.get, as WebAuthn's AuthenticationResponseJSON."},
         "password": {"type": "string", "description": "The user's password. With an invitation, it is the new password."},
         "remember": {"type": "boolean", "description": "Whether a user stays signed in for 30 days, even across restarts."},
         "secret": {"type": "string", "description": "An API key."},
@@ -76,6 +78,7 @@ final class SessionResource {
   private final SignInTokens tokens;
   private final SessionStore sessions;
   private final AccountResource accounts;
+  private final PasskeysResource passkeys;
   private final boolean isInCluster;
   private final Features features;
   private final BaseUrl base;
@@ -85,6 +88,7 @@ final class SessionResource {
       SignInTokens tokens,
       SessionStore sessions,
       AccountResource accounts,
+      PasskeysResource passkeys,
       boolean isInCluster,
       Features features,
       BaseUrl base) {
@@ -95,6 +99,7 @@ final class SessionResource {
     this.tokens = tokens;
     this.sessions = sessions;
     this.accounts = accounts;
+    this.passkeys = passkeys;
   }
 
   /** Starts a session. The request is authenticated only by its body. */
@@ -102,7 +107,7 @@ final class SessionResource {
     FieldErrors faults = new FieldErrors();
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
     faults.throwIfAny();
-    if (AccountResource.isUserSignIn(body)) {
+    if (AccountResource.isUserSignIn(body) || PasskeysResource.isSignIn(body)) {
       return beginForUser(call, body);
     }
     Map.Entry<String, String> proof = proof(body);
@@ -132,7 +137,8 @@ final class SessionResource {
     if (call.sessionCookie("").isEmpty()) {
       throw crossSiteError();
     }
-    UserSessions.Started started = accounts.signIn(call, body);
+    UserSessions.Started started =
+        PasskeysResource.isSignIn(body) ? passkeys.signIn(call, body) : accounts.signIn(call, body);
     sessions.end(call.session());
     return begun(call, started.token(), started.credential());
   }

@@ -78,6 +78,6 @@ public final class PasswordAttemptLimiter {
 
   /** Returns the link number plus 1, because {@link ClientRateLimiter} never limits ID 0. */
   private static long counted(long link) {
-    return link + 1;
+    return link == PasswordAttempts.NO_ACCOUNT ? 0 : link + 1;
   }
 }

@@ -34,6 +34,14 @@ export const common = {
   },
   sections: { links: 'Links', statistics: 'Statistik', moving: 'Import & Export', settings: 'Einstellungen' },
   shortcuts: { title: 'Tastenkürzel', help: 'Tastenkürzel anzeigen' },
+  passkeys: {
+    signIn: 'Mit Passkey anmelden',
+    refused: 'Der Passkey wurde nicht akzeptiert. Versuchen Sie es noch einmal, oder melden Sie sich mit Ihrem Passwort an.',
+    cancelled: 'Die Passkey-Anfrage wurde abgebrochen oder ist abgelaufen.',
+    exists: 'Dieses Gerät hat bereits einen Passkey für Ihr Konto.',
+    otherHost: (host) => `Passkeys funktionieren nur unter ${host}.`,
+    failed: (reason) => `Der Browser konnte keinen Passkey verwenden: ${reason}`,
+  },
   session: {
     account: 'Konto',
     manage: 'Konto und Sitzungen',

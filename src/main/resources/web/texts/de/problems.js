@@ -25,6 +25,7 @@ export const TYPES = {
   'user-disabled': 'Der Benutzer ist deaktiviert. Aktivieren Sie ihn zuerst.',
   'too-many-users':
     'Es ist kein Platz für weitere Benutzer, Sitzungen oder persönliche API-Schlüssel. Ein Administrator muss nicht mehr benötigte Benutzer löschen.',
+  'too-many-passkeys': 'Die Höchstzahl an Passkeys ist erreicht. Entfernen Sie zuerst einen Passkey.',
   'too-many-attempts': 'Es wurden zu viele falsche Passwörter eingegeben. Versuchen Sie es in einer Minute noch einmal.',
   'no-room': 'Es ist kein Platz für weitere Freigaben und UTM-Vorlagen. Löschen Sie zuerst nicht mehr benötigte.',
   'retry-in-hand': `Dieselbe Anfrage wird noch bearbeitet. ${RETRY}`,
@@ -120,6 +121,7 @@ const FIELDS = {
   email: 'Geben Sie eine E-Mail-Adresse ein, etwa ada@example.org.',
   currentPassword: 'Das Passwort ist falsch.',
   newPassword: PASSWORD,
+  credential: 'Der Passkey wurde nicht akzeptiert. Versuchen Sie es noch einmal.',
   'session.password': PASSWORD,
   'account.scopes': 'Wählen Sie mindestens eine Berechtigung, die Ihre Rolle erlaubt.',
   from: PERIOD,

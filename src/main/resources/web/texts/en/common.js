@@ -33,6 +33,14 @@ export const common = {
   },
   sections: { links: 'Links', statistics: 'Statistics', moving: 'Import & export', settings: 'Settings' },
   shortcuts: { title: 'Keyboard shortcuts', help: 'Show keyboard shortcuts' },
+  passkeys: {
+    signIn: 'Continue with a passkey',
+    refused: 'The passkey was not accepted. Try again, or sign in with your password.',
+    cancelled: 'The passkey request was cancelled or timed out.',
+    exists: 'This device already has a passkey for your account.',
+    otherHost: (/** @type {string} */ host) => `Passkeys work only at ${host}.`,
+    failed: (/** @type {string} */ reason) => `The browser could not use a passkey: ${reason}`,
+  },
   session: {
     account: 'Account',
     manage: 'Account and sessions',

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.cli.CliTestServer;
 import gotourl.cli.CliTestServer.Output;
 import gotourl.console.ExitCode;
+import gotourl.json.JsonReader;
 import gotourl.json.JsonTree;
+import gotourl.support.SoftwarePasskey;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,6 +15,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -134,6 +138,18 @@ class UsersCommandTest {
 
     assertThat(server.run("users", "revoke", ADA, "laptop").line()).contains(second.id());
     assertThat(server.runAs(second.secret(), "list").code()).isEqualTo(ExitCode.FAILED);
+  }
+
+  @Test
+  void showListsPasskeysAndRmPasskeyRemovesOne() throws Exception {
+    String id = addPasskey(accept(invite(ADA, "Ada")), "phone");
+    assertThat(server.run("users", "show", ADA).out())
+        .anyMatch(line -> line.startsWith(id + "  phone"));
+
+    assertFails(ExitCode.FAILED, "has no passkey \"laptop\"", "rm-passkey", ADA, "laptop");
+    assertThat(server.run("users", "rm-passkey", ADA, "phone", "-json").line())
+        .isEqualTo("{\"removed\":\"" + id + "\"}");
+    assertThat(server.run("users", "show", ADA).out()).noneMatch(line -> line.contains("phone"));
   }
 
   @Test
@@ -281,6 +297,25 @@ class UsersCommandTest {
     assertThat(response.statusCode()).isEqualTo(201);
     var key = new HttpReply(response.statusCode(), response.headers(), response.body()).object();
     return new PersonalKey(JsonTree.text(key, "id"), JsonTree.text(key, "secret"));
+  }
+
+  private String addPasskey(String cookie, String name) throws Exception {
+    Map<String, Object> confirmation = Map.of("currentPassword", "a long passphrase");
+    var options =
+        object(post(request("account/passkey-options").header("Cookie", cookie), confirmation));
+    String credential =
+        new SoftwarePasskey("http://go.example", SoftwarePasskey.Algorithm.ES256)
+            .create(options.get("publicKey"));
+    Map<String, Object> body =
+        Map.of("name", name, "credential", Objects.requireNonNull(JsonReader.read(credential)));
+    return JsonTree.text(
+        object(post(request("account/passkeys").header("Cookie", cookie), body)), "id");
+  }
+
+  private static Map<String, @Nullable Object> object(HttpResponse<byte[]> response)
+      throws Exception {
+    assertThat(response.statusCode()).isIn(200, 201);
+    return new HttpReply(response.statusCode(), response.headers(), response.body()).object();
   }
 
   private HttpRequest.Builder request(String path) {

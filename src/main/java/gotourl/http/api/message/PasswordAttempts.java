@@ -5,6 +5,9 @@ import java.time.Duration;
 /** Limits the wrong passwords of one request's client, and those for each account. */
 public interface PasswordAttempts {
 
+  /** The account of an attempt that counts only towards the limit of its client. */
+  long NO_ACCOUNT = -1;
+
   /** Counts an attempt before it is checked. Returns zero, or the time to wait at a limit. */
   Duration spend(long account);
 

@@ -29,6 +29,7 @@ public enum Problem {
   EMAIL_TAKEN(409, "The email address is already in use"),
   USER_DISABLED(409, "The user is disabled"),
   TOO_MANY_USERS(409, "The user limit has been reached"),
+  TOO_MANY_PASSKEYS(409, "The passkey limit has been reached"),
   RETRY_IN_HAND(409, "The same request is still in progress"),
   RETRY_GONE(410, "The link from the original request has been deleted"),
   OUTDATED(412, "The link's version does not match"),

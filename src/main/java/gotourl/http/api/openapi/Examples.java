@@ -55,7 +55,7 @@ final class Examples {
       """
       {"number": 3, "name": "Ada Lovelace", "email": "ada@example.org", "role": "editor", "disabled": false,
        "hasPassword": true, "createdAt": "2026-01-31T12:00:00.000Z", "lastSignInAt": "2026-01-31T12:30:00.000Z",
-       "invitationExpiresAt": null, "keys": []}\
+       "invitationExpiresAt": null, "passkeys": [], "keys": []}\
       """;
 
   private Examples() {}
@@ -115,6 +115,11 @@ final class Examples {
      "NewPersonalKey": {"value": {"name": "laptop", "scopes": ["create", "read"]}},
      "PersonalKey": {"value": {"id": "4f9c2a71d03b58e6", "name": "laptop", "scopes": ["create", "read"],
        "createdAt": "2026-01-31T12:00:00.000Z", "expiresAt": null, "lastUsedAt": null, "secret": "goto_…"}},
+     "PasswordConfirmation": {"value": {"currentPassword": "correct horse battery"}},
+     "PasskeyOptions": {"value": {"publicKey": {"challenge": "AAABnBPs…", "timeout": 600000, "rpId": "go.example", "userVerification": "required"}}},
+     "NewPasskey": {"value": {"name": "phone", "credential": {"response": {"clientDataJSON": "eyJ0eXBl…", "attestationObject": "o2NmbXRk…"}}}},
+     "PasskeyChange": {"value": {"name": "work phone"}},
+     "Passkey": {"value": {"id": "9f86d081884c7d65", "name": "phone", "synced": true, "createdAt": "2026-01-31T12:00:00.000Z", "lastUsedAt": null}},
      "SignIn": {"value": {"secret": "goto_…"}},
      "Session": {"value": {%4$s, "signedInBy": "session"}},
      "SessionList": {"value": {"sessions": [{"id": "4f9c2a71", "number": 2, "name": "shop", "createdAt": "2026-01-31T12:00:00.000Z",

@@ -54,13 +54,14 @@ public final class UserJson {
     schemas.put(
         "User",
         """
-        {"type": "object", "required": ["number", "name", "email", "role", "disabled", "hasPassword", "createdAt", "lastSignInAt", "invitationExpiresAt", "keys"], "properties": {
+        {"type": "object", "required": ["number", "name", "email", "role", "disabled", "hasPassword", "createdAt", "lastSignInAt", "invitationExpiresAt", "passkeys", "keys"], "properties": {
           "number": {"type": "integer", "minimum": 1, "description": "The number of the user. It appears as the author in link histories, and no API key has the same number."},
           %s, %s,
           "hasPassword": {"type": "boolean", "description": "False until the user has accepted an invitation."},
           "createdAt": {"type": "string", "format": "date-time"},
           "lastSignInAt": {"type": ["string", "null"], "format": "date-time"},
           "invitationExpiresAt": {"type": ["string", "null"], "format": "date-time", "description": "When the user's unused invitation expires or has expired. Null if there is none."},
+          "passkeys": {"type": "array", "items": {"$ref": "#/components/schemas/Passkey"}},
           "keys": {"type": "array", "items": {"$ref": "#/components/schemas/PersonalKey"}},
           "invitationUrl": {"type": "string", "format": "uri", "description": "The one-time link with which the user chooses a password. Only the response that creates the invitation has it."}}}
         """
@@ -128,6 +129,7 @@ public final class UserJson {
     json.put("createdAt", user.created());
     json.put("lastSignInAt", user.lastSignIn().orElse(null));
     json.put("invitationExpiresAt", user.invitation().map(User.Invitation::expires).orElse(null));
+    json.put("passkeys", user.passkeys().stream().map(PasskeyJson::of).toList());
     json.put("keys", user.keys().stream().map(key -> of(key, user.profile().role())).toList());
     return json;
   }

@@ -4,6 +4,7 @@ import gotourl.access.User;
 import gotourl.access.UserException;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.WriteFailures;
 
@@ -48,6 +49,22 @@ public final class UserProblems {
           Problem.of(
               Problem.TOO_MANY_SECRETS,
               "A user can have at most " + User.MAX_KEYS + " API keys. Revoke a key first.");
+      case NO_SUCH_PASSKEY ->
+          Problem.of(Problem.NOT_FOUND, "The user has no passkey with this ID.");
+      case PASSKEY_EXISTS -> FieldError.value("credential", "has already been added").response();
+      case TOO_MANY_PASSKEYS ->
+          Problem.of(
+              Problem.TOO_MANY_PASSKEYS,
+              "A user can have at most "
+                  + User.MAX_PASSKEYS
+                  + " passkeys. Remove a passkey first.");
+      case INVALID_CHALLENGE ->
+          FieldError.value("credential", "has a challenge that has expired or was already used")
+              .response();
+      case WRONG_PASSKEY ->
+          Problem.of(
+              Problem.UNAUTHENTICATED,
+              "The passkey was not accepted. Try again, or sign in with your password.");
       case BUSY ->
           Problem.later(
               Problem.BUSY, "Too many requests are in progress. Try again in a moment.", 1);

@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.access.Secret.SecretHash;
 import gotourl.access.SessionStore;
 import gotourl.access.SignInTokens;
+import gotourl.link.UnreachableException;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.CassandraSession.Refusal;
 import gotourl.store.cassandra.session.PreparedQuery;
@@ -18,11 +19,15 @@ import java.util.random.RandomGenerator;
  */
 final class SharedSignInTokens implements SignInTokens {
 
+  /** The row of the signing key. No token can redeem it, because a hash has 32 bytes. */
+  private static final ByteBuffer KEY_ROW = ByteBuffer.allocate(1).asReadOnlyBuffer();
+
   private final CassandraSession session;
   private final RandomGenerator random;
   private final PreparedQuery issue;
   private final PreparedQuery read;
   private final PreparedQuery redeem;
+  private final PreparedQuery createKey;
 
   /** Creates the store. {@code random} must be cryptographically secure and thread-safe. */
   SharedSignInTokens(CassandraSession session, RandomGenerator random) {
@@ -35,6 +40,9 @@ final class SharedSignInTokens implements SignInTokens {
             "INSERT INTO sign_in_tokens (hash, secret) VALUES (:hash, :secret)"
                 + " IF NOT EXISTS USING TTL "
                 + LIFE.toSeconds());
+    createKey =
+        session.prepare(
+            "INSERT INTO sign_in_tokens (hash, secret) VALUES (:hash, :secret) IF NOT EXISTS");
     read = session.prepare("SELECT secret FROM sign_in_tokens WHERE hash = :hash");
     redeem =
         session.prepare(
@@ -73,5 +81,30 @@ final class SharedSignInTokens implements SignInTokens {
                 .setByteBuffer("hash", hash)
                 .setByteBuffer("secret", SecretHashes.bytes(secret)));
     return refusal == null || refusal.isOf("claim", claim) ? Optional.of(secret) : Optional.empty();
+  }
+
+  @Override
+  public SecretHash signingKey() {
+    return readKey().orElseGet(this::createKey);
+  }
+
+  private Optional<SecretHash> readKey() {
+    return Optional.ofNullable(session.run(read.bind().setByteBuffer("hash", KEY_ROW)).one())
+        .map(row -> SecretHashes.of(row.getByteBuffer("secret")));
+  }
+
+  /** Returns the stored key, which is another server's if that server came first. */
+  private SecretHash createKey() {
+    SecretHash key = SecretHash.ofText(SessionStore.randomToken(random));
+    var _ =
+        session.compareAndSet(
+            createKey
+                .bind()
+                .setByteBuffer("hash", KEY_ROW)
+                .setByteBuffer("secret", SecretHashes.bytes(key)));
+    return readKey()
+        .orElseThrow(() ->
+            new UnreachableException(
+                "the signing key cannot be read yet", CassandraSession.RETRY_AFTER));
   }
 }

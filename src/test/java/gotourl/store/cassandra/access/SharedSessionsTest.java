@@ -156,6 +156,19 @@ class SharedSessionsTest {
   }
 
   @Test
+  void serversThatCreateTheSigningKeyAtOnceAgreeOnIt() {
+    List<SecretHash> keys =
+        IntStream.range(0, 4)
+            .parallel()
+            .mapToObj(
+                _ -> new SharedSignInTokens(keyspace.session, new SecureRandom()).signingKey())
+            .toList();
+
+    assertThat(keys)
+        .containsOnly(new SharedSignInTokens(keyspace.session, new SecureRandom()).signingKey());
+  }
+
+  @Test
   void aLinkForSigningInWorksOnceWhicheverServerIsAsked() {
     List<SharedSignInTokens> servers =
         List.of(

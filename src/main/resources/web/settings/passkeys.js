@@ -1,0 +1,130 @@
+// The passkeys of a user, for the user and for administrators.
+
+import { html, nothing } from '../lib/lit-html.js';
+import { callJson, path } from '../api.js';
+import { confirm } from '../dialogs.js';
+import { focusOn } from '../focus.js';
+import { relative } from '../format.js';
+import { icon } from '../icons.js';
+import { allowsPasskeys } from '../passkey-button.js';
+import { currentUser } from '../session.js';
+import { t } from '../texts.js';
+import { toast, toastError } from '../toasts.js';
+import { createCredential, PasskeyError } from '../webauthn.js';
+import { card, facts, item, items } from './cards.js';
+import { Form, InvalidField, textOf } from './form.js';
+import { lastUse } from './permissions.js';
+
+/**
+ * @typedef {import('../types.js').Account} Account
+ * @typedef {import('../types.js').Passkey} Passkey
+ * @typedef {() => Promise<void>} Reload
+ */
+
+const nameField = (/** @type {Form} */ form, value = '') =>
+  form.input('name', t.settings.users.name, { value, hint: t.settings.passkeys.nameHint, isRequired: true, maxLength: 100 });
+
+async function register(/** @type {FormData} */ data) {
+  const name = textOf(data, 'name');
+  if (!name) {
+    // Otherwise the authenticator would keep a passkey that the server then refuses.
+    throw new InvalidField('name', t.settings.passkeys.nameMissing);
+  }
+  const { publicKey } = await callJson('POST', 'account/passkey-options', { body: { currentPassword: data.get('currentPassword') } });
+  const credential = await createCredential(publicKey).catch((error) => {
+    throw error instanceof PasskeyError ? new InvalidField('credential', error.message) : error;
+  });
+  return callJson('POST', 'account/passkeys', { body: { name, credential } });
+}
+
+async function add(/** @type {Account} */ { email }, /** @type {Reload} */ reload) {
+  const texts = t.settings.passkeys;
+  const added = await Form.open({
+    title: texts.add,
+    action: texts.next,
+    fields: (form) => html`${nameField(form)}
+      <input hidden autocomplete="username" value=${email}>
+      ${form.input('currentPassword', t.settings.account.currentPassword, { type: 'password', autocomplete: 'current-password', isRequired: true })}`,
+    send: register,
+  });
+  if (added) {
+    toast(texts.added(added.name));
+    await reload();
+  }
+}
+
+async function rename(/** @type {Passkey} */ { id, name }, /** @type {Reload} */ reload) {
+  const renamed = await Form.open({
+    title: t.settings.passkeys.renameOne(name),
+    action: t.common.save,
+    fields: (form) => nameField(form, name),
+    send: (data) => callJson('PATCH', path`account/passkeys/${id}`, { body: { name: textOf(data, 'name') } }),
+  });
+  if (renamed) {
+    await reload();
+  }
+}
+
+async function remove(/** @type {Passkey} */ { id, name }, /** @type {string} */ owner, /** @type {Reload} */ reload) {
+  const texts = t.settings.passkeys;
+  if (!(await confirm(texts.removeTitle(name), texts.removeText, texts.remove))) {
+    return;
+  }
+  try {
+    await callJson('DELETE', owner + path`/passkeys/${id}`);
+    toast(texts.removed(name));
+  } catch (error) {
+    toastError(error);
+  }
+  await reload();
+  focusOn('#part');
+}
+
+/**
+ * @param {Passkey[]} passkeys
+ * @param {string} owner the API path of the user. Only users themselves can rename their passkeys.
+ * @param {Reload} reload
+ */
+function list(passkeys, owner, reload) {
+  const texts = t.settings.passkeys;
+  const renameButton = (/** @type {Passkey} */ passkey) =>
+    html`<button type="button" class="quiet" aria-label=${texts.renameOne(passkey.name)} @click=${() => rename(passkey, reload)}>${texts.rename}</button>`;
+  const row = (/** @type {Passkey} */ passkey) =>
+    item({
+      title: html`<strong><bdi>${passkey.name}</bdi></strong> ${passkey.synced ? html`<span class="badge">${texts.synced}</span>` : nothing}`,
+      details: facts(texts.created(relative(passkey.createdAt)), lastUse(passkey)),
+      actions: html`${owner === 'account' ? renameButton(passkey) : nothing}
+        <button type="button" class="quiet" aria-label=${texts.removeOne(passkey.name)} @click=${() => remove(passkey, owner, reload)}>${texts.remove}</button>`,
+    });
+  return items(passkeys.map(row));
+}
+
+/** Returns why no passkey can be added on this page, or an empty string. */
+function obstacle() {
+  const texts = t.settings.passkeys;
+  const base = new URL(currentUser()?.baseUrl ?? location.origin);
+  if (!allowsPasskeys(base)) {
+    return texts.insecure(base.origin);
+  }
+  if (base.hostname === 'localhost' ? location.hostname !== base.hostname : location.origin !== base.origin) {
+    return texts.elsewhere(base.origin);
+  }
+  return 'PublicKeyCredential' in window ? '' : texts.unsupported;
+}
+
+/** Renders the card with the signed-in user's own passkeys. */
+export function passkeysCard(/** @type {Account} */ account, /** @type {Reload} */ reload) {
+  if (!account.hasPassword) {
+    return nothing;
+  }
+  const texts = t.settings.passkeys;
+  const reason = obstacle();
+  const action = reason ? nothing : html`<button type="button" class="quiet" @click=${() => add(account, reload)}>${icon('add')}${texts.add}</button>`;
+  return card({ id: 'own-passkeys', title: texts.title, about: reason || texts.about, action }, list(account.passkeys, 'account', reload));
+}
+
+/** Renders a user's passkeys in the list of users. */
+export const passkeysOf = (/** @type {Account} */ { number, passkeys }, /** @type {Reload} */ reload) =>
+  passkeys.length > 0
+    ? html`<details><summary>${t.settings.passkeys.count(passkeys.length)}</summary>${list(passkeys, path`users/${number}`, reload)}</details>`
+    : nothing;

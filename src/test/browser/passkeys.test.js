@@ -1,0 +1,86 @@
+// Passkeys, with Chromium's virtual authenticator.
+
+import assert from 'node:assert/strict';
+import { browserTests } from './support/browser.js';
+
+/**
+ * @typedef {import('./support/browser.js').Page} Page
+ * @typedef {import('./support/server.js').Goto} Goto
+ */
+
+const PASSWORD = 'correct horse battery';
+
+const browserTest = browserTests();
+
+const button = (/** @type {Page} */ page, /** @type {string} */ name) => page.getByRole('button', { name, exact: true });
+
+/** Opens the account page as a new admin. */
+async function join(/** @type {Page} */ page, /** @type {Goto} */ server, /** @type {string} */ name) {
+  const user = await server.ask('POST', 'users', { name, email: `${name.toLowerCase()}@example.org`, role: 'admin' });
+  await page.goto(`/-/${new URL(user.invitationUrl).hash}`);
+  await page.getByLabel('New password').fill(PASSWORD);
+  await Promise.all([page.waitForEvent('load'), button(page, 'Set password').click()]);
+  await page.goto('/-/#/settings');
+}
+
+async function addPasskey(/** @type {Page} */ page, /** @type {string} */ name) {
+  await button(page, 'Add passkey').click();
+  await page.getByLabel('Name', { exact: true }).fill(name);
+  await page.getByLabel('Current password').fill(PASSWORD);
+  await button(page, 'Continue').click();
+}
+
+async function signOut(/** @type {Page} */ page) {
+  await page.context().clearCookies();
+  await page.reload();
+}
+
+browserTest(
+  'a user adds a passkey and signs in with it until an admin removes it',
+  async ({ page, server }) => {
+    const devTools = await page.context().newCDPSession(page);
+    await devTools.send('WebAuthn.enable');
+    await devTools.send('WebAuthn.addVirtualAuthenticator', {
+      options: { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true },
+    });
+    await join(page, server, 'Ada');
+
+    await addPasskey(page, 'Phone');
+    await button(page, 'Rename passkey Phone').click();
+    await page.getByLabel('Name', { exact: true }).fill('Laptop');
+    await button(page, 'Save').click();
+    await button(page, 'Rename passkey Laptop').waitFor();
+    await addPasskey(page, 'Again');
+    await page.getByText('This device already has a passkey for your account.').waitFor();
+
+    await signOut(page);
+    await page.getByLabel('Stay signed in').check();
+    await Promise.all([page.waitForEvent('load'), button(page, 'Continue with a passkey').click()]);
+    await button(page, 'Account: Ada').waitFor();
+    assert.ok((await page.context().cookies()).some(({ expires }) => expires > 0));
+
+    await page.goto('/-/#/settings?part=users');
+    await page.getByText('Passkeys (1)').click();
+    await button(page, 'Remove passkey Laptop').click();
+    await button(page, 'Remove').click();
+    await page.getByText('Passkey Laptop removed.').waitFor();
+    await signOut(page);
+    await button(page, 'Continue with a passkey').click();
+    await page.getByText('The passkey was not accepted.').waitFor();
+  },
+  { signedIn: false },
+);
+
+browserTest(
+  'at another host name, the account page says where passkeys work',
+  async ({ page, server }) => {
+    await page.goto('/-/');
+    await button(page, 'Continue with email').waitFor();
+    assert.equal(await button(page, 'Continue with a passkey').count(), 0);
+
+    await join(page, server, 'Grace');
+    await page.getByText(`To add a passkey, open the dashboard at ${server.url}.`).waitFor();
+    assert.equal(await button(page, 'Add passkey').count(), 0);
+  },
+  { signedIn: false, insecure: true },
+);

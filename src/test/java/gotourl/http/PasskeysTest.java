@@ -1,0 +1,431 @@
+package gotourl.http;
+
+import static gotourl.http.TestAccounts.ADA;
+import static gotourl.http.TestAccounts.PASSWORD;
+import static gotourl.support.SoftwarePasskey.cborMap;
+import static gotourl.support.SoftwarePasskey.member;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Named.named;
+
+import gotourl.access.PasskeyService;
+import gotourl.access.User;
+import gotourl.http.ApiClient.Reply;
+import gotourl.http.TestAccounts.Caller;
+import gotourl.support.SoftwarePasskey;
+import gotourl.support.SoftwarePasskey.Algorithm;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Users add passkeys and sign in with them. */
+class PasskeysTest {
+
+  private static final String GRACE = "grace@example.org";
+  private static final String OPTIONS = "account/passkey-options";
+  private static final String CONFIRMATION = "{'currentPassword': '%s'}".formatted(PASSWORD);
+
+  private final TestAccounts accounts = new TestAccounts();
+  private final Caller ada = accounts.join(ADA, "editor");
+  private final SoftwarePasskey phone = newPasskey();
+
+  PasskeysTest() throws IOException {}
+
+  @AfterEach
+  void close() {
+    accounts.close();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ES256", "EDDSA", "RS256"})
+  void aPasskeySignsItsUserIn(Algorithm algorithm) throws IOException {
+    SoftwarePasskey passkey = new SoftwarePasskey(TestServer.BASE.origin(), algorithm);
+    assertThat(add(ada, passkey).json())
+        .containsEntry("name", "phone")
+        .containsEntry("synced", false)
+        .containsEntry("lastUsedAt", null);
+
+    passkey.flags |= SoftwarePasskey.BACKUP_ELIGIBLE;
+    Reply signedIn = signIn(passkey);
+
+    assertThat(signedIn.header("Set-Cookie")).doesNotContain("Max-Age");
+    Reply account = accounts.withSession(signedIn).get("account");
+    assertThat(account.field("email")).isEqualTo(ADA);
+    assertThat(account.list("passkeys").getFirst())
+        .containsEntry("synced", true)
+        .containsEntry("lastUsedAt", "2026-01-31T08:00:01.000Z");
+  }
+
+  @Test
+  void passkeysAndRememberedSessionsSurviveARestartButResponsesStayUsed() throws IOException {
+    add(ada, phone);
+    String body = "{'passkey': %s, 'remember': true}".formatted(phone.get(requestOptions()));
+    Caller remembered = accounts.withSession(accounts.anonymous().post("session", body));
+
+    accounts.restart();
+
+    assertThat(remembered.isAuthenticated()).isTrue();
+    assertRefused(accounts.anonymous().post("session", body));
+    assertThat(signIn(phone).status()).isEqualTo(201);
+  }
+
+  @Test
+  void theOptionsAskForADiscoverablePasskeyThatTheUserDoesNotHaveYet() throws IOException {
+    add(ada, phone);
+
+    Object options = creationOptions(ada);
+
+    assertThat(member(member(options, "rp"), "id")).isEqualTo("goto.example");
+    assertThat(member(options, "authenticatorSelection"))
+        .isEqualTo(
+            Map.of(
+                "residentKey", "required",
+                "requireResidentKey", true,
+                "userVerification", "required"));
+    assertThat(member(options, "excludeCredentials"))
+        .isEqualTo(List.of(Map.of("type", "public-key", "id", SoftwarePasskey.encode(phone.id))));
+    assertThat(send(ada, phone.create(options)).errors())
+        .containsExactly("credential: has already been added");
+  }
+
+  private static Named<Consumer<SoftwarePasskey>> fault(
+      String name, Consumer<SoftwarePasskey> change) {
+    return named(name, change);
+  }
+
+  static Stream<Named<Consumer<SoftwarePasskey>>> faults() {
+    return Stream.of(
+        fault("another host", key -> key.origin = "http://evil.example"),
+        fault("a subdomain", key -> key.origin = "http://evil.goto.example"),
+        fault("another port", key -> key.origin = "http://goto.example:8080"),
+        fault("localhost", key -> key.origin = "http://localhost"),
+        fault("a frame", key -> key.isCrossOrigin = true),
+        fault("another RP ID", key -> key.rpId = "example"),
+        fault("another ceremony", key -> key.type = "payment.get"),
+        fault("an unknown challenge", key -> key.challenge = "A".repeat(75)),
+        fault("an empty challenge", key -> key.challenge = ""),
+        fault("no user verification", key -> key.flags = SoftwarePasskey.PRESENT),
+        fault("no user presence", key -> key.flags = SoftwarePasskey.VERIFIED),
+        fault("truncated data", key -> key.changeData = data -> Arrays.copyOf(data, 30)));
+  }
+
+  static Stream<Named<Consumer<SoftwarePasskey>>> registrationFaults() {
+    byte[] zeros = new byte[32];
+    byte[] nested = new byte[20_000];
+    Arrays.fill(nested, (byte) 0x81);
+    byte[] modulus = new byte[1100];
+    Arrays.fill(modulus, (byte) 0xff);
+    byte[] exponent = {1, 0, 1};
+    return Stream.of(
+        fault("an empty ID", key -> key.id = new byte[0]),
+        fault("a long ID", key -> key.id = new byte[1024]),
+        fault("deeply nested CBOR", key -> key.changeData = _ -> nested),
+        fault("no key", key -> key.changeKey = _ -> cborMap()),
+        fault(
+            "a large key",
+            key -> key.changeKey = _ -> cborMap(1, 3, 3, -257, -1, modulus, -2, exponent)),
+        fault("a private key", key -> key.changeKey = _ -> cborMap(1, 1, 3, -8, -1, 6, -4, zeros)),
+        fault(
+            "a key for another algorithm",
+            key -> key.changeKey = _ -> cborMap(1, 1, 3, -7, -1, 6, -2, zeros)),
+        fault("an ML-DSA key", key -> key.changeKey = _ -> cborMap(1, 7, 3, -48, -2, zeros)));
+  }
+
+  static Stream<Named<Consumer<SoftwarePasskey>>> signInFaults() {
+    return Stream.of(
+        fault("another key", key -> key.keys = newPasskey().keys),
+        fault("an unknown ID", key -> key.id = new byte[16]),
+        fault("an unknown user", key -> key.userHandle = "dXNlcjowMDAwMDAwMDAwMDA"),
+        fault("an empty user handle", key -> key.userHandle = ""));
+  }
+
+  @ParameterizedTest
+  @MethodSource({"faults", "registrationFaults"})
+  void aFaultyRegistrationIsRefused(Consumer<SoftwarePasskey> fault) throws IOException {
+    fault.accept(phone);
+
+    assertThat(send(ada, phone.create(creationOptions(ada))).errors())
+        .singleElement()
+        .asString()
+        .startsWith("credential: ");
+    assertThat(ada.get("account").list("passkeys")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource({"faults", "signInFaults"})
+  void aFaultySignInIsRefused(Consumer<SoftwarePasskey> fault) throws IOException {
+    add(ada, phone);
+    fault.accept(phone);
+
+    assertRefused(signIn(phone));
+  }
+
+  @Test
+  void aShortRsaKeyIsRefused() throws IOException {
+    SoftwarePasskey weak = new SoftwarePasskey(phone.origin, Algorithm.RS256_WITH_SHORT_KEY);
+
+    assertThat(send(ada, weak.create(creationOptions(ada))).errors())
+        .containsExactly("credential: does not have an ES256, EdDSA or RS256 public key");
+  }
+
+  @Test
+  void damagedInputNeverCausesAServerError() throws IOException {
+    Object options = creationOptions(ada);
+    Random random = new Random(1);
+    phone.challenge = "AAAA";
+    phone.changeData =
+        data -> {
+          data[random.nextInt(data.length)] = (byte) random.nextInt();
+          return data;
+        };
+    for (int i = 0; i < 300; i++) {
+      assertThat(send(ada, phone.create(options)).status()).isEqualTo(422);
+    }
+    String valid = phone.get(options);
+    for (String json :
+        List.of(
+            "null",
+            "'text'",
+            "{'response': []}",
+            valid.replace("userHandle\":\"", "userHandle\":\"AA"),
+            valid.replace("signature\":\"", "signature\":\"+/+/"))) {
+      assertThat(send(json).problem()).as(json).isEqualTo("invalid");
+    }
+  }
+
+  @Test
+  void aResponseWorksOnceEvenWithoutASignatureCounter() throws IOException {
+    add(ada, phone);
+    Object options = requestOptions();
+    String first = phone.get(options);
+    assertThat(send(first).status()).isEqualTo(201);
+
+    assertRefused(send(first));
+    assertRefused(send(phone.get(options)));
+    assertThat(signIn(phone).status()).isEqualTo(201);
+    assertRefused(send(first));
+  }
+
+  @Test
+  void aSignInChallengeExpires() throws IOException {
+    add(ada, phone);
+    String older = phone.get(requestOptions());
+    String newer = phone.get(requestOptions());
+
+    accounts.advance(PasskeyService.TIMEOUT.minusSeconds(1));
+
+    assertRefused(send(older));
+    assertThat(send(newer).status()).isEqualTo(201);
+  }
+
+  @Test
+  void aSignInWhileTheClockWasWrongDoesNotBlockThePasskey() throws IOException {
+    add(ada, phone);
+    accounts.advance(Duration.ofDays(365));
+    assertThat(signIn(phone).status()).isEqualTo(201);
+
+    accounts.advance(Duration.ofDays(-365));
+
+    assertThat(signIn(phone).status()).isEqualTo(201);
+  }
+
+  @Test
+  void aChallengeIsBoundToItsPurposeAndUserAndAddsOnePasskey() throws IOException {
+    Caller grace = accounts.join(GRACE, "admin");
+    Object options = creationOptions(ada);
+    String id = String.valueOf(send(ada, phone.create(options)).field("id"));
+    assertRefused(send(phone.get(creationOptions(ada))));
+    assertThat(ada.delete("account/passkeys/" + id).status()).isEqualTo(204);
+
+    assertThat(send(ada, phone.create(options)).status()).isEqualTo(422);
+    assertThat(send(ada, phone.create(creationOptions(grace))).status()).isEqualTo(422);
+    phone.challenge = String.valueOf(member(requestOptions(), "challenge"));
+    assertThat(send(ada, phone.create(options)).status()).isEqualTo(422);
+  }
+
+  @Test
+  void changingThePasswordKeepsPasskeysButEndsARegistration() throws IOException {
+    add(ada, phone);
+    Object options = creationOptions(ada);
+    String change = "{'currentPassword': '%s', 'newPassword': 'a new passphrase'}";
+
+    Caller changed = accounts.withSession(ada.post("account/password", change.formatted(PASSWORD)));
+
+    assertThat(send(changed, newPasskey().create(options)).status()).isEqualTo(422);
+    assertThat(signIn(phone).status()).isEqualTo(201);
+  }
+
+  @Test
+  void theSignatureCounterMustIncrease() throws IOException {
+    phone.counter = 5;
+    add(ada, phone);
+    assertThat(signIn(phone).status()).isEqualTo(201);
+
+    for (int counter : new int[] {6, 5, 0}) {
+      phone.counter = counter;
+      assertRefused(signIn(phone));
+    }
+    phone.counter = 7;
+    assertThat(signIn(phone).status()).isEqualTo(201);
+  }
+
+  @Test
+  void aPasskeyNeverSignsInAnotherUserEvenWithTheSameId() throws IOException {
+    SoftwarePasskey copy = newPasskey();
+    copy.id = phone.id;
+    add(ada, phone);
+    add(accounts.join(GRACE, "viewer"), copy);
+
+    copy.userHandle = phone.userHandle;
+
+    assertRefused(signIn(copy));
+    assertThat(accounts.withSession(signIn(phone)).user()).isEqualTo(ada.user());
+  }
+
+  @Test
+  void disablingDeletingOrRemovingEndsASignInThatHasBegun() throws IOException {
+    SoftwarePasskey laptop = newPasskey();
+    add(ada, laptop);
+    Object id = add(ada, phone).field("id");
+    String user = ada.user();
+    Object options = requestOptions();
+
+    assertThat(accounts.admin().delete(user + "/passkeys/" + id).status()).isEqualTo(204);
+    assertRefused(send(phone.get(options)));
+    accounts.admin().patch(user, "{'disabled': true}");
+    assertRefused(send(laptop.get(options)));
+    accounts.admin().patch(user, "{'disabled': false}");
+    assertThat(send(laptop.get(options)).status()).isEqualTo(201);
+    accounts.admin().delete(user);
+    assertRefused(signIn(laptop));
+  }
+
+  @Test
+  void usersRenameAndRemoveOnlyTheirOwnPasskeys() throws IOException {
+    String path = "account/passkeys/" + add(ada, phone).field("id");
+    Caller grace = accounts.join(GRACE, "editor");
+
+    assertThat(grace.patch(path, "{'name': 'mine'}").status()).isEqualTo(404);
+    assertThat(grace.delete(path).status()).isEqualTo(404);
+    assertThat(ada.patch(path, "{'name': 'old phone'}").field("name")).isEqualTo("old phone");
+    assertThat(accounts.admin().get(ada.user()).list("passkeys").getFirst())
+        .containsEntry("name", "old phone");
+    assertThat(signIn(phone).status()).isEqualTo(201);
+    assertThat(ada.delete(path).status()).isEqualTo(204);
+    assertRefused(signIn(phone));
+  }
+
+  @Test
+  void addingNeedsASessionAndThePassword() throws IOException {
+    Caller key = accounts.withKey(ada.createKey("write"));
+
+    assertThat(key.post(OPTIONS, CONFIRMATION).status()).isEqualTo(403);
+    assertThat(send(key, phone.create(creationOptions(ada))).status()).isEqualTo(403);
+    assertThat(ada.post(OPTIONS, "{'currentPassword': 'wrong'}").errors())
+        .containsExactly("currentPassword: is wrong");
+    assertThat(TestAccounts.countUntilLimited(_ -> ada.post(OPTIONS, "{'currentPassword': 'x'}")))
+        .isGreaterThanOrEqualTo(18);
+  }
+
+  @Test
+  void aUserCannotHaveMoreThanTheLimit() throws IOException {
+    Object early = creationOptions(ada);
+    for (int i = 0; i < User.MAX_PASSKEYS; i++) {
+      add(ada, newPasskey());
+    }
+
+    assertThat(ada.post(OPTIONS, CONFIRMATION).problem()).isEqualTo("too-many-passkeys");
+    assertThat(send(ada, phone.create(early)).problem()).isEqualTo("too-many-passkeys");
+  }
+
+  @Test
+  void anotherSiteCannotSignIn() throws IOException {
+    add(ada, phone);
+    Caller foreign = accounts.withHeader("Origin: http://evil.example");
+    String body = "{'passkey': %s}".formatted(phone.get(requestOptions()));
+
+    assertThat(foreign.post("session/passkey-options", "").status()).isEqualTo(403);
+    assertThat(foreign.post("session", body).status()).isEqualTo(403);
+    assertThat(accounts.anonymous().post("session", body).status()).isEqualTo(201);
+  }
+
+  @Test
+  void anonymousClientsCannotLockOthersOut() throws IOException {
+    add(ada, phone);
+    String link = String.valueOf(accounts.admin().post("sign-in-links", "").field("url"));
+    Object options = requestOptions();
+    String genuine = phone.get(options);
+    phone.keys = newPasskey().keys;
+    String forged = "{'passkey': %s}".formatted(phone.get(options));
+
+    for (int client = 1; client <= 3; client++) {
+      Caller stranger = accounts.anonymous().with("X-Forwarded-For: 192.0.2." + client);
+      for (int i = 0; i < 50; i++) {
+        assertThat(stranger.post("session/passkey-options", "").status()).isEqualTo(200);
+      }
+      assertThat(TestAccounts.countUntilLimited(_ -> stranger.post("session", forged)))
+          .isGreaterThanOrEqualTo(10);
+    }
+
+    assertThat(send(genuine).status()).isEqualTo(201);
+    assertThat(accounts.signIn(ADA, PASSWORD).status()).isEqualTo(201);
+    String token = "{'token': '%s'}".formatted(link.replaceAll(".*=", ""));
+    assertThat(accounts.anonymous().post("session", token).status()).isEqualTo(201);
+  }
+
+  @Test
+  void aSignInThatCannotBeRecordedFails() throws IOException {
+    add(ada, phone);
+    accounts.refuseWith(TestAccounts.DISK_FULL);
+
+    assertThat(signIn(phone).problem()).isEqualTo("not-saved");
+  }
+
+  static SoftwarePasskey newPasskey() {
+    return new SoftwarePasskey(TestServer.BASE.origin(), Algorithm.ES256);
+  }
+
+  static Object creationOptions(Caller user) throws IOException {
+    return member(user.post(OPTIONS, CONFIRMATION).json(), "publicKey");
+  }
+
+  private Object requestOptions() throws IOException {
+    accounts.advance(Duration.ofSeconds(1));
+    return member(accounts.anonymous().post("session/passkey-options", "").json(), "publicKey");
+  }
+
+  static Reply add(Caller user, SoftwarePasskey passkey) throws IOException {
+    Reply added = send(user, passkey.create(creationOptions(user)));
+    assertThat(added.status()).as(added.response().body()).isEqualTo(201);
+    return added;
+  }
+
+  static Reply send(Caller user, String credential) throws IOException {
+    return user.post("account/passkeys", "{'name': 'phone', 'credential': " + credential + "}");
+  }
+
+  private Reply send(String assertion) throws IOException {
+    return accounts.anonymous().post("session", "{'passkey': " + assertion + "}");
+  }
+
+  private Reply signIn(SoftwarePasskey passkey) throws IOException {
+    return send(passkey.get(requestOptions()));
+  }
+
+  private static void assertRefused(Reply reply) {
+    assertThat(reply.status()).isEqualTo(401);
+    assertThat(reply.field("detail"))
+        .isEqualTo("The passkey was not accepted. Try again, or sign in with your password.");
+    assertThat(reply.header("Set-Cookie")).isEmpty();
+  }
+}
