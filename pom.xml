@@ -482,6 +482,15 @@
                   </includes>
                 </filter>
                 <filter>
+                  <!-- Drops the trust anchors for attestation, and the only class that needs Bouncy Castle. The browser
+                       tests use passkeys with the jar. -->
+                  <artifact>com.webauthn4j:webauthn4j-core</artifact>
+                  <excludes>
+                    <exclude>com/webauthn4j/anchor/**</exclude>
+                    <exclude>com/webauthn4j/data/attestation/authenticator/internal/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <!-- Keeps only the bundle that the API documentation page loads. -->
                   <artifact>org.webjars:swagger-ui</artifact>
                   <includes>

@@ -1,9 +1,11 @@
 package gotourl.access;
 
+import static gotourl.support.SoftwarePasskey.cborMap;
 import static gotourl.support.SoftwarePasskey.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Named.named;
 
 import gotourl.json.JsonReader;
 import gotourl.support.MemoryUsers;
@@ -12,25 +14,31 @@ import gotourl.support.TestUsers;
 import gotourl.webauthn.AuthenticatorResponse.Assertion;
 import gotourl.webauthn.AuthenticatorResponse.Attestation;
 import gotourl.webauthn.RelyingParty;
+import gotourl.webauthn.WebAuthnException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Passkeys on two servers that share their users and tokens, as in a cluster. */
 class PasskeyServiceTest {
 
-  private static final RelyingParty LOCAL = new RelyingParty("localhost", "http://localhost:3000");
+  private static final RelyingParty PARTY = new RelyingParty("go.example", "https://go.example");
 
   private final MemoryUsers users = new MemoryUsers();
   private final SignInTokens tokens = new MemorySignInTokens(System::nanoTime, new Random(1));
-  private final SoftwarePasskey passkey =
-      new SoftwarePasskey(LOCAL.origin(), SoftwarePasskey.Algorithm.ES256);
+  private final SoftwarePasskey passkey = newPasskey();
 
   /** Changes that another server makes just before {@link #here} saves a user. */
   private final Queue<UserWriter.Edit> concurrent = new ArrayDeque<>();
@@ -44,35 +52,116 @@ class PasskeyServiceTest {
   }
 
   @BeforeEach
-  void register() throws Exception {
+  void addUser() throws Exception {
     new UserWriter(users).add(ada);
+    register(passkey);
+  }
+
+  private static SoftwarePasskey newPasskey() {
+    return new SoftwarePasskey(PARTY.origin(), SoftwarePasskey.Algorithm.ES256);
+  }
+
+  private void register(SoftwarePasskey passkey) throws Exception {
     Map<String, Object> options =
         Map.of(
             "challenge", there.beginRegistration(ada),
             "user", Map.of("id", PasskeyService.userHandle(ada)));
     Object json = JsonReader.read(passkey.create(options));
     here.register(
-        LOCAL,
+        PARTY,
         ada,
         "phone",
         new Attestation(response(json, "clientDataJSON"), response(json, "attestationObject")));
+  }
+
+  private static Named<Consumer<SoftwarePasskey>> fault(
+      String name, Consumer<SoftwarePasskey> change) {
+    return named(name, change);
+  }
+
+  static Stream<Named<Consumer<SoftwarePasskey>>> faults() {
+    return Stream.of(
+        fault("another host", key -> key.origin = "https://evil.example"),
+        fault("a subdomain", key -> key.origin = "https://evil.go.example"),
+        fault("plain HTTP", key -> key.origin = "http://go.example"),
+        fault("another port", key -> key.origin = "https://go.example:8080"),
+        fault("localhost", key -> key.origin = "http://localhost"),
+        fault("a frame", key -> key.isCrossOrigin = true),
+        fault("another RP ID", key -> key.rpId = "example"),
+        fault("another ceremony", key -> key.type = "payment.get"),
+        fault("an unknown challenge", key -> key.challenge = "A".repeat(75)),
+        fault("an empty challenge", key -> key.challenge = ""),
+        fault("no user verification", key -> key.flags = SoftwarePasskey.PRESENT),
+        fault("no user presence", key -> key.flags = SoftwarePasskey.VERIFIED),
+        fault("truncated data", key -> key.changeData = data -> Arrays.copyOf(data, 30)));
+  }
+
+  static Stream<Named<Consumer<SoftwarePasskey>>> registrationFaults() {
+    byte[] zeros = new byte[32];
+    byte[] nested = new byte[20_000];
+    Arrays.fill(nested, (byte) 0x81);
+    byte[] modulus = new byte[1100];
+    Arrays.fill(modulus, (byte) 0xff);
+    byte[] exponent = {1, 0, 1};
+    return Stream.of(
+        fault("an empty ID", key -> key.id = new byte[0]),
+        fault("a long ID", key -> key.id = new byte[1024]),
+        fault("deeply nested CBOR", key -> key.changeData = _ -> nested),
+        fault("no key", key -> key.changeKey = _ -> cborMap()),
+        fault(
+            "a large key",
+            key -> key.changeKey = _ -> cborMap(1, 3, 3, -257, -1, modulus, -2, exponent)),
+        fault("a private key", key -> key.changeKey = _ -> cborMap(1, 1, 3, -8, -1, 6, -4, zeros)),
+        fault(
+            "a key for another algorithm",
+            key -> key.changeKey = _ -> cborMap(1, 1, 3, -7, -1, 6, -2, zeros)),
+        fault("an ML-DSA key", key -> key.changeKey = _ -> cborMap(1, 7, 3, -48, -2, zeros)));
+  }
+
+  static Stream<Named<Consumer<SoftwarePasskey>>> signInFaults() {
+    return Stream.of(
+        fault("another key", key -> key.keys = newPasskey().keys),
+        fault("an unknown ID", key -> key.id = new byte[16]),
+        fault("an unknown user", key -> key.userHandle = "dXNlcjowMDAwMDAwMDAwMDA"),
+        fault("an empty user handle", key -> key.userHandle = ""));
+  }
+
+  @ParameterizedTest
+  @MethodSource({"faults", "registrationFaults"})
+  void aFaultyRegistrationIsRefused(Consumer<SoftwarePasskey> fault) {
+    SoftwarePasskey faulty = newPasskey();
+    fault.accept(faulty);
+
+    assertThatThrownBy(() -> register(faulty))
+        .isInstanceOfAny(WebAuthnException.class, UserException.class);
+    assertThat(users.table().find(ada.number()).orElseThrow().passkeys()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @MethodSource({"faults", "signInFaults"})
+  void aFaultySignInIsRefused(Consumer<SoftwarePasskey> fault) {
+    fault.accept(passkey);
+
+    assertRefused(here, sign());
   }
 
   @Test
   void anyServerAcceptsAResponseButOnlyOnce() throws Exception {
     Assertion response = sign();
 
-    assertThat(here.verify(LOCAL, response).id()).isEqualTo(ada.id());
+    assertThat(here.verify(PARTY, response).id()).isEqualTo(ada.id());
     assertRefused(there, response);
   }
 
   @Test
   void localhostAllowsAnyPortButNoOtherHost() throws Exception {
+    RelyingParty local = new RelyingParty("localhost", "http://localhost:3000");
+    passkey.rpId = local.id();
     passkey.origin = "http://localhost.example:3000";
-    assertRefused(here, sign());
+    assertThatThrownBy(() -> here.verify(local, sign())).hasMessage("WRONG_PASSKEY");
 
     passkey.origin = "http://localhost:8080";
-    assertThat(here.verify(LOCAL, sign()).id()).isEqualTo(ada.id());
+    assertThat(here.verify(local, sign()).id()).isEqualTo(ada.id());
   }
 
   @Test
@@ -92,7 +181,7 @@ class PasskeyServiceTest {
   @Test
   void aConcurrentUseOfTheSameResponseWins() {
     Assertion response = sign();
-    concurrent.add(_ -> there.verify(LOCAL, response));
+    concurrent.add(_ -> there.verify(PARTY, response));
 
     assertRefused(here, response);
   }
@@ -112,7 +201,7 @@ class PasskeyServiceTest {
   }
 
   private static void assertRefused(PasskeyService server, Assertion response) {
-    assertThatThrownBy(() -> server.verify(LOCAL, response)).hasMessage("WRONG_PASSKEY");
+    assertThatThrownBy(() -> server.verify(PARTY, response)).hasMessage("WRONG_PASSKEY");
   }
 
   private final class InterruptedStore implements UserStore {

@@ -2,10 +2,8 @@ package gotourl.http;
 
 import static gotourl.http.TestAccounts.ADA;
 import static gotourl.http.TestAccounts.PASSWORD;
-import static gotourl.support.SoftwarePasskey.cborMap;
 import static gotourl.support.SoftwarePasskey.member;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Named.named;
 
 import gotourl.access.PasskeyService;
 import gotourl.access.User;
@@ -15,18 +13,13 @@ import gotourl.support.SoftwarePasskey;
 import gotourl.support.SoftwarePasskey.Algorithm;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Users add passkeys and sign in with them. */
 class PasskeysTest {
@@ -98,75 +91,13 @@ class PasskeysTest {
         .containsExactly("credential: has already been added");
   }
 
-  private static Named<Consumer<SoftwarePasskey>> fault(
-      String name, Consumer<SoftwarePasskey> change) {
-    return named(name, change);
-  }
-
-  static Stream<Named<Consumer<SoftwarePasskey>>> faults() {
-    return Stream.of(
-        fault("another host", key -> key.origin = "http://evil.example"),
-        fault("a subdomain", key -> key.origin = "http://evil.goto.example"),
-        fault("another port", key -> key.origin = "http://goto.example:8080"),
-        fault("localhost", key -> key.origin = "http://localhost"),
-        fault("a frame", key -> key.isCrossOrigin = true),
-        fault("another RP ID", key -> key.rpId = "example"),
-        fault("another ceremony", key -> key.type = "payment.get"),
-        fault("an unknown challenge", key -> key.challenge = "A".repeat(75)),
-        fault("an empty challenge", key -> key.challenge = ""),
-        fault("no user verification", key -> key.flags = SoftwarePasskey.PRESENT),
-        fault("no user presence", key -> key.flags = SoftwarePasskey.VERIFIED),
-        fault("truncated data", key -> key.changeData = data -> Arrays.copyOf(data, 30)));
-  }
-
-  static Stream<Named<Consumer<SoftwarePasskey>>> registrationFaults() {
-    byte[] zeros = new byte[32];
-    byte[] nested = new byte[20_000];
-    Arrays.fill(nested, (byte) 0x81);
-    byte[] modulus = new byte[1100];
-    Arrays.fill(modulus, (byte) 0xff);
-    byte[] exponent = {1, 0, 1};
-    return Stream.of(
-        fault("an empty ID", key -> key.id = new byte[0]),
-        fault("a long ID", key -> key.id = new byte[1024]),
-        fault("deeply nested CBOR", key -> key.changeData = _ -> nested),
-        fault("no key", key -> key.changeKey = _ -> cborMap()),
-        fault(
-            "a large key",
-            key -> key.changeKey = _ -> cborMap(1, 3, 3, -257, -1, modulus, -2, exponent)),
-        fault("a private key", key -> key.changeKey = _ -> cborMap(1, 1, 3, -8, -1, 6, -4, zeros)),
-        fault(
-            "a key for another algorithm",
-            key -> key.changeKey = _ -> cborMap(1, 1, 3, -7, -1, 6, -2, zeros)),
-        fault("an ML-DSA key", key -> key.changeKey = _ -> cborMap(1, 7, 3, -48, -2, zeros)));
-  }
-
-  static Stream<Named<Consumer<SoftwarePasskey>>> signInFaults() {
-    return Stream.of(
-        fault("another key", key -> key.keys = newPasskey().keys),
-        fault("an unknown ID", key -> key.id = new byte[16]),
-        fault("an unknown user", key -> key.userHandle = "dXNlcjowMDAwMDAwMDAwMDA"),
-        fault("an empty user handle", key -> key.userHandle = ""));
-  }
-
-  @ParameterizedTest
-  @MethodSource({"faults", "registrationFaults"})
-  void aFaultyRegistrationIsRefused(Consumer<SoftwarePasskey> fault) throws IOException {
-    fault.accept(phone);
+  @Test
+  void aFaultyRegistrationIsExplainedButAFaultySignInIsNot() throws IOException {
+    add(ada, phone);
+    phone.origin = "http://evil.example";
 
     assertThat(send(ada, phone.create(creationOptions(ada))).errors())
-        .singleElement()
-        .asString()
-        .startsWith("credential: ");
-    assertThat(ada.get("account").list("passkeys")).isEmpty();
-  }
-
-  @ParameterizedTest
-  @MethodSource({"faults", "signInFaults"})
-  void aFaultySignInIsRefused(Consumer<SoftwarePasskey> fault) throws IOException {
-    add(ada, phone);
-    fault.accept(phone);
-
+        .containsExactly("credential: was not used at http://goto.example");
     assertRefused(signIn(phone));
   }
 
