@@ -188,9 +188,10 @@ class PasskeysTest {
   void changingThePasswordKeepsPasskeysButEndsARegistration() throws IOException {
     add(ada, phone);
     Object options = creationOptions(ada);
-    String change = "{'currentPassword': '%s', 'newPassword': 'a new passphrase'}";
+    String change =
+        "{'currentPassword': '%s', 'newPassword': 'a new passphrase'}".formatted(PASSWORD);
 
-    Caller changed = accounts.withSession(ada.post("account/password", change.formatted(PASSWORD)));
+    Caller changed = accounts.withSession(ada.post("account/password", change));
 
     assertThat(send(changed, newPasskey().create(options)).status()).isEqualTo(422);
     assertThat(signIn(phone).status()).isEqualTo(201);
