@@ -79,7 +79,9 @@ class ApiTest {
             "ogImage",
             "extraPath",
             "template",
-            "aliases");
+            "aliases",
+            "owner",
+            "private");
     assertThat(made.json())
         .containsEntry("shortCode", "docs")
         .containsEntry("shortUrl", "http://goto.example/docs")
