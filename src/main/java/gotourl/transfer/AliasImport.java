@@ -189,6 +189,7 @@ final class AliasImport {
         link.content().movedTo(link.key().code(), true),
         link.origin().created().map(ImportOrigin::at).orElse(ImportOrigin.LOCAL),
         false,
+        link.isExplicitlyPublic(),
         link.details().withoutVisits());
   }
 

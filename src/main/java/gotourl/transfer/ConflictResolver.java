@@ -188,13 +188,27 @@ final class ConflictResolver {
   }
 
   private CompletionStage<Settled> replace(LinkValidator.Valid link, Link existing) {
-    LinkContent content = keepingOtherCodes(existing, link.content());
+    LinkContent content = replacement(link, existing);
     if (existing.content().hasSameContentAs(content)) {
       return completedFuture(SAME.saved(existing));
     }
     return store
         .replace(existing.key(), existing.version(), replacing(content))
         .thenCompose(replaced -> settle(link, existing, replaced));
+  }
+
+  /**
+   * Returns the content that replaces an existing link. Most sources know neither owners nor
+   * private links, so the link keeps both properties unless the row states otherwise.
+   */
+  private static LinkContent replacement(LinkValidator.Valid link, Link existing) {
+    LinkContent content = keepingOtherCodes(existing, link.content());
+    if (content.metadata().owner().isNone()) {
+      content = content.withMetadata(content.metadata().withOwner(existing.metadata().owner()));
+    }
+    return existing.settings().isPrivate() && !link.isExplicitlyPublic()
+        ? content.withSettings(content.settings().withPrivate(true))
+        : content;
   }
 
   /**
@@ -301,7 +315,7 @@ final class ConflictResolver {
     return switch (onConflict) {
       case KEEP, FAIL -> kept(link, existing);
       case REPLACE ->
-          existing.content().hasSameContentAs(keepingOtherCodes(existing, link.content()))
+          existing.content().hasSameContentAs(replacement(link, existing))
               ? SAME.saved(existing)
               : replaced(link, existing).saved(existing);
       case RENAME ->

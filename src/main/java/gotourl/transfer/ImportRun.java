@@ -21,6 +21,7 @@ import gotourl.transfer.row.SeenCodes;
 import gotourl.transfer.row.Source;
 import gotourl.transfer.row.SourceClick;
 import gotourl.transfer.row.SourceDomain;
+import gotourl.transfer.row.SourceLink;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
@@ -43,6 +44,7 @@ final class ImportRun {
   private final ServerStateImport serverState;
   private final ClickImporter clicks;
   private final AliasImport aliases;
+  private final OwnerMapping owners;
   private final int author;
 
   /**
@@ -68,6 +70,7 @@ final class ImportRun {
       ImportPipeline pipeline,
       ServerStateImport serverState,
       ClickImporter clicks,
+      OwnerMapping owners,
       int author) {
     this.store = store;
     this.options = options;
@@ -77,6 +80,7 @@ final class ImportRun {
     this.pipeline = pipeline;
     this.serverState = serverState;
     this.clicks = clicks;
+    this.owners = owners;
     this.author = author;
     this.aliases = new AliasImport(validator, conflicts, pipeline, seen, this::save);
   }
@@ -112,6 +116,7 @@ final class ImportRun {
     if (!options.dryRun()) {
       aliases.addMissing();
     }
+    owners.warnOfUnknown(pipeline);
     end();
     return pipeline.report();
   }
@@ -155,12 +160,18 @@ final class ImportRun {
   }
 
   private void validate(Row.Read row) {
-    String code = row.link().code();
-    switch (validator.validate(options.site().resolve(row.link()))) {
+    SourceLink link = withLocalOwner(row);
+    String code = link.code();
+    switch (validator.validate(options.site().resolve(link))) {
       case LinkValidator.Invalid(String reason, Diagnostic diagnostic) ->
           pipeline.add(row.position(), code, new Done(Outcome.REFUSED, reason, diagnostic), null);
-      case LinkValidator.Valid valid -> aliases.save(row.position(), row.link(), valid);
+      case LinkValidator.Valid valid -> aliases.save(row.position(), link, valid);
     }
+  }
+
+  private SourceLink withLocalOwner(Row.Read row) {
+    String email = row.link().access().ownerName();
+    return email.isEmpty() ? row.link() : row.link().withOwner(owners.find(row.position(), email));
   }
 
   private void save(RowPosition place, String code, LinkValidator.Valid whole) {

@@ -42,9 +42,15 @@ final class LinkValidator {
    *
    * @param hasVisitsAsClicks whether past visits are imported as clicks, and so excluded from the
    *     visit total
+   * @param isExplicitlyPublic whether the source states that the link is not private
    */
   record Valid(
-      Key key, LinkContent content, ImportOrigin origin, boolean hasVisitsAsClicks, RowLink details)
+      Key key,
+      LinkContent content,
+      ImportOrigin origin,
+      boolean hasVisitsAsClicks,
+      boolean isExplicitlyPublic,
+      RowLink details)
       implements Result {
 
     Valid by(int author) {
@@ -52,7 +58,7 @@ final class LinkValidator {
     }
 
     Valid withContent(LinkContent other) {
-      return new Valid(key, other, origin, hasVisitsAsClicks, details);
+      return new Valid(key, other, origin, hasVisitsAsClicks, isExplicitlyPublic, details);
     }
 
     /**
@@ -66,6 +72,7 @@ final class LinkValidator {
           content.withMetadata(content.metadata().withImportedVisits(others)),
           origin,
           true,
+          isExplicitlyPublic,
           details);
     }
   }
@@ -129,7 +136,8 @@ final class LinkValidator {
     RowLink details =
         new RowLink(
             named.name(), link.domain(), target, metadata.title(), link.tags(), link.visits());
-    return new Valid(key, content, link.origin(), false, details);
+    return new Valid(
+        key, content, link.origin(), false, link.access().isExplicitlyPublic(), details);
   }
 
   private static void refusePartial(SourceLink link) throws InvalidRowException {

@@ -148,6 +148,7 @@ public final class Transfer {
         pipeline,
         new ServerStateImport(store, credentials, pipeline, options.dryRun()),
         clickImport,
+        new OwnerMapping(credentials.users()),
         author);
   }
 

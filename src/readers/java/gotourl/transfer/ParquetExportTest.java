@@ -14,6 +14,7 @@ import gotourl.link.Tags;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
+import gotourl.owner.Owner;
 import gotourl.readers.DuckDb;
 import gotourl.readers.ParquetReader;
 import gotourl.support.MemoryCredentials;
@@ -81,9 +82,11 @@ class ParquetExportTest {
             "é/\uD83D\uDE00",
             "https://example.com/?q=it's",
             LinkSettings.NONE
+                .withPrivate(true)
                 .withExtraPath(ExtraPath.APPEND)
                 .withTemplate(Optional.of(UrlTemplate.of("https://example.com/{1}"))),
-            new LinkMetadata("A \"title\"", "a note", Tags.of(List.of(tag("shop"), tag("é")))));
+            new LinkMetadata("A \"title\"", "a note", Tags.of(List.of(tag("shop"), tag("é"))))
+                .withOwner(Owner.ofGroup("Sales")));
     assertThat(reader.rows(export()))
         .containsExactly(
             List.of(
@@ -96,7 +99,9 @@ class ParquetExportTest {
                 plain.created().truncatedTo(ChronoUnit.MILLIS),
                 plain.number(),
                 "none",
-                ""),
+                "",
+                "",
+                "public"),
             List.of(
                 full.number(),
                 "",
@@ -107,7 +112,9 @@ class ParquetExportTest {
                 full.created().truncatedTo(ChronoUnit.MILLIS),
                 full.number(),
                 "append",
-                "https://example.com/{1}"));
+                "https://example.com/{1}",
+                "group:Sales",
+                "private"));
   }
 
   @ParameterizedTest
@@ -142,6 +149,8 @@ class ParquetExportTest {
             "created TIMESTAMP WITH TIME ZONE",
             "current_link BIGINT",
             "extra_path VARCHAR",
-            "template VARCHAR");
+            "template VARCHAR",
+            "owner VARCHAR",
+            "visibility VARCHAR");
   }
 }

@@ -38,7 +38,9 @@ final class ParquetLinks implements LinkWriter {
           new ParquetColumn("created", ColumnType.TIME),
           new ParquetColumn("current_link", ColumnType.LONG),
           new ParquetColumn("extra_path", ColumnType.TEXT),
-          new ParquetColumn("template", ColumnType.TEXT));
+          new ParquetColumn("template", ColumnType.TEXT),
+          new ParquetColumn("owner", ColumnType.TEXT),
+          new ParquetColumn("visibility", ColumnType.TEXT));
 
   /** The maximum number of rows in a row group, which is held in memory until it is written. */
   private static final int MAX_ROWS = 1 << 16;
@@ -68,6 +70,8 @@ final class ParquetLinks implements LinkWriter {
   private final List<String> tags = new ArrayList<>();
   private final List<String> extraPaths = new ArrayList<>();
   private final List<String> templates = new ArrayList<>();
+  private final List<String> owners = new ArrayList<>();
+  private final List<String> visibilities = new ArrayList<>();
   private int rows;
   private int chars;
 
@@ -103,7 +107,8 @@ final class ParquetLinks implements LinkWriter {
 
   private void add(Link link, NamedDomain domain) {
     numbers[rows] = link.number();
-    currentNumbers[rows] = currentLink.apply(link).number();
+    Link current = currentLink.apply(link);
+    currentNumbers[rows] = current.number();
     created[rows] = link.created().toEpochMilli();
     domains[rows] =
         domainNames.computeIfAbsent(
@@ -117,7 +122,9 @@ final class ParquetLinks implements LinkWriter {
             .collect(Collectors.joining(TAG_SEPARATOR)));
     extraPaths.add(link.settings().extraPath().label());
     templates.add(link.settings().template().map(UrlTemplate::text).orElse(""));
-    chars += codes.getLast().length() + link.target().length();
+    owners.add(current.metadata().owner().text());
+    visibilities.add(current.settings().isPrivate() ? "private" : "public");
+    chars += codes.getLast().length() + link.target().length() + owners.getLast().length();
     chars += titles.getLast().length() + tags.getLast().length() + templates.getLast().length();
     rows++;
   }
@@ -129,7 +136,7 @@ final class ParquetLinks implements LinkWriter {
     drain(List.of(codes, targets, titles, tags), writer);
     writer.plain(created);
     writer.plain(currentNumbers);
-    drain(List.of(extraPaths, templates), writer);
+    drain(List.of(extraPaths, templates, owners, visibilities), writer);
     writer.endGroup(false);
     domainNames.clear();
     rows = 0;

@@ -3,6 +3,9 @@ package gotourl.transfer.file;
 import static gotourl.transfer.row.ExportNames.*;
 import static gotourl.transfer.row.ExportNames.BODY;
 import static gotourl.transfer.row.ExportNames.DOCUMENT;
+import static gotourl.transfer.row.ExportNames.OWNER;
+import static gotourl.transfer.row.ExportNames.OWNER_NAME;
+import static gotourl.transfer.row.ExportNames.PRIVATE;
 
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
@@ -21,6 +24,7 @@ import gotourl.link.domain.DomainOptions;
 import gotourl.link.field.LinkAttribute;
 import gotourl.link.field.ValueType;
 import gotourl.link.rule.Rule.RuleText;
+import gotourl.owner.Owner;
 import gotourl.transfer.click.ClickFields;
 import gotourl.transfer.click.ClickFileColumn;
 import gotourl.transfer.row.ExportNames;
@@ -31,6 +35,7 @@ import gotourl.transfer.row.JsonValues;
 import gotourl.transfer.row.QuotedText;
 import gotourl.transfer.row.Row;
 import gotourl.transfer.row.Row.RowPosition;
+import gotourl.transfer.row.SourceAccess;
 import gotourl.transfer.row.SourceDomain;
 import gotourl.transfer.row.SourceLink;
 import java.time.Instant;
@@ -75,6 +80,7 @@ final class ExportLine {
   private List<String> previousCodes = List.of();
   private LinkSettings settings = LinkSettings.NONE;
   private LinkMetadata metadata = LinkMetadata.EMPTY;
+  private SourceAccess access = SourceAccess.UNSTATED;
   private boolean caseSensitive = true;
   private String base = "";
   private String unknown = "";
@@ -163,6 +169,12 @@ final class ExportLine {
           settings = settings.withTrashed(values.text(member).equals(CsvLinkWriter.BINNED));
       case SHORT_URL -> {} // Ignored, because the code and the domain have their own fields.
       case RULE_IDS -> in.skipChildren(); // Ignored, because the IDs are derived from the rules.
+      case OWNER -> owner(values.text(member));
+      case OWNER_NAME -> in.skipChildren(); // Ignored, because the API derives it from the owner.
+      case PRIVATE -> {
+        settings = settings.withPrivate(values.flag(member));
+        access = access.withPrivate(settings.isPrivate());
+      }
       case MOVED_TO -> settings = settings.withMovedTo(Optional.of(values.text(member)));
       case PASSWORD_HASH -> settings = settings.withPassword(Optional.of(values.password(member)));
       default -> {
@@ -176,6 +188,12 @@ final class ExportLine {
         }
       }
     }
+  }
+
+  private void owner(String text) {
+    Optional<Owner> owner = Owner.parse(text);
+    metadata = metadata.withOwner(owner.orElse(Owner.NONE));
+    access = access.withOwnerName(owner.isPresent() ? "" : text);
   }
 
   private @Nullable Object value(String member, ValueType type) throws InvalidRowException {
@@ -328,7 +346,8 @@ final class ExportLine {
               metadata,
               origin.equals(ImportOrigin.LOCAL) ? ImportOrigin.LOCAL : origin,
               (int) author,
-              List.of()));
+              List.of(),
+              access));
     } catch (IllegalArgumentException e) {
       throw new InvalidRowException(QuotedText.code(code) + ": " + e.getMessage());
     }

@@ -265,6 +265,12 @@ final class TableColumn implements Comparable<TableColumn> {
           (cell, link) -> link.previousCodes = List.of(cell.split(CsvLinkWriter.LIST_SEPARATOR)),
           "formerCodes");
 
+  static final TableColumn OWNER =
+      add(FileKind.ANY, Necessity.OPTIONAL, (cell, link) -> link.owner(cell), "owner ownerEmail");
+
+  static final TableColumn PRIVATE =
+      add(FileKind.ANY, Necessity.REQUIRED, (cell, link) -> link.setPrivate(cell), "private");
+
   static {
     // The remaining simple fields are recognized only by their API names.
     for (LinkAttribute field : SourceLink.PARSED_FIELDS) {
@@ -385,6 +391,7 @@ final class TableColumn implements Comparable<TableColumn> {
   boolean holdsText() {
     return VERBATIM.contains(this)
         || FREE_TEXT.contains(this)
+        || this == OWNER
         || this == MOVED_TO
         || this == PREVIOUS_CODES;
   }

@@ -8,6 +8,7 @@ import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
 import gotourl.link.field.LinkAttribute;
+import gotourl.owner.Owner;
 import gotourl.text.Whitespace;
 import gotourl.transfer.file.TableOptions.Inactive;
 import gotourl.transfer.row.DateOrder;
@@ -15,6 +16,7 @@ import gotourl.transfer.row.Diagnostic;
 import gotourl.transfer.row.Diagnostic.Code;
 import gotourl.transfer.row.InvalidRowException;
 import gotourl.transfer.row.QuotedText;
+import gotourl.transfer.row.SourceAccess;
 import gotourl.transfer.row.SourceLink;
 import gotourl.transfer.row.SourceLink.SourceName;
 import gotourl.transfer.row.SourceTime;
@@ -109,6 +111,7 @@ final class TableLink {
   final RedirectCells redirect = new RedirectCells();
   private LinkSettings settings = LinkSettings.NONE;
   private LinkMetadata metadata = LinkMetadata.EMPTY;
+  private SourceAccess access = SourceAccess.UNSTATED;
 
   /** The source's word for why the link is inactive, such as "archived"; empty if it is active. */
   private String inactive = "";
@@ -145,6 +148,19 @@ final class TableLink {
     }
     settings = field.set(settings, value);
     metadata = field.set(metadata, value);
+  }
+
+  /** Parses an owner. Any other text is looked up later as an email address. */
+  void owner(String cell) {
+    String text = Whitespace.trim(cell);
+    Optional<Owner> owner = Owner.parse(text);
+    metadata = metadata.withOwner(owner.orElse(Owner.NONE));
+    access = access.withOwnerName(owner.isPresent() ? "" : text);
+  }
+
+  void setPrivate(String cell) throws InvalidRowException {
+    settings = settings.withPrivate(SourceValue.flag(cell));
+    access = access.withPrivate(settings.isPrivate());
   }
 
   Optional<Instant> validUntil() {
@@ -236,7 +252,8 @@ final class TableLink {
         isOurs ? metadata : metadata.withAliases(List.of()),
         origin(),
         LinkContent.NO_AUTHOR,
-        otherNames(given, customUrls, host(given, address), linkDomain));
+        otherNames(given, customUrls, host(given, address), linkDomain),
+        access);
   }
 
   private static String host(ShortUrlText given, ShortUrlText address) {

@@ -79,6 +79,8 @@ public record Diagnostic(Code code, List<String> values) {
     IGNORED_ROW,
     /** The values are keys of a map whose links have other codes. */
     IGNORED_KEYS,
+    /** The values are owners that are not the email address of any user. */
+    UNKNOWN_OWNERS,
     DISABLED_RULE,
     /** The link adds a path before the query or fragment, where the source added it at the end. */
     PATH_BEFORE_QUERY,

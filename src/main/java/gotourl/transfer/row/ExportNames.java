@@ -81,6 +81,9 @@ public final class ExportNames {
   public static final String RULE_IDS = "ruleIds";
   public static final String CONDITIONS = "conditions";
   public static final String VALUE = "value";
+  public static final String OWNER = "owner";
+  public static final String OWNER_NAME = "ownerName";
+  public static final String PRIVATE = "private";
   public static final String MOVED_TO = "movedTo";
   public static final String FORMER_CODES = "formerCodes";
   public static final String AUTHOR = "author";
@@ -106,6 +109,7 @@ public final class ExportNames {
           PASSWORD_HASH,
           RULES,
           RULE_IDS,
+          OWNER_NAME,
           AUTHOR,
           CREATED_AT,
           CHANGED_AT);

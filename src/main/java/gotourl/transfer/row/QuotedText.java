@@ -33,7 +33,7 @@ public final class QuotedText {
   }
 
   /** Truncates a text to {@link #MAX_SHOWN} characters, without quoting or escaping it. */
-  static String shortened(String text) {
+  public static String shortened(String text) {
     return text.length() <= MAX_SHOWN || text.codePointCount(0, text.length()) <= MAX_SHOWN
         ? text
         : text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN)) + "…";

@@ -7,6 +7,7 @@ import gotourl.link.LinkSettings;
 import gotourl.link.field.LinkAttribute;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.memory.Footprint;
+import gotourl.owner.Owner;
 import gotourl.transfer.row.Row.RowPosition;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -37,7 +38,8 @@ public record SourceLink(
     LinkMetadata metadata,
     ImportOrigin origin,
     int author,
-    List<SourceName> otherNames) {
+    List<SourceName> otherNames,
+    SourceAccess access) {
 
   /**
    * The simple fields that sources parse into {@link #settings} and {@link #metadata}. The title
@@ -68,7 +70,8 @@ public record SourceLink(
         LinkMetadata.EMPTY,
         ImportOrigin.LOCAL,
         LinkContent.NO_AUTHOR,
-        List.of());
+        List.of(),
+        SourceAccess.UNSTATED);
   }
 
   int footprint() {
@@ -76,6 +79,7 @@ public record SourceLink(
     bytes += Footprint.of(title) + Footprint.of(note) + Footprint.of(tags);
     bytes += Footprint.of(origin.previousCodes()) + settings.movedTo().map(Footprint::of).orElse(0);
     bytes += Footprint.of(metadata.aliases());
+    bytes += Footprint.of(metadata.owner().text()) + Footprint.of(access.ownerName());
     for (SourceName name : otherNames) {
       bytes += Footprint.of(name.code()) + Footprint.of(name.domain());
     }
@@ -106,12 +110,14 @@ public record SourceLink(
         metadata,
         origin,
         author,
-        otherNames);
+        otherNames,
+        access);
   }
 
   public SourceLink withOtherNames(List<SourceName> others) {
     return new SourceLink(
-        code, target, domain, title, note, tags, settings, rules, metadata, origin, author, others);
+        code, target, domain, title, note, tags, settings, rules, metadata, origin, author, others,
+        access);
   }
 
   public SourceLink withTarget(String other) {
@@ -127,7 +133,8 @@ public record SourceLink(
         metadata,
         origin,
         author,
-        otherNames);
+        otherNames,
+        access);
   }
 
   /** Returns the same link under one of its {@link #otherNames}, without its visit count. */
@@ -145,7 +152,8 @@ public record SourceLink(
         unvisited,
         origin,
         author,
-        List.of());
+        List.of(),
+        access);
   }
 
   public SourceLink withDomain(String other) {
@@ -161,7 +169,8 @@ public record SourceLink(
         metadata,
         origin,
         author,
-        otherNames);
+        otherNames,
+        access);
   }
 
   public SourceLink withTitle(String other) {
@@ -177,7 +186,8 @@ public record SourceLink(
         metadata,
         origin,
         author,
-        otherNames);
+        otherNames,
+        access);
   }
 
   public SourceLink withNote(String other) {
@@ -193,7 +203,8 @@ public record SourceLink(
         metadata,
         origin,
         author,
-        otherNames);
+        otherNames,
+        access);
   }
 
   public SourceLink withTags(List<String> others) {
@@ -209,7 +220,8 @@ public record SourceLink(
         metadata,
         origin,
         author,
-        otherNames);
+        otherNames,
+        access);
   }
 
   public SourceLink withSettings(UnaryOperator<LinkSettings> change) {
@@ -226,7 +238,8 @@ public record SourceLink(
         metadata,
         origin,
         author,
-        otherNames);
+        otherNames,
+        access);
   }
 
   public SourceLink withRules(List<RuleText> others) {
@@ -242,7 +255,8 @@ public record SourceLink(
         metadata,
         origin,
         author,
-        otherNames);
+        otherNames,
+        access);
   }
 
   public SourceLink withVisits(long count) {
@@ -259,7 +273,43 @@ public record SourceLink(
         other,
         origin,
         author,
-        otherNames);
+        otherNames,
+        access);
+  }
+
+  /** Returns a copy with an owner that the import looks up as an email address. */
+  public SourceLink withOwnerName(String name) {
+    return new SourceLink(
+        code,
+        target,
+        domain,
+        title,
+        note,
+        tags,
+        settings,
+        rules,
+        metadata,
+        origin,
+        author,
+        otherNames,
+        access.withOwnerName(name));
+  }
+
+  public SourceLink withOwner(Owner owner) {
+    return new SourceLink(
+        code,
+        target,
+        domain,
+        title,
+        note,
+        tags,
+        settings,
+        rules,
+        metadata.withOwner(owner),
+        origin,
+        author,
+        otherNames,
+        access);
   }
 
   public SourceLink withOrigin(UnaryOperator<ImportOrigin> change) {
@@ -276,7 +326,8 @@ public record SourceLink(
         metadata,
         other,
         author,
-        otherNames);
+        otherNames,
+        access);
   }
 
   /**

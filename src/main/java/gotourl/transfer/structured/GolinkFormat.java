@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /** An export of Tailscale's golink, which has one link per line. */
 public final class GolinkFormat implements RuleFormat.Json {
 
-  private static final Set<String> FIELDS = Set.of("Short", "Long", "Created", "Clicks");
+  private static final Set<String> FIELDS = Set.of("Short", "Long", "Created", "Clicks", "Owner");
 
   private static final Pattern SCHEME_OR_SLASH = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]*:|/");
 
@@ -75,6 +75,7 @@ public final class GolinkFormat implements RuleFormat.Json {
     String text = rule.fields().text("Long").strip();
     SourceLink link = text.contains("{{") ? templated(rule, text, rows) : plain(rule, text, rows);
     link = rule.withCreated(link.withCode(code), "Created", code, rows);
+    link = rule.withOwner(link, "Owner", code, rows);
     rows.add(new Row.Read(rule.position(), rule.withVisits(link, "Clicks", code, rows)));
   }
 

@@ -79,6 +79,15 @@ public record RuleObject(RowPosition position, String list, JsonMembers fields) 
     }
   }
 
+  SourceLink withOwner(SourceLink link, String name, String source, RedirectRows rows) {
+    try {
+      return link.withOwnerName(fields.text(name).strip());
+    } catch (InvalidRowException invalid) {
+      warnOfIgnored(source, name, rows);
+      return link;
+    }
+  }
+
   /** Reports an invalid value that does not affect the redirect, and so does not stop the rule. */
   private void warnOfIgnored(String source, String name, RedirectRows rows) {
     String value = String.valueOf(fields.members().get(name));

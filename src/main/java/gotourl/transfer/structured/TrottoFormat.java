@@ -18,7 +18,14 @@ public final class TrottoFormat implements RuleFormat.Json {
 
   private static final Set<String> FIELDS =
       Set.of(
-          "id", "namespace", "shortpath", "destination_url", "created", "visits_count", "unlisted");
+          "id",
+          "namespace",
+          "shortpath",
+          "destination_url",
+          "created",
+          "visits_count",
+          "unlisted",
+          "owner");
 
   private static final String DEFAULT_NAMESPACE = "go";
   private static final int STATUS = 302;
@@ -64,6 +71,7 @@ public final class TrottoFormat implements RuleFormat.Json {
     Redirect redirect =
         new Redirect(keyword, Syntax.LITERAL, fields.text("destination_url"), STATUS, false);
     SourceLink details = rule.withCreated(SourceLink.of("", ""), "created", keyword, rows);
+    details = rule.withOwner(details, "owner", keyword, rows);
     rows.add(
         rule.position(),
         KeywordPattern.isPattern(keyword) ? KeywordPattern.translate(redirect) : redirect,

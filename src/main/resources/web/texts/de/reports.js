@@ -47,6 +47,7 @@ export const CODES = {
   'ignored-directives': (names) => `Diese Direktiven werden ignoriert, weil sie nicht weiterleiten: ${quoted(names)}`,
   'ignored-columns': (names) => `Diese Spalten werden ignoriert: ${quoted(names)}`,
   'ignored-keys': (keys) => `Schlüssel wie ${quoted(keys)} werden ignoriert, weil ihre Links eigene Kurzcodes haben. Um die Schlüssel zu verwenden, geben Sie „key“ als Spalte für den Kurzcode an.`,
+  'unknown-owners': (owners) => `Eigentümer wie ${quoted(owners)} werden ignoriert, weil kein Benutzer diese E-Mail-Adresse hat.`,
   'disabled-rule': () => 'Die Regel ist deaktiviert, deshalb ist auch ihr Link deaktiviert.',
   'path-before-query': () => 'Ein Pfad wird vor den URL-Parametern oder dem Fragment des Ziels eingefügt. golink hängt ihn am Ende an.',
   'slashes-kept': () => 'Schrägstriche im Pfad bleiben erhalten. golink kodiert sie als %2F.',

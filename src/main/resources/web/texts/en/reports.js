@@ -46,6 +46,7 @@ const CODES = {
   'ignored-directives': (names) => `These directives are ignored because they do not redirect: ${quoted(names)}`,
   'ignored-columns': (names) => `These columns are ignored: ${quoted(names)}`,
   'ignored-keys': (keys) => `Keys such as ${quoted(keys)} are ignored because their links have short codes of their own. To use the keys, enter “key” as the short code column.`,
+  'unknown-owners': (owners) => `Owners such as ${quoted(owners)} are ignored because no user has that email address.`,
   'disabled-rule': () => 'The rule is disabled, so its link is disabled too.',
   'path-before-query': () => 'A path is added before the destination’s query string or fragment. golink adds it at the end.',
   'slashes-kept': () => 'Slashes in a path stay slashes. golink encodes them as %2F.',

@@ -85,8 +85,7 @@ class GoLinkServicesImportTest {
             "1 refused: the JSON ends unexpectedly",
             "2 b -> http://x/ 302 query append",
             "3 warning: source \"c\": Created \"soon\" is not valid; the value was ignored",
-            "3 c -> http://x/ 302 query append",
-            "3 warning: ignored fields: \"Owner\"");
+            "3 c -> http://x/ 302 query append");
     SourceLink first = RuleRows.links(GOLINK, lines).getFirst();
     assertThat(first.origin().created()).contains(Instant.parse("2022-05-31T20:04:44.741Z"));
     assertThat(first.visits()).isEqualTo(3);
