@@ -5,6 +5,7 @@ import gotourl.link.code.Key;
 import gotourl.owner.Owner;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -265,6 +266,21 @@ public record LinkFilter(List<Condition> conditions) {
             && names.size() == 1
         ? names.stream().findAny()
         : Optional.empty();
+  }
+
+  /** Returns the owners that a matching link can have, or empty if the filter allows any. */
+  public Optional<Set<Owner>> owners() {
+    Set<Owner> common = null;
+    for (Condition condition : conditions) {
+      if (condition instanceof OwnedBy(Set<Owner> owners)) {
+        if (common == null) {
+          common = new HashSet<>(owners);
+        } else {
+          common.retainAll(owners);
+        }
+      }
+    }
+    return Optional.ofNullable(common);
   }
 
   /** Returns whether nearly all links match, so that a page can be filled with few extra reads. */

@@ -21,6 +21,9 @@ final class NewerLinks {
           {"shortCode": "jira", "longUrl": "https://a.example/", "template": "https://a.example/browse/{1}"}\
           """,
           """
+          {"shortCode": "team", "longUrl": "https://a.example/team", "owner": "group:Sales"}\
+          """,
+          """
           {"shortCode": "shop", "longUrl": "https://a.example/closed"}\
           """);
 
@@ -41,6 +44,7 @@ final class NewerLinks {
           "/manual/faq", "https://a.example/docs/faq",
           "/jira", "https://a.example/",
           "/jira/ABC-1", "https://a.example/browse/ABC-1",
+          "/team", "https://a.example/team",
           "/shop", "https://a.example/fr",
           "/not/here", "https://old.example/not/here");
 
@@ -64,10 +68,14 @@ final class NewerLinks {
           .as(expected.getKey())
           .isEqualTo(expected.getValue());
     }
+    assertThat(current.send("GET", LINKS + "?owner=group:Sales", "").body())
+        .contains("\"shortCode\":\"team\"")
+        .doesNotContain("\"shortCode\":\"docs\"");
   }
 
   static void assertServedCorrectlyOrNotAtAll(FailoverClient release) throws IOException {
     assertThat(visit(release, "/docs").location()).isEqualTo(TARGETS.get("/docs"));
+    assertThat(visit(release, "/team").location()).isEqualTo(TARGETS.get("/team"));
     for (var expected : TARGETS.entrySet()) {
       Answer answer = visit(release, expected.getKey());
       if (answer.status() != 404) {

@@ -10,6 +10,7 @@ import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.UrlTemplate;
+import gotourl.owner.Owner;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,14 +39,26 @@ public final class RandomLinkContent {
           new ConditionText("date", null, "2030-01-01T00:00:00Z/.."),
           new ConditionText("share", null, "33.25"));
 
+  /** The owners that random links have. One name is the start of another. */
+  public static final List<Owner> OWNERS =
+      List.of(
+          Owner.NONE,
+          new Owner("user:0123456789ab"),
+          Owner.ofGroup("Sales"),
+          Owner.ofGroup("Sales, \"Süd\" 😀"));
+
   private RandomLinkContent() {}
+
+  public static Owner owner(Random random) {
+    return OWNERS.get(random.nextInt(OWNERS.size()));
+  }
 
   /** The same for the same seed. */
   public static LinkContent of(Random random, String target) {
     return new LinkContent(
         target,
         settings(random),
-        new LinkMetadata(text(random, 40), text(random, 200)),
+        new LinkMetadata(text(random, 40), text(random, 200)).withOwner(owner(random)),
         random.nextInt(3));
   }
 
@@ -60,6 +73,7 @@ public final class RandomLinkContent {
         .withCacheSeconds(
             random.nextBoolean() ? 0 : random.nextInt(LinkSettings.MAX_CACHE_SECONDS + 1))
         .withCrawlable(random.nextBoolean())
+        .withPrivate(random.nextInt(4) == 0)
         .withMaxVisits(random.nextBoolean() ? LinkSettings.NO_VISIT_LIMIT : random.nextInt(1 << 30))
         .withPassword(random.nextInt(4) == 0 ? Optional.of(password(random)) : Optional.empty())
         .withRules(rules(random))

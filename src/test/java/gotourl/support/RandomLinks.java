@@ -10,6 +10,7 @@ import gotourl.link.LinkState.LinkStates;
 import gotourl.link.TextFilter;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -49,7 +50,11 @@ public record RandomLinks(Random random) {
             : new LinkMetadata(
                 words(), random.nextBoolean() ? "" : words(), TagCounts.random(random));
     String path = pick(List.of("", "black", "FRIDAY", "caf%C3%A9", "%C4%B0zmir%20black"));
-    return new LinkContent("https://example.org/" + path, settings, metadata, random.nextInt(3));
+    return new LinkContent(
+        "https://example.org/" + path,
+        settings,
+        metadata.withOwner(RandomLinkContent.owner(random)),
+        random.nextInt(3));
   }
 
   /** Returns a filter without text, as the API would build it. Its times are in this range. */
@@ -68,7 +73,7 @@ public record RandomLinks(Random random) {
 
   private Condition condition(long maxMillis) {
     long from = random.nextLong(maxMillis);
-    return switch (random.nextInt(7)) {
+    return switch (random.nextInt(9)) {
       case 0 -> new LinkFilter.WithPrefix("K" + random.nextInt(10));
       case 1 -> new LinkFilter.SavedBy(Set.of(random.nextInt(3)));
       case 2 -> new LinkFilter.OfDomain(random.nextInt(8) / 7);
@@ -77,6 +82,10 @@ public record RandomLinks(Random random) {
       case 5 ->
           new LinkFilter.Tagged(
               Set.of(TagCounts.name("t1"), TagCounts.name("t2")), random.nextBoolean());
+      case 6, 7 ->
+          new LinkFilter.OwnedBy(
+              new HashSet<>(
+                  List.of(RandomLinkContent.owner(random), RandomLinkContent.owner(random))));
       default ->
           new LinkFilter.CreatedBetween(
               Instant.ofEpochMilli(from), Instant.ofEpochMilli(from + random.nextLong(maxMillis)));

@@ -24,6 +24,7 @@ import gotourl.link.Tags;
 import gotourl.link.TextFilter;
 import gotourl.link.code.Key;
 import gotourl.link.url.UrlTemplate;
+import gotourl.owner.Owner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /** What an engine must do that finds links by their texts, and equal links. */
-public abstract class SearchingStoreContract extends AliasContract {
+public abstract class SearchingStoreContract extends OwnerContract {
 
   private static final int RACING_THREADS = 8;
 
@@ -89,6 +90,29 @@ public abstract class SearchingStoreContract extends AliasContract {
     join(store.remove(key("c"), ANY));
     assertThat(added(store.add(key("d"), LinkContent.to("http://a/"), REUSING)).number())
         .isGreaterThan(first.number());
+  }
+
+  /** There are more owners than a store compares links for one target. */
+  @Test
+  void reuseRequiresTheSameOwnerAndVisibility() {
+    awaitReuse();
+    List<LinkContent> contents = new ArrayList<>();
+    for (int i = 0; i < 35; i++) {
+      contents.add(ownedBy(Owner.ofGroup("Team " + i)));
+    }
+    contents.add(contents.getFirst().withSettings(LinkSettings.NONE.withPrivate(true)));
+    contents.add(ownedBy(Owner.NONE).withSettings(LinkSettings.NONE.withPrivate(true)));
+    List<Link> links = new ArrayList<>();
+    for (LinkContent content : contents) {
+      links.add(added(store.add(key("k" + links.size()), content, REUSING)));
+    }
+
+    for (Link link : links) {
+      assertThat(join(store.add(key("b"), link.content(), REUSING))).isEqualTo(new Existing(link));
+    }
+    Link handedOver = saved(store.replace(key("k1"), 1, ownedBy(ANNA)));
+    assertThat(join(store.add(key("b"), ownedBy(ANNA), REUSING)))
+        .isEqualTo(new Existing(handedOver));
   }
 
   @Test

@@ -7,6 +7,7 @@ import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.Condition;
 import gotourl.link.LinkFilter.OfDomain;
 import gotourl.link.LinkFilter.Overdue;
+import gotourl.link.LinkFilter.OwnedBy;
 import gotourl.link.LinkFilter.SavedBy;
 import gotourl.link.LinkFilter.Tagged;
 import gotourl.link.LinkFilter.WithImportedVisits;
@@ -16,6 +17,7 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.TargetHostFilter;
 import gotourl.link.TextFilter;
 import gotourl.link.code.DomainKey;
+import gotourl.owner.Owner;
 import gotourl.store.cassandra.CandidateScan.Section;
 import gotourl.store.cassandra.IndexedSearch.Requirement;
 import gotourl.store.cassandra.LinkDirectory.Entry;
@@ -97,8 +99,8 @@ final class CandidateSelector {
 
   /** Starts a scan of the links that may pass the filter. This method makes blocking queries. */
   CandidateScan select(LinkFilter filter, Slice slice) {
-    List<Set<String>> required = labels(filter);
     long top = numbers.readEnd();
+    List<Set<String>> required = cheapestFirst(filter, top);
     if (isIndexedSearch(filter)) {
       Window newest = window(required, top);
       if (newest.first > 0) {
@@ -116,7 +118,7 @@ final class CandidateSelector {
     Predicate<Entry> hasLabels = hasAll(required);
     List<Section> sections =
         List.of(
-            new Section(scan(fewest(required), slice, newest.first, top), hasLabels),
+            new Section(scan(firstOrNull(required), slice, newest.first, top), hasLabels),
             new Section(
                 scan(rarest(required, plan.requirements(), newest), slice, 0, newest.first),
                 hasLabels.and(plan::isMetBy)));
@@ -134,7 +136,7 @@ final class CandidateSelector {
   }
 
   private CandidateScan exact(List<Set<String>> required, Slice slice, long top) {
-    Section all = new Section(scan(fewest(required), slice, 0, top), hasAll(required));
+    Section all = new Section(scan(firstOrNull(required), slice, 0, top), hasAll(required));
     return new CandidateScan(slice.order, slice.first, slice.end, List.of(all), List.of(), true);
   }
 
@@ -189,11 +191,25 @@ final class CandidateSelector {
         .filter(labels -> labels.size() <= MAX_SEARCH_LABELS)
         .min(Comparator.comparingDouble(sample::share))
         .filter(labels -> required.isEmpty() || sample.share(labels) <= sample.density())
-        .orElse(fewest(required));
+        .orElse(firstOrNull(required));
   }
 
-  private static @Nullable Set<String> fewest(List<Set<String>> required) {
-    return required.stream().min(Comparator.comparingInt(Set::size)).orElse(null);
+  /**
+   * Returns the filter's sets of labels, starting with the one that is best to scan. That is
+   * usually the smallest set. A user's groups make a large set that few links may have, so a filter
+   * by owner is decided by a sample of the newest links.
+   */
+  private List<Set<String>> cheapestFirst(LinkFilter filter, long top) {
+    List<Set<String>> required = labels(filter);
+    Comparator<Set<String>> order = Comparator.comparingInt(Set::size);
+    if (required.size() > 1 && filter.owners().isPresent()) {
+      order = Comparator.comparingDouble(window(List.of(), top)::share).thenComparing(order);
+    }
+    return required.stream().sorted(order).toList();
+  }
+
+  private static @Nullable Set<String> firstOrNull(List<Set<String>> required) {
+    return required.isEmpty() ? null : required.getFirst();
   }
 
   private static Predicate<Entry> hasAll(List<Set<String>> required) {
@@ -210,6 +226,8 @@ final class CandidateSelector {
       case Tagged tagged -> tagged(tagged);
       case SavedBy(Set<Integer> authors) when !authors.contains(0) ->
           anyOf(authors, Labels::author);
+      case OwnedBy(Set<Owner> owners) when !owners.contains(Owner.NONE) ->
+          anyOf(owners, Labels::owner);
       case OfDomain(Set<Integer> domains) when !domains.contains(DomainKey.DEFAULT_NUMBER) ->
           anyOf(domains, Labels::domain);
       case LinkFilter.InState(Set<LinkState> states, _) when !states.contains(LinkState.ACTIVE) ->

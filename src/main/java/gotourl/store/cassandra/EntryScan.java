@@ -7,12 +7,16 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.UnreachableException;
 import gotourl.store.cassandra.LinkDirectory.Entry;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +49,12 @@ final class EntryScan {
 
   /** The rows to read per shard beyond its share, because gaps make the shards uneven. */
   private static final int SPARE_ROWS = 2;
+
+  /** The limit on concurrent queries that ask every node. "My links" can have 51 labels. */
+  private static final int MAX_GLOBAL_QUERIES = 8;
+
+  /** The limit on concurrent queries for one range, which needs one per bucket and label. */
+  private static final int MAX_RANGE_QUERIES = 8 * Buckets.SHARDS;
 
   private static final Duration FREQUENT_TTL = Duration.ofMinutes(10);
 
@@ -168,25 +178,38 @@ final class EntryScan {
    * bucket even if it returns only one.
    */
   private @Nullable List<Entry> all(Set<String> labels) {
+    if (!frequent.getAllPresent(labels).isEmpty()) {
+      return null;
+    }
     NavigableMap<Long, Entry> all = new TreeMap<>();
-    for (String label : labels) {
-      if (frequent.getIfPresent(label) != null) {
+    for (List<String> batch :
+        labels.stream().gather(Gatherers.windowFixed(MAX_GLOBAL_QUERIES)).toList()) {
+      if (!tryReadAll(batch, all) || all.size() > FEW) {
         return null;
       }
+    }
+    return inOrder(all, first, end);
+  }
+
+  /** Adds all entries with these labels. Returns false if one of the labels is frequent. */
+  private boolean tryReadAll(List<String> batch, NavigableMap<Long, Entry> all) {
+    List<CompletionStage<AsyncResultSet>> reads =
+        batch.stream().map(label -> directory.startAnywhere(label, FEW + 1)).toList();
+    for (int i = 0; i < batch.size(); i++) {
       List<Entry> some;
       try {
-        some = directory.anywhere(label, FEW + 1);
+        some = LinkDirectory.entries(reads.get(i));
       } catch (UnreachableException e) {
-        frequent.put(label, UNKNOWN_TTL);
-        return null;
+        frequent.put(batch.get(i), UNKNOWN_TTL);
+        return false;
       }
       if (some.size() > FEW) {
-        frequent.put(label, FREQUENT_TTL);
-        return null;
+        frequent.put(batch.get(i), FREQUENT_TTL);
+        return false;
       }
       some.forEach(entry -> all.put(entry.number(), entry));
     }
-    return all.size() > FEW ? null : inOrder(all, first, end);
+    return true;
   }
 
   private List<Entry> inOrder(NavigableMap<Long, Entry> entries, long from, long to) {
@@ -221,7 +244,8 @@ final class EntryScan {
 
   private final class Part {
 
-    private final List<CompletionStage<AsyncResultSet>> started = new ArrayList<>();
+    private final Queue<Supplier<CompletionStage<AsyncResultSet>>> waiting = new ArrayDeque<>();
+    private final Queue<CompletionStage<AsyncResultSet>> started = new ArrayDeque<>();
     private final boolean isLimited = isNewestFirst || !isIndexed;
     private final int rows;
     private long from;
@@ -232,20 +256,27 @@ final class EntryScan {
       this.rows = buckets.size() == 1 ? limit : shardLimit;
       this.from = from;
       this.to = to;
-      buckets.forEach(this::start);
+      buckets.forEach(bucket -> enqueue(bucket, from, to));
+      startWaiting();
     }
 
-    private void start(long bucket) {
+    private void enqueue(long bucket, long low, long high) {
       if (labels == null || !isIndexed) {
         Order order = isNewestFirst ? Order.NEWEST : Order.OLDEST;
-        started.add(directory.start(bucket, from, to, order, rows));
+        waiting.add(() -> directory.start(bucket, low, high, order, rows));
       } else {
         for (String label : labels) {
-          started.add(
+          waiting.add(() ->
               isNewestFirst
-                  ? directory.startNewest(bucket, from, to, label, rows)
-                  : directory.start(bucket, from, to, label));
+                  ? directory.startNewest(bucket, low, high, label, rows)
+                  : directory.start(bucket, low, high, label));
         }
+      }
+    }
+
+    private void startWaiting() {
+      while (started.size() < MAX_RANGE_QUERIES && !waiting.isEmpty()) {
+        started.add(waiting.remove().get());
       }
     }
 
@@ -256,8 +287,9 @@ final class EntryScan {
      */
     long await(List<Entry> found) {
       NavigableMap<Long, Entry> entries = new TreeMap<>();
-      for (CompletionStage<AsyncResultSet> stage : started) {
-        List<Entry> some = LinkDirectory.entries(stage);
+      while (!started.isEmpty()) {
+        List<Entry> some = LinkDirectory.entries(started.remove());
+        startWaiting();
         some.forEach(entry -> entries.put(entry.number(), entry));
         if (isLimited && some.size() == rows) {
           isWhole = false;

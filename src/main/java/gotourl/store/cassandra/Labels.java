@@ -11,6 +11,7 @@ import gotourl.link.code.Key;
 import gotourl.link.code.KeyGenerator;
 import gotourl.link.url.HostSet;
 import gotourl.link.url.TargetHost;
+import gotourl.owner.Owner;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -71,6 +72,10 @@ final class Labels {
 
   static String author(int number) {
     return "author:" + number;
+  }
+
+  static String owner(Owner owner) {
+    return "owner:" + owner.text();
   }
 
   /** Returns the label of the links that have at least this many imported visits. */
@@ -150,6 +155,9 @@ final class Labels {
     }
     if (link.author() != LinkContent.NO_AUTHOR) {
       labels.add(author(link.author()));
+    }
+    if (!link.metadata().owner().isNone()) {
+      labels.add(owner(link.metadata().owner()));
     }
     for (int length : new int[] {SHORT_PREFIX, LONG_PREFIX}) {
       if (key.code().length() >= length) {

@@ -218,17 +218,16 @@ final class LinkDirectory {
   }
 
   /**
-   * Returns entries with this label from all buckets, in no particular order. This asks every node,
-   * so it is not for recurring work.
+   * Starts reading entries with this label from all buckets, in no particular order. This asks
+   * every node, so it is not for recurring work.
    */
-  List<Entry> anywhere(String label, int limit) {
-    return entries(
-        session.start(
-            anywhereWithLabel
-                .bind()
-                .setString("label", label)
-                .setInt("most", limit)
-                .setIdempotent(false)));
+  CompletionStage<AsyncResultSet> startAnywhere(String label, int limit) {
+    return session.start(
+        anywhereWithLabel
+            .bind()
+            .setString("label", label)
+            .setInt("most", limit)
+            .setIdempotent(false));
   }
 
   /** Drops the entries that have no short code, which are left over from deleted links. */

@@ -9,6 +9,7 @@ import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Peek;
 import gotourl.store.embedded.table.CheckpointFile;
+import gotourl.support.RandomLinkContent;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
 import gotourl.support.TagCounts;
@@ -155,7 +156,11 @@ class CheckpointRaceTest {
             random.nextBoolean() ? LinkSettings.NONE : LinkSettings.NONE.withCrawlable(true),
             plain.metadata(),
             plain.author());
-    return draft.withMetadata(draft.metadata().withTags(TagCounts.random(random)));
+    return draft.withMetadata(
+        draft
+            .metadata()
+            .withTags(TagCounts.random(random))
+            .withOwner(RandomLinkContent.owner(random)));
   }
 
   private static void assertHolds(EmbeddedStore store, Map<String, String> expected, String as) {
@@ -170,5 +175,6 @@ class CheckpointRaceTest {
     assertThat(store.size()).as(as).isEqualTo(links);
     TagCounts.assertExact(store, SimStore.links(store));
     CrawlableTruth.assertExact(store, SimStore.links(store));
+    OwnerTruth.assertExact(store);
   }
 }

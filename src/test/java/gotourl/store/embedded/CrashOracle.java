@@ -404,6 +404,7 @@ final class CrashOracle {
     }
     TagCounts.assertExact(store, SimStore.links(store));
     CrawlableTruth.assertExact(store, SimStore.links(store));
+    OwnerTruth.assertExact(store);
     for (StoredCredential kept : store.credentials().all()) {
       String name = kept.credential().name();
       found.put(name, new State(LinkContent.to(name), 1));

@@ -9,6 +9,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkSettings;
 import gotourl.link.rule.Rule;
 import gotourl.link.url.UrlTemplate;
+import gotourl.owner.Owner;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.CleanUp;
 import gotourl.store.cassandra.session.PreparedQuery;
@@ -101,6 +102,11 @@ public final class ReuseTable {
                 settings.movedTo().orElse(""))
             .map(String::valueOf)
             .collect(Collectors.joining("\0"));
+    Owner owner = content.metadata().owner();
+    if (!owner.isNone() || settings.isPrivate()) {
+      // All other links keep the hash that they had before these fields existed.
+      fields += "\0" + owner.text() + "\0" + settings.isPrivate();
+    }
     return UUID.nameUUIDFromBytes(fields.getBytes(UTF_8));
   }
 

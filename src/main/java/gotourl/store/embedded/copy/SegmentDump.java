@@ -266,6 +266,8 @@ public final class SegmentDump implements SegmentInspector.Visitor {
     out.append(
         settings.extraPath() == ExtraPath.NONE ? "" : " extraPath=" + settings.extraPath().label());
     settings.template().ifPresent(template -> quote(out, " template=", template.text()));
+    quote(out, " owner=", metadata.owner().text());
+    out.append(settings.isPrivate() ? " private" : "");
     return out.toString();
   }
 

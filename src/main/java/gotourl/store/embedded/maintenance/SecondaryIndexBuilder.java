@@ -41,7 +41,7 @@ public final class SecondaryIndexBuilder implements Maintenance.Duty {
         similar.add(similar.entry(link.key()), next);
         similar.addSpelling(link.key(), next);
         if (reuse != null) {
-          reuse.add(link.target(), next);
+          reuse.add(link.content(), next);
         }
       }
       next++;

@@ -22,6 +22,8 @@ public final class FrameFields {
   private int noteEnd;
   private int tagsAt;
   private int tagsEnd;
+  private int ownerAt;
+  private int ownerEnd;
   private int targetAt;
   private long flags;
   private long author;
@@ -38,7 +40,7 @@ public final class FrameFields {
     frame.copyRest(in.clear());
     in.flip();
     codeEnd = 1 + Byte.toUnsignedInt(in.get());
-    titleAt = titleEnd = noteAt = noteEnd = tagsAt = tagsEnd = 0;
+    titleAt = titleEnd = noteAt = noteEnd = tagsAt = tagsEnd = ownerAt = ownerEnd = 0;
     flags = 0;
     author = LinkFields.NONE.author();
     in.position(codeEnd);
@@ -73,6 +75,9 @@ public final class FrameFields {
     } else if (tag == LinkFields.NOTE) {
       noteAt = at;
       noteEnd = end;
+    } else if (tag == LinkFields.OWNER) {
+      ownerAt = at;
+      ownerEnd = end;
     } else if (tag == LinkFields.TAGS) {
       tagsAt = at;
       tagsEnd = end;
@@ -89,6 +94,29 @@ public final class FrameFields {
 
   public int author() {
     return (int) author;
+  }
+
+  /**
+   * Returns whether the link has one of these owners.
+   *
+   * @param sorted the owners' texts in UTF-8, sorted by {@link Arrays#compare(byte[], byte[])}
+   */
+  public boolean hasOwner(byte[][] sorted) {
+    int low = 0;
+    int high = sorted.length - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      byte[] owner = sorted[middle];
+      int order = Arrays.compare(owner, 0, owner.length, in.array(), ownerAt, ownerEnd);
+      if (order == 0) {
+        return true;
+      } else if (order < 0) {
+        low = middle + 1;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return false;
   }
 
   /** Returns how many of these sorted tag numbers the link has. */

@@ -43,7 +43,7 @@ public record LinkFields(
 
   public static final byte[] NO_BYTES = {};
 
-  static final LinkFields NONE =
+  public static final LinkFields NONE =
       new LinkFields(
           LinkSettings.NONE,
           LinkMetadata.EMPTY,

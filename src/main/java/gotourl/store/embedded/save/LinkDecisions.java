@@ -245,7 +245,8 @@ public final class LinkDecisions {
     Link next =
         new Link(link.number(), link.version() + 1, link.key(), content, link.created(), now());
     long to = put(batch, key.hash(), next, links.segmentNumber(from), keptFields(link, from));
-    LinkChange replaced = new LinkChange.Replaced(key.hash(), link.number(), from, to);
+    LinkChange replaced =
+        new LinkChange.Replaced(key.hash(), link.number(), from, to, next.metadata().owner());
     LinkChange.Recorded settled = visits.resolveDoubt(batch, link, content.settings());
     LinkChange both =
         settled.records().isEmpty() ? replaced : new LinkChange.Several(List.of(replaced, settled));

@@ -9,9 +9,11 @@ import gotourl.store.embedded.record.TagTable;
 import gotourl.store.embedded.table.BlockSummaries;
 import gotourl.store.embedded.table.FrameFilter;
 import gotourl.store.embedded.table.LinkSource;
+import gotourl.store.embedded.table.Preselection;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the links in a block of link numbers that may match a filter, by searching the raw bytes of
@@ -41,6 +43,7 @@ public final class BlockScan {
   static final int MIN_FRAMES = 8;
 
   private final LinkSource source;
+  private final @Nullable Preselection preselection;
   private final TextSieve[] texts;
 
   private final long[] positions = new long[NUMBERS];
@@ -51,6 +54,7 @@ public final class BlockScan {
 
   BlockScan(LinkSource source, LinkFilter filter) {
     this.source = source;
+    this.preselection = source.preselection(filter);
     this.texts = texts(filter, source.tags());
     this.run = new FrameRun(source, positions);
   }
@@ -75,8 +79,25 @@ public final class BlockScan {
    * @param filter the conditions other than texts
    */
   BitSet candidates(long first, int count, FrameFilter filter) {
-    candidates.clear();
+    if (preselection == null) {
+      source.positions(first, count, positions);
+      return search(first, count, filter);
+    }
+    BitSet selected = preselection.numbers(first, count);
+    if (selected.cardinality() < MIN_FRAMES) {
+      return selected;
+    }
     source.positions(first, count, positions);
+    for (int i = selected.nextClearBit(0); i < count; i = selected.nextClearBit(i + 1)) {
+      positions[i] = LinkSource.NOWHERE;
+    }
+    selected.and(search(first, count, filter));
+    return selected;
+  }
+
+  /** Searches the frames at {@link #positions}. */
+  private BitSet search(long first, int count, FrameFilter filter) {
+    candidates.clear();
     int begin = 0;
     while (begin < count) {
       if (positions[begin] == LinkSource.NOWHERE) {

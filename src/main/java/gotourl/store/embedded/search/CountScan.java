@@ -40,7 +40,7 @@ public final class CountScan implements Search {
   public CountScan(
       LinkSource source, BlockSummaries summaries, LinkFilter filter, LongSupplier nanos) {
     this.source = source;
-    this.walk = summaries.walk();
+    this.walk = summaries.walk(source.preselection(filter));
     this.filter = filter;
     this.frameFilter = FrameFilter.of(filter, source.tags());
     this.usesSummaries = filter.isOnlyNotInTrash();

@@ -48,7 +48,7 @@ public final class CreatedScan implements Search {
   public CreatedScan(
       LinkSource source, BlockSummaries summaries, ListRequest listing, LongSupplier nanos) {
     this.source = source;
-    this.walk = summaries.walk();
+    this.walk = summaries.walk(source.preselection(listing.filter()));
     this.listing = listing;
     this.frameFilter = FrameFilter.of(listing.filter(), source.tags());
     this.blocks = new BlockScan(source, listing.filter());

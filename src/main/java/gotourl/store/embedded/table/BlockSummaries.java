@@ -1,6 +1,7 @@
 package gotourl.store.embedded.table;
 
 import gotourl.store.embedded.index.NumberIndex;
+import java.util.BitSet;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -33,6 +34,9 @@ public final class BlockSummaries {
 
   /** The number of links that requests may have to summarize themselves, in about 25 ms. */
   private static final int MAX_COLD_NUMBERS = 256 * NUMBERS;
+
+  /** Preselected links are summarized on their own if a block has at most this many. */
+  private static final int MAX_PRESELECTED = NUMBERS / 8;
 
   /** The number of blocks per call of {@link #warmUp}, which then takes about 0.1 s. */
   private static final int WARM_UP_BLOCKS = 1024;
@@ -82,16 +86,21 @@ public final class BlockSummaries {
   /** Summarizes some blocks of a large store in advance. Only one thread may call this. */
   public void warmUp() {
     if (numbers.end() - warmEnd > MAX_COLD_NUMBERS) {
-      Walk walk = new Walk(warmEnd);
+      Walk walk = new Walk(warmEnd, null);
       for (int i = 0; i < WARM_UP_BLOCKS && walk.hasNext(); i++) {
         walk.step(summary -> warmEnd = summary.first());
       }
     }
   }
 
-  /** Starts a walk over all blocks that may have links, lowest numbers first. */
-  public Walk walk() {
-    return new Walk(0);
+  /**
+   * Starts a walk over all blocks that may have links, lowest numbers first.
+   *
+   * @param preselection if present, a summary may cover only these links. A search for a few links
+   *     then does not wait for the cache to fill after a start.
+   */
+  public Walk walk(@Nullable Preselection preselection) {
+    return new Walk(0, preselection);
   }
 
   /** A walk over the blocks that existed when it began. Not thread-safe. */
@@ -99,10 +108,14 @@ public final class BlockSummaries {
 
     private final NumberedLinks links = readers.get();
     private final long end = numbers.end();
+    private final BitSet wholeBlock = new BitSet(NUMBERS);
+    private final @Nullable Preselection preselection;
     private long first;
 
-    private Walk(long first) {
+    private Walk(long first, @Nullable Preselection preselection) {
+      this.preselection = preselection;
       this.first = numbers.skipUnallocated(first);
+      wholeBlock.set(0, NUMBERS);
     }
 
     public boolean hasNext() {
@@ -123,8 +136,13 @@ public final class BlockSummaries {
         int revision = revisions.get(revisionIndex(first));
         Summary summary = group[index];
         if (summary == null || summary.revision != revision || summary.count < count) {
-          summary = summarize(count, revision);
-          group[index] = summary;
+          BitSet selected = preselection == null ? null : preselection.numbers(first, count);
+          if (selected != null && selected.cardinality() <= MAX_PRESELECTED) {
+            summary = summarize(count, revision, selected);
+          } else {
+            summary = summarize(count, revision, wholeBlock);
+            group[index] = summary;
+          }
           hasRead = true;
         }
         visitor.accept(summary);
@@ -132,11 +150,12 @@ public final class BlockSummaries {
       }
     }
 
-    private Summary summarize(int count, int revision) {
+    private Summary summarize(int count, int revision, BitSet selected) {
       int untrashed = 0;
       long oldest = Long.MAX_VALUE;
       long newest = Long.MIN_VALUE;
-      for (long number = first; number < first + count; number++) {
+      for (int i = selected.nextSetBit(0); i >= 0 && i < count; i = selected.nextSetBit(i + 1)) {
+        long number = first + i;
         Match match = links.match(number, FrameFilter.ALL);
         if (match == Match.YES || (match == Match.MAYBE && links.link(number) != null)) {
           untrashed += links.isTrashed() ? 0 : 1;

@@ -27,9 +27,6 @@ public final class CheckpointFile implements AutoCloseable {
   /** The magic number. Its last byte is the format version, and other versions are ignored. */
   public static final long MAGIC = 0x474F544F_43484B07L;
 
-  /** The magic of checkpoints from before documents and users existed. Their layout is the same. */
-  private static final long PREVIOUS_MAGIC = 0x474F544F_43484B05L;
-
   static final int TRAILER_BYTES = 16;
 
   /** Thrown if a checkpoint is damaged or was written by another version. */
@@ -71,7 +68,10 @@ public final class CheckpointFile implements AutoCloseable {
     long length = Integer.toUnsignedLong(trailer.getInt());
     int check = trailer.getInt();
     long magic = trailer.getLong();
-    if ((magic != MAGIC && magic != PREVIOUS_MAGIC) || length > size - TRAILER_BYTES) {
+    if (magic != MAGIC && magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE) {
+      throw new DamagedException("it was written by another version of Goto");
+    }
+    if (magic != MAGIC || length > size - TRAILER_BYTES) {
       throw new DamagedException("it has no valid footer");
     }
     MemorySegment map = readable(bytes.asSlice(size - TRAILER_BYTES - length, length));

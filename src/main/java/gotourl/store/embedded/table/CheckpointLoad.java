@@ -42,10 +42,7 @@ final class CheckpointLoad {
     this.numbers = numbers;
     this.segmentExists = segmentExists;
     this.allSegmentsExist = allSegmentsExist;
-    this.shards =
-        file.map().blocks().stream()
-            .filter(block -> block.shard() != CheckpointMap.Block.NUMBERS)
-            .toList();
+    this.shards = file.map().blocks().stream().filter(block -> block.shard() >= 0).toList();
   }
 
   /** Loads the checkpoint. Returns whether any entry is {@link NumberEntry#UNRESOLVED}. */

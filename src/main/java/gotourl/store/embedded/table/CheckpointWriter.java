@@ -60,7 +60,7 @@ public final class CheckpointWriter implements AutoCloseable {
     }
   }
 
-  private void block(int shard, long first, int words, MemorySegment bytes) throws IOException {
+  void block(int shard, long first, int words, MemorySegment bytes) throws IOException {
     int count = Math.toIntExact(bytes.byteSize());
     blocks.add(
         new CheckpointMap.Block(shard, first, words, offset, count, CheckpointFile.check(bytes)));

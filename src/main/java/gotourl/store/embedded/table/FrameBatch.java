@@ -88,11 +88,11 @@ final class FrameBatch {
       fields = parsed.fields();
     } catch (NewerVersionException e) {
       // The previous version is outdated, so the link must not be served from it.
-      recovery.link(parsed, positions[i], hashes[i], false);
+      recovery.link(parsed, positions[i], hashes[i], LinkFields.NONE);
       recovery.understood(parsed.number(), positions[i], false);
       throw e;
     }
-    recovery.link(parsed, positions[i], hashes[i], fields.settings().crawlable());
+    recovery.link(parsed, positions[i], hashes[i], fields);
     recovery.understood(parsed.number(), positions[i], true);
     if (fields.unknown().length > 0) {
       recovery.retry(parsed, fields.unknown());

@@ -5,6 +5,7 @@ import gotourl.link.LinkState;
 import gotourl.link.SearchTerm;
 import gotourl.link.TargetHostFilter;
 import gotourl.link.TextFilter;
+import gotourl.owner.Owner;
 import gotourl.store.embedded.record.FrameFields;
 import gotourl.store.embedded.record.LinkFrame;
 import gotourl.store.embedded.record.TagTable;
@@ -33,6 +34,14 @@ interface FrameCondition {
         int[] numbers = sorted(authors);
         yield (_, fields) -> Match.of(Arrays.binarySearch(numbers, fields.author()) >= 0);
       }
+      case LinkFilter.OwnedBy(Set<Owner> owners) -> {
+        byte[][] texts =
+            owners.stream()
+                .map(owner -> bytes(owner.text()))
+                .sorted(Arrays::compare)
+                .toArray(byte[][]::new);
+        yield (_, fields) -> Match.of(fields.hasOwner(texts));
+      }
       case LinkFilter.Tagged tagged ->
           hasTags(
               FrameFilter.numbers(tagged.names(), tags), tagged.all() ? tagged.names().size() : 1);
@@ -43,7 +52,6 @@ interface FrameCondition {
       case LinkFilter.WithPrefix(String prefix) -> hasPrefix(prefix);
       case TextFilter text -> hasWords(text.alternatives().getFirst(), tags);
       case LinkFilter.Overdue _,
-          LinkFilter.OwnedBy _,
           LinkFilter.WithCode _,
           LinkFilter.WithImportedVisits _,
           TargetHostFilter _ ->

@@ -63,6 +63,9 @@ public final class FrameFilter {
   }
 
   public static FrameFilter of(LinkFilter filter, TagTable table) {
+    if (filter.owners().filter(Set::isEmpty).isPresent()) {
+      return NONE;
+    }
     long from = Long.MIN_VALUE;
     long until = Long.MAX_VALUE;
     boolean needsFields = false;

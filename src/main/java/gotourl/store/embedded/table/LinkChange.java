@@ -1,5 +1,6 @@
 package gotourl.store.embedded.table;
 
+import gotourl.owner.Owner;
 import gotourl.store.embedded.record.LinkRecord;
 import java.util.List;
 
@@ -7,7 +8,7 @@ import java.util.List;
 public sealed interface LinkChange {
 
   /** A link has a new version: its newest frame was at {@code from} and is now at {@code to}. */
-  record Replaced(long hash, long number, long from, long to) implements LinkChange {}
+  record Replaced(long hash, long number, long from, long to, Owner owner) implements LinkChange {}
 
   /**
    * A link was removed: its newest frame was at {@code from}, and its tombstone is at {@code

@@ -2,6 +2,7 @@ package gotourl.store.embedded.table;
 
 import gotourl.journal.RawFrameReader;
 import gotourl.link.Link;
+import gotourl.link.LinkFilter;
 import gotourl.store.embedded.record.TagTable;
 import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,11 @@ public interface LinkSource {
 
   /** Returns an exclusive upper bound for link numbers. */
   long end();
+
+  /** Returns a preselection for the filter, or null if no index applies to it. */
+  default @Nullable Preselection preselection(LinkFilter filter) {
+    return null;
+  }
 
   /**
    * Looks up the positions of {@code count} consecutive link numbers, starting at {@code first}.

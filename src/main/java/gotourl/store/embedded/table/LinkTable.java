@@ -9,6 +9,7 @@ import gotourl.journal.Segments;
 import gotourl.link.Link;
 import gotourl.link.code.CodeBatch;
 import gotourl.link.code.Key;
+import gotourl.owner.Owner;
 import gotourl.store.embedded.index.KeyIndex;
 import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.index.NumberIndex;
@@ -44,6 +45,7 @@ public final class LinkTable {
   private final KeyHash hash;
   private final KeyIndex index = new KeyIndex();
   private final NumberIndex numbers = new NumberIndex();
+  private final OwnerIndex owners = new OwnerIndex();
 
   /**
    * The link numbers that a damaged frame may have changed or deleted. These links are not served,
@@ -111,13 +113,14 @@ public final class LinkTable {
     return lost;
   }
 
-  /** Writes both indexes to a checkpoint, and returns the highest link number + 1. Thread-safe. */
+  /** Writes the indexes to a checkpoint, and returns the highest link number + 1. Thread-safe. */
   public long write(CheckpointWriter writer) throws IOException {
     writer.shards(index);
     // Recovery relies on a link's entry in the number index being at least as new as its entry in
     // the key index. So the number index is written last here, and updated first by every change.
     long end = numbers.end();
     writer.numbers(numbers, end);
+    owners.write(writer);
     return end;
   }
 
@@ -142,6 +145,7 @@ public final class LinkTable {
     }
     purging.addAll(map.purging());
     raiseNextNumber(map.nextNumber());
+    owners.load(checkpoint);
     return new CheckpointLoad(
             checkpoint,
             index,
@@ -189,11 +193,17 @@ public final class LinkTable {
     raiseNextNumber(number + 1);
   }
 
+  /** Indexes the owner of a link's newest version. Only the writer may call this. */
+  public void setOwner(long number, Owner owner) {
+    owners.put(number, owner);
+  }
+
   void replace(LinkChange.Replaced change) {
     long number = change.number();
     long from = newest(number, change.from());
     numbers.put(number, NumberEntry.of(change.to(), false, olderFrames(number) + 1));
     index.move(change.hash(), from, change.to());
+    owners.put(number, change.owner());
     supersede(from);
     inDoubt.remove(number);
     summaries.changed(number);
@@ -204,6 +214,7 @@ public final class LinkTable {
     long from = newest(number, change.from());
     numbers.put(number, NumberEntry.of(change.tombstone(), true, olderFrames(number) + 1));
     index.remove(change.hash(), from);
+    owners.put(number, Owner.NONE);
     supersede(from);
     // The tombstone is needed only until the link's older frames have been compacted away.
     supersede(change.tombstone());
@@ -464,7 +475,7 @@ public final class LinkTable {
    *     concurrently
    */
   public LinkSource source(RawFrameReader raw) {
-    return new SearchedLinks(numbers, byNumber(), raw);
+    return new SearchedLinks(numbers, owners, byNumber(), raw);
   }
 
   public long size() {

@@ -3,6 +3,7 @@ package gotourl.store.embedded.table;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.code.SipHash;
+import gotourl.owner.Owner;
 import gotourl.store.embedded.index.KeyIndex;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -12,9 +13,10 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An index from the hash of a target to the link numbers with that target, so that an add can reuse
- * an identical link. It is a {@link KeyIndex} that stores link numbers instead of positions, at 10
- * to 12.5 bytes per link. Each candidate is verified, so outdated entries are harmless.
+ * An index from the hash of a target and owner to the link numbers that have them, so that an add
+ * can reuse an identical link. It is a {@link KeyIndex} that stores link numbers instead of
+ * positions, at 10 to 12.5 bytes per link. Each candidate is verified, so outdated entries are
+ * harmless.
  *
  * <p>It is filled in the background after the store opens, and finds nothing until then. The save
  * loop and the background task write to it under a lock, and only the save loop reads it.
@@ -59,10 +61,10 @@ public final class ReuseIndex {
     return index.bytes();
   }
 
-  public void add(String target, long number) {
+  public void add(LinkContent content, long number) {
     writing.lock();
     try {
-      long hashed = hash(target);
+      long hashed = hash(content);
       int[] seen = {0};
       long known =
           index.find(
@@ -75,10 +77,10 @@ public final class ReuseIndex {
     }
   }
 
-  void remove(String target, long number) {
+  void remove(LinkContent content, long number) {
     writing.lock();
     try {
-      boolean _ = index.remove(hash(target), position(number));
+      boolean _ = index.remove(hash(content), position(number));
     } finally {
       writing.unlock();
     }
@@ -109,7 +111,7 @@ public final class ReuseIndex {
     Link[] found = {null};
     long position =
         index.find(
-            hash(content.target()),
+            hash(content),
             candidate -> {
               Link link = links.apply(number(candidate));
               boolean fits =
@@ -124,8 +126,17 @@ public final class ReuseIndex {
     return position == KeyIndex.NONE ? null : found[0];
   }
 
-  private long hash(String target) {
-    return hash.hash(target.getBytes(StandardCharsets.ISO_8859_1));
+  /** Includes the owner, so that any number of users can each reuse their link to one target. */
+  private long hash(LinkContent content) {
+    Owner owner = content.metadata().owner();
+    String text = owner.isNone() ? content.target() : content.target() + ' ' + owner.text();
+    return hash.hash(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns whether two versions of a link have the same index entry. */
+  static boolean isSameEntry(Link one, Link other) {
+    return one.target().equals(other.target())
+        && one.metadata().owner().equals(other.metadata().owner());
   }
 
   /** Offsets a link number for storage in a {@link KeyIndex}, which cannot store 0. */

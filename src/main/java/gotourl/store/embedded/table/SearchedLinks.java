@@ -3,6 +3,7 @@ package gotourl.store.embedded.table;
 import gotourl.io.MalformedRecordException;
 import gotourl.journal.RawFrameReader;
 import gotourl.link.Link;
+import gotourl.link.LinkFilter;
 import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.index.NumberIndex;
 import gotourl.store.embedded.record.FrameFields;
@@ -19,13 +20,15 @@ final class SearchedLinks implements LinkSource {
   private static final Logger LOG = System.getLogger(SearchedLinks.class.getName());
 
   private final NumberIndex numbers;
+  private final OwnerIndex owners;
   private final NumberedLinks links;
   private final RawFrameReader raw;
   private final LinkFrame frame = new LinkFrame();
   private final FrameFields fields = new FrameFields();
   private byte[] payload = {};
 
-  SearchedLinks(NumberIndex numbers, NumberedLinks links, RawFrameReader raw) {
+  SearchedLinks(NumberIndex numbers, OwnerIndex owners, NumberedLinks links, RawFrameReader raw) {
+    this.owners = owners;
     this.numbers = numbers;
     this.links = links;
     this.raw = raw;
@@ -39,6 +42,11 @@ final class SearchedLinks implements LinkSource {
   @Override
   public long end() {
     return numbers.end();
+  }
+
+  @Override
+  public @Nullable Preselection preselection(LinkFilter filter) {
+    return filter.owners().map(owners::select).orElse(null);
   }
 
   @Override

@@ -41,7 +41,7 @@ public final class SecondaryIndexes {
   public void added(
       int ofDomain, LinkContent content, long number, long createdMillis, AddOptions options) {
     if (reuse != null) {
-      reuse.add(content.target(), number);
+      reuse.add(content, number);
     }
     if (content.settings().crawlable()) {
       crawlable.put(ofDomain, number, true);
@@ -54,14 +54,14 @@ public final class SecondaryIndexes {
   /** Records a change. A new link has a null {@code from}, and a deleted link a null {@code to}. */
   public void changed(@Nullable Link from, @Nullable Link to) {
     crawlable.changed(from, to);
-    if (reuse == null || (from != null && to != null && from.target().equals(to.target()))) {
+    if (reuse == null || (from != null && to != null && ReuseIndex.isSameEntry(from, to))) {
       return;
     }
     if (from != null) {
-      reuse.remove(from.target(), from.number());
+      reuse.remove(from.content(), from.number());
     }
     if (to != null) {
-      reuse.add(to.target(), to.number());
+      reuse.add(to.content(), to.number());
     }
   }
 }

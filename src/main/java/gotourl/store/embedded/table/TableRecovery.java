@@ -7,6 +7,7 @@ import gotourl.link.code.Key;
 import gotourl.store.embedded.index.KeyIndex;
 import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.index.NumberIndex;
+import gotourl.store.embedded.record.LinkFields;
 import gotourl.store.embedded.record.LinkFrame;
 import gotourl.store.embedded.record.RetryField;
 import gotourl.store.embedded.record.VisitsField;
@@ -61,7 +62,7 @@ final class TableRecovery {
   }
 
   /** Applies a link's frame. The {@code key} parameter is the hash of its short code. */
-  void link(LinkFrame frame, long position, long key, boolean isCrawlable) {
+  void link(LinkFrame frame, long position, long key, LinkFields fields) {
     long number = frame.number();
     links.raiseNextNumber(number + 1);
     if (frame.isAdd()) {
@@ -80,7 +81,7 @@ final class TableRecovery {
     long from = holders.own();
     if (from != KeyIndex.NONE && holders.ownVersion() >= frame.version()) {
       if (from == position) {
-        crawlable(frame, isCrawlable);
+        indexFields(frame, fields);
       } else {
         links.supersede(position);
       }
@@ -91,7 +92,7 @@ final class TableRecovery {
       tagCounts.remove(from);
     }
     tagCounts.add(frame);
-    crawlable(frame, isCrawlable);
+    indexFields(frame, fields);
     takeFromOther(key, number);
     if (frame.isTombstone()) {
       remove(key, from, position);
@@ -108,10 +109,12 @@ final class TableRecovery {
   }
 
   /**
-   * Updates whether the link is crawlable. The state from a checkpoint may be outdated, but all
-   * later frames are replayed, and the last one wins.
+   * Indexes the owner and whether the link is crawlable. The state from a checkpoint may be
+   * outdated, but all later frames are replayed, and the last one wins.
    */
-  private void crawlable(LinkFrame frame, boolean isCrawlable) {
+  private void indexFields(LinkFrame frame, LinkFields fields) {
+    links.setOwner(frame.number(), fields.metadata().owner());
+    boolean isCrawlable = fields.settings().crawlable();
     // A newly added link has no earlier crawlable state that needs to be cleared.
     if (isCrawlable || !frame.isAdd()) {
       tables.secondary().crawlable().put(frame.domain(), frame.number(), isCrawlable);

@@ -13,6 +13,9 @@ import gotourl.journal.SyncPolicy;
 import gotourl.link.AddOptions;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkSettings;
+import gotourl.owner.Owner;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.OpenException;
 import gotourl.store.embedded.SimStore;
@@ -183,5 +186,19 @@ class SegmentDumpTest {
     List<String> lines = new ArrayList<>();
     SegmentDump.print(path, lines::add);
     return lines;
+  }
+
+  @Test
+  void aLinkIsShownWithItsOwnerAndAsPrivate() throws Exception {
+    LinkContent content =
+        LinkContent.to("http://a/")
+            .withSettings(LinkSettings.NONE.withPrivate(true))
+            .withMetadata(LinkMetadata.EMPTY.withOwner(Owner.ofGroup("Sales")));
+    try (EmbeddedStore store =
+        EmbeddedStore.open(new EmbeddedStore.Options(dir, SyncPolicy.ALWAYS, 100, false))) {
+      store.add(key("abc"), content).toCompletableFuture().join();
+    }
+
+    assertThat(dump(dir)).anyMatch(line -> line.endsWith(" owner=\"group:Sales\" private"));
   }
 }

@@ -22,6 +22,7 @@ import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
+import gotourl.owner.Owner;
 import gotourl.support.RandomLinkContent;
 import gotourl.support.Seed;
 import java.nio.ByteBuffer;
@@ -84,6 +85,7 @@ class RecordCodecTest {
             .withRedirectStatus(308)
             .withCacheSeconds(LinkSettings.MAX_CACHE_SECONDS)
             .withCrawlable(true)
+            .withPrivate(true)
             .withMaxVisits(Integer.MAX_VALUE)
             .withPassword(Optional.of(new PasswordHash("pbkdf2-sha256$" + "x".repeat(114))))
             .withRules(longest())
@@ -100,7 +102,9 @@ class RecordCodecTest {
     List<String> codes =
         Collections.nCopies(LinkMetadata.MAX_PREVIOUS_CODES, "x".repeat(Key.MAX_CODE_BYTES));
     LinkMetadata metadata =
-        new LinkMetadata(title, note, Tags.NONE, Long.MAX_VALUE).withAliases(codes);
+        new LinkMetadata(title, note, Tags.NONE, Long.MAX_VALUE)
+            .withAliases(codes)
+            .withOwner(Owner.ofGroup("😀".repeat(Owner.MAX_GROUP_LENGTH)));
     LinkContent draft = new LinkContent(target, settings, metadata, Integer.MAX_VALUE);
     assertReadBack(link(draft, 2), LinkFields.NO_BYTES);
 

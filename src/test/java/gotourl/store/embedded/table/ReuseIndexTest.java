@@ -104,7 +104,7 @@ class ReuseIndexTest {
     ReuseIndex index = new ReuseIndex(new byte[16], number -> (Link) null);
     int count = 1_000_000;
     for (int i = 0; i < count; i++) {
-      index.add("http://a/" + i, i);
+      index.add(LinkContent.to("http://a/" + i), i);
     }
     assertThat(index.bytes() / (double) count).isBetween(8.0, 14.0);
   }
