@@ -35,7 +35,7 @@ public abstract class OwnerContract extends AliasContract {
   }
 
   @Test
-  void linksAreFoundByTheirCurrentOwner() {
+  void ownerFiltersFollowTheCurrentOwner() {
     Link unowned = added(store.add(key("a"), ownedBy(Owner.NONE)));
     Link annas = added(store.add(key("b"), ownedBy(ANNA)));
     Link shared = added(store.add(key("c"), ownedBy(SALES)));
@@ -57,7 +57,19 @@ public abstract class OwnerContract extends AliasContract {
   }
 
   @Test
-  void aLinkKeepsItsOwnerAndStaysPrivateUnderANewCode() {
+  void ownerFiltersCombineWithOtherConditions() {
+    LinkSettings trashed = LinkSettings.NONE.withTrashed(true);
+    Link match = added(store.add(key("a"), ownedBy(ANNA).withAuthor(2)));
+    added(store.add(key("b"), ownedBy(ANNA).withAuthor(3)));
+    added(store.add(key("c"), ownedBy(SALES).withAuthor(2)));
+    added(store.add(key("d"), ownedBy(ANNA).withAuthor(2).withSettings(trashed)));
+
+    assertThat(passing(anyOf(ANNA), new LinkFilter.SavedBy(Set.of(2)), new LinkFilter.NotInTrash()))
+        .containsExactly(match);
+  }
+
+  @Test
+  void ownerAndVisibilitySurviveACodeChange() {
     LinkContent content = ownedBy(ANNA).withSettings(LinkSettings.NONE.withPrivate(true));
     added(store.add(key("old"), content));
 
@@ -70,7 +82,7 @@ public abstract class OwnerContract extends AliasContract {
   }
 
   @Test
-  void theLinksOfAUserWithFiftyGroupsAreListedInEveryOrderAndCounted() {
+  void ownerFiltersWithFiftyGroupsAreListedInEveryOrderAndCounted() {
     Set<Owner> mine = new HashSet<>(Set.of(ANNA));
     IntStream.range(0, 50).forEach(i -> mine.add(Owner.ofGroup("Team " + i)));
     List<Link> expected = new ArrayList<>();

@@ -94,7 +94,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
 
   /** There are more owners than a store compares links for one target. */
   @Test
-  void reuseRequiresTheSameOwnerAndVisibility() {
+  void ownerAndVisibilityMustMatchForReuse() {
     awaitReuse();
     List<LinkContent> contents = new ArrayList<>();
     for (int i = 0; i < 35; i++) {

@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -141,6 +142,22 @@ class EntryScanTest {
       }
     }
     assertThat(frequent.asMap()).containsKey("old").doesNotContainKeys("rare", "none");
+  }
+
+  /** These labels need more queries than run at once, both for all buckets and for one range. */
+  @Test
+  void ownersWithManyLabelsAreQueriedInSeveralSteps() {
+    for (String label : List.of("rare", "clustered")) {
+      Set<String> labels = new HashSet<>(Set.of(label));
+      IntStream.range(0, 9).forEach(i -> labels.add("none " + i));
+      List<Long> expected =
+          ENTRIES.descendingKeySet().stream()
+              .filter(number -> ENTRIES.get(number).contains(label))
+              .toList();
+
+      assertThat(scan(Order.NEWEST, labels, Caffeine.newBuilder().build(), 0, END))
+          .isEqualTo(expected);
+    }
   }
 
   @Test

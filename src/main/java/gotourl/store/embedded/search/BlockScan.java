@@ -95,6 +95,10 @@ public final class BlockScan {
     return selected;
   }
 
+  boolean hasPreselection() {
+    return preselection != null;
+  }
+
   /** Searches the frames at {@link #positions}. */
   private BitSet search(long first, int count, FrameFilter filter) {
     candidates.clear();

@@ -100,6 +100,11 @@ public final class CountScan implements Search {
   }
 
   @Override
+  public boolean hasShortSteps() {
+    return blocks.hasPreselection();
+  }
+
+  @Override
   public boolean hasCursor() {
     return false;
   }

@@ -125,6 +125,11 @@ public final class CreatedScan implements Search {
   }
 
   @Override
+  public boolean hasShortSteps() {
+    return blocks.hasPreselection();
+  }
+
+  @Override
   public boolean hasCursor() {
     return false;
   }

@@ -50,6 +50,11 @@ public final class PageScan implements Search {
   }
 
   @Override
+  public boolean hasShortSteps() {
+    return blocks.hasPreselection();
+  }
+
+  @Override
   public boolean hasCursor() {
     return true;
   }

@@ -49,6 +49,12 @@ public final class ScanLoop {
   static final long SHORT_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /**
+   * How long short steps run without yielding. On a busy core, each yield can cost a whole time
+   * slice of the operating system, which is a thousand times as long as such a step.
+   */
+  private static final long SHORT_STEPS_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  /**
    * The total timeout for a search. It leaves room for one time slice of every other queued search,
    * and is below the usual proxy timeout of one minute.
    */
@@ -205,7 +211,7 @@ public final class ScanLoop {
   /** Runs one step. Returns false if the search has ended or has used up its time slice. */
   private boolean step(Waiting now) {
     try {
-      boolean isComplete = !now.search.step();
+      boolean isComplete = !advance(now.search);
       if (!isComplete && nanos.getAsLong() - turnStartNanos < now.search.turnNanos()) {
         return true;
       }
@@ -221,6 +227,20 @@ public final class ScanLoop {
       // An InternalError means that a memory-mapped file could not be read. Only this search fails.
       LOG.log(Level.ERROR, "a search failed", e);
       now.page.completeExceptionally(e);
+    }
+    return false;
+  }
+
+  /** Runs one step, or several short ones. Returns false when the search is complete. */
+  private boolean advance(Search search) {
+    if (!search.hasShortSteps()) {
+      return search.step();
+    }
+    long start = nanos.getAsLong();
+    while (search.step()) {
+      if (nanos.getAsLong() - start >= SHORT_STEPS_NANOS) {
+        return true;
+      }
     }
     return false;
   }
@@ -311,6 +331,11 @@ public final class ScanLoop {
      * if the page includes a cursor for fetching the remaining results.
      */
     boolean hasCursor();
+
+    /** Returns whether most steps take only microseconds, because an index skips their links. */
+    default boolean hasShortSteps() {
+      return false;
+    }
 
     default long turnNanos() {
       return MAX_TURN_NANOS;

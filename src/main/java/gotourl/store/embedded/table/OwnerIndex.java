@@ -81,14 +81,16 @@ final class OwnerIndex {
     public BitSet numbers(long first, int count) {
       selected.clear();
       mark(first, true);
-      long word = words.get(first / PER_WORD);
-      for (int i = 0; i < count; i++) {
-        long number = first + i;
-        if (number % PER_WORD == 0) {
-          word = words.get(number / PER_WORD);
-        }
-        if (isWanted[(int) (word >>> shift(number)) & MASK]) {
-          selected.set(i);
+      long end = first + count;
+      for (long at = first / PER_WORD; at * PER_WORD < end; at++) {
+        long word = words.get(at);
+        for (int i = 0; i < PER_WORD; i++) {
+          if (isWanted[(int) (word >>> (i * BITS)) & MASK]) {
+            long number = at * PER_WORD + i;
+            if (number >= first && number < end) {
+              selected.set((int) (number - first));
+            }
+          }
         }
       }
       mark(first, false);
