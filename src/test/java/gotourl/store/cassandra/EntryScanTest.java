@@ -151,8 +151,9 @@ class EntryScanTest {
       Set<String> labels = new HashSet<>(Set.of(label));
       IntStream.range(0, 9).forEach(i -> labels.add("none " + i));
       List<Long> expected =
-          ENTRIES.descendingKeySet().stream()
-              .filter(number -> ENTRIES.get(number).contains(label))
+          ENTRIES.descendingMap().entrySet().stream()
+              .filter(entry -> entry.getValue().contains(label))
+              .map(Map.Entry::getKey)
               .toList();
 
       assertThat(scan(Order.NEWEST, labels, Caffeine.newBuilder().build(), 0, END))
