@@ -40,7 +40,7 @@ public final class CountScan implements Search {
   public CountScan(
       LinkSource source, BlockSummaries summaries, LinkFilter filter, LongSupplier nanos) {
     this.source = source;
-    this.walk = summaries.walk();
+    this.walk = summaries.walk(source.preselection(filter));
     this.filter = filter;
     this.frameFilter = FrameFilter.of(filter, source.tags());
     this.usesSummaries = filter.isOnlyNotInTrash();
@@ -97,6 +97,11 @@ public final class CountScan implements Search {
         yield link != null && filter.passes(link);
       }
     };
+  }
+
+  @Override
+  public boolean hasShortSteps() {
+    return blocks.hasPreselection();
   }
 
   @Override
