@@ -39,6 +39,7 @@
     <caffeine.version>3.3.1</caffeine.version>
     <httpcore.version>5.4.3</httpcore.version>
     <jsoup.version>1.24.1</jsoup.version>
+    <nimbus-oidc.version>11.39</nimbus-oidc.version>
     <bouncycastle.version>1.84</bouncycastle.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -278,6 +279,18 @@
       <groupId>org.jsoup</groupId>
       <artifactId>jsoup</artifactId>
       <version>${jsoup.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>oauth2-oidc-sdk</artifactId>
+      <version>${nimbus-oidc.version}</version>
+      <exclusions>
+        <!-- json-smart needs ASM only to map JSON to beans, which the SDK does not do. -->
+        <exclusion>
+          <groupId>org.ow2.asm</groupId>
+          <artifactId>asm</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Routes acme4j's log messages to Goto's log. -->
     <dependency>

@@ -13,6 +13,7 @@ import { linksView } from './links/view.js';
 import { onRedraw, redraw } from './redraw.js';
 import { may, resume, sessionFailure, signOut, currentUser } from './session.js';
 import { signInView, takeToken } from './sign-in.js';
+import { takeSignOnError } from './single-sign-on.js';
 import { onStale } from './stale.js';
 import { empty, failed, loading } from './states.js';
 import { choose, language, languages, t } from './texts.js';
@@ -138,6 +139,7 @@ document.documentElement.lang = language;
 takeInvitation();
 await takeToken();
 await resume();
+takeSignOnError();
 isReady = true;
 
 /** Views are preloaded while the browser is idle. A failed preload is only reported when the view is opened. */

@@ -4,6 +4,7 @@ import { html, nothing } from './lib/lit-html.js';
 import { siteName } from './brand.js';
 import { hasNoAccess, currentUser } from './session.js';
 import { passwordOf, rememberBox, SignInForm, signInPage } from './sign-in-form.js';
+import { signOnForm } from './single-sign-on.js';
 import { t } from './texts.js';
 
 const TOKEN = /^#signin=([0-9A-Za-z_-]+)$/;
@@ -75,5 +76,5 @@ const help = () => html`<section class="help">
 
 export const signInView = {
   title: () => t.session.signIn,
-  render: () => signInPage(t.session.title(siteName), html`${passwordForm()}${keyForm()}`, help()),
+  render: () => signInPage(t.session.title(siteName), html`${signOnForm()}${passwordForm()}${keyForm()}`, help()),
 };

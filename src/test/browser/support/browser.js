@@ -50,10 +50,11 @@ export const launch = () =>
 /**
  * Starts a server and a browser for the tests of a file.
  *
- * @param {{flags?: string[], servers?: number, basePath?: string, prepare?: (server: Goto) => Promise<void>}} [how]
+ * @param {{flags?: string[], servers?: number, basePath?: string, provider?: string, prepare?: (server: Goto) => Promise<void>}} [how]
+ *   provider: the URL of an identity provider, which is the only other site that pages may contact
  * @returns what declares a test
  */
-export function browserTests({ flags = [], servers = 1, basePath = '', prepare } = {}) {
+export function browserTests({ flags = [], servers = 1, basePath = '', provider, prepare } = {}) {
   /** @type {Goto} */
   let server;
   /** @type {import('playwright-core').Browser} */
@@ -81,7 +82,7 @@ export function browserTests({ flags = [], servers = 1, basePath = '', prepare }
       const context = await browser.newContext({ locale: 'en-GB', timezoneId: 'Europe/Berlin', baseURL: home, ...options });
       context.setDefaultTimeout(PATIENCE_MILLIS);
       const page = await context.newPage();
-      const wrongs = watch(page, home);
+      const wrongs = watch(page, provider ? [home, provider] : [home]);
       try {
         if (signedIn) {
           await signIn(page, server, home);
@@ -128,7 +129,7 @@ async function signIn(/** @type {Page} */ page, /** @type {Goto} */ server, /** 
 }
 
 /** Collects what must not happen. */
-function watch(/** @type {Page} */ page, /** @type {string} */ home) {
+function watch(/** @type {Page} */ page, /** @type {string[]} */ sites) {
   /** @type {string[]} */
   const wrongs = [];
   page.on('pageerror', (error) => wrongs.push(`a script failed: ${error.stack}`));
@@ -139,7 +140,7 @@ function watch(/** @type {Page} */ page, /** @type {string} */ home) {
     }
   });
   page.on('request', (request) => {
-    if (!/^(data|blob):/.test(request.url()) && !`${request.url()}/`.startsWith(`${home}/`)) {
+    if (!/^(data|blob):/.test(request.url()) && !sites.some((site) => `${request.url()}/`.startsWith(`${site}/`))) {
       wrongs.push(`a request outside of the server's URL: ${request.url()}`);
     }
   });

@@ -18,7 +18,7 @@ const CLICK_TIMEOUT_MILLIS = 60_000;
 export const CHROME = 'Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/142.0.0.0 Safari/537.36';
 
 /** @returns {Promise<number>} */
-async function freePort() {
+export async function freePort() {
   const socket = createServer().listen(0, '127.0.0.1');
   await new Promise((resolve) => socket.once('listening', resolve));
   const { port } = /** @type {import('node:net').AddressInfo} */ (socket.address());

@@ -9,10 +9,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Logs why proxy-authenticated users are denied access. To keep clients from flooding the log, it
- * writes at most {@link #MAX_MESSAGES} distinct messages per minute. Thread-safe.
+ * Logs why single sign-on users are denied access. To keep clients from flooding the log, it writes
+ * at most {@link #MAX_MESSAGES} distinct messages per minute. Thread-safe.
  */
-final class RefusedUserLog {
+public final class RefusedUserLog {
 
   static final int MAX_MESSAGES = 10;
 
@@ -26,12 +26,12 @@ final class RefusedUserLog {
   private final Set<String> logged = new HashSet<>();
   private Instant intervalStart = Instant.EPOCH;
 
-  RefusedUserLog(InstantSource clock) {
+  public RefusedUserLog(InstantSource clock) {
     this.clock = clock;
   }
 
   /** Logs a message unless it is over the limit. The log's formatter escapes control characters. */
-  void log(String message) {
+  public void log(String message) {
     if (tryAdd(message)) {
       LOG.log(Level.WARNING, message);
     }

@@ -117,6 +117,11 @@ public final class SecretService implements Authenticator, AutoCloseable {
     return users;
   }
 
+  /** Creates the service for the users of an identity provider. */
+  public ProviderUsers providerUsers(SignUpRules rules) {
+    return new ProviderUsers(users, store.users(), rules, clock);
+  }
+
   /** Sets whether members see only the links that they can change. */
   public void showMembersOnlyOwnLinks(boolean isOn) {
     userCredentials.showMembersOnlyOwnLinks(isOn);

@@ -144,6 +144,10 @@ public final class UserService {
           if (!isValid(next.invitation, hash)) {
             throw new UserException(Reason.INVALID_INVITATION);
           }
+          if (!next.passwordHash.isEmpty()) {
+            // Anyone who knew the old password could have connected their own identity.
+            next.identity = next.identity.filter(ExternalIdentity::isProxy);
+          }
           next.passwordHash = passwordHash;
           signOut(next);
           next.keys.clear();

@@ -8,6 +8,7 @@ import gotourl.link.Shortener;
 import gotourl.link.TrashCleanup;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
+import gotourl.outbound.oidc.OidcOptions;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.maintenance.Retention;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param cleanUp when links are moved to the trash and permanently deleted
  * @param blockList the file of blocked hosts
  * @param userScopes the file with the scopes of users who are authenticated by a proxy
+ * @param oidc the OpenID Connect provider, if there is one
  * @param monitoring the monitoring and logging settings
  * @param follow whether a backup or import keeps following its source
  * @param backupDirectory the directory for backups started through the API, or {@code null}
@@ -58,6 +60,7 @@ public record Configuration(
     Optional<OutboundSettings> outbound,
     TrashCleanup.Options cleanUp,
     Optional<Path> userScopes,
+    Optional<OidcOptions> oidc,
     ClickSettings clicks,
     MonitoringSettings monitoring,
     boolean follow,
@@ -158,6 +161,7 @@ public record Configuration(
             Duration.ofDays(values.read(Setting.BIN_DAYS, SettingParsers::days)),
             Duration.ofDays(values.read(Setting.EXPIRED_DAYS, SettingParsers::days))),
         values.read(Setting.USER_SCOPES, SettingParsers::optionalPath),
+        OidcSettings.of(values),
         ClickSettings.of(values),
         MonitoringSettings.of(values),
         values.read(Setting.FOLLOW, SettingParsers::trueOrFalse),

@@ -183,6 +183,50 @@ public enum Setting {
           + "read, write, admin or none. @GROUP matches a group, and * matches everyone else. "
           + "By default all users can create, read and write. Reloaded like -blocklist",
       SERVE),
+  OIDC_ISSUER(
+      "URL",
+      "",
+      "issuer URL of the OpenID Connect provider that users sign in with. Requires a client ID and a client secret",
+      SERVE),
+  OIDC_CLIENT_ID("ID", "", "client ID of this server at the provider", SERVE),
+  OIDC_CLIENT_SECRET(
+      "SECRET",
+      "",
+      "client secret of this server at the provider. Not accepted on the command line. Set "
+          + "GOTO_OIDC_CLIENT_SECRET_FILE or GOTO_OIDC_CLIENT_SECRET, or use the -config file",
+      SERVE),
+  OIDC_SCOPES(
+      "LIST", "openid,profile,email", "comma-separated scopes to request from the provider", SERVE),
+  OIDC_GROUPS_CLAIM(
+      "NAME",
+      "groups",
+      "claim that lists a user's groups, or none to assign groups in Goto",
+      SERVE),
+  OIDC_LABEL("TEXT", "SSO", "name of the provider on the sign-in button", SERVE),
+  OIDC_ALLOWED_DOMAINS(
+      "LIST",
+      "",
+      "comma-separated email domains. Only users with a verified address in one of them can "
+          + "sign in through the provider, and they need no invitation. Can be repeated",
+      SERVE),
+  OIDC_ALLOWED_GROUPS(
+      "LIST",
+      "",
+      "comma-separated groups. Only their members can sign in through the provider, and they "
+          + "need no invitation. Can be repeated",
+      SERVE),
+  OIDC_ROLES(
+      "LIST",
+      "",
+      "comma-separated GROUP=ROLE pairs, such as it=admin,staff=member, which set the role "
+          + "at each sign-in. Without allowed domains or groups, exactly the members of these "
+          + "groups can sign in. Can be repeated",
+      SERVE),
+  OIDC_DEFAULT_ROLE(
+      "ROLE",
+      "member",
+      "role of users in the allowed domains or groups who get none from -oidc-roles",
+      SERVE),
   UNKNOWN_LIMIT(
       "RATE",
       "60/m",
@@ -499,6 +543,7 @@ public enum Setting {
   public boolean isList() {
     return switch (this) {
       case HTTP, HTTPS, HTTPS_REDIRECT, TRUST_PROXY, SCHEMES, CLICK_EXCLUDE, OUTBOUND_ALLOW -> true;
+      case OIDC_ALLOWED_DOMAINS, OIDC_ALLOWED_GROUPS, OIDC_ROLES -> true;
       default -> false;
     };
   }
@@ -508,7 +553,10 @@ public enum Setting {
    * line.
    */
   public boolean isSecret() {
-    return this == ADMIN_SECRET || this == SECRET || this == IMPORT_KEY;
+    return this == ADMIN_SECRET
+        || this == SECRET
+        || this == IMPORT_KEY
+        || this == OIDC_CLIENT_SECRET;
   }
 
   /** Returns whether the value is or may contain a secret, so that it is never shown. */
@@ -534,6 +582,9 @@ public enum Setting {
       case HISTORY_DAYS, HISTORY_VERSIONS, BIN_DAYS, EXPIRED_DAYS -> Group.LINKS;
       case ADD, ADMIN_SECRET, USER_SCOPES, UNKNOWN_LIMIT -> Group.ACCESS;
       case TRUST_USER_HEADER, TRUST_GROUPS_HEADER, TRUST_GROUPS_SEPARATOR -> Group.ACCESS;
+      case OIDC_ISSUER, OIDC_CLIENT_ID, OIDC_CLIENT_SECRET, OIDC_SCOPES, OIDC_LABEL -> Group.ACCESS;
+      case OIDC_GROUPS_CLAIM, OIDC_ALLOWED_DOMAINS, OIDC_ALLOWED_GROUPS -> Group.ACCESS;
+      case OIDC_ROLES, OIDC_DEFAULT_ROLE -> Group.ACCESS;
       case GEOIP, GEOIP_CITIES, COUNTRY_HEADER, CLICKS, CLICK_EXCLUDE, CLICK_DAYS -> Group.CLICKS;
       case OUTBOUND, OUTBOUND_ALLOW, FETCH_TITLES, CHECK_LINKS, GEOIP_URL -> Group.OUTBOUND;
       case FILE, SYNC, SAVE_QUEUE, ACCEPT_LOSS, BACKUP_DIR -> Group.STORAGE;

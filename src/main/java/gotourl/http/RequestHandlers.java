@@ -9,6 +9,7 @@ import gotourl.http.handler.ClientRateLimiter;
 import gotourl.http.handler.Dashboard;
 import gotourl.http.handler.HealthProbes;
 import gotourl.http.handler.MissingLinkPage;
+import gotourl.http.handler.OidcPages;
 import gotourl.http.handler.OpenSearch;
 import gotourl.http.handler.PasswordAttemptLimiter;
 import gotourl.http.handler.PasswordChallenge;
@@ -28,6 +29,7 @@ import gotourl.link.ShortUrls;
 import gotourl.link.Shortener;
 import gotourl.link.redirect.RobotsTxt;
 import gotourl.metrics.Histogram;
+import gotourl.outbound.oidc.SingleSignOn;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +81,7 @@ record RequestHandlers(Router router, HealthProbes probes, Histogram addNanos) {
                 store, services.redirector(), options.base().path(), options.previewRobots()),
             System::nanoTime);
     SignedInUsers users = new SignedInUsers(api, options.base());
+    SingleSignOn signOn = api == null ? null : api.singleSignOn();
     Router router =
         new Router(
             site,
@@ -89,7 +92,10 @@ record RequestHandlers(Router router, HealthProbes probes, Histogram addNanos) {
             robots,
             probes,
             api == null ? null : new ApiHandler(api, options.base()),
-            api == null ? null : new Dashboard(site),
+            api == null ? null : new Dashboard(site, signOn == null ? "" : signOn.label()),
+            api == null || signOn == null
+                ? null
+                : new OidcPages(signOn, api.userSessions(), options.base(), site),
             challenges,
             options.isRedirectOnly());
     return new RequestHandlers(router, probes, addNanos);

@@ -14,6 +14,7 @@ import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 
 /** One HTTP/1.1 request and its response, on a socket that the caller connects and closes. */
@@ -34,18 +35,25 @@ final class Http1Exchange {
     this.response = response;
   }
 
-  /** Sends a GET request and waits for the response headers. */
-  static Http1Exchange get(Socket socket, RequestUrl url, Map<String, String> headers)
+  /** Sends a request and waits for the response headers. */
+  static Http1Exchange send(
+      Socket socket, String method, RequestUrl url, Map<String, String> headers, byte[] body)
       throws IOException {
-    ClassicHttpRequest request = new BasicClassicHttpRequest("GET", null, null, url.pathAndQuery());
+    ClassicHttpRequest request =
+        new BasicClassicHttpRequest(method, null, null, url.pathAndQuery());
     request.addHeader("Host", url.authority());
     headers.forEach(request::addHeader);
     request.addHeader("Accept-Encoding", "gzip");
     request.addHeader("Connection", "close");
+    if (!method.equals("GET")) {
+      request.addHeader("Content-Length", body.length);
+      request.setEntity(new ByteArrayEntity(body, null));
+    }
     DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(LIMITS);
     connection.bind(socket);
     try {
       connection.sendRequestHeader(request);
+      connection.sendRequestEntity(request);
       connection.flush();
       for (int i = 0; i <= MAX_INTERIM_RESPONSES; i++) {
         ClassicHttpResponse response = connection.receiveResponseHeader();

@@ -27,8 +27,9 @@ import javax.net.ssl.SSLContext;
 /**
  * Sends HTTP requests to URLs that users have chosen. It is thread-safe, and its requests block.
  *
- * <p>Every request uses a new connection, and sends no cookies or credentials. The JDK's client is
- * not used because it resolves names itself, so the address that it connects to cannot be checked.
+ * <p>Every request uses a new connection, and sends only the headers that it is given. The JDK's
+ * client is not used because it resolves names itself, so the address that it connects to cannot be
+ * checked.
  */
 public final class OutboundClient implements AutoCloseable {
 
@@ -62,11 +63,35 @@ public final class OutboundClient implements AutoCloseable {
     deadlines.setRemoveOnCancelPolicy(true);
   }
 
-  /** Sends a request and follows its redirects. The caller must close the response. */
+  /** Sends a GET request and follows its redirects. The caller must close the response. */
   public OutboundResponse get(OutboundRequest request) throws OutboundException {
+    return run(request, call -> follow(request, call));
+  }
+
+  /**
+   * Sends a request with any method. Redirects are returned rather than followed, so the headers
+   * and the body may contain secrets. The caller must close the response.
+   *
+   * @param body must be empty for a GET request. Its type belongs in the request's headers.
+   */
+  public OutboundResponse send(String method, OutboundRequest request, byte[] body)
+      throws OutboundException {
+    RequestUrl url = request.url();
+    return run(
+        request,
+        call ->
+            new OutboundResponse(
+                url, exchange(method, url, request, body, call), call, request.maxBytes()));
+  }
+
+  private interface Sender {
+    OutboundResponse send(OutboundCall call) throws IOException;
+  }
+
+  private OutboundResponse run(OutboundRequest request, Sender sender) throws OutboundException {
     OutboundCall call = begin(request.timeout());
     try {
-      OutboundResponse response = follow(request, call);
+      OutboundResponse response = sender.send(call);
       answered.increment();
       return response;
     } catch (IOException e) {
@@ -98,14 +123,9 @@ public final class OutboundClient implements AutoCloseable {
   }
 
   private OutboundResponse follow(OutboundRequest request, OutboundCall call) throws IOException {
-    Map<String, String> headers = new HashMap<>(request.headers());
-    headers.put("User-Agent", userAgent);
     RequestUrl url = request.url();
     for (int redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-      if (!request.permits().test(url)) {
-        throw new OutboundException(Kind.REFUSED, "requests to " + url + " are not allowed");
-      }
-      Http1Exchange exchange = Http1Exchange.get(connector.connect(url, call), url, headers);
+      Http1Exchange exchange = exchange("GET", url, request, new byte[0], call);
       Optional<String> location = exchange.header("Location");
       if (location.isEmpty() || !REDIRECT_STATUSES.contains(exchange.status())) {
         return new OutboundResponse(url, exchange, call, request.maxBytes());
@@ -113,6 +133,17 @@ public final class OutboundClient implements AutoCloseable {
       url = redirect(url, location.get());
     }
     throw new OutboundException(Kind.REDIRECTS, "there are too many redirects");
+  }
+
+  private Http1Exchange exchange(
+      String method, RequestUrl url, OutboundRequest request, byte[] body, OutboundCall call)
+      throws IOException {
+    if (!request.permits().test(url)) {
+      throw new OutboundException(Kind.REFUSED, "requests to " + url + " are not allowed");
+    }
+    Map<String, String> headers = new HashMap<>(request.headers());
+    headers.put("User-Agent", userAgent);
+    return Http1Exchange.send(connector.connect(url, call), method, url, headers, body);
   }
 
   private static RequestUrl redirect(RequestUrl from, String location) throws OutboundException {

@@ -1,5 +1,6 @@
 /**
- * The HTTP client for requests to other sites, which exists only with {@code -outbound}.
+ * The HTTP client for requests to other sites, which exists only with {@code -outbound} or {@code
+ * -oidc-issuer}.
  *
  * <p>{@link gotourl.outbound.OutboundClient} enforces the {@link gotourl.outbound.AddressPolicy}
  * and the limits of each request. {@link gotourl.outbound.SiteClient} adds the rules for the sites

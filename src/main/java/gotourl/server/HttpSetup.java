@@ -18,6 +18,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.Shortener;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.url.UrlPolicy;
+import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.store.embedded.OpenException;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
@@ -45,6 +46,7 @@ final class HttpSetup {
       Configuration configuration,
       Links links,
       SecretService secrets,
+      @Nullable SingleSignOn signOn,
       Jobs jobs,
       Supplier<ServerReport> reporter,
       @Nullable AccessLog accessLog,
@@ -59,7 +61,7 @@ final class HttpSetup {
           links.redirects,
           configuration.isRedirectOnly()
               ? null
-              : api(configuration, links, secrets, jobs, reporter),
+              : api(configuration, links, secrets, signOn, jobs, reporter),
           configuration.loops(),
           accessLog,
           rings,
@@ -73,6 +75,7 @@ final class HttpSetup {
       Configuration configuration,
       Links links,
       SecretService secrets,
+      @Nullable SingleSignOn signOn,
       Jobs jobs,
       Supplier<ServerReport> reporter) {
     LinkStore store = links.engine.links();
@@ -100,6 +103,7 @@ final class HttpSetup {
             configuration.hasGeoIp() || !configuration.http().proxies().countryHeader().isEmpty(),
             links.outbound.icons(),
             links.outbound.brokenLinks().isEnabled()),
+        signOn,
         configuration.base());
   }
 

@@ -17,6 +17,7 @@ import gotourl.link.UnreachableException;
 import gotourl.link.redirect.Redirector;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
+import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.transfer.Jobs;
 import java.net.InetSocketAddress;
@@ -47,6 +48,7 @@ public final class ServerAssembly implements AutoCloseable {
   private final Certificates certificates;
   private final @Nullable BlockList blockList;
   private final UserScopesFile userScopes;
+  private final @Nullable SingleSignOn signOn;
   private final @Nullable AccessLog accessLog;
   private final @Nullable InetSocketAddress adminAddress;
   private final CleanupScheduler cleanupScheduler;
@@ -64,6 +66,7 @@ public final class ServerAssembly implements AutoCloseable {
       Certificates certificates,
       @Nullable BlockList blockList,
       UserScopesFile userScopes,
+      @Nullable SingleSignOn signOn,
       @Nullable AccessLog accessLog,
       @Nullable InetSocketAddress adminAddress,
       CleanupScheduler cleanupScheduler,
@@ -79,6 +82,7 @@ public final class ServerAssembly implements AutoCloseable {
     this.certificates = certificates;
     this.blockList = blockList;
     this.userScopes = userScopes;
+    this.signOn = signOn;
     this.accessLog = accessLog;
     this.adminAddress = adminAddress;
     this.cleanupScheduler = cleanupScheduler;
@@ -99,6 +103,7 @@ public final class ServerAssembly implements AutoCloseable {
       SecretService secrets = engine.secrets();
       engine.start(configuration, secrets, terminal);
       UserScopesFile userScopes = UserScopesFile.open(configuration, secrets.remoteUsers());
+      SingleSignOn signOn = OidcSetup.of(configuration, secrets);
       Passwords passwords = new Passwords(new SecureRandom());
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       LinkStore links = engine.links();
@@ -124,6 +129,7 @@ public final class ServerAssembly implements AutoCloseable {
                 configuration,
                 new HttpSetup.Links(engine, clicks, shortener, policy, redirectServices, outbound),
                 secrets,
+                signOn,
                 jobs,
                 reporter,
                 accessLog,
@@ -154,6 +160,7 @@ public final class ServerAssembly implements AutoCloseable {
               certificates,
               blockList == null ? null : blockList.watch(),
               userScopes.watch(),
+              signOn,
               accessLog,
               admin,
               cleanupScheduler,
@@ -237,6 +244,7 @@ public final class ServerAssembly implements AutoCloseable {
         accessLog;
         blockList;
         userScopes;
+        signOn;
         outbound;
         http;
         certificates;

@@ -10,6 +10,7 @@ import { toast } from '../toasts.js';
 import { addButton, card } from './cards.js';
 import { createdApiKey } from './created-api-key.js';
 import { Form } from './form.js';
+import { identityCard } from './identity.js';
 import { askForPersonalKey } from './new-api-key.js';
 import { personalKeys } from './personal-keys.js';
 import { loadSessions } from './sessions.js';
@@ -69,6 +70,7 @@ function cards(/** @type {Account} */ account) {
   const texts = t.settings.account;
   const change = html`<button type="button" class="quiet" @click=${() => changePassword(account)}>${texts.changePassword}</button>`;
   return html`${card({ id: 'own-password', title: t.session.password, about: texts.passwordAbout(account.email), action: change })}
+    ${identityCard(account)}
     ${card(
       { id: 'own-keys', title: texts.keys, about: texts.keysAbout, action: addButton(t.settings.apiKeys.new, createKey) },
       personalKeys(account.keys, 'account', () => ownAccount.load()),

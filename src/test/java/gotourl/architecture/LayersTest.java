@@ -180,6 +180,7 @@ class LayersTest {
                   "WebUrl")),
           entry("outbound.check", Set.of("LinkCheckFiles", "LinkChecker")),
           entry("outbound.geoip", Set.of("GeoIpSource", "GeoIpUpdater")),
+          entry("outbound.oidc", Set.of("OidcOptions", "SignInFlow", "SingleSignOn")),
           entry("outbound.page", Set.of("IconService", "TitleFetcher")),
           entry("store.cassandra.access", Set.of("SharedAccess", "SharedChallenges")),
           entry("store.cassandra.click", Set.of("SharedClicks", "SharedSalts")),
@@ -281,6 +282,8 @@ class LayersTest {
     stays("org.shredzone..", "gotourl.acme..");
     stays("org.apache.hc..", "gotourl.outbound");
     stays("org.bouncycastle.crypto..", "gotourl.access");
+    stays("com.nimbusds..", "gotourl.outbound.oidc");
+    stays("net.minidev..", "gotourl.outbound.oidc");
     stays("org.jsoup..", "gotourl.outbound.page");
     noClasses()
         .that()

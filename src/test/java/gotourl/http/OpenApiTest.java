@@ -167,6 +167,7 @@ class OpenApiTest {
     useSessions(all, reader, stranger);
     useUsers(file);
     useAccount(file);
+    useIdentity(file);
     useTags(all, reader, writer, stranger);
     useJobs(all, reader, writer, stranger);
     useCluster(file);
@@ -676,6 +677,25 @@ class OpenApiTest {
     }
   }
 
+  private static void useIdentity(ApiDescription file) throws IOException {
+    try (TestAccounts accounts = new TestAccounts(file);
+        MockProvider provider = new MockProvider()) {
+      String path = "account/identity";
+      String body = "{'password': '%s'}".formatted(PASSWORD);
+      accounts.join(ADA, "editor");
+      Caller ada = accounts.withSession(accounts.staySignedIn(ADA));
+      ada.post(path, body);
+      accounts.restart(TestServer.BASE, provider, MockProvider.INVITED_ONLY);
+      provider.failAt(MockProvider.DISCOVERY, 503);
+      ada.post(path, body);
+      provider.recover();
+      accounts.advance(Duration.ofMinutes(1));
+      accounts.admin().post(path, body);
+      failAndSucceed(accounts, ada, "POST", path, body);
+      TestAccounts.countUntilLimited(_ -> ada.post(path, "{'password': 'wrong'}"));
+    }
+  }
+
   private static void useAccount(ApiDescription file) throws IOException {
     try (TestAccounts accounts = new TestAccounts(file)) {
       Caller ada = accounts.join(ADA, "editor");
@@ -755,6 +775,7 @@ class OpenApiTest {
     assertThat(closed)
         .containsExactly(
             "DomainChange",
+            "IdentityRequest",
             "LinkChange",
             "LinkRow",
             "NewDomain",

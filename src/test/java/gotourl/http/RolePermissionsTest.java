@@ -40,6 +40,7 @@ class RolePermissionsTest {
       GET /export                                        | viewer editor admin
       GET /account                                       | viewer editor admin
       POST /account/password                             | viewer editor admin
+      POST /account/identity                             | viewer editor admin
       POST /account/keys                                 | viewer editor admin
       DELETE /account/keys/{id}                          | viewer editor admin
       GET /session                                       | viewer editor admin

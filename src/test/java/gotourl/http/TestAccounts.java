@@ -7,10 +7,12 @@ import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.Scope;
 import gotourl.access.SecretService;
+import gotourl.access.SignUpRules;
 import gotourl.access.UserStore;
 import gotourl.http.ApiClient.Reply;
 import gotourl.http.TestServer.Setup;
 import gotourl.http.handler.AddMode;
+import gotourl.link.url.BaseUrl;
 import gotourl.support.MemoryCredentials;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -140,6 +142,17 @@ final class TestAccounts implements AutoCloseable {
   void restart() {
     server.close();
     server = new TestServer(SETUP, store, () -> now);
+  }
+
+  /** Replaces the server with one that has the same users, and signs them in with a provider. */
+  void restart(BaseUrl base, MockProvider provider, SignUpRules rules) {
+    server.close();
+    server =
+        new TestServer(
+            SETUP.listening(new TestServer.Listening(null, null, 0, base)),
+            store,
+            () -> now,
+            secrets -> provider.signOn(base, rules, secrets, () -> now));
   }
 
   void refuseWith(UserStore.@Nullable Failure failure) {

@@ -86,6 +86,7 @@ public final class TestRouter {
         null,
         null,
         null,
+        null,
         false);
   }
 }

@@ -30,6 +30,7 @@ import gotourl.link.redirect.Explainer;
 import gotourl.link.redirect.Redirector;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
+import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.support.FakeOutbound;
 import gotourl.support.MemoryClicks;
 import gotourl.support.MemoryCredentials;
@@ -262,7 +263,15 @@ public final class TestServer implements AutoCloseable {
 
   /** Starts a server that authenticates the API keys and users in a store, as a real one does. */
   TestServer(Setup setup, MemoryCredentials kept, InstantSource clock) {
-    this(setup, kept, clock, made -> made, Optional.empty(), HttpServer.Acme.NONE);
+    this(setup, kept, clock, _ -> null);
+  }
+
+  TestServer(
+      Setup setup,
+      MemoryCredentials kept,
+      InstantSource clock,
+      Function<SecretService, @Nullable SingleSignOn> signOn) {
+    this(setup, kept, clock, signOn, made -> made, Optional.empty(), HttpServer.Acme.NONE);
   }
 
   private TestServer(
@@ -270,13 +279,21 @@ public final class TestServer implements AutoCloseable {
       @Nullable Authenticator credentials,
       Optional<BackupResource.BackupTarget> backup,
       HttpServer.Acme acme) {
-    this(setup, new MemoryCredentials(), InstantSource.system(), _ -> credentials, backup, acme);
+    this(
+        setup,
+        new MemoryCredentials(),
+        InstantSource.system(),
+        _ -> null,
+        _ -> credentials,
+        backup,
+        acme);
   }
 
   private TestServer(
       Setup setup,
       MemoryCredentials kept,
       InstantSource clock,
+      Function<SecretService, @Nullable SingleSignOn> signOn,
       Function<SecretService, @Nullable Authenticator> authenticator,
       Optional<BackupResource.BackupTarget> backup,
       HttpServer.Acme acme) {
@@ -312,6 +329,7 @@ public final class TestServer implements AutoCloseable {
                     backup,
                     () -> REPORT,
                     new Features(true, false, outbound, false),
+                    signOn.apply(made),
                     BASE),
             setup.limits(),
             2,

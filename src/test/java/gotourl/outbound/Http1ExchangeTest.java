@@ -31,7 +31,7 @@ class Http1ExchangeTest {
       site.getOutputStream().write((head + "\r\n\r\n").getBytes(US_ASCII));
       site.shutdownOutput();
       RequestUrl url = RequestUrl.parse("http://site.test/").orElseThrow();
-      assertThatThrownBy(() -> Http1Exchange.get(client, url, Map.of()))
+      assertThatThrownBy(() -> Http1Exchange.send(client, "GET", url, Map.of(), new byte[0]))
           .isInstanceOf(IOException.class);
     }
   }

@@ -51,6 +51,31 @@ class OutboundClientTest {
   }
 
   @Test
+  void postsABodyWithHeadersAndDoesNotFollowARedirect() throws IOException {
+    site.on(
+        "/hook",
+        exchange -> {
+          String sent =
+              exchange.getRequestMethod()
+                  + " "
+                  + new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+          respond(307, sent.getBytes(UTF_8), "Location", "/other").handle(exchange);
+        });
+    RequestUrl url = RequestUrl.parse(site.url("/hook")).orElseThrow();
+    var request =
+        new OutboundRequest(url, Map.of("Authorization", "Bearer x"), LONG, MAX_BYTES, _ -> true);
+
+    try (OutboundResponse response = client.send("POST", request, "grüße".getBytes(UTF_8));
+        InputStream body = response.body()) {
+      assertThat(response.status()).isEqualTo(307);
+      assertThat(new String(body.readAllBytes(), UTF_8)).isEqualTo("POST grüße");
+    }
+    assertThat(site.requests().getFirst().headers().getFirst("Authorization"))
+        .isEqualTo("Bearer x");
+    assertThat(site.takeTargets()).containsExactly("/hook");
+  }
+
+  @Test
   void followsRedirectsWithoutCookiesOrCredentials() throws IOException {
     site.on("/a", status(302, "Location", "b?x=1#f", "Set-Cookie", "id=1"));
     String utf8 = new String("/ü".getBytes(UTF_8), ISO_8859_1);

@@ -117,6 +117,20 @@ final class AccessRoutes {
             Problem.NOT_SAVED,
             Problem.OUTCOME_UNKNOWN)
         .handler((api, call) -> api.account.changePassword(call, call.credential()));
+    accountRoute(
+            "POST",
+            "/account/identity",
+            "connectIdentity",
+            "Connect your account to single sign-on")
+        .body(Content.json("IdentityRequest"))
+        .returns(200, "IdentityRedirect", SET_COOKIE)
+        .problems(
+            Problem.REFUSED,
+            Problem.NO_PROVIDER,
+            Problem.TOO_MANY_ATTEMPTS,
+            Problem.BUSY,
+            Problem.PROVIDER_UNAVAILABLE)
+        .handler((api, call) -> api.identity.connect(call, call.credential()));
     accountRoute("POST", "/account/keys", "createPersonalKey", "Create a personal API key")
         .body(Content.json("NewPersonalKey"))
         .returns(201, "PersonalKey")

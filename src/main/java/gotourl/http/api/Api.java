@@ -20,6 +20,7 @@ import gotourl.http.api.openapi.OpenApi;
 import gotourl.http.api.openapi.Operation;
 import gotourl.http.api.route.RouteTable.Match;
 import gotourl.http.api.user.AccountResource;
+import gotourl.http.api.user.IdentityResource;
 import gotourl.http.api.user.UserProblems;
 import gotourl.http.api.user.UsersResource;
 import gotourl.link.IdempotentCreation;
@@ -32,6 +33,7 @@ import gotourl.link.click.LinkClicks;
 import gotourl.link.document.Shares;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.url.BaseUrl;
+import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
 import java.io.IOException;
@@ -84,6 +86,7 @@ public final class Api {
   final SecretsResource secrets;
   final UsersResource users;
   final AccountResource account;
+  final IdentityResource identity;
   final DomainsResource domains;
   final TagsResource tags;
   final HostResource hosts;
@@ -115,6 +118,7 @@ public final class Api {
       Optional<BackupResource.BackupTarget> backup,
       Supplier<ServerReport> server,
       Features features,
+      @Nullable SingleSignOn signOn,
       BaseUrl base) {
     ShortUrls urls = new ShortUrls(base, links.domains());
     LinkClicks totals = new LinkClicks(links, clicks);
@@ -127,6 +131,7 @@ public final class Api {
     this.bearer = new BearerAuthentication(credentials, sessions, secrets.remoteUsers());
     this.users = new UsersResource(secrets.users(), base);
     this.account = new AccountResource(secrets.users(), sessions);
+    this.identity = new IdentityResource(account, signOn, base);
     this.session =
         new SessionResource(
             credentials,
@@ -169,6 +174,15 @@ public final class Api {
   /** Returns the authorization for creating links outside the API, such as with the web form. */
   public CreationAuthorization creationAuthorization() {
     return creationAuthorization;
+  }
+
+  /** Returns the OpenID Connect sign-in, or {@code null} if it is not configured. */
+  public @Nullable SingleSignOn singleSignOn() {
+    return identity.signOn();
+  }
+
+  public UserSessions userSessions() {
+    return account.sessions();
   }
 
   /** Returns the links within a credential's tag limits. The caller checks scopes and domains. */

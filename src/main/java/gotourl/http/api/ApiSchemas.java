@@ -9,6 +9,7 @@ import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
+import gotourl.http.api.user.IdentityResource;
 import gotourl.http.api.user.UserJson;
 import gotourl.link.LinkStore;
 import gotourl.link.TagName;
@@ -150,6 +151,8 @@ final class ApiSchemas {
         SessionResource.BASE_URL,
         SessionResource.USER);
     schemas.put("SignIn", SessionResource.SIGN_IN_SCHEMA);
+    schemas.put("IdentityRequest", IdentityResource.REQUEST_SCHEMA);
+    schemas.put("IdentityRedirect", IdentityResource.RESPONSE_SCHEMA);
     schemas.put("SessionList", SessionsResource.SCHEMA);
     schemas.put("SignInLink", SignInLinkResource.SCHEMA);
   }

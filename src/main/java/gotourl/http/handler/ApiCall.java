@@ -4,6 +4,7 @@ import gotourl.access.RemoteUser;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.PasswordAttempts;
+import gotourl.http.message.Header;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;
 import java.util.List;
@@ -66,6 +67,12 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
   @Override
   public Optional<ApiResponse.Field> sessionCookie(String token) {
     return cookies.field(request, token);
+  }
+
+  @Override
+  public Optional<ApiResponse.Field> flowCookie(String value) {
+    Header cookie = cookies.flowCookie(request, value);
+    return Optional.of(new ApiResponse.Field(cookie.name(), cookie.value()));
   }
 
   @Override

@@ -68,11 +68,14 @@ public final class Dashboard {
   private static final Pattern SHARED_URL = Pattern.compile("https?://\\S+");
 
   private final Site site;
+  private final String providerLabel;
 
   /** The files by path, loaded on the first request. Guarded by this. */
   private @Nullable CompletableFuture<Assets> assets;
 
-  public Dashboard(Site site) {
+  /** Creates the dashboard. {@code providerLabel} is empty without OpenID Connect. */
+  public Dashboard(Site site, String providerLabel) {
+    this.providerLabel = providerLabel;
     this.site = site;
   }
 
@@ -180,6 +183,7 @@ public final class Dashboard {
         .replace("<!-- modules -->", modules)
         .replace("{{web}}", root)
         .replace("{{base}}", site.basePath().text())
+        .replace("{{provider}}", Html.escape(providerLabel))
         .replace("{{logo}}", site.logoUrl())
         .replace("{{site}}", Html.escape(site.name()))
         .getBytes(UTF_8);

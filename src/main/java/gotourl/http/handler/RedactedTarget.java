@@ -10,7 +10,8 @@ import java.util.function.Predicate;
 /**
  * Removes possible secrets from a request target before it is logged. Users sometimes put an API
  * key into the query string of {@code /add} or of an API request, so the names and values of
- * unknown parameters in those requests are not logged.
+ * unknown parameters in those requests are not logged. Neither is the query of a single sign-on,
+ * which has the authorization code.
  */
 public final class RedactedTarget {
 
@@ -19,6 +20,9 @@ public final class RedactedTarget {
   public static String of(Request request) {
     if (ApiTarget.isApiRequest(request)) {
       return knownOnly(request, Api::knowsParameter);
+    }
+    if (request.rawPath().contains(OidcPages.PREFIX)) {
+      return knownOnly(request, _ -> false);
     }
     return AddPage.PATH.equals(request.path())
         ? knownOnly(request, Form.URL::equals)

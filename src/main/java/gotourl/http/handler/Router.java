@@ -36,13 +36,14 @@ public final class Router extends RequestHandler {
   private final HealthProbes probes;
   private final @Nullable ApiHandler api;
   private final @Nullable Dashboard dashboard;
+  private final @Nullable OidcPages oidc;
   private final @Nullable AcmeChallengeHandler challenges;
   private final Assets assets;
   private final boolean isRedirectOnly;
 
   /**
    * Creates a router. {@code api} and {@code dashboard} are {@code null} if the API is off, and
-   * {@code challenges} is {@code null} if ACME is off.
+   * {@code oidc} and {@code challenges} are {@code null} if OpenID Connect or ACME is off.
    */
   public Router(
       Site site,
@@ -54,6 +55,7 @@ public final class Router extends RequestHandler {
       HealthProbes probes,
       @Nullable ApiHandler api,
       @Nullable Dashboard dashboard,
+      @Nullable OidcPages oidc,
       @Nullable AcmeChallengeHandler challenges,
       boolean isRedirectOnly) {
     this.basePath = site.basePath();
@@ -73,6 +75,7 @@ public final class Router extends RequestHandler {
     this.probes = probes;
     this.api = api;
     this.dashboard = dashboard;
+    this.oidc = oidc;
     this.challenges = challenges;
     this.isRedirectOnly = isRedirectOnly;
   }
@@ -201,6 +204,9 @@ public final class Router extends RequestHandler {
     }
     if (dashboard != null && Dashboard.has(path)) {
       return dashboard.answer(request, path);
+    }
+    if (oidc != null && OidcPages.has(path)) {
+      return oidc.answer(request, path);
     }
     return switch (path) {
       case "" ->

@@ -12,6 +12,7 @@ import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.message.Status;
 import gotourl.link.url.BaseUrl;
+import gotourl.outbound.oidc.SignInFlow;
 import gotourl.visitor.UserAgent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
@@ -47,6 +48,9 @@ final class SessionCookies {
    * sets this cookie when it sends the form that asks for an API key.
    */
   private static final String TRIAL = "-trial";
+
+  /** The name suffix of the cookie that holds a {@link SignInFlow}. */
+  private static final String FLOW = "-oidc";
 
   private static final String EXPIRED = "; Max-Age=0";
 
@@ -122,6 +126,26 @@ final class SessionCookies {
     return Optional.of(new ApiResponse.Field(cookie.name(), cookie.value()));
   }
 
+  /** Returns the header for a session that single sign-on has started, and ends the current one. */
+  Header adopt(Request request, String token) {
+    sessions.end(cookie(request));
+    return setCookie(request, name(request), token, age(token));
+  }
+
+  /** Returns the value of the single sign-on cookie, or an empty string. */
+  String flow(Request request) {
+    return cookie(request, name(request) + FLOW);
+  }
+
+  /**
+   * Returns the header that sets the single sign-on cookie, or clears it if the value is empty. It
+   * is {@code Lax}, because the browser must send it when it comes back from the provider.
+   */
+  Header flowCookie(Request request, String value) {
+    String age = value.isEmpty() ? EXPIRED : "; Max-Age=" + SignInFlow.LIFE.toSeconds();
+    return setCookie(request, name(request) + FLOW, value, age, "Lax");
+  }
+
   private static String age(String token) {
     if (token.isEmpty()) {
       return EXPIRED;
@@ -156,11 +180,16 @@ final class SessionCookies {
    * the session may expire earlier.
    */
   private Header setCookie(Request request, String name, String value, String age) {
+    return setCookie(request, name, value, age, "Strict");
+  }
+
+  private Header setCookie(
+      Request request, String name, String value, String age, String sameSite) {
     String path = base.path().isEmpty() ? "/" : base.path().text();
     return new Header(
         "Set-Cookie",
         name
-            + ("=" + value + "; Path=" + path + "; HttpOnly; SameSite=Strict")
+            + ("=" + value + "; Path=" + path + "; HttpOnly; SameSite=" + sameSite)
             + (request.client().secure() ? "; Secure" : "")
             + age);
   }

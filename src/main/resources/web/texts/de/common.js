@@ -34,6 +34,21 @@ export const common = {
   },
   sections: { links: 'Links', statistics: 'Statistik', moving: 'Import & Export', settings: 'Einstellungen' },
   shortcuts: { title: 'Tastenkürzel', help: 'Tastenkürzel anzeigen' },
+  singleSignOn: {
+    signIn: (provider) => `Mit ${provider} anmelden`,
+    errors: {
+      expired: 'Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Versuchen Sie es noch einmal.',
+      denied: 'Die Anmeldung wurde abgebrochen oder vom Identitätsanbieter abgelehnt.',
+      unavailable: 'Der Identitätsanbieter ist nicht erreichbar. Versuchen Sie es später noch einmal.',
+      invalid: 'Die Antwort des Identitätsanbieters ist ungültig. Ihr Administrator findet die Einzelheiten im Serverprotokoll.',
+      'not-allowed': 'Sie haben keinen Zugriff auf diesen Server. Wenden Sie sich an Ihren Administrator.',
+      'email-taken':
+        'Es gibt bereits ein Konto mit Ihrer E-Mail-Adresse. Melden Sie sich mit dessen Passwort an und verknüpfen Sie es in den Einstellungen, oder bitten Sie Ihren Administrator um eine neue Einladung.',
+      'identity-taken': 'Dieses Single-Sign-on-Konto ist bereits mit einem anderen Benutzer verknüpft.',
+      disabled: 'Ihr Konto ist deaktiviert. Wenden Sie sich an Ihren Administrator.',
+      busy: 'Der Server kann Sie gerade nicht anmelden. Versuchen Sie es in einer Minute noch einmal.',
+    },
+  },
   session: {
     account: 'Konto',
     manage: 'Konto und Sitzungen',

@@ -58,6 +58,16 @@ export const settings = {
       keys: 'Persönliche API-Schlüssel',
       keysAbout: 'Programme mit diesen Schlüsseln handeln in Ihrem Namen und haben nie mehr Berechtigungen als Sie.',
     },
+    identity: {
+      title: 'Single Sign-on',
+      notConnected: (provider) => `Verknüpfen Sie Ihr Konto, um sich mit ${provider} anzumelden.`,
+      connected: (provider) => `Ihr Konto ist verknüpft. Sie können sich mit ${provider} oder mit Ihrem Passwort anmelden.`,
+      connect: 'Verknüpfen',
+      reconnect: 'Neu verknüpfen',
+      connectTo: (provider) => `Mit ${provider} verknüpfen`,
+      effects: (provider) =>
+        `Als Nächstes melden Sie sich mit ${provider} an. Name, E-Mail-Adresse, Gruppen und Rolle können danach von dort übernommen werden. Ihr Passwort bleibt gültig.`,
+    },
     firstUser: {
       title: 'Eigenen Benutzer erstellen',
       about: 'Verwenden Sie eine E-Mail-Adresse und ein Passwort statt eines API-Schlüssels. Ihr Schlüssel bleibt gültig.',

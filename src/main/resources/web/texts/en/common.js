@@ -33,6 +33,21 @@ export const common = {
   },
   sections: { links: 'Links', statistics: 'Statistics', moving: 'Import & export', settings: 'Settings' },
   shortcuts: { title: 'Keyboard shortcuts', help: 'Show keyboard shortcuts' },
+  singleSignOn: {
+    signIn: (/** @type {string} */ provider) => `Continue with ${provider}`,
+    errors: {
+      expired: 'This sign-in has expired or was started in another tab. Please try again.',
+      denied: 'The sign-in was canceled, or the identity provider refused it.',
+      unavailable: 'The identity provider cannot be reached. Try again later.',
+      invalid: 'The identity provider’s response is invalid. Your administrator can find the details in the server log.',
+      'not-allowed': 'You do not have access to this server. Contact your administrator.',
+      'email-taken':
+        'An account with your email address already exists. Sign in with its password and connect it in Settings, or ask your administrator for a new invitation.',
+      'identity-taken': 'This single sign-on account is already connected to another user.',
+      disabled: 'Your account is disabled. Contact your administrator.',
+      busy: 'The server cannot sign you in right now. Try again in a minute.',
+    },
+  },
   session: {
     account: 'Account',
     manage: 'Account and sessions',

@@ -55,6 +55,16 @@ export const settings = {
       keys: 'Personal API keys',
       keysAbout: 'Programs that use these keys act in your name, and never have more permissions than you.',
     },
+    identity: {
+      title: 'Single sign-on',
+      notConnected: (/** @type {string} */ provider) => `Connect your account to sign in with ${provider}.`,
+      connected: (/** @type {string} */ provider) => `Your account is connected. You can sign in with ${provider} or with your password.`,
+      connect: 'Connect',
+      reconnect: 'Reconnect',
+      connectTo: (/** @type {string} */ provider) => `Connect to ${provider}`,
+      effects: (/** @type {string} */ provider) =>
+        `Next, you sign in with ${provider}. It can then update your name, email address, groups and role. Your password keeps working.`,
+    },
     firstUser: {
       title: 'Create your own user',
       about: 'Use an email address and a password instead of an API key. Your key keeps working.',

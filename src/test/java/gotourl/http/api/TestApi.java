@@ -80,6 +80,7 @@ final class TestApi {
             Optional.empty(),
             () -> REPORT,
             new Features(true, false, outbound, outbound.isEnabled()),
+            null,
             base);
   }
 

@@ -50,6 +50,11 @@ public interface ApiRequest {
     return Optional.empty();
   }
 
+  /** Returns the header that stores a single sign-on flow in the browser, if this is a browser. */
+  default Optional<ApiResponse.Field> flowCookie(String value) {
+    return Optional.empty();
+  }
+
   PasswordAttempts passwordAttempts();
 
   /** Returns the request body, which is empty if there is none. */

@@ -29,6 +29,7 @@ public enum Problem {
   EMAIL_TAKEN(409, "The email address is already in use"),
   USER_DISABLED(409, "The user is disabled"),
   TOO_MANY_USERS(409, "The user limit has been reached"),
+  NO_PROVIDER(409, "No identity provider is configured"),
   RETRY_IN_HAND(409, "The same request is still in progress"),
   RETRY_GONE(410, "The link from the original request has been deleted"),
   OUTDATED(412, "The link's version does not match"),
@@ -46,6 +47,7 @@ public enum Problem {
   NOT_SUPPORTED(501, "The request is not supported in a cluster"),
   NOT_SAVED(503, "The change was not saved"),
   OUTCOME_UNKNOWN(503, "The change may have been saved"),
+  PROVIDER_UNAVAILABLE(503, "The identity provider is unavailable"),
   NO_FREE_CODE(503, "No unused short code was found"),
   BUSY(503, "The server is busy");
 

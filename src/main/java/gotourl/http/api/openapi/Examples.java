@@ -112,6 +112,8 @@ final class Examples {
      "NewUser": {"value": {"name": "Ada Lovelace", "email": "ada@example.org", "role": "editor"}},
      "UserChange": {"value": {"role": "viewer"}},
      "PasswordChange": {"value": {"currentPassword": "correct horse battery", "newPassword": "a much better passphrase"}},
+     "IdentityRequest": {"value": {"password": "correct horse battery"}},
+     "IdentityRedirect": {"value": {"url": "https://id.example/authorize?response_type=code&client_id=goto"}},
      "NewPersonalKey": {"value": {"name": "laptop", "scopes": ["create", "read"]}},
      "PersonalKey": {"value": {"id": "4f9c2a71d03b58e6", "name": "laptop", "scopes": ["create", "read"],
        "createdAt": "2026-01-31T12:00:00.000Z", "expiresAt": null, "lastUsedAt": null, "secret": "goto_…"}},

@@ -73,7 +73,7 @@ public record AccountResource(UserService users, UserSessions sessions) {
     return ByteBuffer.wrap(SecretHash.ofText(UserProfile.normalize(email)).bytes()).getLong();
   }
 
-  private User verify(ApiRequest call, long account, String email, String password)
+  User verify(ApiRequest call, long account, String email, String password)
       throws UserException, ApiException {
     PasswordAttempts attempts = call.passwordAttempts();
     Duration wait = attempts.spend(account);

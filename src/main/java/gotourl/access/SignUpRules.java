@@ -1,0 +1,69 @@
+package gotourl.access;
+
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Decides which of an identity provider's users have access, and with which role.
+ *
+ * @param domains the allowed domains of verified email addresses, in lower case
+ * @param groups the allowed groups
+ * @param roles the role of each group
+ * @param defaultRole the role of a user who is in none of the groups in {@code roles}
+ */
+public record SignUpRules(
+    Set<String> domains, Set<String> groups, Map<String, Role> roles, Role defaultRole) {
+
+  public SignUpRules {
+    domains = Set.copyOf(domains);
+    groups = Set.copyOf(groups);
+    roles = Map.copyOf(roles);
+  }
+
+  /** Returns whether a user who meets the conditions gets an account without an invitation. */
+  boolean allowsSignUp() {
+    return hasAllowList() || !roles.isEmpty();
+  }
+
+  private boolean hasAllowList() {
+    return !domains.isEmpty() || !groups.isEmpty();
+  }
+
+  /** Returns the condition that a user does not meet, as the end of a log message. */
+  Optional<String> objection(ProviderProfile user) {
+    if (!domains.isEmpty() && !domains.contains(domainOf(user.verifiedEmail()))) {
+      return Optional.of("has no verified email address in -oidc-allowed-domains");
+    }
+    if (!groups.isEmpty() && groupsOf(user).noneMatch(groups::contains)) {
+      return Optional.of("is in none of the groups in -oidc-allowed-groups");
+    }
+    if (!hasAllowList() && !roles.isEmpty() && groupsOf(user).noneMatch(roles::containsKey)) {
+      return Optional.of("is in none of the groups in -oidc-roles");
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the highest role of a user's groups, or empty if admins assign the roles. */
+  Optional<Role> roleOf(ProviderProfile user) {
+    if (roles.isEmpty()) {
+      return Optional.empty();
+    }
+    Stream<Role> mapped = groupsOf(user).filter(roles::containsKey).map(roles::get);
+    return Optional.of(mapped.max(Comparator.naturalOrder()).orElse(defaultRole));
+  }
+
+  boolean mentions(String group) {
+    return groups.contains(group) || roles.containsKey(group);
+  }
+
+  private static Stream<String> groupsOf(ProviderProfile user) {
+    return user.groups().stream().flatMap(Set::stream);
+  }
+
+  private static String domainOf(String email) {
+    return UserProfile.isEmail(email) ? UserProfile.normalize(email).split("@", 2)[1] : "";
+  }
+}

@@ -1,0 +1,42 @@
+package gotourl.server;
+
+import gotourl.access.SecretService;
+import gotourl.config.Configuration;
+import gotourl.console.CommandException;
+import gotourl.outbound.AddressPolicy;
+import gotourl.outbound.OutboundClient;
+import gotourl.outbound.oidc.SingleSignOn;
+import gotourl.visitor.AddressBlock;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the OpenID Connect sign-in. */
+final class OidcSetup {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private OidcSetup() {}
+
+  /** Returns {@code null} if no provider is configured, or if nobody signs in to this server. */
+  static @Nullable SingleSignOn of(Configuration configuration, SecretService secrets)
+      throws CommandException {
+    if (configuration.oidc().isEmpty() || configuration.isRedirectOnly()) {
+      return null;
+    }
+    // The operator has chosen the provider, so it may be private. Metadata services stay blocked.
+    AddressPolicy anywhere =
+        new AddressPolicy(List.of(AddressBlock.parse("0.0.0.0/0"), AddressBlock.parse("::/0")));
+    OutboundClient client =
+        new OutboundClient(
+            anywhere, OutboundClient.Resolver.SYSTEM, SystemTrustStore.ofSystem(), "Goto");
+    return new SingleSignOn(
+        configuration.oidc().get(),
+        configuration.base(),
+        client,
+        TIMEOUT,
+        secrets,
+        InstantSource.system());
+  }
+}

@@ -1,0 +1,45 @@
+// Single sign-on through oidc-provider, which has a user's name, email address and groups only in UserInfo.
+
+import { generateKeyPairSync } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { text } from 'node:stream/consumers';
+import Provider from 'oidc-provider';
+import { CLIENT, signOnTests, USERS } from './support/single-sign-on.js';
+
+/** Replaces the library's own form, which loads a font from another site. It accepts any password. */
+const FORM = `<!doctype html><title>Provider</title>
+  <form method="post"><input name="username"><input name="password" type="password"><button>Sign In</button></form>`;
+
+function claimsOf(/** @type {string} */ sub) {
+  const user = USERS.find(({ username }) => username === sub);
+  return { sub, name: `${user?.firstName} ${user?.lastName}`, email: `${sub}@example.org`, email_verified: true, groups: user?.groups };
+}
+
+await signOnTests('', async (port, redirectUri) => {
+  const provider = new Provider(`http://127.0.0.1:${port}`, {
+    clients: [{ client_id: CLIENT.id, client_secret: CLIENT.secret, redirect_uris: [redirectUri] }],
+    claims: { profile: ['name', 'groups'], email: ['email', 'email_verified'] },
+    cookies: { keys: ['test'] },
+    features: { devInteractions: { enabled: false } },
+    findAccount: (_, accountId) => ({ accountId, claims: () => claimsOf(accountId) }),
+    jwks: { keys: [generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' })] },
+    pkce: { required: () => true },
+    ttl: { AccessToken: 600, Grant: 600, IdToken: 600, Interaction: 600, Session: 600 },
+  });
+  const handle = provider.callback();
+  const server = createServer(async (request, response) => {
+    if (!request.url?.startsWith('/interaction/')) {
+      await handle(request, response);
+    } else if (request.method === 'GET') {
+      response.setHeader('Content-Type', 'text/html').end(FORM);
+    } else {
+      const accountId = new URLSearchParams(await text(request)).get('username') ?? '';
+      const grant = new provider.Grant({ accountId, clientId: CLIENT.id });
+      grant.addOIDCScope('openid profile email');
+      await provider.interactionFinished(request, response, { login: { accountId }, consent: { grantId: await grant.save() } });
+    }
+  });
+  await once(server.listen(port, '127.0.0.1'), 'listening');
+  return () => server.close().closeAllConnections();
+});
