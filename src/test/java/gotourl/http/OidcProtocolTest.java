@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OidcProtocolTest {
 
   private static final SignUpRules DOMAIN =
-      new SignUpRules(Set.of("example.org"), Set.of(), Map.of(), Role.MEMBER);
+      new SignUpRules(Set.of("example.org"), Set.of(), Map.of(), Role.VIEWER);
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
   private final TestSignOn sso = new TestSignOn();

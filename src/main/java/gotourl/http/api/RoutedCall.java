@@ -125,6 +125,11 @@ final class RoutedCall implements ApiRequest {
   }
 
   @Override
+  public Optional<ApiResponse.Field> flowCookie(String value) {
+    return request.flowCookie(value);
+  }
+
+  @Override
   public PasswordAttempts passwordAttempts() {
     return request.passwordAttempts();
   }

@@ -138,7 +138,7 @@ final class OidcClient {
     OIDCProviderMetadata provider = metadata.get();
     OIDCTokens tokens = requestTokens(provider, codeOf(provider, parameters), flow);
     IDTokenClaimsSet idToken = idTokens.verify(tokens.getIDToken(), new Nonce(flow.nonce()));
-    String subject = idToken.getSubject().getValue();
+    String subject = Objects.requireNonNullElse(idToken.getStringClaim("sub"), "");
     if (!ExternalIdentity.isPart(subject)) {
       throw invalid("the ID token's subject is malformed or too long");
     }
