@@ -171,6 +171,7 @@ class OpenApiTest {
     useUsers(file);
     useAccount(file);
     usePasskeys(file);
+    useIdentity(file);
     useTags(all, reader, writer, stranger);
     useJobs(all, reader, writer, stranger);
     useCluster(file);
@@ -690,6 +691,25 @@ class OpenApiTest {
     }
   }
 
+  private static void useIdentity(ApiDescription file) throws IOException {
+    try (TestAccounts accounts = new TestAccounts(file);
+        MockProvider provider = new MockProvider()) {
+      String path = "account/identity";
+      String body = "{'password': '%s'}".formatted(PASSWORD);
+      accounts.join(ADA, "editor");
+      Caller ada = accounts.withSession(accounts.staySignedIn(ADA));
+      ada.post(path, body);
+      accounts.restart(TestServer.BASE, provider, MockProvider.INVITED_ONLY);
+      provider.failAt(MockProvider.DISCOVERY, 503);
+      ada.post(path, body);
+      provider.recover();
+      accounts.advance(Duration.ofMinutes(1));
+      accounts.admin().post(path, body);
+      failAndSucceed(accounts, ada, "POST", path, body);
+      TestAccounts.countUntilLimited(_ -> ada.post(path, "{'password': 'wrong'}"));
+    }
+  }
+
   private static void useAccount(ApiDescription file) throws IOException {
     try (TestAccounts accounts = new TestAccounts(file)) {
       Caller ada = accounts.join(ADA, "editor");
@@ -813,6 +833,7 @@ class OpenApiTest {
     assertThat(closed)
         .containsExactly(
             "DomainChange",
+            "IdentityRequest",
             "LinkChange",
             "LinkRow",
             "NewDomain",

@@ -88,6 +88,7 @@ public final class TestRouter {
         null,
         null,
         null,
+        null,
         false);
   }
 }

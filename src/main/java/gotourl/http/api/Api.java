@@ -21,6 +21,7 @@ import gotourl.http.api.openapi.OpenApi;
 import gotourl.http.api.openapi.Operation;
 import gotourl.http.api.route.RouteTable.Match;
 import gotourl.http.api.user.AccountResource;
+import gotourl.http.api.user.IdentityResource;
 import gotourl.http.api.user.PasskeysResource;
 import gotourl.http.api.user.UserProblems;
 import gotourl.http.api.user.UsersResource;
@@ -35,6 +36,7 @@ import gotourl.link.click.LinkClicks;
 import gotourl.link.document.Shares;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.url.BaseUrl;
+import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
 import java.io.IOException;
@@ -89,6 +91,7 @@ public final class Api {
   final UsersResource users;
   final AccountResource account;
   final PasskeysResource passkeys;
+  final IdentityResource identity;
   final DomainsResource domains;
   final TagsResource tags;
   final HostResource hosts;
@@ -120,6 +123,7 @@ public final class Api {
       Optional<BackupResource.BackupTarget> backup,
       Supplier<ServerReport> server,
       Features features,
+      @Nullable SingleSignOn signOn,
       BaseUrl base) {
     ShortUrls urls = new ShortUrls(base, links.domains());
     LinkClicks totals = new LinkClicks(links, clicks);
@@ -133,6 +137,7 @@ public final class Api {
     this.users = new UsersResource(secrets.users(), base);
     this.account = new AccountResource(secrets.users(), sessions);
     this.passkeys = new PasskeysResource(secrets.passkeys(), account, base);
+    this.identity = new IdentityResource(account, signOn, base);
     this.session =
         new SessionResource(
             credentials,
@@ -181,6 +186,15 @@ public final class Api {
 
   public VisitPasses visitPasses() {
     return visitTokens.passes();
+  }
+
+  /** Returns the OpenID Connect sign-in, or {@code null} if it is not configured. */
+  public @Nullable SingleSignOn singleSignOn() {
+    return identity.signOn();
+  }
+
+  public UserSessions userSessions() {
+    return account.sessions();
   }
 
   /** Returns the links within a credential's tag limits. The caller checks scopes and domains. */

@@ -10,6 +10,7 @@ import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
 import gotourl.http.api.user.PasskeyJson;
+import gotourl.http.api.user.IdentityResource;
 import gotourl.http.api.user.UserJson;
 import gotourl.http.api.user.VisitTokensResource;
 import gotourl.link.LinkStore;
@@ -153,6 +154,8 @@ final class ApiSchemas {
         SessionResource.BASE_URL,
         SessionResource.USER);
     schemas.put("SignIn", SessionResource.SIGN_IN_SCHEMA);
+    schemas.put("IdentityRequest", IdentityResource.REQUEST_SCHEMA);
+    schemas.put("IdentityRedirect", IdentityResource.RESPONSE_SCHEMA);
     schemas.put("SessionList", SessionsResource.SCHEMA);
     schemas.put("SignInLink", SignInLinkResource.SCHEMA);
     schemas.put("NewVisitToken", VisitTokensResource.REQUEST_SCHEMA);

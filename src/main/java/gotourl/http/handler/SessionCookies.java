@@ -12,6 +12,7 @@ import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.message.Status;
 import gotourl.link.url.BaseUrl;
+import gotourl.outbound.oidc.SignInFlow;
 import gotourl.visitor.UserAgent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
@@ -48,6 +49,9 @@ final class SessionCookies {
    * sets this cookie when it sends the form that asks for an API key.
    */
   private static final String TRIAL = "-trial";
+
+  /** The name suffix of the cookie that holds a {@link SignInFlow}. */
+  private static final String FLOW = "-oidc";
 
   private static final String EXPIRED = "; Max-Age=0";
 
@@ -121,6 +125,25 @@ final class SessionCookies {
     }
     Header cookie = setCookie(request, name(request), token, age(token));
     return Optional.of(new ApiResponse.Field(cookie.name(), cookie.value()));
+  }
+
+  /** Returns the header for a session that single sign-on has started, and ends the current one. */
+  Header adopt(Request request, String token) {
+    sessions.end(cookie(request));
+    return setCookie(request, name(request), token, age(token));
+  }
+
+  /** Returns the value of the single sign-on cookie, or an empty string. */
+  String flow(Request request) {
+    return laxCookie(request, FLOW);
+  }
+
+  /**
+   * Returns the header that sets the single sign-on cookie, or clears it if the value is empty. It
+   * is {@code Lax}, because the browser must send it when it comes back from the provider.
+   */
+  Header flowCookie(Request request, String value) {
+    return setLaxCookie(request, FLOW, value, value.isEmpty() ? Duration.ZERO : SignInFlow.LIFE);
   }
 
   private static String age(String token) {

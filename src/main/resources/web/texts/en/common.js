@@ -41,6 +41,21 @@ export const common = {
     otherHost: (/** @type {string} */ host) => `Passkeys work only at ${host}.`,
     failed: (/** @type {string} */ reason) => `The browser could not use a passkey: ${reason}`,
   },
+  singleSignOn: {
+    signIn: (/** @type {string} */ provider) => `Continue with ${provider}`,
+    errors: {
+      expired: 'This sign-in has expired or was started in another tab. Please try again.',
+      denied: 'The sign-in was canceled, or the identity provider refused it.',
+      unavailable: 'The identity provider cannot be reached. Try again later.',
+      invalid: 'The identity provider’s response is invalid. Your administrator can find the details in the server log.',
+      'not-allowed': 'You do not have access to this server. Contact your administrator.',
+      'email-taken':
+        'An account with your email address already exists. Sign in with its password and connect it in Settings, or ask your administrator for a new invitation.',
+      'identity-taken': 'This single sign-on account is already connected to another user.',
+      disabled: 'Your account is disabled. Contact your administrator.',
+      busy: 'The server cannot sign you in right now. Try again in a minute.',
+    },
+  },
   session: {
     account: 'Account',
     manage: 'Account and sessions',
