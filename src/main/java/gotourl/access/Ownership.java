@@ -26,12 +26,22 @@ public record Ownership(Owner user, Set<Owner> owners, Limit limit) {
     owners = Set.copyOf(owners);
   }
 
-  /** Returns whether ownership permits changing a link. The scopes must permit it too. */
-  public boolean mayChange(Owner owner) {
-    return limit == Limit.NONE || owners.contains(owner);
+  public boolean changesOnlyOwnLinks() {
+    return limit != Limit.NONE;
   }
 
   public boolean seesOnlyOwnLinks() {
     return limit == Limit.CHANGES_AND_READS;
+  }
+
+  /** Returns whether this ownership shows at least the links that the other one shows. */
+  public boolean seesAllOf(Ownership other) {
+    return !seesOnlyOwnLinks() || (other.seesOnlyOwnLinks() && owners.containsAll(other.owners));
+  }
+
+  /** Returns whether this ownership permits at least the changes that the other one permits. */
+  public boolean changesAllOf(Ownership other) {
+    return !changesOnlyOwnLinks()
+        || (other.changesOnlyOwnLinks() && owners.containsAll(other.owners));
   }
 }

@@ -120,6 +120,20 @@ public final class PackedUser {
     return new Reader(ByteBuffer.wrap(bytes)).user();
   }
 
+  /** The fields at the start of a user, without any way to sign in. */
+  record Head(
+      int number,
+      int revision,
+      Owner id,
+      UserProfile profile,
+      Instant created,
+      Optional<Instant> lastSignIn) {}
+
+  /** Reads only the first fields, which is faster than {@link #unpack}. */
+  Head head() {
+    return new Reader(ByteBuffer.wrap(bytes)).head();
+  }
+
   public int number() {
     return number;
   }
@@ -181,7 +195,7 @@ public final class PackedUser {
 
   private record Reader(ByteBuffer in) {
 
-    User user() {
+    Head head() {
       require(count(FORMAT) == FORMAT);
       int number = count(Integer.MAX_VALUE);
       int revision = count(Integer.MAX_VALUE);
@@ -194,6 +208,17 @@ public final class PackedUser {
       Optional<Instant> lastSignIn = optionalTime();
       List<String> groups = list(UserProfile.MAX_GROUPS, this::text);
       require(groups.stream().allMatch(Owner::isGroupName));
+      return new Head(
+          number,
+          revision,
+          id,
+          new UserProfile(name, email, role, groups, isDisabled),
+          created,
+          lastSignIn);
+    }
+
+    User user() {
+      Head head = head();
       List<ExternalIdentity> identity = list(1, () -> new ExternalIdentity(text(), text()));
       String passwordHash = text();
       SecretHash sessionKey = hash();
@@ -222,13 +247,13 @@ public final class PackedUser {
                       optionalTime()));
       require(!in.hasRemaining());
       return new User(
-          number,
-          id,
-          revision,
-          new UserProfile(name, email, role, groups, isDisabled),
+          head.number,
+          head.id,
+          head.revision,
+          head.profile,
           identity.stream().findAny(),
-          created,
-          lastSignIn,
+          head.created,
+          head.lastSignIn,
           passwordHash,
           invitation.stream().findAny(),
           sessionKey,

@@ -1,6 +1,7 @@
 package gotourl.access;
 
 import gotourl.access.Secret.SecretHash;
+import gotourl.owner.OwnerDirectory;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -115,6 +116,10 @@ public final class SecretService implements Authenticator, AutoCloseable {
 
   public UserService users() {
     return users;
+  }
+
+  public OwnerDirectory owners() {
+    return new UserDirectory(store.users());
   }
 
   /** Sets whether members see only the links that they can change. */

@@ -23,6 +23,9 @@ import java.util.function.Supplier;
  */
 public interface ClickStore {
 
+  /** The maximum number of links in one query of a cluster, which reads each link separately. */
+  int MAX_CLUSTER_LINKS = 1_000;
+
   /** A number of clicks. The total includes the bot clicks. */
   record Count(long total, long bots) {
 

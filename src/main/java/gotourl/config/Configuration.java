@@ -57,6 +57,7 @@ public record Configuration(
     @Nullable Path geoip,
     Optional<OutboundSettings> outbound,
     TrashCleanup.Options cleanUp,
+    boolean showsMembersOnlyOwnLinks,
     Optional<Path> userScopes,
     ClickSettings clicks,
     MonitoringSettings monitoring,
@@ -157,6 +158,7 @@ public record Configuration(
         new TrashCleanup.Options(
             Duration.ofDays(values.read(Setting.BIN_DAYS, SettingParsers::days)),
             Duration.ofDays(values.read(Setting.EXPIRED_DAYS, SettingParsers::days))),
+        values.read(Setting.MEMBER_ACCESS, SettingParsers::isOwnOnly),
         values.read(Setting.USER_SCOPES, SettingParsers::optionalPath),
         ClickSettings.of(values),
         MonitoringSettings.of(values),

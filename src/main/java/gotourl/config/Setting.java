@@ -140,6 +140,11 @@ public enum Setting {
           + "that has the create scope), off (no one), or auto (like secret, but local clients "
           + "need no key while -host is local)",
       SERVE),
+  MEMBER_ACCESS(
+      "LINKS",
+      "all",
+      "which links users with the member role can see: all, or own (only their own and their groups' links)",
+      SERVE),
   ADMIN_SECRET(
       "SECRET",
       "",
@@ -533,6 +538,7 @@ public enum Setting {
           Group.LINKS;
       case HISTORY_DAYS, HISTORY_VERSIONS, BIN_DAYS, EXPIRED_DAYS -> Group.LINKS;
       case ADD, ADMIN_SECRET, USER_SCOPES, UNKNOWN_LIMIT -> Group.ACCESS;
+      case MEMBER_ACCESS -> Group.ACCESS;
       case TRUST_USER_HEADER, TRUST_GROUPS_HEADER, TRUST_GROUPS_SEPARATOR -> Group.ACCESS;
       case GEOIP, GEOIP_CITIES, COUNTRY_HEADER, CLICKS, CLICK_EXCLUDE, CLICK_DAYS -> Group.CLICKS;
       case OUTBOUND, OUTBOUND_ALLOW, FETCH_TITLES, CHECK_LINKS, GEOIP_URL -> Group.OUTBOUND;

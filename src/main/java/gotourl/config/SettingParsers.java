@@ -75,6 +75,15 @@ final class SettingParsers {
     return oneOf(text, List.of(AddSetting.values()));
   }
 
+  /** Parses {@code -member-access}, and returns whether members see only their own links. */
+  static boolean isOwnOnly(String text) throws InvalidSettingException {
+    return switch (text) {
+      case "all" -> false;
+      case "own" -> true;
+      default -> throw new InvalidSettingException("must be \"all\" or \"own\"");
+    };
+  }
+
   static SyncPolicy sync(String text) throws InvalidSettingException {
     return switch (text) {
       case "always" -> SyncPolicy.ALWAYS;

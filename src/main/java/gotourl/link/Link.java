@@ -2,6 +2,7 @@ package gotourl.link;
 
 import gotourl.link.code.Key;
 import gotourl.link.url.UrlPolicy;
+import gotourl.owner.Owner;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -48,6 +49,14 @@ public record Link(
 
   public Link withContent(LinkContent content) {
     return new Link(number, version, key, content, created, changed);
+  }
+
+  public Owner owner() {
+    return metadata.owner();
+  }
+
+  Link withOwner(Owner other) {
+    return withContent(content().withMetadata(metadata.withOwner(other)));
   }
 
   /** Returns the link's current key if this is an alias or a previous code, and empty otherwise. */

@@ -72,12 +72,19 @@ public record LinkEdit(
         target, old -> settings.apply(old).withTrashed(false), metadata, author, code, aliases);
   }
 
-  /** Returns an edit that replaces all content except the other codes and {@code movedTo}. */
+  /**
+   * Returns an edit that replaces all content except the owner, the other codes and {@code
+   * movedTo}.
+   */
   static LinkEdit to(LinkContent content, int author) {
     return new LinkEdit(
         Optional.of(content.target()),
         old -> content.settings().withMovedTo(old.movedTo()),
-        old -> content.metadata().withOtherCodes(old.otherCodes(), old.aliases()),
+        old ->
+            content
+                .metadata()
+                .withOtherCodes(old.otherCodes(), old.aliases())
+                .withOwner(old.owner()),
         author);
   }
 

@@ -18,6 +18,8 @@ import gotourl.link.url.LinkReference;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlPolicy.Accepted;
 import gotourl.link.url.UrlPolicy.Refused;
+import gotourl.owner.Owner;
+import gotourl.owner.OwnerRules;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads, lists, edits, trashes, restores and deletes existing links. {@link Shortener} creates
@@ -48,12 +51,14 @@ public final class LinkService {
           TargetRefused,
           InTrash,
           WouldLoseAccess,
+          NotOwner,
+          OwnerRefused,
           NeverValid,
           TooDeepForPaths,
           NoSuchVersion,
           TooManyConflicts {}
 
-  public sealed interface Removed permits LinkStore.Removed, TooManyConflicts {}
+  public sealed interface Removed permits LinkStore.Removed, NotOwner, TooManyConflicts {}
 
   /** The URL is not allowed as a target; {@code reason} is a message for users. */
   public record TargetRefused(String reason) implements Edited, Shortener.Shortened {}
@@ -69,6 +74,12 @@ public final class LinkService {
 
   /** Nothing was changed, because the caller would no longer have access to the edited link. */
   public record WouldLoseAccess() implements Edited {}
+
+  /** Nothing was changed, because the caller may change only their own links. */
+  public record NotOwner() implements Edited, Removed {}
+
+  /** Nothing was changed, because the link cannot be given to this owner. */
+  public record OwnerRefused(Owner owner, OwnerRules.Refusal reason) implements Edited {}
 
   /** Nothing was changed, because the link would expire before it becomes valid. */
   public record NeverValid() implements Edited {}
@@ -94,18 +105,35 @@ public final class LinkService {
   /** The links that the caller has access to. All others are treated as missing. */
   private final LinkFilter accessible;
 
+  private final OwnerRules owners;
+  private final AliasOwners aliasOwners;
+
   public LinkService(LinkStore store, UrlPolicy policy) {
     this(store, policy, InstantSource.system());
   }
 
   public LinkService(LinkStore store, UrlPolicy policy, InstantSource clock) {
-    this(store, policy, clock, AutoTitles.OFF, BrokenLinks.OFF, LinkFilter.ALL);
+    this(
+        store,
+        policy,
+        clock,
+        AutoTitles.OFF,
+        BrokenLinks.OFF,
+        LinkFilter.ALL,
+        OwnerRules.UNCHECKED);
   }
 
   /** Creates a service that reports its edits to {@code titles} and {@code brokenLinks}. */
   public LinkService(
       LinkStore store, UrlPolicy policy, AutoTitles titles, BrokenLinks brokenLinks) {
-    this(store, policy, InstantSource.system(), titles, brokenLinks, LinkFilter.ALL);
+    this(
+        store,
+        policy,
+        InstantSource.system(),
+        titles,
+        brokenLinks,
+        LinkFilter.ALL,
+        OwnerRules.UNCHECKED);
   }
 
   private LinkService(
@@ -114,21 +142,33 @@ public final class LinkService {
       InstantSource clock,
       AutoTitles titles,
       BrokenLinks brokenLinks,
-      LinkFilter accessible) {
+      LinkFilter accessible,
+      OwnerRules owners) {
     this.store = store;
     this.policy = policy;
     this.clock = clock;
     this.titles = titles;
     this.brokenLinks = brokenLinks;
     this.accessible = accessible;
+    this.owners = owners;
+    this.aliasOwners = new AliasOwners(store);
   }
 
   /**
    * Returns a service restricted to links that pass this filter. It treats other links as missing,
-   * and rejects edits that would make a link fail the filter.
+   * and rejects edits that would make a link fail the filter, except by giving it away.
    */
   public LinkService restrictedTo(LinkFilter limits) {
-    return new LinkService(store, policy, clock, titles, brokenLinks, limits);
+    return new LinkService(store, policy, clock, titles, brokenLinks, limits, owners);
+  }
+
+  /** Returns a service that checks each change against these rules. */
+  public LinkService withOwnerRules(OwnerRules rules) {
+    return new LinkService(store, policy, clock, titles, brokenLinks, accessible, rules);
+  }
+
+  public OwnerRules ownerRules() {
+    return owners;
   }
 
   /** Returns the filter that selects the accessible links. */
@@ -138,6 +178,22 @@ public final class LinkService {
 
   public boolean canAccess(Link link) {
     return accessible.passes(link);
+  }
+
+  /** Returns whether the caller may change a link that this service has returned. */
+  public boolean mayChange(Link link) {
+    return canAccess(link) && owners.mayChange(link.owner());
+  }
+
+  private CompletionStage<Optional<Link>> visible(Optional<Link> found) {
+    return found.isEmpty()
+        ? completedFuture(found)
+        : withCurrentOwner(found.get())
+            .thenApply(link -> Optional.of(link).filter(this::canAccess));
+  }
+
+  private CompletionStage<Link> withCurrentOwner(Link link) {
+    return owners.isLimited() ? aliasOwners.withCurrentOwner(link) : completedFuture(link);
   }
 
   public DomainKey domain() {
@@ -202,7 +258,7 @@ public final class LinkService {
 
   public CompletionStage<Optional<Link>> find(Key key) {
     return switch (store.peek(key)) {
-      case Peek.Found(Link link) -> completedFuture(Optional.of(link).filter(this::canAccess));
+      case Peek.Found(Link link) -> visible(Optional.of(link));
       case Peek.Absent _ -> completedFuture(Optional.empty());
       case Peek.Elsewhere _ -> findUncached(key);
     };
@@ -213,11 +269,11 @@ public final class LinkService {
    * caller has just made on another server. During an outage, the result may be out of date.
    */
   public CompletionStage<Optional<Link>> findUncached(Key key) {
-    return store.find(key).thenApply(found -> found.filter(this::canAccess));
+    return store.find(key).thenCompose(this::visible);
   }
 
   public CompletionStage<Optional<Link>> find(long number) {
-    return store.find(number).thenApply(found -> found.filter(this::canAccess));
+    return store.find(number).thenCompose(this::visible);
   }
 
   /** Runs a change on the latest version of a link, or refuses it if that cannot be read. */
@@ -227,7 +283,7 @@ public final class LinkService {
         .findLatest(key)
         .<CompletionStage<O>>handle((found, failure) -> {
           if (failure == null) {
-            return changeable(found).thenCompose(change);
+            return visible(found).thenCompose(this::changeable).thenCompose(change);
           }
           return UnreachableException.in(failure)
               .map(e -> refused.apply(new Unsaved(Unsaved.Cause.UNREACHABLE, e.retryAfter())))
@@ -242,7 +298,7 @@ public final class LinkService {
    * link is retagged, so the caller needs access to both.
    */
   private CompletionStage<Optional<Link>> changeable(Optional<Link> found) {
-    Link link = found.filter(this::canAccess).orElse(null);
+    Link link = found.orElse(null);
     if (link == null || accessible.isEmpty() || link.successor().isEmpty()) {
       return completedFuture(Optional.ofNullable(link));
     }
@@ -282,7 +338,8 @@ public final class LinkService {
 
   /**
    * Applies the edit if the link's current version is one of {@code versions}. A link in the trash
-   * can only be restored. An edit that changes nothing counts as saved but creates no new version.
+   * can only be restored or get a new owner. An edit that changes nothing counts as saved but
+   * creates no new version.
    *
    * <p>If the key is a previous code, the edit may change only its metadata and its {@code enabled}
    * and {@code trashed} settings.
@@ -368,6 +425,9 @@ public final class LinkService {
     if (!canAccess(link)) {
       return completedFuture(new Missing());
     }
+    if (!mayChange(link)) {
+      return completedFuture(new NotOwner());
+    }
     if (!isCurrent(versions, link)) {
       return completedFuture(new Stale(link));
     }
@@ -396,7 +456,11 @@ public final class LinkService {
     if (code.isEmpty() && content.hasSameContentAs(link.content())) {
       return completedFuture(new Saved(link));
     }
-    if (link.settings().trashed() && content.settings().trashed()) {
+    Owner owner = content.metadata().owner();
+    Link keepingOwner = link.withContent(content).withOwner(link.owner());
+    if (link.settings().trashed()
+        && content.settings().trashed()
+        && (code.isPresent() || !keepingOwner.content().hasSameContentAs(link.content()))) {
       return completedFuture(new InTrash(link));
     }
     if (link.successor().isPresent()
@@ -410,8 +474,13 @@ public final class LinkService {
     if (content.settings().isTooDeepForPaths(code.orElse(link.key()).code())) {
       return completedFuture(new TooDeepForPaths());
     }
-    if (!canAccess(link.withContent(content))) {
+    if (!canAccess(keepingOwner)) {
       return completedFuture(new WouldLoseAccess());
+    }
+    Optional<OwnerRules.Refusal> refusal =
+        owner.equals(link.owner()) ? Optional.empty() : owners.checkNewOwner(owner);
+    if (refusal.isPresent()) {
+      return completedFuture(new OwnerRefused(owner, refusal.get()));
     }
     CompletionStage<? extends Edited> saved =
         code.isPresent()
@@ -420,6 +489,9 @@ public final class LinkService {
     return saved.thenCompose(edited -> {
       if (edited instanceof Saved(Link after)) {
         report(link, after);
+        if (!after.owner().equals(link.owner())) {
+          return aliasOwners.updateAll(after).thenApply(_ -> edited);
+        }
       }
       return edited(edited, versions, change, attempt);
     });
@@ -453,7 +525,7 @@ public final class LinkService {
   private CompletionStage<Edited> edited(
       Edited edited, VersionMatch versions, LinkEdit change, int attempt) {
     return edited instanceof Stale(Link now) && attempt < MAX_ATTEMPTS
-        ? edit(now, versions, change, attempt + 1)
+        ? withCurrentOwner(now).thenCompose(link -> edit(link, versions, change, attempt + 1))
         : completedFuture(edited instanceof Stale ? new TooManyConflicts() : edited);
   }
 
@@ -463,12 +535,13 @@ public final class LinkService {
 
   /**
    * Returns whether the edit changes only what is editable on a previous code, namely the metadata
-   * and the {@code enabled} and {@code trashed} settings.
+   * except the owner, and the {@code enabled} and {@code trashed} settings.
    */
   private static boolean isAllowedForPreviousCode(Link link, LinkContent content) {
     LinkSettings settings = link.settings();
     return content.target().equals(link.target())
         && content.metadata().aliases().isEmpty()
+        && content.metadata().owner().equals(link.owner())
         && settings.equals(
             content.settings().withEnabled(settings.enabled()).withTrashed(settings.trashed()));
   }
@@ -486,6 +559,17 @@ public final class LinkService {
                 .filter(link -> link.isSuccessorOf(previous))
                 .map(link -> edit(link, VersionMatch.ANY, change.withCode(Optional.empty()), 1))
                 .orElseGet(() -> completedFuture(new HasMoved(previous))));
+  }
+
+  /**
+   * Gives a listed alias or previous code the owner of its link, and returns the failure if there
+   * is one.
+   *
+   * @param ifUnattached computes the owner if the link has been deleted
+   */
+  public CompletionStage<Optional<Unsaved>> updateAliasOwner(
+      Link alias, UnaryOperator<Owner> ifUnattached, int author) {
+    return aliasOwners.update(alias.key(), ifUnattached, author, 1);
   }
 
   /** Returns the link that an alias redirects to, or the argument itself if it is not an alias. */
@@ -531,6 +615,9 @@ public final class LinkService {
     if (!canAccess(link)) {
       return completedFuture(new Missing());
     }
+    if (!mayChange(link)) {
+      return completedFuture(new NotOwner());
+    }
     if (!isCurrent(versions, link)) {
       return completedFuture(new Stale(link));
     }
@@ -538,12 +625,13 @@ public final class LinkService {
         .of(link.key(), isAnyVersion(versions) ? LinkStore.ANY_VERSION : link.version())
         .thenCompose(removed ->
             removed instanceof Stale(Link now) && attempt < MAX_ATTEMPTS
-                ? remove(now, versions, removal, attempt + 1)
+                ? withCurrentOwner(now)
+                    .thenCompose(next -> remove(next, versions, removal, attempt + 1))
                 : completedFuture(removed instanceof Stale ? new TooManyConflicts() : removed));
   }
 
   /** Returns whether any version may be deleted. Restricted callers always need a version check. */
   private boolean isAnyVersion(VersionMatch versions) {
-    return versions.any() && accessible.isEmpty();
+    return versions.any() && accessible.isEmpty() && !owners.isLimited();
   }
 }

@@ -97,6 +97,7 @@ public final class ServerAssembly implements AutoCloseable {
     OutboundSetup outbound = null;
     try {
       SecretService secrets = engine.secrets();
+      secrets.showMembersOnlyOwnLinks(configuration.showsMembersOnlyOwnLinks());
       engine.start(configuration, secrets, terminal);
       UserScopesFile userScopes = UserScopesFile.open(configuration, secrets.remoteUsers());
       Passwords passwords = new Passwords(new SecureRandom());

@@ -150,6 +150,7 @@ class LayersTest {
                   "Fallbacks",
                   "NamedDomain")),
           entry("link.field", Set.of("LinkAttribute", "LinkValues", "ValueType")),
+          entry("link.owner", Set.of("AccessibleTags", "Handover")),
           entry(
               "link.redirect",
               Set.of(

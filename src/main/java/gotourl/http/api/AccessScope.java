@@ -1,6 +1,7 @@
 package gotourl.http.api;
 
 import gotourl.access.Credential;
+import gotourl.access.Ownership;
 import gotourl.access.Scope;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
@@ -9,6 +10,8 @@ import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkFilter.OfDomain;
+import gotourl.link.LinkFilter.OwnedBy;
 import gotourl.link.LinkFilter.Tagged;
 import gotourl.link.LinkService;
 import gotourl.link.PendingPage;
@@ -18,6 +21,7 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.link.domain.NamedDomain;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,7 +38,29 @@ record AccessScope(LinkService links) {
   /** Returns the links that the credential can access. All others appear not to exist. */
   LinkService of(Credential credential) {
     Set<TagName> tags = tags(credential);
-    return tags.isEmpty() ? links : links.restrictedTo(LinkFilter.of(new Tagged(tags, false)));
+    Ownership ownership = credential.ownership();
+    List<LinkFilter.Condition> limits = new ArrayList<>();
+    if (!tags.isEmpty()) {
+      limits.add(new Tagged(tags, false));
+    }
+    if (ownership.seesOnlyOwnLinks()) {
+      limits.add(new OwnedBy(ownership.owners()));
+    }
+    LinkService visible = limits.isEmpty() ? links : links.restrictedTo(new LinkFilter(limits));
+    return ownership.changesOnlyOwnLinks()
+        ? visible.withOwnerRules(links.ownerRules().limitedTo(ownership.owners()))
+        : visible;
+  }
+
+  /** Like {@link #of}, but also restricted to the credential's domains. */
+  LinkService withinDomains(Credential credential) {
+    LinkService accessible = of(credential);
+    return new DomainAccess(links)
+        .numbers(credential)
+        .map(numbers ->
+            accessible.restrictedTo(
+                accessible.restrictions().and(LinkFilter.of(new OfDomain(numbers)))))
+        .orElse(accessible);
   }
 
   /**
@@ -112,12 +138,19 @@ record AccessScope(LinkService links) {
     }
   }
 
-  /** Requires the write scope. Without it, throws 403 if the link is visible, or else 404. */
+  /**
+   * Requires permission to change a link. Without it, throws 403 if the link is visible, or else
+   * 404. {@link LinkService} checks the owner again when it saves.
+   */
   void requireWrite(Credential credential, Key key) throws ApiException {
     if (!credential.allows(Scope.WRITE)) {
       throw credential.allows(Scope.READ) && find(credential, key).isPresent()
           ? AccessDenied.forbidden()
           : new ApiException(ResultMapper.noSuchLink());
+    }
+    if (credential.ownership().changesOnlyOwnLinks()
+        && find(credential, key).filter(link -> !of(credential).mayChange(link)).isPresent()) {
+      throw new ApiException(ResultMapper.notOwner(credential.allows(Scope.READ)));
     }
   }
 

@@ -18,6 +18,7 @@ import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.StreamingApiRequest;
 import gotourl.http.api.openapi.OpenApi;
 import gotourl.http.api.openapi.Operation;
+import gotourl.http.api.owner.OwnersResource;
 import gotourl.http.api.route.RouteTable.Match;
 import gotourl.http.api.user.AccountResource;
 import gotourl.http.api.user.UserProblems;
@@ -32,6 +33,8 @@ import gotourl.link.click.LinkClicks;
 import gotourl.link.document.Shares;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.url.BaseUrl;
+import gotourl.owner.OwnerDirectory;
+import gotourl.owner.OwnerRules;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
 import java.io.IOException;
@@ -87,6 +90,7 @@ public final class Api {
   final DomainsResource domains;
   final TagsResource tags;
   final HostResource hosts;
+  final OwnersResource owners;
   final ClicksResource clicks;
   final SharesResource shares;
   final SharedStatisticsResource sharedStatistics;
@@ -105,7 +109,7 @@ public final class Api {
       Authenticator credentials,
       SecretService secrets,
       Shortener shortener,
-      LinkService links,
+      LinkService stored,
       ClickStore clicks,
       IdempotentCreation retries,
       Explainer explainer,
@@ -116,10 +120,12 @@ public final class Api {
       Supplier<ServerReport> server,
       Features features,
       BaseUrl base) {
+    OwnerDirectory directory = secrets.owners();
+    LinkService links = stored.withOwnerRules(OwnerRules.of(directory));
     ShortUrls urls = new ShortUrls(base, links.domains());
     LinkClicks totals = new LinkClicks(links, clicks);
     QueryPool queries = new QueryPool();
-    ResultMapper mapper = new ResultMapper(urls, links, totals);
+    ResultMapper mapper = new ResultMapper(urls, links, totals, directory);
     CreationQuotas quotas = new CreationQuotas(System::nanoTime);
     UserSessions sessions = secrets.sessions(credentials);
     this.base = base;
@@ -140,12 +146,13 @@ public final class Api {
     this.signInLinks = new SignInLinkResource(secrets.signInTokens(), base, InstantSource.system());
     this.creationAuthorization =
         new CreationAuthorization(credentials, sessions, secrets.remoteUsers(), quotas);
-    LinkCreation creation = new LinkCreation(shortener, links, passwords, quotas);
+    LinkCreation creation = new LinkCreation(shortener, links, passwords, quotas, directory);
     this.links =
-        new LinksResource(shortener, links, creation, retries, mapper, urls, totals, queries);
+        new LinksResource(
+            shortener, links, creation, retries, mapper, urls, totals, queries, directory);
     this.bulk = new BulkCreation(shortener, creation, mapper, urls);
-    this.changes = new BulkChange(shortener, links, passwords, mapper, urls);
-    this.link = new LinkResource(shortener, links, passwords, mapper);
+    this.changes = new BulkChange(shortener, links, passwords, mapper, urls, directory);
+    this.link = new LinkResource(shortener, links, passwords, mapper, directory);
     this.versions = new LinkHistoryResource(links, mapper);
     this.explanation = new ExplainResource(links, explainer);
     this.qrCodes = new QrCodeResource(shortener, links, passwords, urls);
@@ -153,14 +160,15 @@ public final class Api {
     this.secrets = new SecretsResource(secrets, links);
     this.domains = new DomainsResource(links, urls);
     Shares shared = new Shares(links);
-    this.tags = new TagsResource(links.tags(), shared);
+    this.tags = new TagsResource(links, shared);
     this.hosts = new HostResource(links.hostDisabling());
+    this.owners = new OwnersResource(directory, access::withinDomains, mapper::of);
     this.clicks = new ClicksResource(links, totals, urls, queries);
     this.shares = new SharesResource(shared, urls);
     this.sharedStatistics = new SharedStatisticsResource(shared, this.clicks, urls);
     this.utmTemplates = new UtmTemplatesResource(links.documents());
     this.imports = new ImportResource(transfer, jobs);
-    this.exports = new ExportResource(transfer, jobs);
+    this.exports = new ExportResource(transfer, jobs, access);
     this.jobs = new JobsResource(jobs, transfer);
     this.backups = new BackupResource(backup, jobs);
     this.server = new ServerResource(server);
@@ -171,7 +179,10 @@ public final class Api {
     return creationAuthorization;
   }
 
-  /** Returns the links within a credential's tag limits. The caller checks scopes and domains. */
+  /**
+   * Returns the links within a credential's tag and owner limits. The caller checks scopes and
+   * domains.
+   */
   public LinkService linksOf(Credential credential) {
     return access.of(credential);
   }

@@ -17,12 +17,14 @@ import gotourl.http.api.click.ClickParameter;
 import gotourl.http.api.click.LiveClicks;
 import gotourl.http.api.job.ExportParameter;
 import gotourl.http.api.job.ImportParameter;
+import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
 import gotourl.http.api.openapi.Operation.Content;
+import gotourl.http.api.owner.OwnersResource;
 import gotourl.http.api.route.RouteTable;
 import gotourl.transfer.export.ExportFormat;
 import java.util.ArrayList;
@@ -62,6 +64,8 @@ final class ApiRoutes {
   private static final Guard LINK_IS_WRITABLE = (api, call) -> api.link.requireWritable(call);
   // A share lets its holder read statistics, so managing shares needs the read scope too.
   private static final Guard CAN_READ = (_, call) -> call.require(READ);
+  private static final Guard IS_NO_MEMBER =
+      (_, call) -> AccessDenied.requireAllOwners(call.credential());
   private static final Guard TAG_IS_WRITABLE = (api, call) -> api.tags.requireWritable(call);
 
   static final RouteTable<ApiRoute> TABLE = new ApiRoutes().build();
@@ -87,6 +91,7 @@ final class ApiRoutes {
     shares();
     utmTemplates();
     tags();
+    owners();
     domains();
     transfer();
     jobs();
@@ -314,12 +319,14 @@ final class ApiRoutes {
         .handler((api, _) -> api.utmTemplates.list());
     route("PUT", "/utm-templates/{name...}", "saveUtmTemplate", "Create or replace a UTM template")
         .needs(WRITE)
+        .guard(IS_NO_MEMBER)
         .body(Content.json("UtmParameters"))
         .returns(200, "UtmTemplate")
         .problems(Problem.NO_ROOM, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
         .handler((api, call) -> api.utmTemplates.save(call));
     route("DELETE", "/utm-templates/{name...}", "deleteUtmTemplate", "Delete a UTM template")
         .needs(WRITE)
+        .guard(IS_NO_MEMBER)
         .returns(204)
         .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
         .handler((api, call) -> api.utmTemplates.delete(call));
@@ -331,6 +338,7 @@ final class ApiRoutes {
         .needs(READ)
         .query(ListParameter.LIMIT, ListParameter.CURSOR, ListParameter.SEARCH)
         .returns(200, "TagPage")
+        .problems(Problem.BUSY)
         .handler((api, call) -> api.tags.list(call));
     route("PATCH", "/tags/{tag...}", "renameTag", "Rename a tag")
         .describe("This does not create new versions of the tagged links.")
@@ -348,6 +356,25 @@ final class ApiRoutes {
         .returns(204)
         .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
         .handler((api, call) -> api.tags.delete(call));
+  }
+
+  private void owners() {
+    tag = "Owners";
+    route("GET", "/owners", "listOwners", "Find users and groups that can own links")
+        .describe("This needs the create or write scope, without limits on domains or tags.")
+        .guard((_, call) -> OwnersResource.requireDirectoryAccess(call.credential()))
+        .query(OwnersResource.PARAMETERS)
+        .returns(200, "OwnerList")
+        .problems(Problem.FORBIDDEN)
+        .handler((api, call) -> api.owners.list(call));
+    route("POST", "/owners/handover", "handOverLinks", "Give all links of one owner to another")
+        .describe("Includes the trash. Repeat the request until \"done\" is true.")
+        .needs(WRITE)
+        .guard(IS_NO_MEMBER)
+        .body(Content.json("Handover"))
+        .returns(200, "HandoverStep")
+        .problems(Problem.REFUSED, Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .handler((api, call) -> api.owners.handOver(call, call.credential()));
   }
 
   private void domains() {

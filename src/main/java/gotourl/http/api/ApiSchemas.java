@@ -9,6 +9,7 @@ import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
+import gotourl.http.api.owner.OwnerJson;
 import gotourl.http.api.user.UserJson;
 import gotourl.link.LinkStore;
 import gotourl.link.TagName;
@@ -42,6 +43,7 @@ final class ApiSchemas {
     all.links();
     all.rows();
     all.tags();
+    all.schemas.putAll(OwnerJson.schemas());
     all.documents();
     all.domains();
     all.secrets();
@@ -53,6 +55,7 @@ final class ApiSchemas {
   private void links() {
     List<LinkField> all = List.of(LinkField.values());
     List<RequestField> shown = new ArrayList<>(only(all, LinkField::isShown));
+    shown.addAll(OwnerJson.OF_LINK);
     shown.add(LinkView.BROKEN);
     response("Link", shown, only(all, LinkField::isAlwaysShown));
     request("NewLink", only(all, field -> field.isSetBy(Purpose.CREATE)), RequestField::isRequired);
@@ -141,6 +144,7 @@ final class ApiSchemas {
     request("NewSecret", only(all, SecretField::isSetByClient), RequestField::isRequired);
     schemas.put("SecretList", SecretsResource.LIST_SCHEMA);
     List<RequestField> session = new ArrayList<>(SecretField.OF_CREDENTIAL);
+    session.addAll(OwnerJson.OF_SESSION);
     session.add(new Spec(SessionResource.PROOF, SessionResource.PROOF_SCHEMA));
     response(
         "Session",

@@ -10,6 +10,7 @@ import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.StreamingApiRequest;
+import gotourl.http.api.owner.OwnerText;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Deleted;
@@ -19,6 +20,7 @@ import gotourl.link.ShortUrls;
 import gotourl.link.Shortener;
 import gotourl.link.VersionMatch;
 import gotourl.link.code.Key;
+import gotourl.owner.OwnerDirectory;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -51,6 +53,7 @@ final class BulkChange {
   private static final String BIN = "bin";
 
   private final Shortener shortener;
+  private final OwnerDirectory owners;
   private final LinkService links;
   private final Passwords passwords;
   private final ResultMapper mapper;
@@ -62,7 +65,9 @@ final class BulkChange {
       LinkService links,
       Passwords passwords,
       ResultMapper mapper,
-      ShortUrls urls) {
+      ShortUrls urls,
+      OwnerDirectory owners) {
+    this.owners = owners;
     this.shortener = shortener;
     this.links = links;
     this.passwords = passwords;
@@ -117,6 +122,7 @@ final class BulkChange {
               fields,
               Purpose.EDIT,
               new FieldValidation(shortener, links, passwords, credential),
+              new OwnerText(owners, credential.ownership()),
               faults);
       faults.throwIfAny();
       awaitBefore(key);

@@ -1,7 +1,6 @@
 package gotourl.http.api;
 
 import gotourl.access.Credential;
-import gotourl.access.Scope;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.StreamingApiRequest;
@@ -54,7 +53,9 @@ final class BulkCreation {
     return switch (shortened) {
       case Saved(Link link) -> BulkCall.PendingRow.link(201, link.key(), urls);
       case Existing(Link link) -> BulkCall.PendingRow.link(200, link.key(), urls);
-      default -> BulkCall.PendingRow.problem(mapper.of(shortened, credential.allows(Scope.READ)));
+      default ->
+          BulkCall.PendingRow.problem(
+              mapper.of(shortened, ResultMapper.seesOtherLinks(credential)));
     };
   }
 }

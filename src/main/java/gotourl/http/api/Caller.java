@@ -1,6 +1,8 @@
 package gotourl.http.api;
 
 import gotourl.access.Credential;
+import gotourl.access.Ownership;
+import gotourl.access.Scope;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -19,12 +21,19 @@ record Caller(Credential credential, Proof proof, Supplier<Optional<Credential>>
     PROXY
   }
 
-  /** Returns whether the caller still has every scope that it had when the call began. */
+  /** Returns whether the caller may still do everything that it could when the call began. */
   boolean hasAccess() {
     return current
         .get()
         .filter(now -> now.number() == credential.number())
         .filter(now -> credential.scopes().stream().allMatch(now::allows))
+        .filter(now -> keepsLinks(now.ownership()))
         .isPresent();
+  }
+
+  private boolean keepsLinks(Ownership now) {
+    boolean mayChange = credential.allows(Scope.CREATE) || credential.allows(Scope.WRITE);
+    return now.seesAllOf(credential.ownership())
+        && (!mayChange || now.changesAllOf(credential.ownership()));
   }
 }

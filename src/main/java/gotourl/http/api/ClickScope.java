@@ -43,11 +43,13 @@ import java.util.function.BiFunction;
 record ClickScope(LinkService links, LinkClicks totals) {
 
   /**
-   * Returns whether the credential has no domain or tag restrictions. Only such a credential can
-   * see the clicks of deleted links.
+   * Returns whether the credential sees all links. Only such a credential can see the clicks of
+   * deleted links.
    */
   static boolean isUnlimited(Credential credential) {
-    return credential.limits().domains().isEmpty() && credential.limits().tags().isEmpty();
+    return credential.limits().domains().isEmpty()
+        && credential.limits().tags().isEmpty()
+        && !credential.ownership().seesOnlyOwnLinks();
   }
 
   /** Adds an error if the request names a domain that is unknown or inaccessible. */
@@ -108,7 +110,8 @@ record ClickScope(LinkService links, LinkClicks totals) {
     if (choice.isEverything() && isUnlimited(credential)) {
       return Links.All.ALL;
     }
-    if (totals.clicks().hasGroups()) {
+    boolean isCluster = totals.clicks().hasGroups();
+    if (isCluster && !credential.ownership().seesOnlyOwnLinks()) {
       return group(credential, choice.tag(), domain);
     }
     List<LinkFilter.Condition> conditions = new ArrayList<>();
@@ -123,7 +126,8 @@ record ClickScope(LinkService links, LinkClicks totals) {
             totals,
             AccessScope.endAllWith(call),
             memory::tryAdd);
-    return selected(search.apply(selection, new LinkFilter(conditions)), memory);
+    LinkFilter filter = new LinkFilter(conditions);
+    return selected(isCluster ? selection.few(filter) : search.apply(selection, filter), memory);
   }
 
   /**
@@ -152,10 +156,13 @@ record ClickScope(LinkService links, LinkClicks totals) {
   }
 
   /**
-   * Selects the visits that did not match any link. These visits have no tags, so a credential that
-   * is limited to tags gets an error.
+   * Selects the visits that did not match any link. These visits have no tags and no owner, so a
+   * credential that is limited to either gets an error.
    */
   private Links orphans(Credential credential, Optional<NamedDomain> domain) throws ApiException {
+    if (credential.ownership().seesOnlyOwnLinks()) {
+      AccessDenied.requireAllOwners(credential);
+    }
     if (!credential.limits().tags().isEmpty()) {
       throw AccessDenied.limited();
     }

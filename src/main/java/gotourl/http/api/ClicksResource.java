@@ -7,6 +7,8 @@ import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
 import gotourl.click.LinkNumbers;
 import gotourl.click.QueryBudget;
+import gotourl.http.api.AccessScope.LinkName;
+import gotourl.http.api.click.AccessibleTotals;
 import gotourl.http.api.click.ClickFile;
 import gotourl.http.api.click.ClickPage;
 import gotourl.http.api.click.ClickParameter;
@@ -218,6 +220,11 @@ final class ClicksResource {
     if (visitor.isPresent() && !ClickScope.isUnlimited(credential)) {
       throw AccessDenied.limited();
     }
+    if (choice.code().isPresent()) {
+      requireOwner(credential, new LinkName(choice.code().get(), choice.domain()));
+    } else {
+      AccessDenied.requireAllOwners(credential);
+    }
     long deleted;
     try (Reservation memory = queries.reservation()) {
       List<ClickFilter> filters =
@@ -237,6 +244,11 @@ final class ClicksResource {
                 }))
             .uncached()
         : ApiResponse.empty(204).uncached();
+  }
+
+  private void requireOwner(Credential credential, LinkName link) throws ApiException {
+    AccessScope access = new AccessScope(links);
+    access.requireWrite(credential, access.key(credential, link));
   }
 
   private long purge(List<ClickFilter> filters) throws ApiException {
@@ -284,6 +296,10 @@ final class ClicksResource {
     Links chosen = scope.allLinks(call, credential, choice, memory);
     // Run a count first, so that an unsupported query fails before the response begins.
     var _ = clicks.count(chosen);
+    if (credential.ownership().seesOnlyOwnLinks() && chosen instanceof LinkNumbers own) {
+      return new LiveClicks(
+          new AccessibleTotals(clicks, new AccessScope(links).of(credential), own), own.size());
+    }
     return new LiveClicks(
         () -> clicks.count(chosen), chosen instanceof LinkNumbers numbers ? numbers.size() : 1);
   }

@@ -10,7 +10,6 @@ import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.StreamingApiRequest;
-import gotourl.link.LinkFilter;
 import gotourl.transfer.ExportJob;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
@@ -24,17 +23,20 @@ final class ExportResource {
 
   private final Transfer transfer;
   private final Jobs jobs;
+  private final AccessScope access;
 
-  ExportResource(Transfer transfer, Jobs jobs) {
+  ExportResource(Transfer transfer, Jobs jobs, AccessScope access) {
     this.transfer = transfer;
     this.jobs = jobs;
+    this.access = access;
   }
 
   private static ExportOptions wanted(ApiRequest call, Credential credential) throws ApiException {
 
     ExportOptions options = ExportParameter.read(call);
-    // An export covers all links, so credentials limited to certain tags or domains are rejected.
-    boolean isLimited = !ClickScope.isUnlimited(credential);
+    // An export includes all domains and tags, so keys that are limited to some are rejected.
+    boolean isLimited =
+        !credential.limits().domains().isEmpty() || !credential.limits().tags().isEmpty();
     if (isLimited || (options.isSensitive() && !credential.allows(Scope.ADMIN))) {
       throw AccessDenied.forbidden();
     }
@@ -53,7 +55,7 @@ final class ExportResource {
 
   void run(StreamingApiRequest call, Credential credential) throws ApiException, IOException {
     ExportOptions options = wanted(call, credential);
-    ExportTask exporting = transfer.exporting(LinkFilter.ALL);
+    ExportTask exporting = transfer.exporting(access.of(credential).restrictions());
     FieldErrors faults = new FieldErrors();
     exporting
         .obstacle(options)

@@ -6,6 +6,7 @@ import gotourl.http.api.LinkField.Purpose;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.owner.OwnerText;
 import gotourl.link.AddOptions;
 import gotourl.link.Aliases;
 import gotourl.link.LinkContent;
@@ -15,6 +16,8 @@ import gotourl.link.Passwords;
 import gotourl.link.Shortener;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.DomainKey;
+import gotourl.owner.Owner;
+import gotourl.owner.OwnerDirectory;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -26,11 +29,18 @@ final class LinkCreation {
 
   private final CreationQuotas quotas;
   private final Shortener shortener;
+  private final OwnerDirectory owners;
   private final LinkService links;
   private final Passwords passwords;
 
   /** The {@code quotas} are shared between the API and all other ways of creating links. */
-  LinkCreation(Shortener shortener, LinkService links, Passwords passwords, CreationQuotas quotas) {
+  LinkCreation(
+      Shortener shortener,
+      LinkService links,
+      Passwords passwords,
+      CreationQuotas quotas,
+      OwnerDirectory owners) {
+    this.owners = owners;
     this.quotas = quotas;
     this.shortener = shortener;
     this.links = links;
@@ -45,19 +55,36 @@ final class LinkCreation {
       AddOptions options)
       throws ApiException {
     FieldValidation rules = new FieldValidation(shortener, links, passwords, credential);
-    LinkInput input = LinkField.read(body, Purpose.CREATE, rules, faults);
+    LinkInput input =
+        LinkField.read(
+            body, Purpose.CREATE, rules, new OwnerText(owners, credential.ownership()), faults);
     if (input.domain == null && !credential.limits().allowsDomain(DomainKey.DEFAULT_NAME)) {
       faults.add(
           FieldError.value(
               LinkField.DOMAIN.label(), "must be a domain that this API key can access"));
     }
     AccessScope.requireOwnTag(credential, input.tags(), faults);
+    assignOwner(input, credential, faults);
     faults.throwIfAny();
     Duration wait = quotas.take(credential);
     if (wait.isPositive()) {
       throw new ApiException(ResultMapper.quotaUsedUp(credential, wait));
     }
     return create(input, credential, options);
+  }
+
+  /** Gives the link to its creator, unless the request names another owner that is allowed. */
+  private void assignOwner(LinkInput input, Credential credential, FieldErrors faults) {
+    Owner owner = input.owner;
+    if (owner == null) {
+      input.owner = credential.ownership().user();
+      return;
+    }
+    new AccessScope(links)
+        .of(credential)
+        .ownerRules()
+        .checkNewLink(owner)
+        .ifPresent(reason -> faults.add(OwnerText.error(LinkField.OWNER.label(), owner, reason)));
   }
 
   private CompletionStage<Shortened> create(

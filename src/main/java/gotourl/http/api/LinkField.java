@@ -6,6 +6,8 @@ import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
+import gotourl.http.api.owner.OwnerJson;
+import gotourl.http.api.owner.OwnerText;
 import gotourl.json.JsonTree;
 import gotourl.link.Link;
 import gotourl.link.LinkSettings;
@@ -38,6 +40,7 @@ record LinkField(LinkAttribute attribute, RequestField.Spec spec) implements Req
   static final LinkField DOMAIN = of(LinkAttribute.DOMAIN);
   static final LinkField TAGS = of(LinkAttribute.TAGS);
   static final LinkField ALIASES = of(LinkAttribute.ALIASES);
+  static final LinkField OWNER = of(LinkAttribute.OWNER);
   static final LinkField VERSION = of(LinkAttribute.VERSION);
 
   static final String TOO_DEEP =
@@ -86,11 +89,21 @@ record LinkField(LinkAttribute attribute, RequestField.Spec spec) implements Req
       Map<String, @Nullable Object> body,
       Purpose purpose,
       FieldValidation rules,
+      OwnerText owners,
       FieldErrors faults)
       throws ApiException {
     LinkInput input = new LinkInput();
     RequestField.read(
-        body, TABLE, faults, (field, json) -> field.read(json, purpose, rules, input));
+        body,
+        TABLE,
+        faults,
+        (field, json) -> {
+          if (field.equals(OWNER)) {
+            input.owner = owners.parse(json);
+          } else {
+            field.read(json, purpose, rules, input);
+          }
+        });
     if (purpose == Purpose.CREATE) {
       RequestField.requireAll(body, TABLE, faults);
       if (input.endsBeforeItBegins()) {
@@ -238,6 +251,7 @@ record LinkField(LinkAttribute attribute, RequestField.Spec spec) implements Req
         }
       }
     }
+    OwnerJson.writeNames(out, link, view.owners());
     view.writeBroken(out, link);
     out.writeEndObject();
   }

@@ -1,5 +1,6 @@
 package gotourl.http.api;
 
+import gotourl.http.api.owner.OwnerJson;
 import gotourl.link.field.LinkAttribute;
 import gotourl.link.field.LinkAttribute.Access;
 import gotourl.link.field.ValueType;
@@ -23,6 +24,9 @@ final class LinkFieldSchema {
   static String of(LinkAttribute field) {
     if (field == LinkAttribute.RULES) {
       return RuleJson.SCHEMA;
+    }
+    if (field == LinkAttribute.OWNER) {
+      return OwnerJson.OWNER_SCHEMA;
     }
     ValueType type = field.type();
     Access access = field.access();

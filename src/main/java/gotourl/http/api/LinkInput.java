@@ -8,6 +8,7 @@ import gotourl.link.Tags;
 import gotourl.link.code.CodeFormat;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.NamedDomain;
+import gotourl.owner.Owner;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +25,9 @@ final class LinkInput {
   Optional<List<String>> aliases = Optional.empty();
   OptionalInt codeLength = OptionalInt.empty();
   @Nullable String codePrefix;
+
+  /** The new owner, or {@code null} if the request does not name one. */
+  @Nullable Owner owner;
 
   /** The domain, or {@code null} for the default domain. */
   @Nullable DomainKey domain;
@@ -65,17 +69,19 @@ final class LinkInput {
         .isTooDeepForPaths(code == null ? format().prefix() : code);
   }
 
+  private LinkMetadata metadata(LinkMetadata old) {
+    LinkMetadata changed = metadataChange.apply(old);
+    return owner == null ? changed : changed.withOwner(owner);
+  }
+
   LinkContent content(int author) {
     String url = Objects.requireNonNull(target, "the target is missing although validation passed");
     return new LinkContent(
-        url,
-        settingsChange.apply(LinkSettings.NONE),
-        metadataChange.apply(LinkMetadata.EMPTY),
-        author);
+        url, settingsChange.apply(LinkSettings.NONE), metadata(LinkMetadata.EMPTY), author);
   }
 
   LinkEdit edit(int author) {
-    return new LinkEdit(Optional.ofNullable(target), settingsChange, metadataChange, author)
+    return new LinkEdit(Optional.ofNullable(target), settingsChange, this::metadata, author)
         .withAliases(aliases)
         .withCode(
             Optional.ofNullable(code)

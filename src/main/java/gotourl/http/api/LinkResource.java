@@ -9,6 +9,7 @@ import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.owner.OwnerText;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.LinkSettings;
@@ -16,6 +17,7 @@ import gotourl.link.Passwords;
 import gotourl.link.Shortener;
 import gotourl.link.VersionMatch;
 import gotourl.link.code.Key;
+import gotourl.owner.OwnerDirectory;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,11 +28,18 @@ final class LinkResource {
 
   private final LinkService links;
   private final Shortener shortener;
+  private final OwnerDirectory owners;
   private final Passwords passwords;
   private final ResultMapper mapper;
   private final AccessScope access;
 
-  LinkResource(Shortener shortener, LinkService links, Passwords passwords, ResultMapper mapper) {
+  LinkResource(
+      Shortener shortener,
+      LinkService links,
+      Passwords passwords,
+      ResultMapper mapper,
+      OwnerDirectory owners) {
+    this.owners = owners;
     this.links = links;
     this.shortener = shortener;
     this.passwords = passwords;
@@ -55,7 +64,7 @@ final class LinkResource {
 
   /**
    * Returns whether the response depends only on the link's version, and not on time, visits, tags,
-   * clicks or link checks.
+   * names of users, clicks or link checks.
    */
   private boolean dependsOnVersionAlone(Link link) {
     LinkSettings settings = link.settings();
@@ -64,6 +73,8 @@ final class LinkResource {
         && settings.validUntil().isEmpty()
         && settings.maxVisits() == LinkSettings.NO_VISIT_LIMIT
         && link.metadata().tags().isEmpty()
+        && !link.owner().isUser()
+        && owners.authorName(link.author()).isEmpty()
         && !mapper.isClicked(link);
   }
 
@@ -78,6 +89,7 @@ final class LinkResource {
             body,
             Purpose.EDIT,
             new FieldValidation(shortener, links, passwords, credential),
+            new OwnerText(owners, credential.ownership()),
             faults);
     faults.throwIfAny();
     LinkService.Edited edited =

@@ -10,6 +10,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.ShortUrls;
 import gotourl.link.click.LinkClicks;
+import gotourl.owner.OwnerDirectory;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -30,6 +31,7 @@ record LinkView(
     ShortUrls urls,
     LinkStates states,
     BrokenLinks brokenLinks,
+    OwnerDirectory owners,
     Map<Long, LinkClicks.Total> clicks,
     Map<Long, int[]> daily) {
 
@@ -54,12 +56,14 @@ record LinkView(
       ShortUrls urls,
       LinkStates states,
       BrokenLinks brokenLinks,
+      OwnerDirectory owners,
       LinkClicks clicks,
       Optional<ClickDays> days) {
     return new LinkView(
         urls,
         states,
         brokenLinks,
+        owners,
         clicks.totals(shown),
         days.map(each -> daily(shown, clicks, each, states.at())).orElse(Map.of()));
   }

@@ -1,7 +1,6 @@
 package gotourl.http.api;
 
 import gotourl.access.Credential;
-import gotourl.access.Scope;
 import gotourl.http.api.ResultMapper.PageExtras;
 import gotourl.http.api.click.QueryPool;
 import gotourl.http.api.message.ApiException;
@@ -10,9 +9,11 @@ import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.RequestField;
+import gotourl.http.api.owner.OwnerText;
 import gotourl.link.AddOptions;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.IdempotentCreation;
+import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Listed;
@@ -30,6 +31,7 @@ import gotourl.link.click.LinkRanking;
 import gotourl.link.click.RankCursor;
 import gotourl.memory.Footprint;
 import gotourl.memory.MemoryBudget;
+import gotourl.owner.OwnerDirectory;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -83,6 +85,7 @@ final class LinksResource {
   private final MemoryBudget largePages =
       new MemoryBudget(Footprint.scaled(2 * ListRequest.MAX_BYTES));
   private final Shortener shortener;
+  private final OwnerDirectory owners;
   private final LinkService links;
   private final LinkCreation creation;
   private final IdempotentCreation retries;
@@ -101,7 +104,9 @@ final class LinksResource {
       ResultMapper mapper,
       ShortUrls urls,
       LinkClicks totals,
-      QueryPool queries) {
+      QueryPool queries,
+      OwnerDirectory owners) {
+    this.owners = owners;
     this.shortener = shortener;
     this.links = links;
     this.creation = creation;
@@ -116,7 +121,8 @@ final class LinksResource {
 
   ApiResponse list(RoutedCall call) throws ApiException {
     Credential credential = call.credential();
-    ListQuery.Listing listing = ListQuery.read(call, links, urls);
+    ListQuery.Listing listing =
+        ListQuery.read(call, links, urls, new OwnerText(owners, credential.ownership()));
     Optional<Total> total =
         listing.wantsTotal() ? count(call, credential, listing.request()) : Optional.empty();
     PageExtras extras = new PageExtras(listing.days(), total);
@@ -206,13 +212,18 @@ final class LinksResource {
     Shortener.Shortened shortened =
         creation.begin(body, faults, credential, options).toCompletableFuture().join();
     creation.settle(shortened, credential);
-    return mapper.of(shortened, credential.allows(Scope.READ));
+    return mapper.of(shortened, ResultMapper.seesOtherLinks(credential));
   }
 
   private ApiResponse createIdempotently(
       ApiRequest call, Credential credential, AddOptions options, IdempotencyKey retry)
       throws ApiException {
     IdempotentCreation.Begun begun = retries.begin(retry).toCompletableFuture().join();
+    if (begun instanceof Recalled.Created(Link link)
+        && credential.ownership().seesOnlyOwnLinks()
+        && access.of(credential).findUncached(link.key()).toCompletableFuture().join().isEmpty()) {
+      return ResultMapper.noSuchLink(); // It has been given to someone else since.
+    }
     if (!(begun instanceof Recalled.Unknown)) {
       return mapper.of(begun);
     }

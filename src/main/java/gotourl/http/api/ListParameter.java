@@ -119,7 +119,12 @@ enum ListParameter implements RequestField {
       "broken",
       (text, query) -> query.isBroken = flag(text),
       "If true, lists only links whose target has failed several checks. If false, lists all others.",
-      "{\"type\": \"boolean\"}");
+      "{\"type\": \"boolean\"}"),
+  OWNER(
+      "owner",
+      (text, query) -> query.owner = text,
+      "Filters by owner: user:ID, group:NAME, an email address, me, none, or mine for the caller and their groups.",
+      Schemas.TEXT);
 
   static final int DEFAULT_LIMIT = 100;
 

@@ -6,6 +6,8 @@ import gotourl.http.api.click.ClickDays;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.message.InvalidValueException;
+import gotourl.http.api.owner.OwnerText;
 import gotourl.link.Cursor;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.CreatedBetween;
@@ -50,6 +52,7 @@ final class ListQuery {
   Set<LinkState> states = Set.of();
   boolean wantsTotal;
   @Nullable Boolean isBroken;
+  @Nullable String owner;
 
   private ListQuery() {}
 
@@ -70,17 +73,19 @@ final class ListQuery {
    * Reads a request for a page of links, and restricts it to the domains that the caller can
    * access.
    */
-  static Listing read(RoutedCall call, LinkService links, ShortUrls urls) throws ApiException {
+  static Listing read(RoutedCall call, LinkService links, ShortUrls urls, OwnerText owners)
+      throws ApiException {
 
     FieldErrors faults = new FieldErrors();
     ListQuery query = read(call, faults);
     Optional<Set<Integer>> domains = query.domains(call.credential(), links, faults);
+    LinkFilter ofOwner = query.ownerFilter(owners, faults);
     Optional<RankCursor> ranked =
         Optional.ofNullable(query.rankedBy).map(measure -> query.fromRank(measure, faults));
     Cursor from = ranked.isPresent() ? Cursor.start(query.order) : query.from(faults);
     faults.throwIfAny();
     return new Listing(
-        new ListRequest(from, query.limit, query.filter(links, domains, urls)),
+        new ListRequest(from, query.limit, query.filter(links, domains, urls).and(ofOwner)),
         ranked,
         query.clickDays(),
         query.wantsTotal);
@@ -96,6 +101,18 @@ final class ListQuery {
 
   private Optional<ClickDays> clickDays() {
     return days == 0 ? Optional.empty() : Optional.of(new ClickDays(days, zone));
+  }
+
+  private LinkFilter ownerFilter(OwnerText owners, FieldErrors faults) {
+    try {
+      return owner == null
+          ? LinkFilter.ALL
+          : LinkFilter.of(new LinkFilter.OwnedBy(owners.parseFilter(owner)));
+    } catch (InvalidValueException invalid) {
+      String name = ListParameter.OWNER.label();
+      faults.add(FieldError.shape(name, invalid.toFieldError(name).reason()));
+      return LinkFilter.ALL;
+    }
   }
 
   /** Returns the IDs of the domains whose links are listed, or empty for all domains. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.http.api.click.ClickDays;
+import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.EntityTags;
@@ -13,6 +14,7 @@ import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.WriteFailures;
+import gotourl.http.api.owner.OwnerText;
 import gotourl.json.JsonWriter;
 import gotourl.link.Aliases;
 import gotourl.link.Cursor;
@@ -42,6 +44,7 @@ import gotourl.link.click.LinkClicks;
 import gotourl.link.click.LinkRanking;
 import gotourl.link.click.RankCursor;
 import gotourl.link.code.Key;
+import gotourl.owner.OwnerDirectory;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
@@ -67,15 +70,17 @@ final class ResultMapper {
   private final ShortUrls urls;
   private final LinkService links;
   private final LinkClicks totals;
+  private final OwnerDirectory owners;
 
-  ResultMapper(ShortUrls urls, LinkService links, LinkClicks totals) {
+  ResultMapper(ShortUrls urls, LinkService links, LinkClicks totals, OwnerDirectory owners) {
     this.urls = urls;
     this.links = links;
     this.totals = totals;
+    this.owners = owners;
   }
 
   private LinkView view(List<Link> shown, Optional<ClickDays> days) {
-    return LinkView.of(shown, urls, links.states(), links.brokenLinks(), totals, days);
+    return LinkView.of(shown, urls, links.states(), links.brokenLinks(), owners, totals, days);
   }
 
   ApiResponse of(Link link, Optional<ClickDays> days) {
@@ -189,7 +194,7 @@ final class ResultMapper {
       case Saved(Link link) -> mayRead ? shown(200, link) : ApiResponse.empty(204).uncached();
       case LinkService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
       case Shortener.CodeRefused(Key.Fault fault) -> refused(LinkField.SHORT_CODE, fault.message());
-      case Taken(Link holder) -> taken(holder, mayRead);
+      case Taken(Link holder) -> taken(holder, seesOtherLinks(credential));
       case Reserved(Key key) -> reserved(key);
       case Aliases.Refused(String reason) -> faulty(LinkField.ALIASES, reason);
       case Aliases.Taken(Key alias) -> aliasTaken(alias);
@@ -215,6 +220,9 @@ final class ResultMapper {
           Problem.of(Problem.IN_BIN, "The link is in the trash. Restore it before you edit it.");
       case LinkService.WouldLoseAccess _ ->
           faulty(LinkField.TAGS, AccessScope.mustHaveOneOf(credential));
+      case LinkService.NotOwner _ -> notOwner(mayRead);
+      case LinkService.OwnerRefused refused ->
+          OwnerText.error(LinkField.OWNER.label(), refused.owner(), refused.reason()).response();
       case LinkService.NeverValid _ -> {
         FieldErrors faults = new FieldErrors();
         LinkField.addTimeFaults(faults);
@@ -238,6 +246,7 @@ final class ResultMapper {
   ApiResponse of(LinkService.Removed removed, boolean mayRead) {
     return switch (removed) {
       case Deleted _ -> ApiResponse.empty(204).uncached();
+      case LinkService.NotOwner _ -> notOwner(mayRead);
       case Stale(Link now) -> outdated(now, mayRead);
       case Missing _ -> noSuchLink();
       case LinkService.TooManyConflicts _ -> outrun();
@@ -350,6 +359,15 @@ final class ResultMapper {
             + credential.limits().creationsPerHour()
             + " new links per hour.",
         wait.plus(Duration.ofSeconds(1)).minusNanos(1).toSeconds());
+  }
+
+  static ApiResponse notOwner(boolean mayRead) {
+    return mayRead ? AccessDenied.notOwner().response() : noSuchLink();
+  }
+
+  /** Returns whether the caller may learn about a link that has the code they asked for. */
+  static boolean seesOtherLinks(Credential credential) {
+    return credential.allows(Scope.READ) && !credential.ownership().seesOnlyOwnLinks();
   }
 
   static ApiResponse noSuchLink() {

@@ -17,6 +17,7 @@ import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField.Spec;
+import gotourl.http.api.owner.OwnerJson;
 import gotourl.http.api.user.AccountResource;
 import gotourl.json.JsonWriter;
 import gotourl.link.url.BaseUrl;
@@ -191,6 +192,7 @@ final class SessionResource {
         JsonWriter.bytes(out -> {
           out.writeStartObject();
           SecretField.write(out, credential);
+          OwnerJson.writeSession(out, credential.ownership());
           out.writeStringProperty(PROOF, proof.name().toLowerCase(Locale.ROOT));
           out.writeStringProperty(BASE_URL.label(), base.url());
           features.write(out.writeName(FEATURES));

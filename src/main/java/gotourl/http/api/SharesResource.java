@@ -1,7 +1,6 @@
 package gotourl.http.api;
 
 import gotourl.access.Credential;
-import gotourl.http.api.AccessScope.DomainAccess;
 import gotourl.http.api.AccessScope.LinkName;
 import gotourl.http.api.click.ClickDays;
 import gotourl.http.api.message.AccessDenied;
@@ -25,6 +24,7 @@ import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
+import gotourl.owner.Owner;
 import java.security.SecureRandom;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -87,6 +87,10 @@ final class SharesResource {
     FieldErrors faults = new FieldErrors();
     Map<Spec, String> given = RequestField.texts(call, PARAMETERS, faults);
     faults.throwIfAny();
+    if (given.keySet().equals(Set.of(TAG_PARAMETER))
+        && call.credential().ownership().changesOnlyOwnLinks()) {
+      return json(200, Map.of("shares", List.of())); // A member must not learn which tags exist.
+    }
     Optional<Share.Subject> wanted =
         given.isEmpty()
             ? Optional.empty()
@@ -136,6 +140,10 @@ final class SharesResource {
             given.get(SHORT_CODE),
             given.get(DOMAIN),
             given.get(TAG));
+    if (subject instanceof Share.OfLink shared
+        && shares.link(shared).filter(link -> !mayManage(call.credential(), link)).isPresent()) {
+      throw AccessDenied.notOwner();
+    }
     if (shares.all().stream().filter(each -> isSame(subject, each.subject())).count()
         >= MAX_PER_SUBJECT) {
       throw new ApiException(
@@ -164,7 +172,8 @@ final class SharesResource {
         shares
             .withId(call.variable("id"))
             .filter(found ->
-                ClickScope.isUnlimited(call.credential())
+                (ClickScope.isUnlimited(call.credential())
+                        && !call.credential().ownership().changesOnlyOwnLinks())
                     || members(call.credential(), found).isPresent())
             .orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such share."));
     ResultMapper.requireDone(shares.revoke(share));
@@ -188,7 +197,8 @@ final class SharesResource {
               .filter(current -> canSee(credential, current))
               .orElseThrow(() -> new ApiException(ResultMapper.noSuchLink()));
       String domainName = links.domains().current().of(link.key().domain()).orElseThrow().name();
-      return new Share.OfLink(domainName, link.key().code(), link.created());
+      Owner owner = credential.ownership().seesOnlyOwnLinks() ? link.owner() : Owner.NONE;
+      return new Share.OfLink(domainName, link.key().code(), link.created(), owner);
     }
     if (tag == null || code != null || domain != null) {
       throw new ApiException(
@@ -199,6 +209,7 @@ final class SharesResource {
     if (!(TagName.parse(tag) instanceof TagName.Valid(TagName name))) {
       throw noSuchTag();
     }
+    AccessDenied.requireAllOwners(credential);
     if (!canSee(credential, name)) {
       throw AccessDenied.limited();
     }
@@ -215,19 +226,21 @@ final class SharesResource {
   }
 
   private boolean canSee(Credential credential, Link link) {
-    return new AccessScope(links).of(credential).canAccess(link)
-        && new DomainAccess(links)
-            .numbers(credential)
-            .map(numbers -> numbers.contains(link.key().domain()))
-            .orElse(true);
+    return new AccessScope(links).withinDomains(credential).canAccess(link);
+  }
+
+  private boolean mayManage(Credential credential, Link link) {
+    return new AccessScope(links).withinDomains(credential).mayChange(link);
   }
 
   private static boolean canSee(Credential credential, TagName tag) {
     Set<TagName> own = AccessScope.tags(credential);
-    return credential.limits().domains().isEmpty() && (own.isEmpty() || own.contains(tag));
+    return credential.limits().domains().isEmpty()
+        && !credential.ownership().changesOnlyOwnLinks()
+        && (own.isEmpty() || own.contains(tag));
   }
 
-  /** Returns a share as JSON, or empty if its subject is deleted or hidden from the caller. */
+  /** Returns a share as JSON, or empty if its subject is deleted or the caller cannot share it. */
   private Optional<Map<String, @Nullable Object>> members(Credential credential, Share share) {
     Map<String, @Nullable Object> members = new LinkedHashMap<>();
     RESPONSE_FIELDS.forEach(field -> members.put(field.label(), null));
@@ -242,7 +255,7 @@ final class SharesResource {
         yield canSee(credential, tag) ? Optional.of(members) : Optional.empty();
       }
       case Share.OfLink shared -> {
-        Optional<Link> link = shares.link(shared).filter(found -> canSee(credential, found));
+        Optional<Link> link = shares.link(shared).filter(found -> mayManage(credential, found));
         link.map(Link::key)
             .ifPresent(key -> {
               members.put(SHORT_CODE.label(), key.code());

@@ -12,12 +12,14 @@ import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
 import gotourl.json.JsonWriter;
+import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.TagStore.Tag;
 import gotourl.link.TextFilter;
 import gotourl.link.document.Shares;
+import gotourl.link.owner.AccessibleTags;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -36,9 +38,11 @@ final class TagsResource {
   private final TagStore tags;
 
   private final Shares shares;
+  private final AccessScope access;
 
-  TagsResource(TagStore tags, Shares shares) {
-    this.tags = tags;
+  TagsResource(LinkService links, Shares shares) {
+    this.tags = links.tags();
+    this.access = new AccessScope(links);
     this.shares = shares;
   }
 
@@ -53,13 +57,24 @@ final class TagsResource {
     Set<TagName> own = AccessScope.tags(call.credential());
     TextFilter search = query.search;
     List<Tag> rest =
-        tags.all().stream()
+        visible(call).stream()
             .filter(tag -> own.isEmpty() || own.contains(tag.name()))
             .filter(tag -> search == null || search.isIn(tag.name()))
             .filter(tag -> tag.name().folded().compareTo(after) > 0)
             .limit(query.limit + 1L)
             .toList();
     return page(rest.subList(0, Math.min(query.limit, rest.size())), rest.size() > query.limit);
+  }
+
+  private List<Tag> visible(RoutedCall call) throws ApiException {
+    if (!call.credential().ownership().seesOnlyOwnLinks()) {
+      return tags.all();
+    }
+    return switch (AccessibleTags.count(
+        access.of(call.credential()), AccessScope.endAllWith(call))) {
+      case AccessibleTags.Counted(List<Tag> counted) -> counted;
+      case AccessibleTags.SearchFailed(var why) -> throw new ApiException(ResultMapper.of(why));
+    };
   }
 
   /**
@@ -166,6 +181,7 @@ final class TagsResource {
   /** Requires write access to a tag. Without it, throws 403 if the tag is visible, or 404. */
   void requireWritable(RoutedCall call) throws ApiException {
     Credential credential = call.credential();
+    AccessDenied.requireAllOwners(credential);
     TagName name = name(call);
     Set<TagName> own = AccessScope.tags(credential);
     boolean sees =

@@ -1,6 +1,7 @@
 package gotourl.http.handler;
 
 import gotourl.access.Credential;
+import gotourl.access.RemoteUser;
 import gotourl.access.UserSessions;
 import gotourl.http.api.CreationAuthorization;
 import gotourl.http.message.Form;
@@ -82,7 +83,7 @@ public final class AddAuthorization {
    */
   boolean mayBlock(Request request) {
     return cookies != null
-        && needsSecret(request)
+        && (needsSecret(request) || HttpMethod.POST.equals(request.method()))
         && !(cookies.token(request).isEmpty() && Form.secret(request).isEmpty());
   }
 
@@ -119,6 +120,22 @@ public final class AddAuthorization {
         Form.secret(request),
         isPost ? cookies.token(request) : "",
         isPost ? cookies.user(request) : Optional.empty());
+  }
+
+  /** Returns the user who adds a link although no API key is needed, so that they own it. */
+  Optional<Credential> user(Request request) {
+    if (authorization == null || cookies == null) {
+      return Optional.empty();
+    }
+    boolean isPost = HttpMethod.POST.equals(request.method());
+    String header = request.header(HttpHeaderNames.AUTHORIZATION);
+    String session = isPost ? cookies.token(request) : "";
+    Optional<RemoteUser> proxyUser = isPost ? cookies.user(request) : Optional.empty();
+    return header.isEmpty() && session.isEmpty() && proxyUser.isEmpty()
+        ? Optional.empty()
+        : authorization
+            .identify(header, session, proxyUser)
+            .filter(who -> who.ownership().user().isUser() && CreationAuthorization.mayCreate(who));
   }
 
   void refund(CreationAuthorization.Granted granted) {

@@ -1,5 +1,6 @@
 package gotourl.http.handler;
 
+import gotourl.access.Credential;
 import gotourl.http.api.CreationAuthorization;
 import gotourl.http.handler.AddAuthorization.Visitor;
 import gotourl.http.message.Form;
@@ -23,6 +24,7 @@ import gotourl.metrics.Histogram;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -168,7 +170,7 @@ public final class AddPage {
           request,
           authorization.visitor(request),
           entry,
-          shorten(entry, LinkContent.NO_AUTHOR),
+          shorten(entry, authorization.user(request)),
           began);
     }
     return switch (authorization.authorize(request)) {
@@ -177,7 +179,7 @@ public final class AddPage {
               request,
               authorization.signIn(request, granted.credential()),
               entry,
-              shorten(entry, granted.credential().number())
+              shorten(entry, Optional.of(granted.credential()))
                   .whenComplete((shortened, _) -> {
                     if (!(shortened instanceof Saved)) {
                       authorization.refund(granted);
@@ -203,8 +205,13 @@ public final class AddPage {
     };
   }
 
-  private CompletionStage<Shortened> shorten(Entry entry, int author) {
-    LinkContent content = new LinkContent(entry.url, LinkSettings.NONE, LinkMetadata.EMPTY, author);
+  private CompletionStage<Shortened> shorten(Entry entry, Optional<Credential> creator) {
+    int author = creator.map(Credential::number).orElse(LinkContent.NO_AUTHOR);
+    LinkMetadata metadata =
+        creator
+            .map(who -> LinkMetadata.EMPTY.withOwner(who.ownership().user()))
+            .orElse(LinkMetadata.EMPTY);
+    LinkContent content = new LinkContent(entry.url, LinkSettings.NONE, metadata, author);
     return entry.code.isEmpty()
         ? shortener.shorten(content, CodeFormat.DEFAULT)
         : shortener.shorten(content, entry.code);

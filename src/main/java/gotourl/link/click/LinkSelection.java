@@ -1,6 +1,8 @@
 package gotourl.link.click;
 
+import gotourl.click.ClickStore;
 import gotourl.click.LinkNumbers;
+import gotourl.click.UnsupportedQueryException;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
@@ -37,6 +39,7 @@ public final class LinkSelection {
   private final IntPredicate memory;
   private final LinkNumbers.Builder numbers = new LinkNumbers.Builder();
   private long reserved;
+  private long size;
 
   /**
    * Creates a selection.
@@ -58,7 +61,16 @@ public final class LinkSelection {
 
   /** Selects all links that match the filter. */
   public Outcome all(LinkFilter filter) {
-    return select(List.of(filter));
+    return select(List.of(filter), Long.MAX_VALUE);
+  }
+
+  /**
+   * Selects all links that match the filter, in a cluster, which reads their clicks one by one.
+   *
+   * @throws UnsupportedQueryException if there are too many
+   */
+  public Outcome few(LinkFilter filter) {
+    return select(List.of(filter), ClickStore.MAX_CLUSTER_LINKS);
   }
 
   /**
@@ -71,10 +83,11 @@ public final class LinkSelection {
         List.of(
             filter.and(
                 LinkFilter.of(new WithNumber(number -> totals.clicks().count(number).total() > 0))),
-            filter.and(EarlierVisits.FILTER)));
+            filter.and(EarlierVisits.FILTER)),
+        Long.MAX_VALUE);
   }
 
-  private Outcome select(List<LinkFilter> filters) {
+  private Outcome select(List<LinkFilter> filters, long limit) {
     for (LinkFilter filter : filters) {
       Optional<Cursor> next = Optional.of(Cursor.start(Order.OLDEST));
       while (next.isPresent()) {
@@ -90,6 +103,11 @@ public final class LinkSelection {
             next = page.next();
           }
         }
+        if (size > limit) {
+          throw new UnsupportedQueryException(
+              "A cluster can add up the clicks of at most %d of your links and aliases. Select a tag, a domain or a single link."
+                  .formatted(limit));
+        }
         if (!memory.test(Math.toIntExact(numbers.bytes() - reserved))) {
           return new NoMemory();
         }
@@ -102,9 +120,14 @@ public final class LinkSelection {
   /** Adds a link with its previous codes. These are skipped on their own: their tags may be old. */
   private void add(Link link) {
     if (!link.hasOtherCodes()) {
-      numbers.add(link.number());
+      add(link.number());
     } else if (totals.currentLink(link).equals(link)) {
-      totals.numbers(link).stream().forEach(numbers::add);
+      totals.numbers(link).stream().forEach(this::add);
     }
+  }
+
+  private void add(long number) {
+    numbers.add(number);
+    size++;
   }
 }

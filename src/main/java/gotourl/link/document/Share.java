@@ -3,6 +3,7 @@ package gotourl.link.document;
 import gotourl.json.JsonReader;
 import gotourl.json.JsonTree;
 import gotourl.link.TagName;
+import gotourl.owner.Owner;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.DateTimeException;
@@ -39,8 +40,15 @@ public record Share(String token, Subject subject, ZoneId zone, Instant created)
    *
    * @param code the link's code when it was shared, which may now be a previous code
    * @param created tells the link from a later one with the same code
+   * @param owner the owner that the link must have, or {@link Owner#NONE} for any. It keeps a
+   *     member from seeing a link through a share after giving the link away.
    */
-  public record OfLink(String domain, String code, Instant created) implements Subject {}
+  public record OfLink(String domain, String code, Instant created, Owner owner)
+      implements Subject {
+    public OfLink(String domain, String code, Instant created) {
+      this(domain, code, created, Owner.NONE);
+    }
+  }
 
   public record OfTag(TagName tag) implements Subject {}
 
@@ -78,6 +86,9 @@ public record Share(String token, Subject subject, ZoneId zone, Instant created)
         members.put("domain", link.domain());
         members.put("shortCode", link.code());
         members.put("linkCreatedAt", link.created());
+        if (!link.owner().isNone()) {
+          members.put("owner", link.owner().text());
+        }
       }
       case OfTag(TagName tag) -> members.put("tag", tag.text());
     }
@@ -96,13 +107,14 @@ public record Share(String token, Subject subject, ZoneId zone, Instant created)
               : new OfLink(
                   texts.getOrDefault("domain", ""),
                   texts.getOrDefault("shortCode", ""),
-                  Instant.parse(texts.getOrDefault("linkCreatedAt", "")));
+                  Instant.parse(texts.getOrDefault("linkCreatedAt", "")),
+                  Owner.of(texts.getOrDefault("owner", "")));
       ZoneId zone = ZoneId.of(texts.getOrDefault("zone", ""));
       Instant created = Instant.parse(texts.getOrDefault("createdAt", ""));
       return TOKEN.matcher(token).matches()
           ? Optional.of(new Share(token, subject, zone, created))
           : Optional.empty();
-    } catch (DateTimeException invalidTime) {
+    } catch (DateTimeException | IllegalArgumentException invalid) {
       return Optional.empty();
     }
   }

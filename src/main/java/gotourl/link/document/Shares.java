@@ -38,7 +38,9 @@ public record Shares(LinkService links) {
     return withId(Share.idOf(token)).filter(share -> share.accepts(token));
   }
 
-  /** Returns the shared link under its current code, or empty if it has been deleted. */
+  /**
+   * Returns the shared link under its current code, or empty if it has been deleted or given away.
+   */
   public Optional<Link> link(Share.OfLink shared) {
     return links.domains().current().all().stream()
         .filter(domain -> domain.name().equals(shared.domain()))
@@ -48,7 +50,8 @@ public record Shares(LinkService links) {
                 ? join(links.find(key))
                 : Optional.empty())
         .flatMap(this::current)
-        .filter(link -> link.created().equals(shared.created()));
+        .filter(link -> link.created().equals(shared.created()))
+        .filter(link -> shared.owner().isNone() || shared.owner().equals(link.owner()));
   }
 
   /** Returns the link that a previous code belongs to, or any other link unchanged. */

@@ -69,7 +69,7 @@ public final class ClusterClicks implements ServerClicks {
   private static final long LOAD_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /** The maximum number of links per query. It is ample for a link and all its previous codes. */
-  static final int MAX_LINKS = 1_000;
+  static final int MAX_LINKS = MAX_CLUSTER_LINKS;
 
   /** How many days past today queries read, to cover clock skew and future-dated imports. */
   private static final long FUTURE_DAYS = 2;

@@ -41,6 +41,7 @@ final class ClickExporter implements LinkWriter {
 
   private final ClickStore clicks;
   private final ClickWriter out;
+  private final boolean includesOrphans;
   private final Consumer<String> omissions;
 
   /** The domain and code of each link that has not been checked for clicks yet, by link number. */
@@ -56,10 +57,12 @@ final class ClickExporter implements LinkWriter {
   /** The number of exported clicks that were recorded after the export started. */
   private long newer;
 
-  ClickExporter(ClickStore clicks, ClickWriter out, Consumer<String> omissions) {
+  ClickExporter(
+      ClickStore clicks, ClickWriter out, boolean includesOrphans, Consumer<String> omissions) {
     this.omissions = omissions;
     this.clicks = clicks;
     this.out = out;
+    this.includesOrphans = includesOrphans;
   }
 
   /** Writes the clicks of these links, and returns the number of clicks written. */
@@ -78,10 +81,12 @@ final class ClickExporter implements LinkWriter {
     });
     takeClicked();
     writeClicks();
-    writeOrphans(links.domains());
+    if (includesOrphans) {
+      writeOrphans(links.domains());
+    }
     out.flush();
     long omitted = stored - (count - newer);
-    if (omitted > 0) {
+    if (includesOrphans && omitted > 0) {
       omissions.accept(
           (omitted == 1 ? "1 click is" : omitted + " clicks are")
               + " not exported because the link or domain no longer exists"

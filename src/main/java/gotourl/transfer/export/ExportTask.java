@@ -84,7 +84,7 @@ public final class ExportTask {
     for (NamedDomain domain : inOrder(exportedLinks().domains())) {
       writer.domain(domain);
     }
-    for (TagStore.Tag tag : store.tags().all()) {
+    for (TagStore.Tag tag : isOfSomeOwners() ? List.<TagStore.Tag>of() : store.tags().all()) {
       writer.tag(tag.name());
     }
     writer.documents(store.documents());
@@ -124,8 +124,14 @@ public final class ExportTask {
     switch (options.format()) {
       case GOTO -> everything(out, options.isSensitive());
       case CSV -> as(new CsvLinkWriter(out, urls, states(), omissions));
-      case CLICKS -> as(new ClickExporter(requireClicks(), ClickWriter.lines(out), omissions));
-      case CLICKS_CSV -> as(new ClickExporter(requireClicks(), ClickWriter.csv(out), omissions));
+      case CLICKS ->
+          as(
+              new ClickExporter(
+                  requireClicks(), ClickWriter.lines(out), !isOfSomeOwners(), omissions));
+      case CLICKS_CSV ->
+          as(
+              new ClickExporter(
+                  requireClicks(), ClickWriter.csv(out), !isOfSomeOwners(), omissions));
       case PARQUET -> as(new ParquetLinks(out, this::countedAs));
       case NGINX_MAP -> asStatic(new NginxMap(out, staticLinks(omissions), urls.base().host()));
       case NETLIFY -> asStatic(new NetlifyRedirects(out, staticLinks(omissions), urls, omissions));
@@ -135,6 +141,11 @@ public final class ExportTask {
         }
       }
     }
+  }
+
+  /** An export of some owners' links must reveal neither other tags nor the orphan visits. */
+  private boolean isOfSomeOwners() {
+    return filter.conditions().stream().anyMatch(LinkFilter.OwnedBy.class::isInstance);
   }
 
   private ClickStore requireClicks() {
@@ -234,6 +245,7 @@ public final class ExportTask {
             .findCurrent(link.key())
             .toCompletableFuture()
             .join()
+            .filter(now -> !isOfSomeOwners() || filter.passes(now))
             .map(now -> link.withContent(now.content()))
             .orElse(link);
   }

@@ -69,6 +69,7 @@ export const server = {
     'trust-user-header': 'Header, in dem der Proxy den angemeldeten Benutzer nennt.',
     'trust-groups-header': 'Header, in dem der Proxy die Gruppen des Benutzers nennt.',
     'trust-groups-separator': 'Trennzeichen zwischen den Gruppen.',
+    'member-access': 'Welche Links Mitglieder sehen: alle (all) oder nur ihre eigenen und die ihrer Gruppen (own).',
     'user-scopes': 'Datei mit den Berechtigungen der Proxy-Benutzer.',
     'unknown-limit': 'Höchstzahl unbekannter Kurzcodes pro Client und Zeitraum.',
     geoip: 'GeoIP-Datenbank für Länderregeln und Statistik.',

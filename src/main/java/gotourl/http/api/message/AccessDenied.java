@@ -1,5 +1,6 @@
 package gotourl.http.api.message;
 
+import gotourl.access.Credential;
 import gotourl.http.api.message.ApiRequest.Parameter;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import java.util.List;
@@ -20,6 +21,21 @@ public final class AccessDenied {
     return new ApiException(
         Problem.FORBIDDEN,
         "This request is not allowed for an API key that is limited to certain domains or tags.");
+  }
+
+  /** Returns the error for a member who tries to change a link of someone else. */
+  public static ApiException notOwner() {
+    return new ApiException(
+        Problem.FORBIDDEN, "Only the link's owner, an editor or an admin can do this.");
+  }
+
+  /** Throws if the caller is a member, for a request that concerns the links of all owners. */
+  public static void requireAllOwners(Credential credential) throws ApiException {
+    if (credential.ownership().changesOnlyOwnLinks()) {
+      throw new ApiException(
+          Problem.FORBIDDEN,
+          "Only an editor or an admin can do this, because it concerns other people's links too.");
+    }
   }
 
   /** Returns the error for a resource that does not exist, or that the client may not see. */

@@ -97,6 +97,7 @@ class GeneratedClientTest {
                 null,
                 "active,moved",
                 null,
+                null,
                 null)
             .getLinks();
 
