@@ -33,7 +33,7 @@ class ApiDocTest {
 
   /** Later pages use the links that the examples on earlier pages create. */
   private static final List<String> PAGES =
-      List.of("http.md", "api.md", "api-statistics.md", "api-admin.md");
+      List.of("http.md", "api.md", "api-statistics.md", "api-admin.md", "ownership.md");
 
   private static final Pattern BLOCK = Pattern.compile("```http\n(.*?)```", Pattern.DOTALL);
   private static final Pattern COMMANDS = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);

@@ -168,6 +168,7 @@ class OpenApiTest {
     useUsers(file);
     useAccount(file);
     useTags(all, reader, writer, stranger);
+    useOwners(all, reader, stranger);
     useJobs(all, reader, writer, stranger);
     useCluster(file);
     useLargeCluster(file);
@@ -577,6 +578,46 @@ class OpenApiTest {
     all.delete(x);
   }
 
+  private void useOwners(ApiClient all, ApiClient reader, ApiClient stranger) throws IOException {
+    String owners = "/-/api/v1/owners";
+    String handover = owners + "/handover";
+    String json = "Content-Type: application/json";
+    String body = "{\"from\": \"group:a\", \"to\": \"none\"}";
+    all.post(
+        "{\"longUrl\": \"https://example.org/\", \"shortCode\": \"owned\", \"owner\": \"group:b\"}");
+    all.patch(LINKS + "/owned", "{\"owner\": \"group:a\"}");
+    all.get(LINKS + "?owner=group:a");
+    server.store().refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(9)));
+    all.send("POST", handover, body, json);
+    server.store().refuseWith(null);
+    ApiClient creator = new ApiClient(server, secrets.of(Scope.CREATE), all.file());
+    for (ApiClient client : List.of(all, reader, creator, stranger)) {
+      client.get(owners + "?search=a&limit=1");
+      client.get(owners + "?x=1");
+      client.send("POST", handover, body, json);
+    }
+    for (String bad : List.of("{}", body.replace("none", "x"), " ".repeat(70_000))) {
+      all.send("POST", handover, bad, json);
+    }
+    all.send("POST", handover, body, "Content-Type: text/plain");
+    all.send("POST", handover, body, "Expect: x");
+    all.get(owners, "Expect: x");
+    try (TestAccounts accounts = new TestAccounts(all.file())) {
+      accounts.restart(
+          TestAccounts.SETUP.around(store ->
+              new ForwardingStore(store) {
+                @Override
+                public PendingPage list(ListRequest listing) {
+                  return PendingPage.of(new Unlisted(Unlisted.Reason.BUSY, Duration.ofSeconds(1)));
+                }
+              }));
+      accounts.server().showMembersOnlyOwnLinks();
+      Caller member = accounts.join(ADA, "member");
+      member.get("owners");
+      member.get("tags");
+    }
+  }
+
   private void useSecrets(ApiClient all, ApiClient reader, ApiClient stranger) throws IOException {
     String secrets = "/-/api/v1/secrets";
     String body =
@@ -755,6 +796,7 @@ class OpenApiTest {
     assertThat(closed)
         .containsExactly(
             "DomainChange",
+            "Handover",
             "LinkChange",
             "LinkRow",
             "NewDomain",

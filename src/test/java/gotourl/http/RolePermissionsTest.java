@@ -1,8 +1,8 @@
 package gotourl.http;
 
-import static gotourl.http.TestAccounts.ADA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.UserException;
 import gotourl.http.TestAccounts.Caller;
 import gotourl.http.api.ApiRouteList;
 import java.io.IOException;
@@ -14,10 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks every route of the API against every role. */
+/**
+ * Checks every route of the API against every role, and against the links of every kind of owner.
+ */
 class RolePermissionsTest {
 
-  /** The roles that may call each route. */
+  /** The roles that may call each route. A member may also call all routes of a viewer. */
   private static final String PERMISSIONS =
       """
       GET /links                                         | viewer editor admin
@@ -47,17 +49,19 @@ class RolePermissionsTest {
       DELETE /session                                    | viewer editor admin
       GET /sessions                                      | viewer editor admin
       DELETE /sessions/{id}                              | viewer editor admin
-      POST /links                                        | editor admin
-      PATCH /links/{shortCode}                           | editor admin
-      DELETE /links/{shortCode}                          | editor admin
-      POST /links/{shortCode}/restore                    | editor admin
-      POST /links/{shortCode}/history/{version}/restore  | editor admin
-      POST /changes                                      | editor admin
-      GET /qr.svg                                        | editor admin
-      DELETE /clicks                                     | editor admin
-      GET /shares                                        | editor admin
-      POST /shares                                       | editor admin
-      DELETE /shares/{id}                                | editor admin
+      POST /links                                        | member editor admin
+      PATCH /links/{shortCode}                           | member editor admin
+      DELETE /links/{shortCode}                          | member editor admin
+      POST /links/{shortCode}/restore                    | member editor admin
+      POST /links/{shortCode}/history/{version}/restore  | member editor admin
+      POST /changes                                      | member editor admin
+      GET /qr.svg                                        | member editor admin
+      DELETE /clicks                                     | member editor admin
+      GET /shares                                        | member editor admin
+      POST /shares                                       | member editor admin
+      DELETE /shares/{id}                                | member editor admin
+      GET /owners                                        | member editor admin
+      POST /owners/handover                              | editor admin
       PUT /utm-templates/{name}                          | editor admin
       DELETE /utm-templates/{name}                       | editor admin
       PATCH /tags/{tag}                                  | editor admin
@@ -102,25 +106,37 @@ class RolePermissionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"viewer", "editor", "admin"})
-  void aRoleCanCallExactlyItsRoutes(String role) throws IOException {
+  @ValueSource(strings = {"viewer", TestTeam.RESTRICTED, "member", "editor", "admin"})
+  void aRoleCanCallExactlyItsRoutes(String role) throws IOException, UserException {
     accounts.server().outbound().enable();
-    accounts
-        .admin()
-        .post("links", "{'longUrl': 'https://example.org/', 'shortCode': '1', 'tags': ['1']}");
+    TestTeam team = new TestTeam(accounts, role);
+    team.admin.post(
+        "links",
+        "{'longUrl': 'https://example.org/', 'shortCode': '1', 'tags': ['1'], 'owner': '%s'}"
+            .formatted(team.adaId));
     accounts.admin().post("domains", "{'name': 'go.example'}");
     accounts.admin().get("export"); // Creates job 1.
     Object share = accounts.admin().post("shares", "{'shortCode': '1'}").field("url");
-    Caller user =
-        accounts
-            .join(ADA, role)
-            .with("Share-Token: " + String.valueOf(share).replaceAll(".*=", ""));
+    Caller user = team.ada.with("Share-Token: " + String.valueOf(share).replaceAll(".*=", ""));
 
     for (var row : permissions().entrySet()) {
       assertThat(isAllowed(user, row.getKey()))
           .as(row.getKey())
-          .isEqualTo(row.getValue().contains(role));
+          .isEqualTo(includes(row.getValue(), role));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"viewer", TestTeam.RESTRICTED, "member", "editor", "admin"})
+  void eachRouteShowsAndChangesExactlyTheLinksOfARole(String role)
+      throws IOException, UserException {
+    new LinkRouteChecks(new TestTeam(accounts, role)).runAll();
+  }
+
+  private static boolean includes(List<String> roles, String role) {
+    return role.equals("member") || role.equals(TestTeam.RESTRICTED)
+        ? roles.contains("member") || roles.contains("viewer")
+        : roles.contains(role);
   }
 
   /** Sends an invalid request, which changes nothing. Permissions are checked before validity. */

@@ -31,13 +31,14 @@ final class TestAccounts implements AutoCloseable {
 
   private static final String API = "/-/api/v1/";
   private static final String SAME_ORIGIN = "Origin: http://h";
-  private static final Setup SETUP = Setup.USUAL.add(AddMode.SECRET).proxies("127.0.0.1,::1,unix");
+  static final Setup SETUP = Setup.USUAL.add(AddMode.SECRET).proxies("127.0.0.1,::1,unix");
 
   private volatile Instant now = Instant.parse("2026-01-31T08:00:00Z");
   private final MemoryCredentials store = new MemoryCredentials();
   private final SecretService secrets = new SecretService(store, () -> now, new SecureRandom());
   private final String adminKey = createAdminKey();
-  private TestServer server = new TestServer(SETUP, store, () -> now);
+  private Setup setup = SETUP;
+  private TestServer server = new TestServer(setup, store, () -> now);
   private final ApiDescription file;
 
   TestAccounts() throws IOException {
@@ -85,6 +86,18 @@ final class TestAccounts implements AutoCloseable {
 
     Reply delete(String path) throws IOException {
       return send("DELETE", path, "");
+    }
+
+    /** Gets a page outside the API, as a browser does. */
+    RawClient.Response page(String path) throws IOException {
+      return server.get(path, plus("Accept: text/html"));
+    }
+
+    /** Submits the form at /add. */
+    RawClient.Response add(String form) throws IOException {
+      return server.ask(
+          TestServer.post(
+              "/add", "application/x-www-form-urlencoded", form, headers.toArray(String[]::new)));
     }
 
     /** Sends a request and leaves the response to be read. */
@@ -139,7 +152,12 @@ final class TestAccounts implements AutoCloseable {
 
   void restart() {
     server.close();
-    server = new TestServer(SETUP, store, () -> now);
+    server = new TestServer(setup, store, () -> now);
+  }
+
+  void restart(Setup other) {
+    setup = other;
+    restart();
   }
 
   void refuseWith(UserStore.@Nullable Failure failure) {

@@ -307,7 +307,7 @@ public final class TestServer implements AutoCloseable {
                     new IdempotentCreation(around),
                     new Explainer(services.redirector(), services.visitors()),
                     passwords,
-                    new Transfer(around, kept, policy, BASE, setup.redirect()),
+                    new Transfer(around, kept, policy, BASE, setup.redirect()).withClicks(clicks),
                     new Jobs(jobs, InstantSource.system()),
                     backup,
                     () -> REPORT,
@@ -349,6 +349,10 @@ public final class TestServer implements AutoCloseable {
   /** What can be made over the API. */
   MemoryCredentials credentials() {
     return kept;
+  }
+
+  void showMembersOnlyOwnLinks() {
+    made.showMembersOnlyOwnLinks(true);
   }
 
   /** The people whom a trusted proxy signs in. */

@@ -34,6 +34,9 @@ final class LinkHistoryResource {
 
   ApiResponse list(RoutedCall call) throws ApiException {
     Key key = access.key(call.credential(), call.link());
+    if (call.credential().ownership().seesOnlyOwnLinks()) {
+      var _ = access.link(call.credential(), call.link()); // An alias may have an outdated owner.
+    }
     if (!histories.tryReserve(LinkStore.MAX_VERSIONS_BYTES, WAIT)) {
       return Api.busy();
     }

@@ -19,7 +19,7 @@ public final class UserJson {
 
   private static final String ROLE =
       """
-      {"type": "string", "enum": ["viewer", "editor", "admin"], "description": "A viewer reads links and statistics, an editor also creates and changes links, and an admin also manages the server."}\
+      {"type": "string", "enum": ["viewer", "member", "editor", "admin"], "description": "A viewer reads links and statistics, an editor also creates and changes links, and an admin also manages the server."}\
       """;
 
   private static final String PROFILE =

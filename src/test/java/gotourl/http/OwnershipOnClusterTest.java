@@ -1,0 +1,40 @@
+package gotourl.http;
+
+import gotourl.support.MemoryStore;
+import gotourl.support.SharedTestStore;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The ownership rules hold when a cluster stores the links. */
+@Tag("cluster")
+@Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class OwnershipOnClusterTest {
+
+  @BeforeAll
+  static void useCluster() {
+    TestServer.storeIn(SharedTestStore::open);
+  }
+
+  @AfterAll
+  static void useMemory() {
+    TestServer.storeIn(MemoryStore::new);
+  }
+
+  @Test
+  void aRestrictedMemberSeesAndChangesOnlyOwnLinks() throws Exception {
+    try (TestAccounts accounts = new TestAccounts()) {
+      new LinkRouteChecks(new TestTeam(accounts, TestTeam.RESTRICTED)).runAll();
+    }
+  }
+
+  @Nested
+  class Owners extends ApiOwnershipTest {
+    Owners() throws IOException {}
+  }
+}
