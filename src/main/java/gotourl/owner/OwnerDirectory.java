@@ -19,7 +19,9 @@ public interface OwnerDirectory {
    */
   record Entry(Owner owner, String name, String email) {}
 
-  /** Returns the status of a user or a group. A group exists while a user belongs to it. */
+  /**
+   * Returns the status of a user or a group. A group exists while an enabled user belongs to it.
+   */
   Status status(Owner owner);
 
   Optional<Owner> withEmail(String email);

@@ -251,6 +251,18 @@ class ApiOwnershipTest {
   }
 
   @Test
+  void theAliasOfADeletedLinkCannotBeTakenOverByAnotherOwner() throws Exception {
+    TestTeam team = new TestTeam(accounts, "member");
+    team.create("a", BOB);
+    team.admin.patch("links/a", "{'aliases': ['alias']}");
+    team.admin.delete("links/a?release=true");
+    team.create("a", ADA);
+
+    assertThat(team.ada.patch("links/a", "{'aliases': ['alias']}").status()).isEqualTo(409);
+    assertThat(team.ownerOf("alias")).isEqualTo(team.bobId);
+  }
+
+  @Test
   void reuseAndRetriesNeverReturnAHiddenLink() throws Exception {
     TestTeam team = new TestTeam(accounts, RESTRICTED);
     Caller retrying = team.ada.with("Idempotency-Key: once");
@@ -363,7 +375,7 @@ class ApiOwnershipTest {
 
     assertThat(codes(team.ada.get("links?state=active,moved,binned&owner=" + team.bobId)))
         .isEmpty();
-    assertThat(List.of("plain", "trashed", "old", "new"))
+    assertThat(List.of("plain", "trashed", "old", "new", "unattached"))
         .allMatch(code -> team.ownerOf(code).equals(team.adaId));
     assertThat(team.stored("trashed").settings().trashed()).isTrue();
     assertThat(team.ownerOf("others")).isEqualTo("group:legal");

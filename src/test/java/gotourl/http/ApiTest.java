@@ -79,7 +79,11 @@ class ApiTest {
             "ogImage",
             "extraPath",
             "template",
-            "aliases");
+            "aliases",
+            "owner",
+            "private",
+            "ownerName",
+            "authorName");
     assertThat(made.json())
         .containsEntry("shortCode", "docs")
         .containsEntry("shortUrl", "http://goto.example/docs")

@@ -64,7 +64,7 @@ final class ApiRoutes {
   private static final Guard LINK_IS_WRITABLE = (api, call) -> api.link.requireWritable(call);
   // A share lets its holder read statistics, so managing shares needs the read scope too.
   private static final Guard CAN_READ = (_, call) -> call.require(READ);
-  private static final Guard IS_NO_MEMBER =
+  private static final Guard REFUSES_MEMBERS =
       (_, call) -> AccessDenied.requireAllOwners(call.credential());
   private static final Guard TAG_IS_WRITABLE = (api, call) -> api.tags.requireWritable(call);
 
@@ -319,14 +319,14 @@ final class ApiRoutes {
         .handler((api, _) -> api.utmTemplates.list());
     route("PUT", "/utm-templates/{name...}", "saveUtmTemplate", "Create or replace a UTM template")
         .needs(WRITE)
-        .guard(IS_NO_MEMBER)
+        .guard(REFUSES_MEMBERS)
         .body(Content.json("UtmParameters"))
         .returns(200, "UtmTemplate")
         .problems(Problem.NO_ROOM, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
         .handler((api, call) -> api.utmTemplates.save(call));
     route("DELETE", "/utm-templates/{name...}", "deleteUtmTemplate", "Delete a UTM template")
         .needs(WRITE)
-        .guard(IS_NO_MEMBER)
+        .guard(REFUSES_MEMBERS)
         .returns(204)
         .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
         .handler((api, call) -> api.utmTemplates.delete(call));
@@ -370,7 +370,7 @@ final class ApiRoutes {
     route("POST", "/owners/handover", "handOverLinks", "Give all links of one owner to another")
         .describe("Includes the trash. Repeat the request until \"done\" is true.")
         .needs(WRITE)
-        .guard(IS_NO_MEMBER)
+        .guard(REFUSES_MEMBERS)
         .body(Content.json("Handover"))
         .returns(200, "HandoverStep")
         .problems(Problem.REFUSED, Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
