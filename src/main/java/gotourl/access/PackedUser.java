@@ -120,16 +120,10 @@ public final class PackedUser {
     return new Reader(ByteBuffer.wrap(bytes)).user();
   }
 
-  /** The fields at the start of a user, without any way to sign in. */
-  record Head(
-      int number,
-      int revision,
-      Owner id,
-      UserProfile profile,
-      Instant created,
-      Optional<Instant> lastSignIn) {}
+  /** The fields by which people find a user. */
+  record Head(String id, String name, String email, boolean isDisabled, List<String> groups) {}
 
-  /** Reads only the first fields, which is faster than {@link #unpack}. */
+  /** Reads only the first fields without validating them again, for searching all users. */
   Head head() {
     return new Reader(ByteBuffer.wrap(bytes)).head();
   }
@@ -195,7 +189,7 @@ public final class PackedUser {
 
   private record Reader(ByteBuffer in) {
 
-    Head head() {
+    User user() {
       require(count(FORMAT) == FORMAT);
       int number = count(Integer.MAX_VALUE);
       int revision = count(Integer.MAX_VALUE);
@@ -208,17 +202,6 @@ public final class PackedUser {
       Optional<Instant> lastSignIn = optionalTime();
       List<String> groups = list(UserProfile.MAX_GROUPS, this::text);
       require(groups.stream().allMatch(Owner::isGroupName));
-      return new Head(
-          number,
-          revision,
-          id,
-          new UserProfile(name, email, role, groups, isDisabled),
-          created,
-          lastSignIn);
-    }
-
-    User user() {
-      Head head = head();
       List<ExternalIdentity> identity = list(1, () -> new ExternalIdentity(text(), text()));
       String passwordHash = text();
       SecretHash sessionKey = hash();
@@ -247,19 +230,33 @@ public final class PackedUser {
                       optionalTime()));
       require(!in.hasRemaining());
       return new User(
-          head.number,
-          head.id,
-          head.revision,
-          head.profile,
+          number,
+          id,
+          revision,
+          new UserProfile(name, email, role, groups, isDisabled),
           identity.stream().findAny(),
-          head.created,
-          head.lastSignIn,
+          created,
+          lastSignIn,
           passwordHash,
           invitation.stream().findAny(),
           sessionKey,
           sessions,
           keys,
           passkeys);
+    }
+
+    Head head() {
+      for (int i = 0; i < 3; i++) {
+        var _ = Varint.read(in); // The format, the number and the revision.
+      }
+      String id = text();
+      String name = text();
+      String email = text();
+      var _ = text(); // The role.
+      boolean isDisabled = count(1) == 1;
+      var _ = time();
+      var _ = optionalTime();
+      return new Head(id, name, email, isDisabled, list(UserProfile.MAX_GROUPS, this::text));
     }
 
     private int count(int max) {

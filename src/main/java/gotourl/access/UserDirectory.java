@@ -3,11 +3,14 @@ package gotourl.access;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -47,7 +50,7 @@ final class UserDirectory implements OwnerDirectory {
     UserTable table = store.table();
     GroupLookup lookup = lastGroup;
     if (!lookup.table.equals(table) || !lookup.group.equals(group)) {
-      boolean exists = enabled(table).anyMatch(user -> user.profile().groups().contains(group));
+      boolean exists = enabled(table).anyMatch(user -> user.groups().contains(group));
       lookup = new GroupLookup(table, group, exists);
       lastGroup = lookup;
     }
@@ -55,7 +58,7 @@ final class UserDirectory implements OwnerDirectory {
   }
 
   private static Stream<PackedUser.Head> enabled(UserTable table) {
-    return table.after(0).map(PackedUser::head).filter(user -> !user.profile().isDisabled());
+    return table.after(0).map(PackedUser::head).filter(user -> !user.isDisabled());
   }
 
   @Override
@@ -72,26 +75,30 @@ final class UserDirectory implements OwnerDirectory {
 
   @Override
   public Optional<String> authorName(int number) {
-    return store.table().packed(number).map(user -> user.head().profile().name());
+    return store.table().packed(number).map(user -> user.head().name());
   }
 
   @Override
   public List<Entry> search(String text, int limit) {
     String wanted = fold(text.strip());
     NavigableSet<Entry> first = new TreeSet<>(BY_NAME);
+    Set<String> groups = new HashSet<>();
+    // Comparing with the last result rules out most names before they are searched.
+    Predicate<String> canBeListed =
+        name -> first.size() < limit || name.compareToIgnoreCase(first.getLast().name()) <= 0;
     enabled(store.table())
         .forEach(user -> {
-          UserProfile profile = user.profile();
-          if (fold(profile.name()).contains(wanted) || fold(profile.email()).contains(wanted)) {
-            first.add(new Entry(user.id(), profile.name(), profile.email()));
+          if (canBeListed.test(user.name())
+              && (fold(user.name()).contains(wanted) || fold(user.email()).contains(wanted))) {
+            first.add(new Entry(new Owner(user.id()), user.name(), user.email()));
           }
-          for (String group : profile.groups()) {
-            if (fold(group).contains(wanted)) {
+          for (String group : user.groups()) {
+            if (canBeListed.test(group) && fold(group).contains(wanted) && groups.add(group)) {
               first.add(new Entry(Owner.ofGroup(group), group, ""));
             }
           }
           while (first.size() > limit) {
-            first.removeLast();
+            first.removeLast().owner().group().ifPresent(groups::remove);
           }
         });
     return List.copyOf(first);

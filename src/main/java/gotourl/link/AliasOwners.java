@@ -59,7 +59,7 @@ record AliasOwners(LinkStore store) {
    * Updates one alias or previous code, and returns the failure if there is one. It checks again
    * after saving, because the link may have changed hands in the meantime.
    *
-   * @param ifUnattached computes the owner of a code whose link has been deleted
+   * @param ifUnattached computes the owner of a code that no link lists
    */
   CompletionStage<Optional<Unsaved>> update(
       Key key, UnaryOperator<Owner> ifUnattached, int author, int attempt) {

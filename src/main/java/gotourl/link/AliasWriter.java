@@ -130,7 +130,7 @@ final class AliasWriter<O> {
       Supplier<CompletionStage<? extends O>> saveLink) {
     for (String alias : added) {
       Link holder = holders.get(alias);
-      if (holder != null && !mayReuse(holder)) {
+      if (holder != null && !pointsHere(holder)) {
         return completedFuture(taken.apply(new Aliases.Taken(holder.key())));
       }
     }
@@ -149,11 +149,6 @@ final class AliasWriter<O> {
         refused.isPresent()
             ? delete(reserved, refused.get())
             : saveLink.get().thenCompose(outcome -> finish(outcome, obsolete)));
-  }
-
-  /** A record of another owner is left over from an earlier link, and has that link's clicks. */
-  private boolean mayReuse(Link holder) {
-    return pointsHere(holder) && holder.owner().equals(pointer.metadata().owner());
   }
 
   private boolean pointsHere(Link holder) {

@@ -565,7 +565,7 @@ public final class LinkService {
    * Gives a listed alias or previous code the owner of its link, and returns the failure if there
    * is one.
    *
-   * @param ifUnattached computes the owner if the link has been deleted
+   * @param ifUnattached computes the owner if no link lists this code
    */
   public CompletionStage<Optional<Unsaved>> updateAliasOwner(
       Link alias, UnaryOperator<Owner> ifUnattached, int author) {

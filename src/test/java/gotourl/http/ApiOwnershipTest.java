@@ -251,18 +251,6 @@ class ApiOwnershipTest {
   }
 
   @Test
-  void theAliasOfADeletedLinkCannotBeTakenOverByAnotherOwner() throws Exception {
-    TestTeam team = new TestTeam(accounts, "member");
-    team.create("a", BOB);
-    team.admin.patch("links/a", "{'aliases': ['alias']}");
-    team.admin.delete("links/a?release=true");
-    team.create("a", ADA);
-
-    assertThat(team.ada.patch("links/a", "{'aliases': ['alias']}").status()).isEqualTo(409);
-    assertThat(team.ownerOf("alias")).isEqualTo(team.bobId);
-  }
-
-  @Test
   void reuseAndRetriesNeverReturnAHiddenLink() throws Exception {
     TestTeam team = new TestTeam(accounts, RESTRICTED);
     Caller retrying = team.ada.with("Idempotency-Key: once");
@@ -360,14 +348,21 @@ class ApiOwnershipTest {
   @Test
   void aHandoverMovesAllLinksOfADeletedUser() throws Exception {
     TestTeam team = new TestTeam(accounts, "editor");
-    for (String code : List.of("plain", "trashed", "old", "deleted")) {
+    for (String code : List.of("plain", "trashed", "old")) {
       team.create(code, BOB);
     }
     team.create("others", "group:legal");
     team.admin.delete("links/trashed");
     team.admin.patch("links/old", "{'shortCode': 'new'}");
-    team.admin.patch("links/deleted", "{'aliases': ['unattached']}");
-    team.admin.delete("links/deleted?release=true");
+    // An interrupted change can leave an alias that no link lists.
+    LinkContent leftover = team.stored("plain").content().movedTo("gone", true);
+    var _ =
+        accounts
+            .server()
+            .store()
+            .add(accounts.server().key("unattached"), leftover)
+            .toCompletableFuture()
+            .join();
     team.admin.delete("users/" + team.user(BOB).number());
 
     assertThat(handOver(team.ada, team.bobId, "me").json())

@@ -131,7 +131,7 @@ public final class Handover {
             .filter(link -> link.isSuccessorOf(listed) && link.owner().equals(from));
   }
 
-  /** Changes the codes of deleted links, and those that an earlier change failed to update. */
+  /** Changes the aliases and previous codes that an interrupted change has left behind. */
   private Optional<Edited> changeAliases(List<Link> listed) {
     List<Link> aliases = listed.stream().filter(link -> link.successor().isPresent()).toList();
     return all(aliases, alias -> links.updateAliasOwner(alias, this::next, author)).stream()
