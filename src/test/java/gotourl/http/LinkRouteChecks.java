@@ -40,7 +40,7 @@ final class LinkRouteChecks {
 
     /** Powers of two, so that a sum tells which links it includes. */
     int clicks() {
-      return 1 << ordinal();
+      return 1 << KINDS.indexOf(this);
     }
 
     String path() {
@@ -218,8 +218,10 @@ final class LinkRouteChecks {
   }
 
   private void creates(Kind kind) throws IOException {
-    String body = "{'shortCode': 'new', 'longUrl': 'https://example.org/', 'owner': '%s'}";
-    int status = ada.post("links", body.formatted(owner(kind))).status();
+    String body =
+        "{'shortCode': 'new', 'longUrl': 'https://example.org/', 'owner': '%s'}"
+            .formatted(owner(kind));
+    int status = ada.post("links", body).status();
     assertThat(status)
         .as("%s", kind)
         .isEqualTo(changes(kind) ? 201 : team.role.equals("viewer") ? 403 : 422);
@@ -280,8 +282,9 @@ final class LinkRouteChecks {
   private void changesInBulk(Kind kind) throws IOException {
     team.create("doomed", owner(kind));
     String rows =
-        "[{'shortCode': '%s', 'title': 'Bulk'}, {'shortCode': 'doomed', 'remove': 'purge'}]";
-    Reply reply = ada.post("changes", rows.formatted(kind.code));
+        "[{'shortCode': '%s', 'title': 'Bulk'}, {'shortCode': 'doomed', 'remove': 'purge'}]"
+            .formatted(kind.code);
+    Reply reply = ada.post("changes", rows);
     if (team.role.equals("viewer")) {
       assertThat(reply.status()).isEqualTo(403);
     } else {

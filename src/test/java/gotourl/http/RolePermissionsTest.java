@@ -134,7 +134,7 @@ class RolePermissionsTest {
   }
 
   private static boolean includes(List<String> roles, String role) {
-    return role.equals("member") || role.equals(TestTeam.RESTRICTED)
+    return (role.equals("member") || role.equals(TestTeam.RESTRICTED))
         ? roles.contains("member") || roles.contains("viewer")
         : roles.contains(role);
   }

@@ -61,8 +61,9 @@ final class TestTeam {
   /** Creates a link as the admin. Its target and its tag are named after its code. */
   void create(String code, String owner) throws IOException {
     String body =
-        "{'shortCode': '%1$s', 'longUrl': 'https://%1$s.example/', 'tags': ['%1$s'], 'owner': '%2$s'}";
-    Reply created = admin.post("links", body.formatted(code, owner));
+        "{'shortCode': '%1$s', 'longUrl': 'https://%1$s.example/', 'tags': ['%1$s'], 'owner': '%2$s'}"
+            .formatted(code, owner);
+    Reply created = admin.post("links", body);
     assertThat(created.status()).as(created.response().body()).isEqualTo(201);
   }
 
