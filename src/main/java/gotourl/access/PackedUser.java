@@ -120,6 +120,14 @@ public final class PackedUser {
     return new Reader(ByteBuffer.wrap(bytes)).user();
   }
 
+  /** The fields by which people find a user. */
+  record Head(String id, String name, String email, boolean isDisabled, List<String> groups) {}
+
+  /** Reads only the first fields without validating them again, for searching all users. */
+  Head head() {
+    return new Reader(ByteBuffer.wrap(bytes)).head();
+  }
+
   public int number() {
     return number;
   }
@@ -235,6 +243,20 @@ public final class PackedUser {
           sessions,
           keys,
           passkeys);
+    }
+
+    Head head() {
+      for (int i = 0; i < 3; i++) {
+        var _ = Varint.read(in); // The format, the number and the revision.
+      }
+      String id = text();
+      String name = text();
+      String email = text();
+      var _ = text(); // The role.
+      boolean isDisabled = count(1) == 1;
+      var _ = time();
+      var _ = optionalTime();
+      return new Head(id, name, email, isDisabled, list(UserProfile.MAX_GROUPS, this::text));
     }
 
     private int count(int max) {

@@ -1,6 +1,7 @@
 package gotourl.access;
 
 import gotourl.access.Secret.SecretHash;
+import gotourl.owner.OwnerDirectory;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -128,6 +129,10 @@ public final class SecretService implements Authenticator, AutoCloseable {
   /** Creates the service for the users of an identity provider. */
   public ProviderUsers providerUsers(SignUpRules rules) {
     return new ProviderUsers(users, store.users(), rules, clock);
+  }
+
+  public OwnerDirectory owners() {
+    return new UserDirectory(store.users());
   }
 
   /** Sets whether members see only the links that they can change. */

@@ -59,6 +59,7 @@ public record Configuration(
     @Nullable Path geoip,
     Optional<OutboundSettings> outbound,
     TrashCleanup.Options cleanUp,
+    boolean showsMembersOnlyOwnLinks,
     Optional<Path> userScopes,
     Optional<OidcOptions> oidc,
     ClickSettings clicks,
@@ -160,6 +161,7 @@ public record Configuration(
         new TrashCleanup.Options(
             Duration.ofDays(values.read(Setting.BIN_DAYS, SettingParsers::days)),
             Duration.ofDays(values.read(Setting.EXPIRED_DAYS, SettingParsers::days))),
+        values.read(Setting.MEMBER_ACCESS, SettingParsers::isOwnOnly),
         values.read(Setting.USER_SCOPES, SettingParsers::optionalPath),
         OidcSettings.of(values),
         ClickSettings.of(values),

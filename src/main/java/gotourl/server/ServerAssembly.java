@@ -101,6 +101,7 @@ public final class ServerAssembly implements AutoCloseable {
     OutboundSetup outbound = null;
     try {
       SecretService secrets = engine.secrets();
+      secrets.showMembersOnlyOwnLinks(configuration.showsMembersOnlyOwnLinks());
       engine.start(configuration, secrets, terminal);
       UserScopesFile userScopes = UserScopesFile.open(configuration, secrets.remoteUsers());
       SingleSignOn signOn = OidcSetup.of(configuration, secrets);

@@ -152,6 +152,7 @@ class LayersTest {
                   "NamedDomain")),
           entry("link.privacy", Set.of("DomainWithholding")),
           entry("link.field", Set.of("LinkAttribute", "LinkValues", "ValueType")),
+          entry("link.owner", Set.of("AccessibleTags", "Handover")),
           entry(
               "link.redirect",
               Set.of(

@@ -81,7 +81,9 @@ class ApiTest {
             "template",
             "aliases",
             "owner",
-            "private");
+            "private",
+            "ownerName",
+            "authorName");
     assertThat(made.json())
         .containsEntry("shortCode", "docs")
         .containsEntry("shortUrl", "http://goto.example/docs")

@@ -19,6 +19,7 @@ import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.StreamingApiRequest;
 import gotourl.http.api.openapi.OpenApi;
 import gotourl.http.api.openapi.Operation;
+import gotourl.http.api.owner.OwnersResource;
 import gotourl.http.api.route.RouteTable.Match;
 import gotourl.http.api.user.AccountResource;
 import gotourl.http.api.user.IdentityResource;
@@ -37,6 +38,8 @@ import gotourl.link.document.Shares;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.url.BaseUrl;
 import gotourl.outbound.oidc.SingleSignOn;
+import gotourl.owner.OwnerDirectory;
+import gotourl.owner.OwnerRules;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
 import java.io.IOException;
@@ -95,6 +98,7 @@ public final class Api {
   final DomainsResource domains;
   final TagsResource tags;
   final HostResource hosts;
+  final OwnersResource owners;
   final ClicksResource clicks;
   final SharesResource shares;
   final SharedStatisticsResource sharedStatistics;
@@ -113,7 +117,7 @@ public final class Api {
       Authenticator credentials,
       SecretService secrets,
       Shortener shortener,
-      LinkService links,
+      LinkService stored,
       ClickStore clicks,
       IdempotentCreation retries,
       Explainer explainer,
@@ -125,10 +129,12 @@ public final class Api {
       Features features,
       @Nullable SingleSignOn signOn,
       BaseUrl base) {
+    OwnerDirectory directory = secrets.owners();
+    LinkService links = stored.withOwnerRules(OwnerRules.of(directory));
     ShortUrls urls = new ShortUrls(base, links.domains());
     LinkClicks totals = new LinkClicks(links, clicks);
     QueryPool queries = new QueryPool();
-    ResultMapper mapper = new ResultMapper(urls, links, totals);
+    ResultMapper mapper = new ResultMapper(urls, links, totals, directory);
     CreationQuotas quotas = new CreationQuotas(System::nanoTime);
     UserSessions sessions = secrets.sessions(credentials);
     this.base = base;
@@ -153,12 +159,13 @@ public final class Api {
     this.visitTokens = new VisitTokensResource(secrets.visitPasses(credentials, sessions), urls);
     this.creationAuthorization =
         new CreationAuthorization(credentials, sessions, secrets.remoteUsers(), quotas);
-    LinkCreation creation = new LinkCreation(shortener, links, passwords, quotas);
+    LinkCreation creation = new LinkCreation(shortener, links, passwords, quotas, directory);
     this.links =
-        new LinksResource(shortener, links, creation, retries, mapper, urls, totals, queries);
+        new LinksResource(
+            shortener, links, creation, retries, mapper, urls, totals, queries, directory);
     this.bulk = new BulkCreation(shortener, creation, mapper, urls);
-    this.changes = new BulkChange(shortener, links, passwords, mapper, urls);
-    this.link = new LinkResource(shortener, links, passwords, mapper);
+    this.changes = new BulkChange(shortener, links, passwords, mapper, urls, directory);
+    this.link = new LinkResource(shortener, links, passwords, mapper, directory);
     this.versions = new LinkHistoryResource(links, mapper);
     this.explanation = new ExplainResource(links, explainer);
     this.qrCodes = new QrCodeResource(shortener, links, passwords, urls);
@@ -166,14 +173,15 @@ public final class Api {
     this.secrets = new SecretsResource(secrets, links);
     this.domains = new DomainsResource(links, urls);
     Shares shared = new Shares(links);
-    this.tags = new TagsResource(links.tags(), shared);
+    this.tags = new TagsResource(links, shared);
     this.hosts = new HostResource(links.hostDisabling());
+    this.owners = new OwnersResource(directory, access::withinDomains, mapper::of);
     this.clicks = new ClicksResource(links, totals, urls, queries);
     this.shares = new SharesResource(shared, urls);
     this.sharedStatistics = new SharedStatisticsResource(shared, this.clicks, urls);
     this.utmTemplates = new UtmTemplatesResource(links.documents());
     this.imports = new ImportResource(transfer, jobs);
-    this.exports = new ExportResource(transfer, jobs);
+    this.exports = new ExportResource(transfer, jobs, access);
     this.jobs = new JobsResource(jobs, transfer);
     this.backups = new BackupResource(backup, jobs);
     this.server = new ServerResource(server);
@@ -197,7 +205,10 @@ public final class Api {
     return account.sessions();
   }
 
-  /** Returns the links within a credential's tag limits. The caller checks scopes and domains. */
+  /**
+   * Returns the links within a credential's tag and owner limits. The caller checks scopes and
+   * domains.
+   */
   public LinkService linksOf(Credential credential) {
     return access.of(credential);
   }

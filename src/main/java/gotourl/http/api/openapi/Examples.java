@@ -12,7 +12,7 @@ final class Examples {
        "changedAt": "2026-01-31T12:00:00.000Z", "state": "active", "clicks": {"total": 0, "bots": 0, "last": null},
        "visitsCounted": 0, "importedVisits": 0, "movedTo": null, "formerCodes": [],
        "ogTitle": null, "ogDescription": null, "ogImage": null, "extraPath": "none", "template": null,
-       "aliases": [], "owner": null, "private": false}\
+       "aliases": [], "owner": null, "private": false, "ownerName": null, "authorName": null}\
       """;
 
   private static final String DOMAIN =
@@ -97,6 +97,11 @@ final class Examples {
      "Tag": {"value": {"name": "guides", "links": 12}},
      "TagPage": {"value": {"tags": [{"name": "manuals", "links": 12}], "next": null}},
      "TagChange": {"value": {"name": "guides"}},
+     "OwnerList": {"value": {"owners": [
+       {"owner": "user:4f9c2a71d03b", "name": "Ada Lovelace", "email": "ada@example.org"},
+       {"owner": "group:marketing", "name": "marketing", "email": null}]}},
+     "Handover": {"value": {"from": "ada@example.org", "to": "group:marketing"}},
+     "HandoverStep": {"value": {"changed": 12, "done": true}},
      "Domain": {"value": %2$s},
      "DomainList": {"value": {"domains": [%2$s]}},
      "NewDomain": {"value": {"name": "go.example", "caseSensitive": false, "baseUrlRedirect": "https://example.org/"}},
@@ -123,7 +128,8 @@ final class Examples {
      "PasskeyChange": {"value": {"name": "work phone"}},
      "Passkey": {"value": {"id": "9f86d081884c7d65", "name": "phone", "synced": true, "createdAt": "2026-01-31T12:00:00.000Z", "lastUsedAt": null}},
      "SignIn": {"value": {"secret": "goto_…"}},
-     "Session": {"value": {%4$s, "signedInBy": "session"}},
+     "Session": {"value": {%4$s, "signedInBy": "session", "owner": null, "owners": [],
+           "changesOnlyOwnLinks": false, "seesOnlyOwnLinks": false}},
      "SessionList": {"value": {"sessions": [{"id": "4f9c2a71", "number": 2, "name": "shop", "createdAt": "2026-01-31T12:00:00.000Z",
        "lastUsedAt": "2026-01-31T12:30:00.000Z", "browser": "firefox", "system": "linux", "current": true}]}},
      "SignInLink": {"value": {"url": "https://go.example/-/#signin=TOKEN", "expiresAt": "2026-01-31T12:10:00.000Z"}},
