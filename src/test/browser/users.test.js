@@ -132,6 +132,7 @@ browserTest(
     await button(page, 'New API key').click();
     await page.getByLabel('Name').fill('Script');
     assert.equal(await page.getByRole('checkbox').count(), 1);
+    await page.getByLabel('Current password').fill('another long password');
     await button(page, 'Create API key').click();
     const headers = { Authorization: `Bearer ${await page.getByLabel('API key', { exact: true }).inputValue()}` };
     const status = async () => (await fetch(`${server.url}/-/api/v1/links`, { headers })).status;
@@ -149,7 +150,7 @@ browserTest(
   async ({ page, server }) => {
     const { number } = await join(page, server, 'Linus');
     await post(page, server, 'links', { shortCode: 'kernel', longUrl: 'https://example.org/kernel' });
-    await post(page, server, 'account/keys', { name: 'Laptop', scopes: ['read'] });
+    await post(page, server, 'account/keys', { name: 'Laptop', scopes: ['read'], currentPassword: PASSWORD });
     await post(page, server, 'session', { secret: server.secret });
     await page.goto('/-/#/link?code=kernel&tab=history');
     await page.getByText('by Linus').waitFor();
@@ -164,12 +165,21 @@ browserTest(
     await button(page, 'Save').click();
     await page.getByText('Another user has this email address.').waitFor();
     await page.getByLabel('Email').fill('torvalds@example.org');
-    await page.getByRole('radio', { name: 'Viewer' }).check();
+    await page.getByRole('radio', { name: /^Member/ }).check();
+    await page.getByLabel('Groups').fill('cn=kernel,ou=teams');
+    await page.keyboard.press('Enter');
+    await page.getByLabel('Groups').fill('git');
     await button(page, 'Save').click();
-    await row(page, 'torvalds@example.org').getByText('Viewer').waitFor();
+    await row(page, 'torvalds@example.org').getByText('Member').waitFor();
+    assert.deepEqual((await server.ask('GET', `users/${number}`)).groups, ['cn=kernel,ou=teams', 'git']);
+    await button(page, 'Show users in git').click();
+    await eventually(() => page.locator('.items strong').allInnerTexts(), ['Linus']);
 
     await act(page, 'Linus', 'Reset password');
+    await page.getByLabel('Revoke them now').check();
+    await button(page, 'Create link').click();
     assert.match(await page.getByLabel('Password reset link').inputValue(), /#invitation=/);
+    assert.equal((await server.ask('GET', `users/${number}`)).hasPassword, false);
     await act(page, 'Linus', 'Disable');
     await dialogButton(page, 'Disable').click();
     await row(page, 'Linus').getByText('Disabled', { exact: true }).waitFor();

@@ -12,7 +12,7 @@ import { currentUser } from './session.js';
  * @property {number | null} [creationsPerHour]
  * @property {string | null} [expiresAt]
  *
- * @typedef {Permissions & {number: number, name: string, createdAt: string, lastUsedAt: string | null}} ApiKey
+ * @typedef {Permissions & {number: number, name: string, createdAt: string, lastUsedAt: string | null, proxyUser?: boolean}} ApiKey
  *
  * @typedef {object} ApiKeys
  * @property {ApiKey[]} secrets

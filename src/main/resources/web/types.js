@@ -57,7 +57,9 @@
  * @property {number} number
  * @property {string} name
  * @property {string} email
- * @property {'viewer' | 'editor' | 'admin'} role
+ * @property {'viewer' | 'member' | 'editor' | 'admin'} role
+ * @property {string[]} groups
+ * @property {'password' | 'oidc' | 'proxy'} signIn
  * @property {boolean} disabled
  * @property {boolean} hasPassword
  * @property {string | null} lastSignInAt

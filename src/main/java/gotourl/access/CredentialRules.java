@@ -49,7 +49,9 @@ public final class CredentialRules {
   /** See {@link CredentialStore#add}. */
   public Added add(NewCredential request, SecretHash hash) {
     revokeIf(stored -> stored.hash().equals(hash));
-    return tryFreeSlot() ? create(request, hash, false) : new Full();
+    return tryFreeSlot(StoredCredential.isRemoteUser(request.name(), hash))
+        ? create(request, hash, false)
+        : new Full();
   }
 
   /** See {@link CredentialStore#replaceAdminSecret}. */
@@ -66,7 +68,7 @@ public final class CredentialRules {
       }
     }
     revokeIf(stored -> stored.hash().equals(source.hash()));
-    if (!tryFreeSlot()) {
+    if (!tryFreeSlot(source.isRemoteUser())) {
       return new Full();
     }
     Credential old = source.credential();
@@ -111,14 +113,17 @@ public final class CredentialRules {
 
   /**
    * Returns whether another credential can be added. If the store is full, this method frees a slot
-   * by revoking the credential that expired first, if any has expired.
+   * by revoking the credential that expired first, if any has expired. API keys and the entries of
+   * proxy users are counted separately.
    */
-  private boolean tryFreeSlot() {
+  private boolean tryFreeSlot(boolean isRemoteUser) {
     if (table.nextNumber() > MAX_NUMBER) {
       return false;
     }
     List<StoredCredential> counted =
-        table.all().stream().filter(stored -> !stored.isAdminSecret()).toList();
+        table.all().stream()
+            .filter(stored -> !stored.isAdminSecret() && stored.isRemoteUser() == isRemoteUser)
+            .toList();
     if (counted.size() < CredentialStore.MAX_CREDENTIALS) {
       return true;
     }

@@ -16,8 +16,9 @@ import java.util.concurrent.CompletionStage;
 public interface CredentialStore {
 
   /**
-   * The maximum number of credentials, not counting the server's own admin key. The limit exists
-   * because all credentials are held in memory and written to each checkpoint.
+   * The maximum number of API keys, not counting the server's own admin key. Proxy users can have
+   * as many entries again. The limit exists because all credentials are held in memory and written
+   * to each checkpoint.
    */
   int MAX_CREDENTIALS = 1_000;
 
@@ -65,6 +66,14 @@ public interface CredentialStore {
   CompletionStage<Claim> claimNumber();
 
   UserStore users();
+
+  /** Returns the numbers of a proxy user's entries, one of which the user may share. */
+  default List<Integer> entryNumbers(User user) {
+    return user.identity().filter(ExternalIdentity::isProxy).stream()
+        .flatMap(identity -> all().stream().filter(stored -> stored.isEntryOf(identity)))
+        .map(stored -> stored.credential().number())
+        .toList();
+  }
 
   CompletionStage<Removed> revoke(int number);
 

@@ -22,6 +22,16 @@ public record ExternalIdentity(String issuer, String subject) {
     }
   }
 
+  /** Returns the identity for a valid name that the proxy has sent. */
+  public static ExternalIdentity ofProxyUser(String name) {
+    return new ExternalIdentity(PROXY, RemoteUser.normalize(name));
+  }
+
+  /** Returns whether a proxy user can have this subject. */
+  public static boolean isProxySubject(String text) {
+    return RemoteUser.whyInvalid(text).isEmpty() && RemoteUser.normalize(text).equals(text);
+  }
+
   public static boolean isPart(String text) {
     return !text.isEmpty() && text.length() <= MAX_LENGTH && Utf16.isWellFormed(text);
   }

@@ -1,51 +1,47 @@
 package gotourl.access;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import gotourl.access.Secret.SecretHash;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
 
 /**
- * Assigns a credential to each proxy-authenticated user, so that links have a named author. The
- * credential is created at the first sign-in and has no API key. Only its number and name are used,
- * because {@link UserScopes} determines the scopes for each request.
+ * Authenticates the users whom a trusted proxy names. Each becomes a {@link User} at their first
+ * sign-in. {@link UserScopes} decides their permissions for each request, so the stored role and
+ * groups only serve lists and personal API keys, and are saved only when they change.
  *
  * <p>This class is thread-safe and never blocks.
  */
 public final class RemoteUsers {
 
-  /**
-   * Placeholder scopes, because a stored credential needs at least one. They must not include
-   * admin, or the next startup would assume that an admin key exists.
-   */
-  private static final Set<Scope> STORED = Set.of(Scope.READ);
+  /** The pause in optional saves after one has failed, so that requests do not wait for each. */
+  static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(5);
 
   private final CredentialStore store;
+  private final UserCredentials credentials;
+  private final ProxyUserWriter writer;
   private final LastUseTracker uses;
   private final InstantSource clock;
   private final RefusedUserLog refusals;
-  private volatile UserScopes scopes = UserScopes.STANDARD;
 
-  /**
-   * The groups from each user's last request, by credential number. A proxy may send hundreds, so
-   * only groups listed in the scopes file are stored.
-   */
-  private final Map<Integer, Set<String>> lastGroups = new ConcurrentHashMap<>();
+  private volatile Instant lastFailure = Instant.EPOCH;
 
-  /**
-   * The credentials that are being saved, so that concurrent sign-ins by the same user share one
-   * save. Guarded by {@code this}.
-   */
-  private final Map<SecretHash, CompletionStage<CredentialStore.Added>> pendingAdds =
-      new HashMap<>();
-
-  RemoteUsers(CredentialStore store, LastUseTracker uses, InstantSource clock) {
+  RemoteUsers(
+      CredentialStore store,
+      UserCredentials credentials,
+      LastUseTracker uses,
+      InstantSource clock,
+      RandomGenerator random) {
     this.store = store;
+    this.credentials = credentials;
+    this.writer = new ProxyUserWriter(store, clock, random);
     this.uses = uses;
     this.clock = clock;
     this.refusals = new RefusedUserLog(clock);
@@ -55,66 +51,142 @@ public final class RemoteUsers {
 
   public record SignedIn(Credential credential) implements Outcome {}
 
-  /** The user has no scopes. */
+  /** The user has no scopes or is disabled. */
   public record NoAccess(String message) implements Outcome {}
 
   /** The proxy sent an invalid user name. */
   public record InvalidName(String message) implements Outcome {}
 
-  /** This is the user's first sign-in, and the credential could not be saved. */
-  public record Unknown(CredentialStore.NotAdded reason) implements Outcome {}
+  /** This is the user's first sign-in, and they could not be saved. */
+  public record Unknown(UserException reason) implements Outcome {}
+
+  /** A request's user, with what the scopes file gives them and what is stored about them. */
+  private record Lookup(String name, Grant grant, List<String> groups, Optional<User> user) {
+
+    boolean isDisabled() {
+      return user.filter(found -> found.profile().isDisabled()).isPresent();
+    }
+
+    boolean hasAccess() {
+      return !grant.isEmpty() && !isDisabled();
+    }
+  }
 
   public void permit(UserScopes decided) {
-    scopes = decided;
+    credentials.setProxyScopes(decided);
+  }
+
+  /** Returns empty if the name is invalid. */
+  private Optional<Lookup> lookUp(RemoteUser user) {
+    if (RemoteUser.whyInvalid(user.name()).isPresent()) {
+      return Optional.empty();
+    }
+    UserScopes scopes = credentials.proxyScopes();
+    return Optional.of(
+        new Lookup(
+            user.name(),
+            scopes.of(user),
+            scopes.groupsToStore(user),
+            writer.findUser(user.name())));
   }
 
   /** Returns the credential of a known user who has access, without updating its last-used time. */
   public Optional<Credential> find(RemoteUser user) {
-    Set<Scope> now = scopes.of(user);
-    return now.isEmpty()
-        ? Optional.empty()
-        : findStored(user.name()).map(stored -> withScopes(stored.credential(), now));
+    return lookUp(user).filter(Lookup::hasAccess).flatMap(this::credential);
+  }
+
+  /** A user who has only an entry keeps working while the store cannot save them. */
+  private Optional<Credential> credential(Lookup found) {
+    if (found.user.isPresent()) {
+      return Optional.of(credentials.of(found.user.get(), found.groups, found.grant, true));
+    }
+    return writer
+        .findEntry(found.name)
+        .map(StoredCredential::credential)
+        .map(entry ->
+            credentials.ofUnsaved(entry.number(), entry.name(), found.groups, found.grant));
   }
 
   /**
-   * Like {@link #find}, but also covers a user who has never signed in, and does not create a
-   * credential for them. The result may have no number, so it must only be used for reading.
+   * Like {@link #find}, but also covers a user who has never signed in, and does not create them.
+   * The result may have no number, so it must only be used for reading.
    */
   public Optional<Credential> findToRead(RemoteUser user) {
-    Set<Scope> now = scopes.of(user);
-    return now.isEmpty() || checkName(user).isPresent()
-        ? Optional.empty()
-        : find(user).or(() -> Optional.of(new Credential(0, user.name(), now)));
+    return lookUp(user)
+        .filter(Lookup::hasAccess)
+        .map(found ->
+            credential(found)
+                .orElseGet(() -> credentials.ofUnsaved(0, found.name, found.groups, found.grant)));
   }
 
-  /** Like {@link #find}, but also updates the user's last-used time. */
+  /** Like {@link #find}, but also updates the last-used time of the user's entry. */
   public Optional<Credential> authenticate(RemoteUser user) {
-    return find(user).map(credential -> recordUse(credential, user));
+    return find(user).map(credential -> recordUse(credential, user.name()));
   }
 
-  /** Finds the credential of a user, or creates it. Logs why a user is refused. */
+  /** Returns whether {@link #signIn} has nothing to save or to log for this user. */
+  public boolean isUpToDate(RemoteUser user) {
+    return lookUp(user).filter(found -> found.hasAccess() && !needsSave(found)).isPresent();
+  }
+
+  /** The groups of a user without access are saved too, because that stops their API keys. */
+  private boolean needsSave(Lookup found) {
+    if (found.user.isPresent()) {
+      return !ProxyUserWriter.matches(found.user.get(), found.grant.role(), found.groups)
+          && !isPaused();
+    }
+    return found.hasAccess() && (!isPaused() || writer.findEntry(found.name).isEmpty());
+  }
+
+  private boolean isPaused() {
+    return Duration.between(lastFailure, clock.instant()).abs().compareTo(PAUSE_AFTER_FAILURE) < 0;
+  }
+
+  /** Finds, updates or creates a user. Logs why a user is refused. */
   public CompletionStage<Outcome> signIn(RemoteUser user) {
-    Optional<String> invalid = checkName(user);
-    if (invalid.isPresent()) {
-      refusals.log(invalid.get());
-      return CompletableFuture.completedFuture(new InvalidName(invalid.get()));
-    }
-    Set<Scope> now = scopes.of(user);
-    if (now.isEmpty()) {
-      findStored(user.name()).ifPresent(stored -> recordGroups(stored.credential(), user));
-      String message =
-          "The user \"%s\" has no access. An administrator can grant it in the -user-scopes file."
-              .formatted(user.name());
+    Lookup found = lookUp(user).orElse(null);
+    if (found == null) {
+      String message = checkName(user).orElseThrow();
       refusals.log(message);
-      return CompletableFuture.completedFuture(new NoAccess(message));
+      return completedFuture(new InvalidName(message));
     }
-    return findOrAdd(user.name())
-        .thenApply(added ->
-            switch (added) {
-              case CredentialStore.New(StoredCredential stored) ->
-                  new SignedIn(recordUse(withScopes(stored.credential(), now), user));
-              case CredentialStore.NotAdded reason -> new Unknown(reason);
-            });
+    if (!needsSave(found)) {
+      return completedFuture(outcome(found, new UserStore.Done()));
+    }
+    return writer
+        .save(found.name, found.grant.role(), found.groups)
+        .thenApply(saved -> {
+          if (saved instanceof CredentialStore.Unsaved || saved == UserStore.Refused.FULL) {
+            lastFailure = clock.instant();
+          }
+          return outcome(lookUp(user).orElseThrow(), saved);
+        });
+  }
+
+  /** A failed save matters only if it leaves the user unknown. */
+  private Outcome outcome(Lookup found, UserStore.Outcome saved) {
+    if (!found.hasAccess()) {
+      String message =
+          found.isDisabled()
+              ? "The user \"%s\" is disabled. An administrator can enable them."
+                  .formatted(found.name)
+              : "The user \"%s\" has no access. An administrator can grant it in the -user-scopes file."
+                  .formatted(found.name);
+      refusals.log(message);
+      return new NoAccess(message);
+    }
+    Optional<Credential> credential = credential(found);
+    if (credential.isPresent()) {
+      return new SignedIn(recordUse(credential.get(), found.name));
+    }
+    return new Unknown(
+        switch (saved) {
+          case CredentialStore.Unsaved unsaved -> UserException.of(unsaved);
+          case UserStore.Refused.FULL -> UserException.of(UserStore.Refused.FULL);
+          // Another request has created or deleted the user at the same time.
+          case UserStore.Refused _, UserStore.Done _ ->
+              new UserException(UserException.Reason.BUSY);
+        });
   }
 
   public static Optional<String> checkName(RemoteUser user) {
@@ -131,18 +203,32 @@ public final class RemoteUsers {
         : name.substring(0, name.offsetByCodePoints(0, NewCredential.MAX_NAME_LENGTH)) + "…";
   }
 
+  /** Records the use of the user's entry, if they have one. */
+  private Credential recordUse(Credential credential, String name) {
+    store
+        .find(SecretHash.ofUser(name))
+        .or(() -> store.find(SecretHash.ofUser(RemoteUser.normalize(name))))
+        .ifPresent(entry -> uses.recordUse(entry.credential().number(), clock.instant()));
+    return credential;
+  }
+
   /**
-   * Returns a credential for display. A proxy user's scopes are computed from the groups in their
-   * last request to this server, or from no groups if there was no request yet.
+   * Returns a credential for display. The scopes of a proxy user's entry are computed from the
+   * groups in their last request.
    */
   StoredCredential withCurrentScopes(StoredCredential stored) {
     if (!stored.isRemoteUser()) {
       return stored;
     }
-    Credential credential = stored.credential();
-    Set<String> groups = lastGroups.getOrDefault(credential.number(), Set.of());
+    Credential entry = stored.credential();
+    Optional<UserProfile> profile = writer.findUser(entry.name()).map(User::profile);
+    Set<String> groups = Set.copyOf(profile.map(UserProfile::groups).orElse(List.of()));
+    Grant grant =
+        profile.filter(UserProfile::isDisabled).isPresent()
+            ? Grant.NONE
+            : credentials.proxyScopes().of(new RemoteUser(entry.name(), groups));
     return new StoredCredential(
-        withScopes(credential, scopes.of(new RemoteUser(credential.name(), groups))),
+        new Credential(entry.number(), entry.name(), grant.scopes(), entry.limits()),
         stored.hash(),
         stored.isAdminSecret(),
         stored.created(),
@@ -150,60 +236,20 @@ public final class RemoteUsers {
         stored.lastUsed());
   }
 
-  private static Credential withScopes(Credential credential, Set<Scope> scopes) {
-    return new Credential(credential.number(), credential.name(), scopes, credential.limits());
-  }
-
-  private Credential recordUse(Credential credential, RemoteUser user) {
-    uses.recordUse(credential.number(), clock.instant());
-    recordGroups(credential, user);
-    return credential;
-  }
-
-  private void recordGroups(Credential credential, RemoteUser user) {
-    boolean isNew = lastGroups.put(credential.number(), scopes.listedGroups(user)) == null;
-    if (isNew && lastGroups.size() > CredentialStore.MAX_CREDENTIALS) {
-      lastGroups
-          .keySet()
-          .retainAll(store.all().stream().map(stored -> stored.credential().number()).toList());
-    }
-  }
-
   /**
-   * Finds a user's credential. New users are stored under the hash of their normalized name.
-   * Earlier versions hashed the name without normalizing it, so an exact match takes precedence.
+   * Deletes the user of an entry that has been revoked, which stops their running requests. A
+   * disabled user is kept, because their next sign-in would otherwise create an enabled one.
    */
-  private Optional<StoredCredential> findStored(String name) {
-    String normalized = RemoteUser.normalize(name);
+  CompletionStage<CredentialStore.Removed> deleteUserOf(CredentialStore.Gone revoked) {
+    int number = revoked.stored().credential().number();
+    Optional<User> user = store.users().table().find(number);
+    if (user.filter(found -> found.isProxyUser() && !found.profile().isDisabled()).isEmpty()) {
+      return completedFuture(revoked);
+    }
     return store
-        .find(SecretHash.ofUser(name))
-        .or(() -> store.find(SecretHash.ofUser(normalized)))
-        .or(() ->
-            store.all().stream()
-                .filter(stored -> stored.credential().name().equalsIgnoreCase(name))
-                .filter(
-                    stored -> RemoteUser.normalize(stored.credential().name()).equals(normalized))
-                .filter(StoredCredential::isRemoteUser)
-                .findFirst());
-  }
-
-  private synchronized CompletionStage<CredentialStore.Added> findOrAdd(String name) {
-    Optional<StoredCredential> known = findStored(name);
-    if (known.isPresent()) {
-      return CompletableFuture.completedFuture(new CredentialStore.New(known.get()));
-    }
-    SecretHash hash = SecretHash.ofUser(RemoteUser.normalize(name));
-    CompletionStage<CredentialStore.Added> begun = pendingAdds.get(hash);
-    if (begun != null) {
-      return begun;
-    }
-    CompletionStage<CredentialStore.Added> saving =
-        store.add(new NewCredential(name, STORED, CredentialLimits.NONE, null), hash);
-    pendingAdds.put(hash, saving);
-    return saving.whenComplete((_, _) -> forget(hash));
-  }
-
-  private synchronized void forget(SecretHash hash) {
-    pendingAdds.remove(hash);
+        .users()
+        .delete(number)
+        .thenApply(
+            outcome -> outcome instanceof CredentialStore.Unsaved unsaved ? unsaved : revoked);
   }
 }

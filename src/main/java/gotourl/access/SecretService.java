@@ -61,7 +61,7 @@ public final class SecretService implements Authenticator, AutoCloseable {
     this.uses = new LastUseTracker(store);
     this.signInTokens = signInTokens;
     this.sessions = sessions;
-    this.remoteUsers = new RemoteUsers(store, uses, clock);
+    this.remoteUsers = new RemoteUsers(store, userCredentials, uses, clock, random);
     this.users = new UserService(store, clock, random);
     this.userAuthenticator = new UserAuthenticator(store.users(), userCredentials, clock);
   }
@@ -151,7 +151,12 @@ public final class SecretService implements Authenticator, AutoCloseable {
   }
 
   public CompletionStage<CredentialStore.Removed> revoke(int number) {
-    return store.revoke(number);
+    return store
+        .revoke(number)
+        .thenCompose(removed ->
+            removed instanceof CredentialStore.Gone gone && gone.stored().isRemoteUser()
+                ? remoteUsers.deleteUserOf(gone)
+                : CompletableFuture.completedFuture(removed));
   }
 
   /** Returns true if no valid API key has the admin scope. */

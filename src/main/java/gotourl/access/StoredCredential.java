@@ -25,10 +25,21 @@ public record StoredCredential(
     return expires == null || now.isBefore(expires);
   }
 
-  /** Returns whether this credential belongs to a proxy user, who has no API key. */
+  /** Returns whether this is the entry of a proxy user; see {@link ProxyUserWriter}. */
   public boolean isRemoteUser() {
-    return hash.equals(SecretHash.ofUser(RemoteUser.normalize(credential.name())))
-        || hash.equals(SecretHash.ofUser(credential.name())); // The format of earlier versions.
+    return isRemoteUser(credential.name(), hash);
+  }
+
+  static boolean isRemoteUser(String name, SecretHash hash) {
+    return hash.equals(SecretHash.ofUser(RemoteUser.normalize(name)))
+        || hash.equals(SecretHash.ofUser(name)); // The format of earlier versions.
+  }
+
+  /** Returns whether this is the entry of the proxy user who has this identity. */
+  public boolean isEntryOf(ExternalIdentity identity) {
+    return identity.isProxy()
+        && RemoteUser.normalize(credential.name()).equals(identity.subject())
+        && isRemoteUser();
   }
 
   public StoredCredential usedAt(@Nullable Instant time) {

@@ -132,6 +132,14 @@ public record User(
     return HexFormat.of().formatHex(hash.bytes(), 0, 8);
   }
 
+  public boolean hasPassword() {
+    return !passwordHash.isEmpty();
+  }
+
+  public boolean isProxyUser() {
+    return identity.filter(ExternalIdentity::isProxy).isPresent();
+  }
+
   Optional<PersonalKey> key(SecretHash hash) {
     return keys.stream().filter(key -> key.hash().equals(hash)).findAny();
   }

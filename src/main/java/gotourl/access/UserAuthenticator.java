@@ -40,7 +40,7 @@ final class UserAuthenticator {
       return Optional.empty();
     }
     if (user.sessionKey().equals(hash)) {
-      return Optional.of(credentials.of(user));
+      return session(user);
     }
     Instant now = clock.instant();
     Optional<PersonalKey> key = user.key(hash).filter(found -> found.isValidAt(now));
@@ -64,7 +64,11 @@ final class UserAuthenticator {
       next.sessions.replaceAll(each -> each.token().equals(token) ? each.usedAt(now) : each);
       saveUse(next);
     }
-    return session.flatMap(_ -> user).map(credentials::of);
+    return session.flatMap(_ -> user).flatMap(this::session);
+  }
+
+  private Optional<Credential> session(User user) {
+    return Optional.of(credentials.of(user)).filter(credential -> !credential.scopes().isEmpty());
   }
 
   private Optional<User> enabled(SecretHash hash) {

@@ -1,39 +1,83 @@
 package gotourl.access;
 
+import gotourl.access.Ownership.Limit;
 import gotourl.access.User.PersonalKey;
 import gotourl.owner.Owner;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/** Derives a user's permissions from their role and groups. Thread-safe. */
+/**
+ * Derives a user's permissions from their role and groups, or from {@link UserScopes} if they are a
+ * proxy user. Thread-safe.
+ */
 final class UserCredentials {
 
-  private volatile Ownership.Limit memberLimit = Ownership.Limit.CHANGES;
+  private volatile Limit memberLimit = Limit.CHANGES;
+  private volatile UserScopes proxyScopes = UserScopes.STANDARD;
 
   void showMembersOnlyOwnLinks(boolean isOn) {
-    memberLimit = isOn ? Ownership.Limit.CHANGES_AND_READS : Ownership.Limit.CHANGES;
+    memberLimit = isOn ? Limit.CHANGES_AND_READS : Limit.CHANGES;
   }
 
-  /** Returns the credential of a session. */
+  UserScopes proxyScopes() {
+    return proxyScopes;
+  }
+
+  void setProxyScopes(UserScopes scopes) {
+    proxyScopes = scopes;
+  }
+
+  /**
+   * Returns the credential of a session, which may have no scopes. A proxy user has a password only
+   * after being recovered, which must work whatever the scopes file says.
+   */
   Credential of(User user) {
-    return of(user, user.profile().role().scopes(), true);
+    Grant grant = user.hasPassword() ? Grant.of(user.profile().role()) : grantOf(user);
+    return of(user, user.profile().groups(), grant, true);
   }
 
   Credential of(User user, PersonalKey key) {
-    return of(user, user.profile().role().limit(key.scopes()), false);
+    Grant grant = Grant.of(key.scopes()).intersection(grantOf(user));
+    return of(user, user.profile().groups(), grant, false);
   }
 
-  private Credential of(User user, Set<Scope> scopes, boolean isSession) {
-    UserProfile profile = user.profile();
-    Set<Owner> owners = new HashSet<>(Set.of(user.id()));
-    profile.groups().forEach(group -> owners.add(Owner.ofGroup(group)));
-    Ownership.Limit limit = profile.role() == Role.MEMBER ? memberLimit : Ownership.Limit.NONE;
+  private Grant grantOf(User user) {
+    Optional<ExternalIdentity> proxy = user.identity().filter(ExternalIdentity::isProxy);
+    return proxy.isPresent()
+        ? proxyScopes.ofStored(proxy.get().subject(), user.profile().groups())
+        : Grant.of(user.profile().role());
+  }
+
+  Credential of(User user, List<String> groups, Grant grant, boolean isSession) {
     return new Credential(
         user.number(),
-        profile.name(),
-        scopes,
+        user.profile().name(),
+        grant.scopes(),
         CredentialLimits.NONE,
-        new Ownership(user.id(), owners, limit),
+        ownership(user.id(), groups, grant),
         isSession);
+  }
+
+  /** Returns the credential of a proxy user who has not been saved, and therefore has no ID. */
+  Credential ofUnsaved(int number, String name, List<String> groups, Grant grant) {
+    return new Credential(
+        number,
+        name,
+        grant.scopes(),
+        CredentialLimits.NONE,
+        ownership(Owner.NONE, groups, grant),
+        false);
+  }
+
+  private Ownership ownership(Owner user, List<String> groups, Grant grant) {
+    Set<Owner> owners = new HashSet<>();
+    if (!user.isNone()) {
+      owners.add(user);
+    }
+    groups.forEach(group -> owners.add(Owner.ofGroup(group)));
+    Limit limit = grant.limit() == Limit.CHANGES_AND_READS ? memberLimit : grant.limit();
+    return new Ownership(user, owners, limit);
   }
 }

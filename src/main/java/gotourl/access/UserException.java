@@ -14,6 +14,14 @@ public final class UserException extends Exception {
     DISABLED,
     /** The email address or the password is wrong, or the user is disabled. */
     WRONG_PASSWORD,
+    /** The new password is easy to guess. */
+    WEAK_PASSWORD,
+    /** A link would give a password to a user who signs in only through a provider or proxy. */
+    SINGLE_SIGN_ON_ONLY,
+    /** The user needs an email address to sign in with a password. */
+    NO_EMAIL,
+    /** The role and groups of a proxy user cannot be edited. */
+    MANAGED_BY_PROXY,
     INVALID_INVITATION,
     TOO_MANY_USERS,
     TOO_MANY_KEYS,

@@ -30,6 +30,11 @@ public record UserProfile(
     this(name, email, role, List.of(), isDisabled);
   }
 
+  /** Returns the email address, or the name if there is none, for use in messages. */
+  public String label() {
+    return email.isEmpty() ? name : email;
+  }
+
   public static boolean isName(String text) {
     return NewCredential.isName(text);
   }

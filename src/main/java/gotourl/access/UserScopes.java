@@ -1,17 +1,19 @@
 package gotourl.access;
 
+import gotourl.owner.Owner;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * The scopes of proxy-authenticated users, read from a file such as this:
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * ada@example.org = admin
  * &#64;editors = create, read, write
+ * &#64;staff = member
  * * = read
  * eve@example.org = none
  * </pre>
@@ -35,7 +38,10 @@ public final class UserScopes {
 
   /** The default scopes if no file is configured: everything except admin. */
   public static final UserScopes STANDARD =
-      new UserScopes(Map.of(Subject.of(EVERYONE), Set.of(Scope.CREATE, Scope.READ, Scope.WRITE)));
+      new UserScopes(Map.of(Subject.of(EVERYONE), Grant.of(Role.EDITOR)));
+
+  /** The scopes on a server that trusts no proxy to sign users in. */
+  public static final UserScopes NOBODY = new UserScopes(Map.of());
 
   private enum Kind {
     USER,
@@ -70,10 +76,29 @@ public final class UserScopes {
     }
   }
 
-  private final Map<Subject, Set<Scope>> lines;
+  private final Map<Subject, Grant> lines;
 
-  private UserScopes(Map<Subject, Set<Scope>> lines) {
+  /** What {@code *} and the lines of all groups have in common. */
+  private final Grant withAnyGroups;
+
+  /** What {@code *} has in common with the lines of groups whose names no profile can hold. */
+  private final Grant withUnstorableGroups;
+
+  private UserScopes(Map<Subject, Grant> lines) {
     this.lines = Map.copyOf(lines);
+    this.withAnyGroups = everyoneLimitedBy(_ -> true);
+    this.withUnstorableGroups = everyoneLimitedBy(group -> !Owner.isGroupName(group));
+  }
+
+  private Grant everyoneLimitedBy(Predicate<String> groups) {
+    return lines.entrySet().stream()
+        .filter(line -> line.getKey().kind() == Kind.GROUP && groups.test(line.getKey().name()))
+        .map(Map.Entry::getValue)
+        .reduce(everyone(), Grant::intersection);
+  }
+
+  private Grant everyone() {
+    return lines.getOrDefault(Subject.of(EVERYONE), Grant.NONE);
   }
 
   public sealed interface Parsed {}
@@ -90,7 +115,7 @@ public final class UserScopes {
    * @param separators the separators in the proxy's group header; empty if there is no such header
    */
   public static Parsed read(BufferedReader in, String separators) throws IOException {
-    Map<Subject, Set<Scope>> lines = new HashMap<>();
+    Map<Subject, Grant> lines = new HashMap<>();
     Set<String> spellings = new HashSet<>();
     List<String> warnings = new ArrayList<>();
     int number = 0;
@@ -110,18 +135,21 @@ public final class UserScopes {
       if (subjectText.startsWith(GROUP) && separators.isEmpty()) {
         return new Faulty(number, subjectText + " is a group, which requires -trust-groups-header");
       }
-      Set<Scope> scopes = EnumSet.noneOf(Scope.class);
+      Grant grant = Grant.NONE;
       List<String> words = List.of(line.substring(equals + 1).strip().split("[\\s,]+", -1));
       for (String word : words.equals(List.of(NONE)) ? List.<String>of() : words) {
-        Scope scope = scope(word);
-        if (scope == null) {
+        Optional<Grant> named =
+            Scope.parse(word)
+                .map(scope -> Grant.of(Set.of(scope)))
+                .or(() -> Role.parse(word).map(Grant::of));
+        if (named.isEmpty()) {
           return new Faulty(
               number,
-              "\""
-                  + word
-                  + "\" is not a valid scope; use create, read, write or admin, or none by itself");
+              ("\"%s\" is not a valid scope or role; use create, read, write, admin, viewer,"
+                      + " member or editor, or none by itself")
+                  .formatted(word));
         }
-        scopes.add(scope);
+        grant = grant.union(named.get());
       }
       if (!spellings.add(subjectText)) {
         return new Faulty(number, subjectText + " is listed more than once");
@@ -135,27 +163,9 @@ public final class UserScopes {
         warnings.add(
             where + "is already listed with a different spelling; only the shared scopes apply");
       }
-      lines.merge(subject, scopes, UserScopes::common);
+      lines.merge(subject, grant, Grant::intersection);
     }
     return new Valid(new UserScopes(lines), List.copyOf(warnings));
-  }
-
-  private static @Nullable Scope scope(String word) {
-    for (Scope scope : Scope.values()) {
-      if (scope.label().equals(word)) {
-        return scope;
-      }
-    }
-    return null;
-  }
-
-  private static Set<Scope> common(Set<Scope> first, Set<Scope> second) {
-    if (first.contains(Scope.ADMIN)) {
-      return second;
-    }
-    return second.contains(Scope.ADMIN)
-        ? first
-        : first.stream().filter(second::contains).collect(Collectors.toSet());
   }
 
   /** Returns the number of users and groups that have a line, including {@code *}. */
@@ -163,25 +173,41 @@ public final class UserScopes {
     return lines.size();
   }
 
-  /** Returns the scopes of a user; empty if the user has no access. */
-  Set<Scope> of(RemoteUser user) {
-    Set<Scope> own = lines.get(new Subject(Kind.USER, user.name()));
-    if (own != null) {
-      return own;
-    }
-    Set<String> groups = listedGroups(user);
-    if (groups.isEmpty()) {
-      return lines.getOrDefault(Subject.of(EVERYONE), Set.of());
-    }
-    Set<Scope> all = EnumSet.noneOf(Scope.class);
-    groups.forEach(
-        group -> all.addAll(lines.getOrDefault(new Subject(Kind.GROUP, group), Set.of())));
-    return all;
+  /** Returns the permissions of a user in a request from the proxy. */
+  Grant of(RemoteUser user) {
+    return matching(user.name(), user.groups()).orElseGet(this::everyone);
   }
 
-  Set<String> listedGroups(RemoteUser user) {
-    return user.groups().stream()
-        .filter(group -> lines.containsKey(new Subject(Kind.GROUP, group)))
-        .collect(Collectors.toUnmodifiableSet());
+  /**
+   * Returns the permissions of a user who is known only by the groups that {@link #groupsToStore}
+   * once returned. A group that was left out may have a line that gives less than {@code *}, so the
+   * result is limited to what the user has in any case.
+   */
+  Grant ofStored(String name, List<String> groups) {
+    return matching(name, groups)
+        .orElse(groups.size() == UserProfile.MAX_GROUPS ? withAnyGroups : withUnstorableGroups);
+  }
+
+  private Optional<Grant> matching(String name, Collection<String> groups) {
+    return Optional.ofNullable(lines.get(new Subject(Kind.USER, name)))
+        .or(() -> groups.stream().flatMap(group -> ofGroup(group).stream()).reduce(Grant::union));
+  }
+
+  private Optional<Grant> ofGroup(String group) {
+    return Optional.ofNullable(lines.get(new Subject(Kind.GROUP, group)));
+  }
+
+  /** Returns as many of a user's groups as a profile can hold, preferring those with a line. */
+  List<String> groupsToStore(RemoteUser user) {
+    Map<Boolean, List<String>> byHavingLine =
+        user.groups().stream()
+            .filter(Owner::isGroupName)
+            .sorted()
+            .collect(Collectors.partitioningBy(group -> ofGroup(group).isPresent()));
+    return Stream.of(true, false)
+        .flatMap(hasLine -> byHavingLine.getOrDefault(hasLine, List.of()).stream())
+        .limit(UserProfile.MAX_GROUPS)
+        .sorted()
+        .toList();
   }
 }

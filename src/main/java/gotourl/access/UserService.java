@@ -69,27 +69,64 @@ public final class UserService {
           case CredentialStore.Unsaved unsaved -> throw UserException.of(unsaved);
         };
     User.Builder first =
-        User.create(number, Owner.newUser(random), profile, now(), newSessionKey()).next();
+        User.create(number, Owner.newUser(random), profile, now(), newSessionKey(random)).next();
     signIn.apply(first);
     User user = first.buildUnsaved();
     writer.add(user);
     return user;
   }
 
-  /** Replaces a user's invitation. An existing password stays valid until the new one is set. */
+  /** What creating a new invitation does to the user's account. */
+  public enum Reset {
+    /** The current password works until the link is used. */
+    KEEP,
+    /** Revokes the password, passkeys, sessions and API keys of a compromised account at once. */
+    REVOKE,
+    /**
+     * Like {@link #REVOKE}, but also enables the user and makes them an admin. This is the only way
+     * to give a password to a user who signs in through a provider or proxy.
+     */
+    RECOVER
+  }
+
   public Invited inviteAgain(int number) throws UserException {
+    return inviteAgain(number, Reset.KEEP);
+  }
+
+  /** Replaces a user's invitation. */
+  public Invited inviteAgain(int number, Reset reset) throws UserException {
     String token = SessionStore.randomToken(random);
     User user =
         writer.update(
             number,
             next -> {
-              if (next.profile.isDisabled()) {
+              UserProfile old = next.profile;
+              boolean hasPassword = !next.passwordHash.isEmpty();
+              if (reset == Reset.RECOVER) {
+                next.profile =
+                    new UserProfile(old.name(), old.email(), Role.ADMIN, old.groups(), false);
+              } else if (old.isDisabled()) {
                 throw new UserException(Reason.DISABLED);
+              } else if (next.identity.isPresent() && !hasPassword) {
+                throw new UserException(Reason.SINGLE_SIGN_ON_ONLY);
               }
-              next.invitation =
-                  invitation(token, next.passwordHash.isEmpty() ? INVITATION_LIFE : RESET_LIFE);
+              if (old.email().isEmpty()) {
+                throw new UserException(Reason.NO_EMAIL);
+              }
+              if (reset != Reset.KEEP) {
+                revokeAccess(next);
+              }
+              boolean isNew = !hasPassword && next.lastSignIn.isEmpty() && next.identity.isEmpty();
+              next.invitation = invitation(token, isNew ? INVITATION_LIFE : RESET_LIFE);
             });
     return new Invited(user, token);
+  }
+
+  private void revokeAccess(User.Builder user) {
+    user.passwordHash = "";
+    user.passkeys.clear();
+    user.keys.clear();
+    signOut(user);
   }
 
   private Optional<Invitation> invitation(String token, Duration life) {
@@ -98,11 +135,26 @@ public final class UserService {
 
   /** Changes a profile. Disabling a user permanently ends their sessions, keys and invitation. */
   public User edit(int number, UnaryOperator<UserProfile> change) throws UserException {
+    return edit(number, change, false);
+  }
+
+  /** Changes a profile, and optionally revokes the password as {@link Reset#REVOKE} does. */
+  public User edit(int number, UnaryOperator<UserProfile> change, boolean revokesPassword)
+      throws UserException {
     return writer.update(
         number,
         next -> {
           String email = UserProfile.normalize(next.profile.email());
-          next.profile = change.apply(next.profile);
+          UserProfile old = next.profile;
+          next.profile = change.apply(old);
+          if (next.identity.filter(ExternalIdentity::isProxy).isPresent()
+              && (next.profile.role() != old.role()
+                  || !next.profile.groups().equals(old.groups()))) {
+            throw new UserException(Reason.MANAGED_BY_PROXY);
+          }
+          if (revokesPassword) {
+            revokeAccess(next);
+          }
           if (!UserProfile.normalize(next.profile.email()).equals(email)) {
             next.invitation = Optional.empty(); // It may have been sent to a mistyped address.
           }
@@ -113,13 +165,28 @@ public final class UserService {
         });
   }
 
+  /** Deletes a user. A proxy user's entry goes first, so that their number is not used again. */
   public void delete(int number) throws UserException {
+    if (get(number).isProxyUser()
+        && credentials.revoke(number).toCompletableFuture().join()
+            instanceof CredentialStore.Unsaved unsaved) {
+      throw UserException.of(unsaved);
+    }
     writer.delete(number);
   }
 
   /** Returns the enabled user who has this email address and password. */
   public User verify(String email, String password) throws UserException {
-    Optional<User> user = all().withEmail(email).filter(found -> !found.profile().isDisabled());
+    return verify(all().withEmail(email), password);
+  }
+
+  /** Returns the enabled user who has this number and password. */
+  public User verify(int number, String password) throws UserException {
+    return verify(all().find(number), password);
+  }
+
+  private User verify(Optional<User> claimed, String password) throws UserException {
+    Optional<User> user = claimed.filter(found -> !found.profile().isDisabled());
     if (!passwords.matches(password, user.map(User::passwordHash).orElse(""))) {
       throw new UserException(Reason.WRONG_PASSWORD);
     }
@@ -127,8 +194,8 @@ public final class UserService {
   }
 
   /**
-   * Consumes an invitation and sets the password. This ends all of the user's sessions and API
-   * keys, because someone else may have had access to the account.
+   * Consumes an invitation and sets the password. This ends all of the user's sessions, passkeys
+   * and API keys, because someone else may have had access to the account.
    */
   public User accept(String token, String password) throws UserException {
     SecretHash hash = SecretHash.ofText(token);
@@ -137,17 +204,23 @@ public final class UserService {
             .withHash(hash)
             .filter(found -> isValid(found.invitation(), hash))
             .orElseThrow(() -> new UserException(Reason.INVALID_INVITATION));
-    String passwordHash = passwords.hash(password);
+    String passwordHash = hashNewPassword(user, password);
     return writer.update(
         user.number(),
         next -> {
           if (!isValid(next.invitation, hash)) {
             throw new UserException(Reason.INVALID_INVITATION);
           }
+          revokeAccess(next);
           next.passwordHash = passwordHash;
-          signOut(next);
-          next.keys.clear();
         });
+  }
+
+  private String hashNewPassword(User user, String password) throws UserException {
+    if (WeakPasswords.isWeak(password, user.profile())) {
+      throw new UserException(Reason.WEAK_PASSWORD);
+    }
+    return passwords.hash(password);
   }
 
   private boolean isValid(Optional<Invitation> invitation, SecretHash token) {
@@ -158,7 +231,7 @@ public final class UserService {
 
   /** Changes the password of a user whom {@link #verify} returned, and ends all their sessions. */
   public User changePassword(User verified, String password) throws UserException {
-    String hash = passwords.hash(password);
+    String hash = hashNewPassword(verified, password);
     return writer.update(
         verified.number(),
         next -> {
@@ -171,13 +244,13 @@ public final class UserService {
   }
 
   private void signOut(User.Builder user) {
-    user.sessionKey = newSessionKey();
+    user.sessionKey = newSessionKey(random);
     user.sessions.clear();
     user.invitation = Optional.empty();
   }
 
   /** Returns random bytes, so that no text that a client sends has this hash. */
-  private SecretHash newSessionKey() {
+  static SecretHash newSessionKey(RandomGenerator random) {
     byte[] bytes = new byte[SecretHash.BYTES];
     random.nextBytes(bytes);
     return SecretHash.of(bytes);

@@ -109,10 +109,15 @@ public final class UserTable {
     return hasRoom(user, stored) ? Optional.empty() : Optional.of(UserStore.Refused.FULL);
   }
 
+  /** Returns whether a user can be added. The last eighth is reserved for existing users. */
+  boolean hasRoomForUser() {
+    return size < MAX_USERS && bytes < MAX_BYTES - MAX_BYTES / 8;
+  }
+
   /** A full table still accepts small changes, so that users can sign in and can be disabled. */
   private boolean hasRoom(PackedUser user, Optional<PackedUser> stored) {
     if (stored.isEmpty()) {
-      return size < MAX_USERS && bytes + user.size() <= MAX_BYTES - MAX_BYTES / 8;
+      return hasRoomForUser();
     }
     int growth = user.size() - stored.get().size();
     return growth <= Varint.MAX_LONG_BYTES || bytes + growth <= MAX_BYTES;

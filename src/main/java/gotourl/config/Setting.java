@@ -180,7 +180,7 @@ public enum Setting {
       "FILE",
       "",
       "file that assigns scopes to proxy users, with lines of the form NAME = create, "
-          + "read, write, admin or none. @GROUP matches a group, and * matches everyone else. "
+          + "read, write, admin, a role or none. @GROUP matches a group, and * matches everyone else. "
           + "By default all users can create, read and write. Reloaded like -blocklist",
       SERVE),
   UNKNOWN_LIMIT(

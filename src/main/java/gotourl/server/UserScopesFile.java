@@ -39,6 +39,11 @@ record UserScopesFile(Optional<WatchedFile> file) implements AutoCloseable {
               + " Authelia, or to \"|\" for authentik.");
     }
     if (configuration.userScopes().isEmpty()) {
+      if (proxies.userHeader().isEmpty()) {
+        // Otherwise, removing the file would give the keys of former proxy users the default
+        // scopes.
+        users.permit(UserScopes.NOBODY);
+      }
       return new UserScopesFile(Optional.empty());
     }
     Path path = configuration.userScopes().get();

@@ -8,12 +8,15 @@ import gotourl.access.UserTable;
 import gotourl.transfer.row.QuotedText;
 import gotourl.transfer.row.Row.RowPosition;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Imports the users of a Goto export. An existing user is never changed. */
 final class UserImport {
 
   private static final String EMAIL_TAKEN = "another user on this server has this email address";
+  private static final String IDENTITY_TAKEN =
+      "another user on this server has this single sign-on identity";
   private static final String FULL = "the maximum number of users has been reached";
 
   private final CredentialStore credentials;
@@ -45,28 +48,29 @@ final class UserImport {
 
   void add(RowPosition place, User user) {
     UserTable users = credentials.users().latest();
-    String email = user.profile().email();
-    Optional<User> same =
-        find(users, user.number(), user.created())
-            .or(() ->
-                users.withEmail(email).filter(found -> found.created().equals(user.created())));
+    Optional<User> same = users.withId(user.id());
     if (same.isPresent()) {
       authors.add(user.number(), same.get().number());
       return;
     }
     obstacle(users, user)
         .or(() -> isDryRun ? Optional.empty() : claimAndSave(user))
-        .ifPresent(
-            reason -> pipeline.refuse(place, "user " + QuotedText.of(email) + ": " + reason));
+        .ifPresent(reason ->
+            pipeline.refuse(
+                place, "user " + QuotedText.of(user.profile().label()) + ": " + reason));
   }
 
   private Optional<String> obstacle(UserTable users, User user) {
     if (users.withEmail(user.profile().email()).isPresent()) {
       return Optional.of(EMAIL_TAKEN);
     }
+    if (user.identity().flatMap(users::withIdentity).isPresent()) {
+      return Optional.of(IDENTITY_TAKEN);
+    }
     int ahead = user.number() - credentials.nextNumber();
-    if (ahead < 0) {
-      // The user may have been deleted here, and an import must not restore their access.
+    if (ahead < 0 && entryNumber(user).isEmpty()) {
+      // The user may have been deleted here, and an import must not restore their access. With a
+      // new number, nothing would tell a later import of the same file about such a deletion.
       return Optional.of(
           "the number %d has already been used on this server; invite the user again"
               .formatted(user.number()));
@@ -81,11 +85,23 @@ final class UserImport {
         .map(key -> "the API key " + QuotedText.of(key.name()) + " already exists on this server");
   }
 
+  /** Returns the number of a proxy user's entry here. Deleting a user also revokes their entry. */
+  private Optional<Integer> entryNumber(User user) {
+    List<Integer> numbers = credentials.entryNumbers(user);
+    return numbers.contains(user.number())
+        ? Optional.of(user.number())
+        : numbers.stream().findFirst();
+  }
+
   /**
    * Saves a user, or returns why that failed. The user keeps their number, unless a concurrent
    * request takes it first.
    */
   private Optional<String> claimAndSave(User user) {
+    Optional<Integer> entry = entryNumber(user);
+    if (entry.isPresent()) {
+      return save(user, entry.get());
+    }
     authors.skipNumbersBefore(user.number());
     for (int tries = 1; ; tries++) {
       switch (credentials.claimNumber().toCompletableFuture().join()) {
@@ -110,8 +126,11 @@ final class UserImport {
         return Optional.of(EMAIL_TAKEN);
       } else if (outcome == UserStore.Refused.FULL) {
         return Optional.of(FULL);
+      } else if (outcome instanceof UserStore.Refused
+          && credentials.users().latest().withId(user.id()).isEmpty()) {
+        return Optional.of(IDENTITY_TAKEN); // The user has signed in here in the meantime.
       } else {
-        // The number is ours, so OUTDATED means that an unconfirmed attempt was saved.
+        // A refusal means that an unconfirmed attempt was saved.
         authors.add(user.number(), number);
         return Optional.empty();
       }

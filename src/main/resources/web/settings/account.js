@@ -10,11 +10,16 @@ import { firstUserOffer, updateFirstUserOffer } from './first-user.js';
 import { limitsOf, scopeBadges } from './permissions.js';
 import { loadSessions, refreshSessions, sessions } from './sessions.js';
 
+/** A proxy user's role is only an approximation of their scopes, so it is left out. */
+function membership(/** @type {import('../types.js').Account} */ { role, groups, signIn }) {
+  return [signIn !== 'proxy' && t.settings.roles[role], groups.length > 0 && t.settings.account.groups(groups.join(', '))];
+}
+
 const profile = (/** @type {import('../session.js').User} */ me) =>
   item({
     picture: initial(me.name),
     title: html`<span>${t.settings.account.signedInAs} <strong><bdi>${me.name}</bdi></strong></span> ${scopeBadges(me)}`,
-    details: facts(...limitsOf(me)),
+    details: facts(...limitsOf(me), ...(me.user && ownAccount.value ? membership(ownAccount.value) : [])),
   });
 
 /** @type {import('./view.js').Part} */

@@ -77,8 +77,9 @@ function revokedList(/** @type {ApiKeys['revoked']} */ revoked) {
   </details>`;
 }
 
+/** Leaves out proxy users, who are managed in the list of users. */
 const list = (/** @type {ApiKeys} */ { secrets, revoked }) =>
-  html`${listCard(secrets.map(row))}${revoked.length > 0 ? revokedList(revoked) : nothing}`;
+  html`${listCard(secrets.filter(({ proxyUser }) => !proxyUser).map(row))}${revoked.length > 0 ? revokedList(revoked) : nothing}`;
 
 /** @type {import('./view.js').Part} */
 export const apiKeysPart = {

@@ -1,4 +1,4 @@
-// The password and the personal API keys of a user who has signed in with a password.
+// The password and the personal API keys of the signed-in user.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { callJson, get } from '../api.js';
@@ -51,8 +51,8 @@ async function changePassword(/** @type {Account} */ { email }) {
   }
 }
 
-async function createKey() {
-  const key = await askForPersonalKey();
+async function createKey(/** @type {Account} */ account) {
+  const key = await askForPersonalKey(account);
   if (key) {
     created = key;
     void ownAccount.load();
@@ -68,9 +68,10 @@ function closeCreatedKey() {
 function cards(/** @type {Account} */ account) {
   const texts = t.settings.account;
   const change = html`<button type="button" class="quiet" @click=${() => changePassword(account)}>${texts.changePassword}</button>`;
-  return html`${card({ id: 'own-password', title: t.session.password, about: texts.passwordAbout(account.email), action: change })}
+  const password = account.hasPassword ? { about: texts.passwordAbout(account.email), action: change } : { about: texts.noPassword };
+  return html`${card({ id: 'own-password', title: t.session.password, ...password })}
     ${card(
-      { id: 'own-keys', title: texts.keys, about: texts.keysAbout, action: addButton(t.settings.apiKeys.new, createKey) },
+      { id: 'own-keys', title: texts.keys, about: texts.keysAbout, action: addButton(t.settings.apiKeys.new, () => createKey(account)) },
       personalKeys(account.keys, 'account', () => ownAccount.load()),
     )}`;
 }

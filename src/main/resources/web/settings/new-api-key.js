@@ -112,17 +112,22 @@ export function askForApiKey() {
 /**
  * Shows the form for a personal API key, which has no restrictions other than its scopes.
  *
+ * @param {import('../types.js').Account} account
  * @returns {Promise<{name: string, secret: string} | null>} null if the user cancels
  */
-export function askForPersonalKey() {
+export function askForPersonalKey({ email, hasPassword }) {
   const texts = t.settings.newApiKey;
   isAdmin = false;
+  // The hidden field tells password managers which entry to use.
+  const password = (/** @type {Form} */ form) => html`<input hidden autocomplete="username" value=${email}>
+    ${form.input('currentPassword', t.settings.account.currentPassword, { type: 'password', autocomplete: 'current-password', isRequired: true })}`;
   return Form.open({
     title: t.settings.apiKeys.new,
     action: texts.create,
     fields: (form) => html`${form.input('name', texts.name, { hint: texts.personalNameHint, isRequired: true, maxLength: 100 })}
       ${scopes(form)}
-      ${form.input('expiresAt', texts.expires, { hint: texts.expiresHint, type: 'date' })}`,
-    send: (data) => callJson('POST', 'account/keys', { body: commonFields(data) }),
+      ${form.input('expiresAt', texts.expires, { hint: texts.expiresHint, type: 'date' })}
+      ${hasPassword ? password(form) : nothing}`,
+    send: (data) => callJson('POST', 'account/keys', { body: { ...commonFields(data), currentPassword: data.get('currentPassword') ?? undefined } }),
   });
 }

@@ -1,21 +1,22 @@
-// The forms that create and edit a user.
+// The forms that create and edit a user, and that reset their password.
 
-import { html } from '../lib/lit-html.js';
+import { html, nothing } from '../lib/lit-html.js';
 import { callJson, path } from '../api.js';
 import { t } from '../texts.js';
-import { Form, textOf } from './form.js';
+import { checkbox, Form, textOf } from './form.js';
+import { GroupField } from './group-field.js';
 
 /**
  * @typedef {import('../types.js').Account} Account
  * @typedef {import('../types.js').InvitedAccount} InvitedAccount
  */
 
-const ROLES = /** @type {const} */ (['viewer', 'editor', 'admin']);
+const ROLES = /** @type {const} */ (['viewer', 'member', 'editor', 'admin']);
 
 /** @param {Form} form @param {Account} [user] */
 const identityFields = (form, user) => html`
   ${form.input('name', t.settings.users.name, { value: user?.name, isRequired: true, maxLength: 100 })}
-  ${form.input('email', t.session.email, { value: user?.email, keyboard: 'email', isRequired: true })}`;
+  ${form.input('email', t.session.email, { value: user?.email, keyboard: 'email', isRequired: user?.email !== '' })}`;
 
 const roleField = (/** @type {Account['role']} */ chosen) => html`<fieldset class="settings-form">
   <legend>${t.settings.users.role}</legend>
@@ -30,13 +31,15 @@ const roleField = (/** @type {Account['role']} */ chosen) => html`<fieldset clas
 const profileOf = (/** @type {FormData} */ data) => ({ name: textOf(data, 'name'), email: textOf(data, 'email'), role: textOf(data, 'role') });
 
 /** @returns {Promise<InvitedAccount | null>} null if the form was dismissed */
-export const inviteUser = () =>
-  Form.open({
+export function inviteUser() {
+  const groups = new GroupField([]);
+  return Form.open({
     title: t.settings.users.invite,
     action: t.settings.users.createInvitation,
-    fields: (form) => html`${identityFields(form)}${roleField('editor')}`,
-    send: (data) => callJson('POST', 'users', { body: profileOf(data) }),
+    fields: (form) => html`${identityFields(form)}${roleField('editor')}${groups.render(form)}`,
+    send: (data) => callJson('POST', 'users', { body: { ...profileOf(data), groups: groups.value } }),
   });
+}
 
 /** @returns {Promise<InvitedAccount | null>} null if the form was dismissed */
 export const createFirstAdmin = () =>
@@ -53,13 +56,35 @@ export const createFirstAdmin = () =>
  * @param {Account} user
  * @returns {Promise<Account | null>} null if the form was dismissed
  */
-export const editUser = (user) =>
-  Form.open({
-    title: t.settings.users.editTitle(user.name),
+export function editUser(user) {
+  const texts = t.settings.users;
+  const groups = user.signIn === 'proxy' ? null : new GroupField(user.groups);
+  const notice = user.signIn === 'password' ? nothing : html`<p class="notice">${texts.managedBy[user.signIn]}</p>`;
+  return Form.open({
+    title: texts.editTitle(user.name),
     action: t.common.save,
-    fields: (form) => html`${identityFields(form, user)}${roleField(user.role)}`,
+    fields: (form) => html`${notice}${identityFields(form, user)}${groups ? html`${roleField(user.role)}${groups.render(form)}` : nothing}`,
     send(data) {
-      const changes = Object.entries(profileOf(data)).filter(([field, value]) => value !== user[/** @type {keyof Account} */ (field)]);
+      const edited = { ...profileOf(data), ...(groups ? { groups: groups.value } : { role: user.role }) };
+      const changes = Object.entries(edited).filter(
+        ([field, value]) => JSON.stringify(value) !== JSON.stringify(user[/** @type {keyof Account} */ (field)]),
+      );
       return callJson('PATCH', path`users/${user.number}`, { body: Object.fromEntries(changes) });
     },
   });
+}
+
+/**
+ * @param {Account} user
+ * @param {boolean} isOwn whether this is the current user, who would be signed out before seeing the link
+ * @returns {Promise<InvitedAccount | null>} null if the form was dismissed
+ */
+export function resetPassword(user, isOwn) {
+  const texts = t.settings.users;
+  return Form.open({
+    title: texts.resetTitle(user.name),
+    action: texts.createLink,
+    fields: () => html`<p>${texts.resetText}</p>${isOwn ? nothing : checkbox('revoke', texts.revokeNow, { hint: texts.revokeNowHint })}`,
+    send: (data) => callJson('POST', path`users/${user.number}/invitation`, { query: { mode: data.has('revoke') ? 'revoke' : 'keep' } }),
+  });
+}

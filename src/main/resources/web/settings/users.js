@@ -6,7 +6,8 @@ import { callJson, get, path } from '../api.js';
 import { confirm } from '../dialogs.js';
 import { focusOn } from '../focus.js';
 import { moment, relative } from '../format.js';
-import { initial } from '../labels.js';
+import { icon } from '../icons.js';
+import { initial, tint } from '../labels.js';
 import { SEPARATOR } from '../menu.js';
 import { Remote } from '../remote.js';
 import { currentUser, resume } from '../session.js';
@@ -16,7 +17,7 @@ import { addButton, emptyCard, facts, item, listCard, rowMenu } from './cards.js
 import { firstUserOffer, updateFirstUserOffer } from './first-user.js';
 import { personalKeys } from './personal-keys.js';
 import { shownOnce } from './shown-once.js';
-import { editUser, inviteUser } from './user-form.js';
+import { editUser, inviteUser, resetPassword } from './user-form.js';
 
 /**
  * @typedef {import('../types.js').Account} Account
@@ -26,7 +27,13 @@ import { editUser, inviteUser } from './user-form.js';
 
 const PAGE_SIZE = 50;
 
+/** Longer lists of groups are collapsed. */
+const MAX_GROUPS_SHOWN = 6;
+
 let search = '';
+
+/** The group that the list is limited to, or '' for all users. */
+let group = '';
 
 /** The cursors that lead from the first page to the current one. @type {string[]} */
 let cursors = [];
@@ -37,7 +44,7 @@ let invited = null;
 /** @type {Remote<Page>} */
 const page = new Remote(async () => {
   const [wanted, trail] = [search.trim(), cursors];
-  return { ...(await get('users', { search: wanted, cursor: trail.at(-1), limit: PAGE_SIZE })), wanted, trail };
+  return { ...(await get('users', { search: wanted, group: group || undefined, cursor: trail.at(-1), limit: PAGE_SIZE })), wanted, trail };
 });
 
 const pathOf = (/** @type {Account} */ { number }) => path`users/${number}`;
@@ -110,18 +117,42 @@ async function disable(/** @type {Account} */ user) {
 
 async function remove(/** @type {Account} */ user) {
   const texts = t.settings.users;
-  if (await confirm(texts.deleteTitle(user.name), warn(user, texts.deleteText), t.common.delete)) {
+  const text = user.signIn === 'password' ? texts.deleteText : `${texts.deleteText} ${texts.deleteExternalText}`;
+  if (await confirm(texts.deleteTitle(user.name), warn(user, text), t.common.delete)) {
     await changeAccess(user, callJson('DELETE', pathOf(user)), texts.deleted(user.name));
   }
 }
 
-function status(/** @type {Account} */ { disabled, hasPassword, invitationExpiresAt }) {
+async function removePassword(/** @type {Account} */ user) {
+  const texts = t.settings.users;
+  if (await confirm(texts.removePasswordTitle(user.name), warn(user, texts.removePasswordText), texts.removePassword)) {
+    await changeAccess(user, callJson('PATCH', pathOf(user), { body: { hasPassword: false } }), texts.passwordRemoved);
+  }
+}
+
+/**
+ * Returns the menu item for a user's password. A user of single sign-on has one only after being recovered.
+ *
+ * @param {Account} user
+ * @returns {import('../menu.js').MenuItem | false}
+ */
+function passwordAction(user) {
+  const texts = t.settings.users;
+  if (user.signIn !== 'password' || user.disabled) {
+    return user.hasPassword && { label: texts.removePassword, icon: 'lock', run: () => removePassword(user) };
+  }
+  return user.hasPassword
+    ? { label: texts.resetPassword, icon: 'lock', run: async () => showLink(await resetPassword(user, isOwn(user))) }
+    : { label: texts.inviteAgain, icon: 'lock', run: () => createLink(user) };
+}
+
+function status(/** @type {Account} */ { disabled, signIn, hasPassword, invitationExpiresAt }) {
   const texts = t.settings.users;
   if (disabled) {
     return html`<span class="badge bad">${texts.states.disabled}</span>`;
   }
   const isInvited = invitationExpiresAt && Date.parse(invitationExpiresAt) > Date.now();
-  return hasPassword ? nothing : html`<span class="badge warning">${isInvited ? texts.states.invited : texts.states.expired}</span>`;
+  return hasPassword || signIn !== 'password' ? nothing : html`<span class="badge warning">${isInvited ? texts.states.invited : texts.states.expired}</span>`;
 }
 
 const keysOf = (/** @type {Account} */ user) =>
@@ -129,16 +160,36 @@ const keysOf = (/** @type {Account} */ user) =>
     ? html`<details><summary>${t.settings.users.keys(user.keys.length)}</summary>${personalKeys(user.keys, pathOf(user), reload)}</details>`
     : nothing;
 
+function showGroup(/** @type {string} */ name) {
+  group = name;
+  void turnTo([]);
+}
+
+const groupButton = (/** @type {string} */ name) =>
+  html`<button type="button" class="tag" .style=${tint(name)} aria-label=${t.settings.users.showGroup(name)} @click=${() => showGroup(name)}><bdi>${name}</bdi></button>`;
+
+function groupsOf(/** @type {Account} */ { groups }) {
+  const buttons = html`<div class="user-groups">${groups.map(groupButton)}</div>`;
+  if (groups.length > MAX_GROUPS_SHOWN) {
+    return html`<details><summary>${t.settings.users.groupCount(groups.length)}</summary>${buttons}</details>`;
+  }
+  return groups.length > 0 ? buttons : nothing;
+}
+
 function row(/** @type {Account} */ user) {
   const texts = t.settings.users;
   return item({
     picture: initial(user.name),
     title: html`<strong><bdi>${user.name}</bdi></strong> ${isOwn(user) ? html`<span class="badge good">${texts.own}</span>` : nothing}
       <span class="badge">${t.settings.roles[user.role]}</span> ${status(user)}`,
-    details: html`${facts(html`<bdi>${user.email}</bdi>`, user.lastSignInAt && texts.lastSignIn(relative(user.lastSignInAt)))}${keysOf(user)}`,
+    details: html`${facts(
+      user.email && html`<bdi>${user.email}</bdi>`,
+      user.signIn !== 'password' && texts.signIn[user.signIn],
+      user.lastSignInAt && texts.lastSignIn(relative(user.lastSignInAt)),
+    )}${groupsOf(user)}${keysOf(user)}`,
     actions: rowMenu(user.number, user.name, () => [
       { label: t.common.edit, icon: 'edit', run: () => edit(user) },
-      !user.disabled && { label: user.hasPassword ? texts.resetPassword : texts.inviteAgain, icon: 'lock', run: () => createLink(user) },
+      passwordAction(user),
       user.disabled ? { label: texts.enable, icon: 'check', run: () => enable(user) } : { label: texts.disable, icon: 'off', run: () => disable(user) },
       SEPARATOR,
       { label: t.common.delete, icon: 'bin', isDestructive: true, run: () => remove(user) },
@@ -166,21 +217,22 @@ const pager = (/** @type {Page} */ { next, trail }) => html`<div class="actions"
 function list(/** @type {Page} */ found) {
   const texts = t.settings.users;
   const { users, next, wanted, trail } = found;
-  if (users.length === 0 && !wanted && trail.length === 0) {
+  if (users.length === 0 && !wanted && !group && trail.length === 0) {
     return emptyCard('user', texts.none, html`<p>${texts.noneText}</p>`);
   }
   return html`<div class="list-search">
       <input type="search" aria-label=${texts.search} placeholder=${texts.search} .value=${search} @input=${filter}
         autocomplete="off" spellcheck="false">
+      ${group ? html`<button type="button" class="quiet" @click=${() => showGroup('')}>${texts.inGroup(group)}${icon('close')}</button>` : nothing}
       <span class="soft" role="status">${users.length === 0 ? texts.notFound : nothing}</span>
     </div>
     ${users.length > 0 ? listCard([repeat(users, ({ number }) => number, row)]) : nothing}
     ${next || trail.length > 0 ? pager(found) : nothing}`;
 }
 
-function linkCard(/** @type {InvitedAccount} */ { name, hasPassword, invitationUrl, invitationExpiresAt }) {
+function linkCard(/** @type {InvitedAccount} */ { name, hasPassword, lastSignInAt, invitationUrl, invitationExpiresAt }) {
   const texts = t.settings.userLink;
-  const label = hasPassword ? texts.reset : texts.invitation;
+  const label = hasPassword || lastSignInAt ? texts.reset : texts.invitation;
   const warning = html`<strong>${texts.once}</strong> ${texts.send}`;
   const hint = texts.validUntil(moment(invitationExpiresAt));
   return shownOnce({ id: 'invitation', title: texts.title(name), label, value: invitationUrl, warning, hint }, forgetLink);
@@ -194,6 +246,7 @@ export const usersPart = {
   refresh: () => page.refresh(),
   leave() {
     search = '';
+    group = '';
     cursors = [];
     invited = null;
   },

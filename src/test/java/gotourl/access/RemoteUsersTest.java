@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.access.RemoteUsers.Outcome;
 import gotourl.access.RemoteUsers.SignedIn;
 import gotourl.access.Secret.SecretHash;
+import gotourl.owner.Owner;
 import gotourl.support.LogLines;
 import gotourl.support.MemoryCredentials;
 import java.security.SecureRandom;
@@ -76,8 +77,8 @@ class RemoteUsersTest {
   void whatSomebodyMayDoIsDecidedAnewEachTime() {
     int number = number(ADA);
     users.permit(TestScopes.of("ada = read"));
-    assertThat(users.find(ADA))
-        .contains(new Credential(number, "ada", Set.of(Scope.READ), CredentialLimits.NONE));
+    assertThat(users.find(ADA).map(Credential::number)).contains(number);
+    assertThat(users.find(ADA).map(Credential::scopes)).contains(Set.of(Scope.READ));
     users.permit(TestScopes.of("ada = none"));
     assertThat(users.find(ADA)).isEmpty();
     assertThat(outcome(users.signIn(ADA))).isInstanceOf(RemoteUsers.NoAccess.class);
@@ -172,14 +173,47 @@ class RemoteUsersTest {
   }
 
   @Test
-  void duplicatesOfAnEarlierVersionKeepTheirNumbersUntilOneIsRevoked() {
-    int first = storeAsEarlierVersion("Eve@example.org");
+  void duplicatesOfAnEarlierVersionBecomeOneUser() {
+    storeAsEarlierVersion("Eve@example.org");
     int second = storeAsEarlierVersion("EVE@example.org");
     assertThat(number(user("EVE@example.org"))).isEqualTo(second);
-    assertThat(number(user("eve@example.org"))).isEqualTo(first);
-    secrets.revoke(first).toCompletableFuture().join();
     assertThat(number(user("Eve@example.org"))).isEqualTo(second);
-    assertThat(secrets.revoked()).extracting(RevokedCredential::number).containsExactly(first);
+    assertThat(store.users().table().size()).isEqualTo(1);
+  }
+
+  @Test
+  void aUserOfAnEarlierVersionKeepsWorkingWhileTheDiskIsFull() {
+    int number = storeAsEarlierVersion("ada");
+    store.users().refuseWith(new CredentialStore.Unsaved("a test", Duration.ofSeconds(9)));
+    assertThat(number(ADA)).isEqualTo(number);
+
+    store.users().refuseWith(null);
+    assertThat(users.isUpToDate(ADA)).as("no save during the pause").isTrue();
+    now = now.plus(RemoteUsers.PAUSE_AFTER_FAILURE);
+    assertThat(number(ADA)).isEqualTo(number);
+    assertThat(stored(number).identity()).contains(ExternalIdentity.ofProxyUser("ada"));
+  }
+
+  @Test
+  void aUserIsSavedOnlyWhenTheirRoleOrGroupsChange() {
+    RemoteUser inStaff = new RemoteUser("ada", Set.of("staff"));
+    int number = number(inStaff);
+    now = now.plus(Duration.ofDays(9));
+    number(inStaff);
+    assertThat(stored(number).revision()).isEqualTo(1);
+
+    users.permit(TestScopes.of("@staff = member"));
+    assertThat(users.isUpToDate(inStaff)).isFalse();
+    number(inStaff);
+    assertThat(stored(number).revision()).isEqualTo(2);
+    assertThat(stored(number).profile().role()).isEqualTo(Role.MEMBER);
+    Owner id = stored(number).id();
+    assertThat(users.find(inStaff).map(Credential::ownership))
+        .contains(new Ownership(id, Set.of(id, Owner.ofGroup("staff")), Ownership.Limit.CHANGES));
+  }
+
+  private User stored(int number) {
+    return store.users().table().find(number).orElseThrow();
   }
 
   @Test

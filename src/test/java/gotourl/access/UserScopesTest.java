@@ -2,12 +2,15 @@ package gotourl.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.Ownership.Limit;
 import gotourl.access.UserScopes.Faulty;
 import gotourl.access.UserScopes.Valid;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +34,7 @@ class UserScopesTest {
   }
 
   private static Set<Scope> scopes(String name, String... groups) throws IOException {
-    return ((Valid) read(FILE)).scopes().of(new RemoteUser(name, Set.of(groups)));
+    return ((Valid) read(FILE)).scopes().of(new RemoteUser(name, Set.of(groups))).scopes();
   }
 
   @Test
@@ -54,9 +57,9 @@ class UserScopesTest {
 
   @Test
   void whoeverHasNoLineMayDoNothing() throws IOException {
-    assertThat(((Valid) read("ada = read\n")).scopes().of(new RemoteUser("bob", Set.of())))
+    assertThat(((Valid) read("ada = read\n")).scopes().of(new RemoteUser("bob", Set.of())).scopes())
         .isEmpty();
-    assertThat(UserScopes.STANDARD.of(new RemoteUser("bob", Set.of())))
+    assertThat(UserScopes.STANDARD.of(new RemoteUser("bob", Set.of())).scopes())
         .containsExactlyInAnyOrder(Scope.CREATE, Scope.READ, Scope.WRITE);
   }
 
@@ -82,7 +85,7 @@ class UserScopesTest {
 
   private static Set<Scope> scopesIn(String file, String name, String... groups)
       throws IOException {
-    return ((Valid) read(file)).scopes().of(new RemoteUser(name, Set.of(groups)));
+    return ((Valid) read(file)).scopes().of(new RemoteUser(name, Set.of(groups))).scopes();
   }
 
   @Test
@@ -133,5 +136,42 @@ class UserScopesTest {
   void groupsTakeAHeader() throws IOException {
     assertThat(UserScopes.read(new BufferedReader(new StringReader("@x = read")), ""))
         .isEqualTo(new Faulty(1, "@x is a group, which requires -trust-groups-header"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "member,         MEMBER, CHANGES_AND_READS",
+    "member create,  MEMBER, CHANGES_AND_READS",
+    "viewer member,  MEMBER, CHANGES",
+    "member write,   EDITOR, NONE",
+    "editor member,  EDITOR, NONE",
+    "member admin,   ADMIN,  NONE",
+    "viewer,         VIEWER, NONE",
+    "create,         MEMBER, NONE"
+  })
+  void rolesAndScopesCombine(String words, Role role, Limit limit) throws IOException {
+    UserScopes inOneLine = TestScopes.of("ada = " + words);
+    UserScopes inGroups = TestScopes.of(words.replaceAll("(\\w+) ?", "@$1 = $1\n"));
+    RemoteUser ada = new RemoteUser("ada", Set.of(words.split(" ", -1)));
+
+    assertThat(inOneLine.of(ada)).isEqualTo(inGroups.of(ada));
+    assertThat(inGroups.of(ada).role()).isEqualTo(role);
+    assertThat(inGroups.of(ada).limit()).isEqualTo(limit);
+  }
+
+  @Test
+  void aGroupThatWasNotStoredStillLimitsPersonalKeys() {
+    List<String> groups = IntStream.range(100, 400).mapToObj(i -> "team" + i).toList();
+    List<String> stored =
+        UserScopes.STANDARD.groupsToStore(new RemoteUser("ada", Set.copyOf(groups)));
+    UserScopes later = TestScopes.of("* = admin\n@team399 = read");
+    UserScopes longName = TestScopes.of("* = admin\n@" + "x".repeat(101) + " = none");
+
+    assertThat(later.ofStored("ada", stored).scopes()).containsExactly(Scope.READ);
+    assertThat(later.ofStored("bob", List.of("team100")).scopes()).containsExactly(Scope.ADMIN);
+    assertThat(longName.ofStored("bob", List.of()).scopes()).isEmpty();
+    assertThat(later.groupsToStore(new RemoteUser("ada", Set.copyOf(groups))))
+        .hasSize(UserProfile.MAX_GROUPS)
+        .contains("team399");
   }
 }

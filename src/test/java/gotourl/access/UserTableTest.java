@@ -6,6 +6,7 @@ import gotourl.access.Secret.SecretHash;
 import gotourl.access.UserStore.Refused;
 import gotourl.owner.Owner;
 import gotourl.support.Seed;
+import gotourl.support.TestUsers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -53,6 +54,47 @@ class UserTableTest {
       assertAgrees(table, model);
       assertAgrees(earlier, earlierModel);
     }
+  }
+
+  @Test
+  void noTwoUsersHaveTheSameIdOrIdentity() {
+    User ada = TestUsers.external(1, new ExternalIdentity("https://a.example", "ada"));
+    UserTable table = UserTable.EMPTY.with(PackedUser.of(ada));
+    User.Builder sameId = ada.copyAs(2, 1).next();
+    sameId.identity = Optional.empty();
+    User.Builder other = TestUsers.external(2, ExternalIdentity.ofProxyUser("bob")).next();
+
+    assertThat(table.refusal(PackedUser.of(sameId.buildUnsaved())))
+        .contains(Refused.IDENTITY_TAKEN);
+    other.identity = ada.identity();
+    assertThat(table.refusal(PackedUser.of(other.buildUnsaved()))).contains(Refused.IDENTITY_TAKEN);
+    other.identity = Optional.of(new ExternalIdentity("https://b.example", "ada"));
+    assertThat(table.refusal(PackedUser.of(other.buildUnsaved()))).isEmpty();
+  }
+
+  @Test
+  void aFullTableRefusesNewUsersFirstAndNeverSmallChanges() {
+    int large = 60_000;
+    UserTable table = UserTable.EMPTY;
+    int count = 0;
+    while (count < 1_000 && table.refusal(padded(count + 1, 1, large)).isEmpty()) {
+      table = table.with(padded(++count, 1, large));
+    }
+    assertThat(count * large).isBetween(20 << 20, 22 << 20);
+    assertThat(table.refusal(padded(count + 1, 1, 0))).contains(Refused.FULL);
+    assertThat(table.refusal(padded(1, 2, large + 1_000))).isEmpty();
+
+    while (count * large <= UserTable.MAX_BYTES) {
+      table = table.with(padded(++count, 1, large));
+    }
+    assertThat(table.refusal(padded(1, 2, large + 1_000))).contains(Refused.FULL);
+    assertThat(table.refusal(padded(1, 2, large + 8))).isEmpty();
+  }
+
+  private static PackedUser padded(int number, int revision, int bytes) {
+    User.Builder user = TestUsers.user(number, number + "@x").copyAs(number, revision).next();
+    user.passwordHash = "x".repeat(bytes);
+    return PackedUser.of(user.buildUnsaved());
   }
 
   private static int nextRevision(NavigableMap<Integer, User> model, int number) {

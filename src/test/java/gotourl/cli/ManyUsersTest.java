@@ -6,6 +6,7 @@ import gotourl.access.CredentialStore;
 import gotourl.access.PackedUser;
 import gotourl.access.Role;
 import gotourl.access.SecretService;
+import gotourl.access.User;
 import gotourl.access.UserProfile;
 import gotourl.access.UserService;
 import gotourl.access.UserStore;
@@ -58,6 +59,8 @@ class ManyUsersTest {
     try (SmallHeapServer fromCheckpoint = new SmallHeapServer(directory)) {
       assertThat(signIn(fromCheckpoint)).isEqualTo(201);
       assertThat(fromCheckpoint.read("users/" + USERS)).contains(email(USERS));
+      assertThat(fromCheckpoint.read("groups"))
+          .contains("{\"name\":\"all-staff\",\"users\":50000}");
       assertThat(fromCheckpoint.process().err().all())
           .noneMatch(line -> line.contains("ignoring the checkpoint"));
     }
@@ -71,7 +74,7 @@ class ManyUsersTest {
       for (int first = 1; first <= USERS; first += CONCURRENT_PUTS) {
         List<CompletableFuture<UserStore.Outcome>> puts =
             IntStream.range(first, first + CONCURRENT_PUTS)
-                .mapToObj(number -> PackedUser.of(TestUsers.user(number, email(number))))
+                .mapToObj(number -> PackedUser.of(user(number)))
                 .map(user -> credentials.users().put(user).toCompletableFuture())
                 .toList();
         assertThat(puts).map(CompletableFuture::join).containsOnly(new UserStore.Done());
@@ -81,6 +84,14 @@ class ManyUsersTest {
       String token = users.invite(new UserProfile("Anna", EMAIL, Role.ADMIN, false)).token();
       users.accept(token, PASSWORD);
     }
+  }
+
+  /** Returns a user with a password, a remembered session, an API key and three groups. */
+  private static User user(int number) {
+    User.Builder user = TestUsers.user(number, email(number)).next();
+    List<String> groups = List.of("all-staff", "department-" + number % 40, "team-" + number / 10);
+    user.profile = new UserProfile(user.profile.name(), email(number), Role.MEMBER, groups, false);
+    return user.buildUnsaved();
   }
 
   private static String email(int number) {

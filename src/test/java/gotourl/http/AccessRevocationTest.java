@@ -80,6 +80,7 @@ class AccessRevocationTest {
     SESSION_ENDED_BY_ADMIN,
     USER_SET_TO_NONE,
     USER_LOSES_A_SCOPE,
+    USER_DISABLED,
     USER_REVOKED
   }
 
@@ -112,7 +113,7 @@ class AccessRevocationTest {
             server.ask(TestServer.post(API + "session", "application/json", body, SAME_ORIGIN));
         yield "Cookie: " + created.one("Set-Cookie").replaceFirst(";.*", "");
       }
-      case USER_SET_TO_NONE, USER_LOSES_A_SCOPE, USER_REVOKED -> "Remote-User: ada";
+      case USER_SET_TO_NONE, USER_LOSES_A_SCOPE, USER_DISABLED, USER_REVOKED -> "Remote-User: ada";
     };
   }
 
@@ -127,6 +128,14 @@ class AccessRevocationTest {
       }
       case USER_SET_TO_NONE -> server.remoteUsers().permit(TestScopes.of("ada = none"));
       case USER_LOSES_A_SCOPE -> server.remoteUsers().permit(TestScopes.of("ada = read"));
+      case USER_DISABLED -> {
+        String disable = "{\"disabled\": true}";
+        assertThat(
+                asAdmin()
+                    .send("PATCH", API + "users/1", disable, "Content-Type: application/json")
+                    .status())
+            .isEqualTo(200);
+      }
       case USER_REVOKED -> delete("secrets/1", "Authorization: Bearer " + admin);
     }
   }

@@ -654,21 +654,24 @@ class OpenApiTest {
       Caller admin = accounts.admin();
       String user = TestAccounts.path(accounts.invite(ADA, "editor"));
       Object key = accounts.join("grace@example.org", "viewer").createKey("read").field("id");
-      String profile = "{'name': 'Alan', 'email': 'alan@example.org', 'role': 'viewer'";
+      String profile =
+          "{'name': 'Alan', 'email': 'alan@example.org', 'role': 'viewer', 'groups': ['staff']";
       Object next = admin.get("users?limit=1&search=example").field("next");
       Object grace = admin.get("users?cursor=" + next).list("users").getFirst().get("number");
       String[][] requests = {
-        {"GET", "users", ""},
+        {"GET", "users?group=staff", ""},
         {"GET", user, ""},
         {"POST", "users", profile.replace("alan@", "turing@") + "}"},
-        {"POST", user + "/invitation", ""},
-        {"PATCH", user, profile + ", 'disabled': false}"},
+        {"GET", "groups?search=s", ""},
+        {"POST", user + "/invitation?mode=revoke", ""},
+        {"PATCH", user, profile + ", 'disabled': false, 'hasPassword': false}"},
         {"DELETE", "users/" + grace + "/keys/" + key, ""},
         {"DELETE", user, ""}
       };
       Caller reader = accounts.withKey(admin.post("secrets", "{'name': 'a', 'scopes': ['read']}"));
       admin.post("users", profile.replace("alan@", "@") + "}");
       admin.patch(user, "{'role': 'owner'}");
+      admin.post(accounts.throughProxy("eve", "").user() + "/invitation", "");
       for (String[] request : requests) {
         reader.send(request[0], request[1], request[2]);
         failAndSucceed(accounts, admin, request);
@@ -695,7 +698,8 @@ class OpenApiTest {
         {
           "POST",
           "account/keys",
-          "{'name': 'a', 'scopes': ['read'], 'expiresAt': '9999-01-01T00:00:00Z'}"
+          "{'name': 'a', 'scopes': ['read'], 'expiresAt': '9999-01-01T00:00:00Z', 'currentPassword': '%s'}"
+              .formatted(PASSWORD)
         },
         {"DELETE", "account/keys/" + ada.createKey("read").field("id"), ""},
       };
@@ -711,6 +715,7 @@ class OpenApiTest {
           accounts.withSession(failAndSucceed(accounts, ada, "POST", "account/password", same));
       TestAccounts.countUntilLimited(
           _ -> guesser.post("account/password", change.formatted("wrong", PASSWORD)));
+      guesser.createKey("read");
       TestAccounts.countUntilLimited(_ -> accounts.signIn(ADA, "wrong"));
     }
   }

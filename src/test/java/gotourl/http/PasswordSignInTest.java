@@ -149,6 +149,58 @@ class PasswordSignInTest {
     assertThat(signInFrom(100, "grace@example.org", "wrong").status()).isEqualTo(401);
   }
 
+  @Test
+  void oneClientCannotKeepAUserFromSigningIn() throws IOException {
+    accounts.join(ADA, "editor");
+
+    int allowed = TestAccounts.countUntilLimited(_ -> signInFrom(1, ADA, "wrong"));
+
+    assertThat(allowed).isLessThan(10);
+    assertThat(signInFrom(2, ADA, PASSWORD).status()).isEqualTo(201);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"revoke", "recover"})
+  void aResetCanRevokeTheOldPasswordAtOnce(String mode) throws IOException {
+    Caller ada = accounts.join(ADA, "editor");
+    Caller key = accounts.withKey(ada.createKey("read"));
+
+    Reply reset = accounts.admin().post(ada.user() + "/invitation?mode=" + mode, "");
+
+    assertThat(reset.field("invitationExpiresAt")).isEqualTo("2026-02-01T08:00:00.000Z");
+    assertThat(accounts.signIn(ADA, PASSWORD).status()).isEqualTo(401);
+    assertThat(ada.isAuthenticated()).isFalse();
+    assertThat(key.isAuthenticated()).isFalse();
+    assertThat(accounts.accept(reset, "another password").status()).isEqualTo(201);
+  }
+
+  @Test
+  void aWeakPasswordIsRejectedAndLeavesTheInvitationValid() throws IOException {
+    Reply invited = accounts.invite(ADA, "editor");
+    assertThat(accounts.accept(invited, ADA).errors())
+        .singleElement()
+        .asString()
+        .startsWith("password: is too easy to guess");
+
+    Caller ada = accounts.withSession(accounts.accept(invited, PASSWORD));
+    String change = "{'currentPassword': '%s', 'newPassword': 'password1234'}".formatted(PASSWORD);
+    assertThat(ada.post("account/password", change).errors())
+        .singleElement()
+        .asString()
+        .startsWith("newPassword: is too easy to guess");
+  }
+
+  @Test
+  void aUserCanSignInOverARememberedSessionWhileTheDiskIsFull() throws IOException {
+    accounts.join(ADA, "admin");
+    Caller remembered = accounts.withSession(accounts.staySignedIn(ADA));
+    accounts.refuseWith(TestAccounts.DISK_FULL);
+
+    Reply again = remembered.post("session", TestAccounts.signInBody(ADA, PASSWORD, false));
+
+    assertThat(accounts.withSession(again).isAuthenticated()).isTrue();
+  }
+
   private Reply signInFrom(int client, String email, String password) throws IOException {
     return accounts
         .anonymous()

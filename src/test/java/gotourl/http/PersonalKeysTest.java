@@ -98,7 +98,8 @@ class PersonalKeysTest {
     Reply expiring =
         ada.post(
             "account/keys",
-            "{'name': 'a', 'scopes': ['read'], 'expiresAt': '2026-01-31T08:01:00Z'}");
+            "{'name': 'a', 'scopes': ['read'], 'expiresAt': '2026-01-31T08:01:00Z', 'currentPassword': '%s'}"
+                .formatted(PASSWORD));
     Caller grace = accounts.join("grace@example.org", "viewer");
     assertThat(grace.delete("account/keys/" + first.field("id")).status()).isEqualTo(404);
     for (Reply key : List.of(first, second, expiring)) {
@@ -125,7 +126,8 @@ class PersonalKeysTest {
         .containsExactly(
             "name: must be 1 to 100 characters long, without control characters",
             "scopes: must include at least one scope",
-            "expiresAt: must be in the future");
+            "expiresAt: must be in the future",
+            "currentPassword: is required");
     for (int i = 0; i < 20; i++) {
       assertThat(ada.createKey("read").status()).isEqualTo(201);
     }
@@ -134,5 +136,16 @@ class PersonalKeysTest {
     assertThat(ada.get("account").list("keys"))
         .hasSize(20)
         .noneMatch(key -> key.containsKey("secret"));
+  }
+
+  @Test
+  void aSessionAloneCannotCreateAKey() throws IOException {
+    Caller ada = accounts.join(ADA, "viewer");
+
+    Reply wrong =
+        ada.post("account/keys", "{'name': 'a', 'scopes': ['read'], 'currentPassword': 'x'}");
+
+    assertThat(wrong.errors()).containsExactly("currentPassword: is wrong");
+    assertThat(ada.get("account").list("keys")).isEmpty();
   }
 }

@@ -76,6 +76,7 @@ class RolePermissionsTest {
       POST /secrets                                      | admin
       DELETE /secrets/{number}                           | admin
       GET /users                                         | admin
+      GET /groups                                        | admin
       POST /users                                        | admin
       GET /users/{number}                                | admin
       PATCH /users/{number}                              | admin

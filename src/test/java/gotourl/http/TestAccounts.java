@@ -31,7 +31,11 @@ final class TestAccounts implements AutoCloseable {
 
   private static final String API = "/-/api/v1/";
   private static final String SAME_ORIGIN = "Origin: http://h";
-  private static final Setup SETUP = Setup.USUAL.add(AddMode.SECRET).proxies("127.0.0.1,::1,unix");
+  private static final Setup SETUP =
+      Setup.USUAL
+          .add(AddMode.SECRET)
+          .proxies("127.0.0.1,::1,unix")
+          .signingIn("Remote-User", "Remote-Groups");
 
   private volatile Instant now = Instant.parse("2026-01-31T08:00:00Z");
   private final MemoryCredentials store = new MemoryCredentials();
@@ -95,7 +99,10 @@ final class TestAccounts implements AutoCloseable {
     }
 
     Reply createKey(String scope) throws IOException {
-      return post("account/keys", "{'name': 'laptop', 'scopes': ['%s']}".formatted(scope));
+      return post(
+          "account/keys",
+          "{'name': 'laptop', 'scopes': ['%s'], 'currentPassword': '%s'}"
+              .formatted(scope, PASSWORD));
     }
 
     boolean isAuthenticated() throws IOException {
@@ -153,6 +160,11 @@ final class TestAccounts implements AutoCloseable {
   /** Returns a browser on the dashboard that is not signed in. */
   Caller anonymous() {
     return new Caller(SAME_ORIGIN);
+  }
+
+  /** Returns a browser whose user the proxy has signed in. */
+  Caller throughProxy(String name, String groups) {
+    return anonymous().with("Remote-User: " + name).with("Remote-Groups: " + groups);
   }
 
   Caller withHeader(String header) {

@@ -9,6 +9,7 @@ import gotourl.http.ApiClient.Reply;
 import gotourl.http.TestAccounts.Caller;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -159,5 +160,37 @@ class UsersApiTest {
   void aNumberThatNoUserHasIsNotFound(String number) throws IOException {
     assertThat(accounts.admin().get("users/" + number).status()).isEqualTo(404);
     assertThat(accounts.admin().delete("users/" + number).status()).isEqualTo(404);
+  }
+
+  @Test
+  void groupsAreReplacedListedAndFilteredBy() throws IOException {
+    Caller admin = accounts.admin();
+    String ada = TestAccounts.path(accounts.invite(ADA, "member"));
+    admin.post("users", "{'name': 'Bo', 'email': 'b@x', 'role': 'member', 'groups': ['ops']}");
+
+    assertThat(admin.patch(ada, "{'groups': ['ops', ' Sales ', 'ops']}").field("groups"))
+        .isEqualTo(List.of("Sales", "ops"));
+    assertThat(admin.get("users?group=Sales").list("users"))
+        .map(user -> user.get("email"))
+        .containsExactly(ADA);
+    assertThat(admin.get("users?group=sales").list("users")).isEmpty();
+    assertThat(admin.get("groups").response().body())
+        .isEqualTo(
+            "{'groups':[{'name':'Sales','users':1},{'name':'ops','users':2}]}".replace('\'', '"'));
+    assertThat(admin.get("groups?search=sal").list("groups")).hasSize(1);
+    assertThat(admin.patch(ada, "{'groups': null}").field("groups")).isEqualTo(List.of());
+  }
+
+  @Test
+  void invalidGroupsAreRejected() throws IOException {
+    String ada = TestAccounts.path(accounts.invite(ADA, "member"));
+    String tooMany = IntStream.rangeClosed(0, 50).mapToObj(i -> "'" + i + "'").toList().toString();
+
+    for (String groups : List.of("'ops'", "[1]", "[' ']", "['" + "x".repeat(101) + "']", tooMany)) {
+      assertThat(accounts.admin().patch(ada, "{'groups': " + groups + "}").errors())
+          .singleElement()
+          .asString()
+          .startsWith("groups: must");
+    }
   }
 }

@@ -1,5 +1,7 @@
 package gotourl.support;
 
+import gotourl.access.ExternalIdentity;
+import gotourl.access.Passkey;
 import gotourl.access.Role;
 import gotourl.access.Scope;
 import gotourl.access.Secret.SecretHash;
@@ -49,6 +51,17 @@ public final class TestUsers {
                 Optional.of(created.plusSeconds(60)),
                 Optional.of(created))),
         List.of());
+  }
+
+  /** Returns a user of single sign-on who has groups and a passkey, but no email or password. */
+  public static User external(int number, ExternalIdentity identity) {
+    User.Builder user = user(number, identity.subject()).next();
+    user.profile =
+        new UserProfile("User " + number, "", Role.MEMBER, List.of("ops", "staff"), false);
+    user.identity = Optional.of(identity);
+    user.passwordHash = "";
+    user.passkeys.add(new Passkey("AAEC", "phone", "AwQF", 7, true, TIME, Optional.of(TIME)));
+    return user.buildUnsaved();
   }
 
   /** Returns the next revision of a user, with another email address. */

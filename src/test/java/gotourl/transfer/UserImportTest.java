@@ -6,10 +6,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.CredentialLimits;
+import gotourl.access.ExternalIdentity;
 import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
+import gotourl.access.RemoteUser;
 import gotourl.access.Scope;
 import gotourl.access.Secret.SecretHash;
+import gotourl.access.SecretService;
 import gotourl.access.User;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
@@ -22,8 +25,10 @@ import gotourl.transfer.row.RowReport.Outcome;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,6 +130,10 @@ class UserImportTest {
     "User 2, '', is not a valid name",
     "editor, owner, unknown role",
     "m=19456, m=99999999, passwordHash is not",
+    "user:, group:, the user's id is missing or invalid",
+    "'\"role\"', '\"groups\":[\" a\"],\"role\"', is not a valid name for a group",
+    "'\"role\"', '\"issuer\":\"proxy\",\"role\"', issuer and subject must both",
+    "anna@example.org, '', is not a valid email address",
     "laptop, '', an API key's",
     "lastSignInAt, sessions, unknown field",
     "lastSignInAt, createdAt, appears twice",
@@ -138,6 +147,60 @@ class UserImportTest {
     assertThat(target.users()).map(User::number).containsExactly(ben.number());
   }
 
+  private static final ExternalIdentity CLEO = new ExternalIdentity("https://id.example", "cleo");
+
+  @Test
+  void anExternalUserKeepsTheirIdGroupsIdentityAndPasskeys() throws IOException {
+    User cleo = TestUsers.external(5, CLEO);
+    source.add(cleo);
+
+    assertThat(target.run(source.export(true))).isEmpty();
+
+    assertThat(target.users().getLast())
+        .usingRecursiveComparison()
+        .ignoringFields("sessionKey", "sessions")
+        .isEqualTo(cleo);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AAEC, '', a passkey's id or publicKey is missing",
+    "AwQF, '!', publicKey",
+    "phone, '', is not a valid name for a passkey",
+    "'\"signCount\":7', '\"signCount\":4294967296', signCount"
+  })
+  void anInvalidPasskeyIsReported(String valid, String invalid, String message) throws IOException {
+    source.add(TestUsers.external(5, CLEO));
+
+    assertThat(target.run(source.export(true).replace(valid, invalid)))
+        .singleElement()
+        .asString()
+        .contains(message);
+  }
+
+  @Test
+  void aProxyUserMovesWithTheirEntry() throws IOException {
+    source.signInThroughProxy("dora");
+    String export = source.export(true);
+
+    assertThat(target.run(export)).isEmpty();
+    assertThat(target.run(export)).isEmpty();
+
+    assertThat(target.users()).map(User::number).containsExactly(2, 4, 5);
+    assertThat(target.export(true)).isEqualTo(export);
+  }
+
+  @Test
+  void aProxyUserWhoHasAlreadySignedInHereIsReported() throws IOException {
+    source.signInThroughProxy("dora");
+    target.signInThroughProxy("dora");
+
+    assertThat(target.run(source.export(true)))
+        .singleElement()
+        .asString()
+        .contains("dora", "has this single sign-on identity");
+  }
+
   private static final class Server {
     final MemoryStore store = new MemoryStore();
     final MemoryCredentials credentials = new MemoryCredentials();
@@ -146,6 +209,12 @@ class UserImportTest {
     void add(User user) {
       credentials.skipNumbers(user.number() + 1);
       credentials.users().put(PackedUser.of(user));
+    }
+
+    void signInThroughProxy(String name) {
+      new SecretService(credentials, InstantSource.system(), new Random(hashCode()))
+          .remoteUsers()
+          .signIn(new RemoteUser(name, Set.of("staff")));
     }
 
     List<User> users() {

@@ -78,12 +78,11 @@ public final class HistoryCommand extends RemoteCommand {
 
   private static String heading(Map<String, @Nullable Object> version, LinkAuthors authors) {
     String author = author(version);
-    String kind = authors.isUser(author) ? "user " : "secret ";
     return "version %s, %s, %s"
         .formatted(
             JsonTree.text(version, "version"),
             JsonTree.text(version, "changedAt"),
-            author.isEmpty() ? "without a secret" : kind + author);
+            author.isEmpty() ? "without a secret" : authors.kind(author) + " " + author);
   }
 
   /**

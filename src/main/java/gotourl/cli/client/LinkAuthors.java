@@ -64,14 +64,18 @@ final class LinkAuthors {
     }
   }
 
-  boolean isUser(String number) {
-    return users.containsKey(number);
+  /** Returns "user" or "secret", or "author" if the caller cannot find out which it is. */
+  String kind(String number) {
+    if (users.containsKey(number) || keys.isProxyUser(number)) {
+      return "user";
+    }
+    return keys.name(number).isPresent() ? "secret" : "author";
   }
 
   /** Returns a name such as {@code deploy, revoked} or {@code Ada <ada@example.org>}. */
   Optional<String> name(String number) {
     return Optional.ofNullable(users.get(number))
-        .map(user -> user.name() + " <" + user.email() + ">")
+        .map(user -> user.name() + (user.email().isEmpty() ? "" : " <" + user.email() + ">"))
         .or(() -> keys.name(number));
   }
 }

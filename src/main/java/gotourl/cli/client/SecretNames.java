@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The names of a server's API keys, including revoked ones. */
 public final class SecretNames {
 
-  public record Named(String number, String name, boolean isRevoked) {
+  public record Named(String number, String name, boolean isRevoked, boolean isProxyUser) {
 
     String description() {
       return "API key " + number + " (" + name + (isRevoked ? ", revoked)" : ")");
@@ -49,7 +49,8 @@ public final class SecretNames {
             new Named(
                 JsonTree.text(secret, "number"),
                 JsonTree.text(secret, "name"),
-                list.equals("revoked"));
+                list.equals("revoked"),
+                Boolean.TRUE.equals(secret.get("proxyUser")));
         names.all.add(named);
         names.byNumber.put(named.number, named);
       }
@@ -64,6 +65,10 @@ public final class SecretNames {
   Optional<String> name(String number) {
     return Optional.ofNullable(byNumber.get(number))
         .map(named -> named.name + (named.isRevoked ? ", revoked" : ""));
+  }
+
+  boolean isProxyUser(String number) {
+    return Optional.ofNullable(byNumber.get(number)).filter(Named::isProxyUser).isPresent();
   }
 
   /** Returns all API keys with this name, active ones first. */

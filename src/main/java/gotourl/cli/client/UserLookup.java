@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up the users of a server. Every request requires the admin scope. */
@@ -17,6 +18,8 @@ record UserLookup(ApiClient api) {
 
   /** The largest page that the API returns. */
   private static final int PAGE_SIZE = 200;
+
+  private static final int MAX_CANDIDATES_SHOWN = 10;
 
   /** A user as the API returns them. */
   record Account(Map<String, @Nullable Object> json) {
@@ -33,12 +36,25 @@ record UserLookup(ApiClient api) {
       return JsonTree.text(json, "email");
     }
 
+    String signIn() {
+      return JsonTree.text(json, "signIn");
+    }
+
     List<Map<String, @Nullable Object>> keys() {
       return JsonTree.objects(json.get("keys"));
     }
 
     boolean hasEmail(String email) {
-      return UserProfile.normalize(email()).equals(UserProfile.normalize(email));
+      return !email().isEmpty()
+          && UserProfile.normalize(email()).equals(UserProfile.normalize(email));
+    }
+
+    /** Returns whether this is the user's ID, email address, name or single sign-on subject. */
+    boolean isCalled(String text) {
+      return hasEmail(text)
+          || text.equals(json.get("id"))
+          || text.equals(name())
+          || UserProfile.normalize(text).equals(json.get("subject"));
     }
 
     String path() {
@@ -46,7 +62,7 @@ record UserLookup(ApiClient api) {
     }
 
     String description() {
-      return "user " + number() + " (" + email() + ")";
+      return "user " + number() + " (" + (email().isEmpty() ? name() : email()) + ")";
     }
   }
 
@@ -54,12 +70,15 @@ record UserLookup(ApiClient api) {
     void read(HttpReply page) throws CommandException;
   }
 
-  /** Reads the users whose name or email address contains a text, which may be empty. */
-  void forEachPage(String search, PageReader reader) throws CommandException {
+  /** Reads the users who match a search and are in a group. Both may be empty. */
+  void forEachPage(String search, String group, PageReader reader) throws CommandException {
     Map<String, List<String>> query = new LinkedHashMap<>();
     query.put("limit", List.of(Integer.toString(PAGE_SIZE)));
     if (!search.isEmpty()) {
       query.put("search", List.of(search));
+    }
+    if (!group.isEmpty()) {
+      query.put("group", List.of(group));
     }
     String next;
     do {
@@ -70,21 +89,27 @@ record UserLookup(ApiClient api) {
     } while (!next.isEmpty());
   }
 
-  /** Returns the user with this number or email address. */
+  /** Returns the one user with this number, ID, email address or name. */
   Account get(String user) throws CommandException {
     if (user.matches("[0-9]{1,10}")) {
       return new Account(api.get(PATH + "/" + user).object());
     }
-    if (!UserProfile.isEmail(user.strip())) {
-      throw CommandException.usageError(
-          "\""
-              + user
-              + "\" is not a user's number or email address; run \"goto users\" to list them");
-    }
-    List<Account> found = search(user, account -> account.hasEmail(user));
+    List<Account> found = search(user, account -> account.isCalled(user));
     if (found.isEmpty()) {
       throw new CommandException(
-          "no user has the email address \"" + user + "\"; run \"goto users\" to list them");
+          "no user has the email address, name or ID \"%s\"; run \"goto users\" to list them"
+              .formatted(user));
+    }
+    if (found.size() > 1) {
+      throw CommandException.usageError(
+          "\"%s\" matches %d users; specify the number instead: %s"
+              .formatted(
+                  user,
+                  found.size(),
+                  found.stream()
+                      .limit(MAX_CANDIDATES_SHOWN)
+                      .map(account -> account.number() + " (" + account.signIn() + ")")
+                      .collect(Collectors.joining(", "))));
     }
     return found.getFirst();
   }
@@ -98,6 +123,7 @@ record UserLookup(ApiClient api) {
     List<Account> found = new ArrayList<>();
     forEachPage(
         text,
+        "",
         page -> page.list(PATH).stream().map(Account::new).filter(filter).forEach(found::add));
     return found;
   }

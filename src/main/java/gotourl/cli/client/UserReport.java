@@ -16,7 +16,7 @@ final class UserReport {
   /** Returns a table of users that has only its heading. */
   static Columns emptyTable() {
     Columns table = new Columns();
-    table.add("number", "name", "email", "role", "status", "last sign-in");
+    table.add("number", "name", "email", "role", "status", "sign-in", "last sign-in", "groups");
     return table;
   }
 
@@ -27,14 +27,18 @@ final class UserReport {
         user.email(),
         JsonTree.text(user.json(), "role"),
         status(user),
-        ResultPrinter.date(user.json().get("lastSignInAt")));
+        user.signIn(),
+        ResultPrinter.date(user.json().get("lastSignInAt")),
+        JsonTree.text(user.json(), "groups"));
   }
 
   private static String status(Account user) {
     if (Boolean.TRUE.equals(user.json().get("disabled"))) {
       return "disabled";
     }
-    return Boolean.TRUE.equals(user.json().get("hasPassword")) ? "active" : "invited";
+    return Boolean.TRUE.equals(user.json().get("hasPassword")) || !user.signIn().equals("password")
+        ? "active"
+        : "invited";
   }
 
   /** Formats a user's fields, followed by a table of their API keys if they have any. */

@@ -1,6 +1,5 @@
 package gotourl.cli.client;
 
-import gotourl.access.Role;
 import gotourl.cli.client.UserLookup.Account;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
@@ -25,7 +24,13 @@ public final class UsersCommand extends RemoteCommand {
   private static final CommandOption EMAIL =
       new CommandOption("email", "EMAIL", "the user's new email address");
   private static final CommandOption ROLE =
-      new CommandOption("role", "ROLE", "the user's role: viewer, editor or admin");
+      new CommandOption("role", "ROLE", "the user's role: viewer, member, editor or admin");
+  private static final CommandOption GROUP =
+      new CommandOption(
+          "group", "GROUP", "a group of the user (repeatable; '' for none), or the group to list");
+  private static final CommandOption REVOKE =
+      CommandOption.flag(
+          "revoke", "immediately revoke the user's password, passkeys, sessions and API keys");
 
   @Override
   public CommandInfo info() {
@@ -33,24 +38,24 @@ public final class UsersCommand extends RemoteCommand {
         "users [list|show|invite|edit|disable|enable|reset|revoke|rm|recover] [USER] [KEY]",
         Setting.Use.CLIENT,
         "Invites and manages users.",
-        "USER is a user's number or email address. This command requires an API key with the admin scope.",
-        "list (default): lists all users, or those that match -search.",
+        "USER is a user's number, ID, email address or name. This command requires an API key with the admin scope.",
+        "list (default): lists all users, or those that match -search and -group.",
         "show USER: prints a user and their personal API keys.",
-        "invite EMAIL -name NAME -role ROLE: creates a user and prints a one-time link with which they choose a password. Goto sends no email.",
-        "edit USER: changes a user's -name, -email or -role.",
+        "invite EMAIL -name NAME -role ROLE [-group GROUP]: creates a user and prints a one-time link with which they choose a password. Goto sends no email.",
+        "edit USER: changes a user's -name, -email, -role or groups. -group replaces all groups. -revoke removes their password.",
         "disable USER: blocks a user, and permanently ends their sessions, API keys and invitation.",
         "enable USER: lets a disabled user sign in again.",
-        "reset USER: prints a one-time link with which the user chooses a new password. The current password works until then.",
+        "reset USER: prints a one-time link with which the user chooses a new password. The current password works until then, unless you add -revoke.",
         "revoke USER KEY: revokes a personal API key, given by its ID or name.",
         "rm USER: permanently deletes a user. Their links are kept.",
-        "recover EMAIL: enables a user, makes them an admin and prints a link like reset. Run it on the server, where it uses the admin secret.",
+        "recover USER: enables a user, makes them an admin and prints a link like reset -revoke, even if they use single sign-on. Run it on the server, where it uses the admin secret.",
         SERVER_HELP,
         EXIT_CODES);
   }
 
   @Override
   public List<CommandOption> ownOptions() {
-    return List.of(SEARCH, NAME, EMAIL, ROLE);
+    return List.of(SEARCH, NAME, EMAIL, ROLE, GROUP, REVOKE);
   }
 
   @Override
@@ -92,16 +97,21 @@ public final class UsersCommand extends RemoteCommand {
 
   private void list(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "list", SEARCH);
+    expect(input, "list", SEARCH, GROUP);
+    if (input.all(GROUP.name()).size() > 1) {
+      throw CommandException.usageError("\"goto users list\" takes only one -group");
+    }
+    String group = input.last(GROUP.name()).orElse("");
     UserLookup users = new UserLookup(api);
     String search = input.last(SEARCH.name()).orElse("");
     if (results.json()) {
-      users.forEachPage(search, page -> results.print(page, _ -> List.of()));
+      users.forEachPage(search, group, page -> results.print(page, _ -> List.of()));
       return;
     }
     Columns table = UserReport.emptyTable();
     users.forEachPage(
         search,
+        group,
         page ->
             page.list(UserLookup.PATH)
                 .forEach(user -> UserReport.addRow(table, new Account(user))));
@@ -117,10 +127,10 @@ public final class UsersCommand extends RemoteCommand {
 
   private void invite(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "invite EMAIL", NAME, ROLE);
+    expect(input, "invite EMAIL", NAME, ROLE, GROUP);
     if (input.last(NAME.name()).isEmpty() || input.last(ROLE.name()).isEmpty()) {
       throw CommandException.usageError(
-          "\"goto users invite\" requires -name and -role (viewer, editor or admin)");
+          "\"goto users invite\" requires -name and -role (viewer, member, editor or admin)");
     }
     Map<String, @Nullable Object> profile = profile(input);
     profile.put("email", input.at(1));
@@ -129,12 +139,22 @@ public final class UsersCommand extends RemoteCommand {
 
   private void edit(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "edit USER", NAME, EMAIL, ROLE);
+    expect(input, "edit USER", NAME, EMAIL, ROLE, GROUP, REVOKE);
     Map<String, @Nullable Object> change = profile(input);
-    if (change.isEmpty()) {
-      throw CommandException.usageError("\"goto users edit\" requires -name, -email or -role");
+    if (input.isOn(REVOKE)) {
+      change.put("hasPassword", false);
     }
-    printDetails(api.patch(user(api, input).path(), change, ""), results);
+    if (change.isEmpty()) {
+      throw CommandException.usageError(
+          "\"goto users edit\" requires -name, -email, -role, -group or -revoke");
+    }
+    Account user = user(api, input);
+    printDetails(api.patch(user.path(), change, ""), results);
+    if (user.signIn().equals("oidc") && !profile(input).isEmpty() && !results.json()) {
+      results
+          .terminal()
+          .printError("the identity provider can overwrite this change at the user's next sign-in");
+    }
   }
 
   private void setDisabled(
@@ -150,8 +170,9 @@ public final class UsersCommand extends RemoteCommand {
 
   private void reset(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "reset USER");
-    inviteAgain(api, user(api, input), results);
+    expect(input, "reset USER", REVOKE);
+    String mode = input.isOn(REVOKE) ? "?mode=revoke" : "";
+    printInvitation(api.post(user(api, input).path() + "/invitation" + mode, ""), results);
   }
 
   private void revoke(ApiClient api, CommandInput input, ResultPrinter results)
@@ -173,31 +194,48 @@ public final class UsersCommand extends RemoteCommand {
     results.print(
         Map.of("removed", new Numeral(user.number())),
         "deleted " + user.description() + api.locationSuffix());
+    if (!user.signIn().equals("password") && !results.json()) {
+      results
+          .terminal()
+          .printError(
+              "their next single sign-on creates a new user; disable a user to keep them out");
+    }
   }
 
   private void recover(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "recover EMAIL");
+    expect(input, "recover USER");
     Account user = user(api, input);
-    var _ = api.patch(user.path(), Map.of("disabled", false, "role", Role.ADMIN.label()), "");
+    HttpReply invited = api.post(user.path() + "/invitation?mode=recover", "");
     if (!results.json()) {
       results
           .terminal()
           .printError(user.description() + " is enabled and is an admin" + api.locationSuffix());
+      if (!user.signIn().equals("password")) {
+        results
+            .terminal()
+            .printError(
+                "the password bypasses single sign-on; remove it later with \"goto users edit %s -revoke\""
+                    .formatted(user.number()));
+      }
     }
-    inviteAgain(api, user, results);
+    printInvitation(invited, results);
   }
 
   private static Account user(ApiClient api, CommandInput input) throws CommandException {
     return new UserLookup(api).get(input.at(1));
   }
 
-  /** Returns the fields that the options set, which have the same names in the API. */
+  /** Returns the fields that the options set. */
   private static Map<String, @Nullable Object> profile(CommandInput input) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     Stream.of(NAME, EMAIL, ROLE)
         .map(CommandOption::name)
         .forEach(name -> input.last(name).ifPresent(value -> fields.put(name, value)));
+    if (!input.all(GROUP.name()).isEmpty()) {
+      fields.put(
+          "groups", input.all(GROUP.name()).stream().filter(name -> !name.isEmpty()).toList());
+    }
     return fields;
   }
 
@@ -222,11 +260,6 @@ public final class UsersCommand extends RemoteCommand {
               .formatted(wanted, ids.size(), String.join(" or ", ids)));
     }
     return ids.getFirst();
-  }
-
-  private static void inviteAgain(ApiClient api, Account user, ResultPrinter results)
-      throws CommandException {
-    printInvitation(api.post(user.path() + "/invitation", ""), results);
   }
 
   private static void printInvitation(HttpReply reply, ResultPrinter results)

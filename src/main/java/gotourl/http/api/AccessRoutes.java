@@ -66,6 +66,12 @@ final class AccessRoutes {
         .query(UsersResource.PARAMETERS)
         .returns(200, "UserPage")
         .handler((api, call) -> api.users.list(call));
+    route("GET", "/groups", "listGroups", "List the groups of users")
+        .describe("The response has the first 200 groups by name. Use search to find others.")
+        .needs(ADMIN)
+        .query(UsersResource.GROUP_PARAMETERS)
+        .returns(200, "GroupList")
+        .handler((api, call) -> api.users.listGroups(call));
     userChange("POST", "/users", "createUser", "Invite a user")
         .describe("Only this response contains the invitation link. Goto sends no email.")
         .body(Content.json("NewUser"))
@@ -87,10 +93,11 @@ final class AccessRoutes {
         .handler((api, call) -> api.users.delete(call.variable("number")));
     userChange("POST", USER + "/invitation", "inviteUser", "Create a link to set a user's password")
         .describe(
-            "This replaces any earlier link. The current password works until the link is used.")
+            "This replaces any earlier link. Using it ends the user's sessions, passkeys and API keys.")
+        .query(UsersResource.INVITATION_PARAMETERS)
         .returns(201, "User")
-        .problems(Problem.USER_DISABLED, Problem.TOO_MANY_USERS)
-        .handler((api, call) -> api.users.invite(call.variable("number")));
+        .problems(Problem.USER_DISABLED, Problem.TOO_MANY_USERS, Problem.REFUSED)
+        .handler((api, call) -> api.users.invite(call, call.variable("number")));
     userChange("DELETE", USER + "/keys/{id}", "revokeUserKey", "Revoke a user's API key")
         .returns(204)
         .handler((api, call) -> api.users.revokeKey(call.variable("number"), call.variable("id")));
@@ -124,6 +131,8 @@ final class AccessRoutes {
             Problem.TOO_MANY_SECRETS,
             Problem.TOO_MANY_USERS,
             Problem.REFUSED,
+            Problem.TOO_MANY_ATTEMPTS,
+            Problem.BUSY,
             Problem.NOT_SAVED,
             Problem.OUTCOME_UNKNOWN)
         .handler((api, call) -> api.account.createKey(call, call.credential()));
@@ -135,7 +144,7 @@ final class AccessRoutes {
 
   private ApiRoute accountRoute(String method, String path, String operationId, String summary) {
     return route(method, path, operationId, summary)
-        .describe("This needs the session of a user who has signed in with a password.")
+        .describe("This needs a user who has signed in as a person, not with an API key.")
         .guard((_, call) -> AccountResource.requireSignedInUser(call.credential()))
         .problems(Problem.FORBIDDEN);
   }

@@ -2,17 +2,18 @@ package gotourl.http.api;
 
 import gotourl.access.Authenticator;
 import gotourl.access.Credential;
-import gotourl.access.CredentialStore;
 import gotourl.access.RemoteUser;
 import gotourl.access.RemoteUsers;
 import gotourl.access.Secret;
 import gotourl.access.Secret.SecretHash;
 import gotourl.access.SessionStore;
+import gotourl.access.UserException;
 import gotourl.http.api.Caller.Proof;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiRequest.Parameter;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.user.UserProblems;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -108,15 +109,15 @@ final class BearerAuthentication {
             new Caller(found, Proof.SECRET, () -> credentials.find(SecretHash.ofText(secret))));
   }
 
-  /** Signs in a proxy user. On the first sign-in, this blocks until the new credential is saved. */
+  /** Signs in a proxy user. This blocks while a new or changed user is saved. */
   private Credential signIn(RemoteUser user) throws ApiException {
     return switch (users.signIn(user).toCompletableFuture().join()) {
       case RemoteUsers.SignedIn(Credential credential) -> credential;
       case RemoteUsers.NoAccess(String message) ->
           throw new ApiException(Problem.FORBIDDEN, message);
       case RemoteUsers.InvalidName(String message) -> throw unauthenticated(message, SCHEME);
-      case RemoteUsers.Unknown(CredentialStore.NotAdded reason) ->
-          throw new ApiException(SecretsResource.notCreated(reason, "Sign in again."));
+      case RemoteUsers.Unknown(UserException reason) ->
+          throw new ApiException(UserProblems.response(reason));
     };
   }
 

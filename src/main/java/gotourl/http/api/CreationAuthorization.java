@@ -83,7 +83,7 @@ public final class CreationAuthorization {
 
   /**
    * Identifies the sender of a request that changes nothing. A proxy user is not registered,
-   * because visitors who merely mistype a link must not fill up the list of API keys.
+   * because visitors who merely mistype a link must not fill up the list of users.
    */
   public Optional<Credential> identify(
       String authorization, String session, Optional<RemoteUser> user) {
@@ -94,13 +94,12 @@ public final class CreationAuthorization {
   }
 
   /**
-   * Creates the credential of a proxy user who is signing in for the first time.
+   * Saves a proxy user who is new, or whose role or groups have changed.
    *
-   * @return a stage that completes when the credential is saved, or empty if no credential needs to
-   *     be created
+   * @return a stage that completes when the user is saved, or empty if there is nothing to do
    */
   public Optional<CompletionStage<?>> registerProxyUser(Optional<RemoteUser> user) {
-    return user.filter(person -> users.find(person).isEmpty()).map(users::signIn);
+    return user.filter(person -> !users.isUpToDate(person)).map(users::signIn);
   }
 
   private Result take(Credential credential) {

@@ -114,7 +114,7 @@ enum SecretField implements RequestField {
       null,
       (out, stored) -> out.writeBoolean(stored.isRemoteUser()),
       """
-      {"type": "boolean", "readOnly": true, "description": "Whether this is a user who is authenticated by a proxy and has no API key. The scopes come from -user-scopes, based on the groups in the user's most recent request since this server started."}
+      {"type": "boolean", "readOnly": true, "description": "Whether this is a user who is authenticated by a proxy and has no API key. The scopes come from -user-scopes, based on the groups in the user's most recent request. Revoking the entry deletes the user, unless they are disabled."}
       """);
 
   static final class Input {

@@ -100,7 +100,7 @@ final class SecretsResource {
     };
   }
 
-  static ApiResponse notCreated(CredentialStore.NotAdded reason, String advice) {
+  private static ApiResponse notCreated(CredentialStore.NotAdded reason, String advice) {
     return switch (reason) {
       case CredentialStore.Full _ ->
           Problem.of(

@@ -58,7 +58,7 @@ final class SessionResource {
       new Spec(
           "user",
           """
-          {"type": "boolean", "description": "Present and true if the caller is a user who has signed in with a password, and who can therefore call the account routes."}
+          {"type": "boolean", "description": "Present and true if the caller is a user who has signed in as a person rather than with an API key, and who can therefore call the account routes."}
           """);
 
   static final String FEATURES = "features";
@@ -122,7 +122,7 @@ final class SessionResource {
                     proof.getKey().equals(TOKEN)
                         ? "This sign-in link has expired or has already been used."
                         : "The API key is invalid or has been revoked."));
-    sessions.end(call.session());
+    endReplacedSession(call);
     String session = sessions.create(secret.orElseThrow(), UserAgent.of(call.header("User-Agent")));
     return begun(call, session, credential);
   }
@@ -133,8 +133,24 @@ final class SessionResource {
       throw crossSiteError();
     }
     UserSessions.Started started = accounts.signIn(call, body);
-    sessions.end(call.session());
+    endReplacedSession(call);
     return begun(call, started.token(), started.credential());
+  }
+
+  /**
+   * Ends the session whose cookie a sign-in overwrites. If that cannot be saved, the sign-in goes
+   * ahead, because a full disk must not lock out the admin who is about to look into it.
+   */
+  private void endReplacedSession(ApiRequest call) {
+    try {
+      sessions.end(call.session());
+    } catch (UserSessions.NotEndedException e) {
+      System.getLogger(SessionResource.class.getName())
+          .log(
+              System.Logger.Level.WARNING,
+              "A sign-in could not end the browser's previous session, which stays in the user's"
+                  + " list of sessions");
+    }
   }
 
   private ApiResponse begun(ApiRequest call, String token, Credential credential)

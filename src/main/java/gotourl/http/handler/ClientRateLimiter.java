@@ -36,7 +36,7 @@ public final class ClientRateLimiter {
    * The ID given to clients that are exempt from the limit. No remote client can have this ID,
    * because it corresponds to ::/64, which contains the loopback address.
    */
-  private static final long NOT_COUNTED = 0;
+  static final long NOT_COUNTED = 0;
 
   private final AtomicReferenceArray<Debt> debts;
   private final long costNanos;
@@ -198,7 +198,7 @@ public final class ClientRateLimiter {
    * Returns the ID of a client. For IPv6 it is the /64 prefix, the smallest network assigned to a
    * household or host. IPv4 addresses are mapped into the unassigned range 0:ffff::/32.
    */
-  private long clientId(ClientAddress client) {
+  long clientId(ClientAddress client) {
     InetAddress address = client.address();
     if (address == null || !client.distinct() || costNanos == 0) {
       return NOT_COUNTED;

@@ -22,19 +22,25 @@ public final class PasswordAttemptLimiter {
   /** OWASP ASVS allows 100 failed attempts per hour for one account. */
   static final Rate PER_ACCOUNT = new Rate(20, Duration.ofMinutes(15));
 
+  /** One client's share of that, so that it cannot keep the account's own user from signing in. */
+  static final Rate PER_CLIENT_AND_ACCOUNT = new Rate(8, Duration.ofMinutes(15));
+
   private final ClientRateLimiter byClient;
+  private final ClientRateLimiter byClientAndLink;
   private final ClientRateLimiter byLink;
 
   public PasswordAttemptLimiter(LongSupplier clock) {
-    this(PER_LINK, clock);
+    this(PER_LINK, Optional.empty(), clock);
   }
 
   /** Creates a limiter that counts attempts for user accounts instead of links. */
   static PasswordAttemptLimiter forAccounts(LongSupplier clock) {
-    return new PasswordAttemptLimiter(PER_ACCOUNT, clock);
+    return new PasswordAttemptLimiter(PER_ACCOUNT, Optional.of(PER_CLIENT_AND_ACCOUNT), clock);
   }
 
-  private PasswordAttemptLimiter(Rate perLink, LongSupplier clock) {
+  private PasswordAttemptLimiter(
+      Rate perLink, Optional<Rate> perClientAndLink, LongSupplier clock) {
+    this.byClientAndLink = new ClientRateLimiter(perClientAndLink, clock);
     this.byClient = new ClientRateLimiter(Optional.of(PER_CLIENT), clock);
     this.byLink = new ClientRateLimiter(Optional.of(perLink), clock);
   }
@@ -48,8 +54,14 @@ public final class PasswordAttemptLimiter {
     if (wait > 0) {
       return wait;
     }
+    wait = byClientAndLink.spend(counted(client, link));
+    if (wait > 0) {
+      byClient.refund(client);
+      return wait;
+    }
     wait = byLink.spend(counted(link));
     if (wait > 0) {
+      byClientAndLink.refund(counted(client, link));
       byClient.refund(client);
     }
     return wait;
@@ -58,6 +70,7 @@ public final class PasswordAttemptLimiter {
   /** Refunds an attempt whose password was correct or was not checked. */
   void refund(ClientAddress client, long link) {
     byClient.refund(client);
+    byClientAndLink.refund(counted(client, link));
     byLink.refund(counted(link));
   }
 
@@ -79,5 +92,11 @@ public final class PasswordAttemptLimiter {
   /** Returns the link number plus 1, because {@link ClientRateLimiter} never limits ID 0. */
   private static long counted(long link) {
     return link + 1;
+  }
+
+  /** Returns an ID for the pair, which is exempt from limits if the client is. */
+  private long counted(ClientAddress client, long link) {
+    long id = byClient.clientId(client);
+    return id == ClientRateLimiter.NOT_COUNTED ? id : id * 0x9E3779B97F4A7C15L + link;
   }
 }

@@ -7,6 +7,7 @@ import static gotourl.transfer.row.ExportNames.DOCUMENT;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.PackedUser;
+import gotourl.access.Passkey;
 import gotourl.access.Scope;
 import gotourl.access.StoredCredential;
 import gotourl.access.User;
@@ -129,7 +130,7 @@ public final class ExportWriter {
       int number = stored.credential().number();
       users(users.after(written).takeWhile(user -> user.number() < number).iterator());
       credential(stored);
-      written = number;
+      written = number - 1; // A proxy user follows their entry, which has the same number.
     }
     users(users.after(written).iterator());
   }
@@ -145,9 +146,16 @@ public final class ExportWriter {
   private void account(User user) {
     json.writeObjectPropertyStart(ACCOUNT);
     json.writeNumberProperty(NUMBER, user.number());
+    json.writeStringProperty(USER_ID, user.id().text());
     json.writeStringProperty(NAME, user.profile().name());
     json.writeStringProperty(EMAIL, user.profile().email());
     json.writeStringProperty(ROLE, user.profile().role().label());
+    texts(GROUPS, user.profile().groups());
+    user.identity()
+        .ifPresent(identity -> {
+          json.writeStringProperty(ISSUER, identity.issuer());
+          json.writeStringProperty(SUBJECT, identity.subject());
+        });
     if (user.profile().isDisabled()) {
       json.writeBooleanProperty(DISABLED, true);
     }
@@ -159,6 +167,23 @@ public final class ExportWriter {
       user.keys().forEach(this::personalKey);
       json.writeEndArray();
     }
+    if (!user.passkeys().isEmpty()) {
+      json.writeArrayPropertyStart(PASSKEYS);
+      user.passkeys().forEach(this::passkey);
+      json.writeEndArray();
+    }
+    json.writeEndObject();
+  }
+
+  private void passkey(Passkey passkey) {
+    json.writeStartObject();
+    json.writeStringProperty(PASSKEY_ID, passkey.id());
+    json.writeStringProperty(NAME, passkey.name());
+    json.writeStringProperty(PUBLIC_KEY, passkey.publicKey());
+    json.writeNumberProperty(SIGN_COUNT, passkey.signCount());
+    json.writeBooleanProperty(BACKUP_ELIGIBLE, passkey.isBackupEligible());
+    time(CREATED_AT, passkey.created());
+    time(LAST_USED_AT, passkey.lastUsed().orElse(null));
     json.writeEndObject();
   }
 

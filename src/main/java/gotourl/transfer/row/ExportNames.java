@@ -2,7 +2,6 @@ package gotourl.transfer.row;
 
 import gotourl.access.Scope;
 import gotourl.link.field.LinkAttribute;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +47,15 @@ public final class ExportNames {
   public static final String DISABLED = "disabled";
   public static final String LAST_SIGN_IN_AT = "lastSignInAt";
   public static final String KEYS = "keys";
+  public static final String USER_ID = "id";
+  public static final String GROUPS = "groups";
+  public static final String ISSUER = "issuer";
+  public static final String SUBJECT = "subject";
+  public static final String PASSKEYS = "passkeys";
+  public static final String PASSKEY_ID = "id";
+  public static final String PUBLIC_KEY = "publicKey";
+  public static final String SIGN_COUNT = "signCount";
+  public static final String BACKUP_ELIGIBLE = "backupEligible";
 
   public static final String DOMAIN = "domain";
   public static final String BASE = "baseUrlRedirect";
@@ -138,9 +146,7 @@ public final class ExportNames {
     Set<Scope> scopes = EnumSet.noneOf(Scope.class);
     for (String name : names) {
       scopes.add(
-          Arrays.stream(Scope.values())
-              .filter(scope -> scopeName(scope).equals(name))
-              .findFirst()
+          Scope.parse(name)
               .orElseThrow(() -> new InvalidRowException("unknown scope " + QuotedText.of(name))));
     }
     return scopes;

@@ -3,7 +3,9 @@ package gotourl.transfer.row;
 import static gotourl.transfer.row.ExportNames.*;
 
 import gotourl.access.CredentialLimits;
+import gotourl.access.ExternalIdentity;
 import gotourl.access.NewCredential;
+import gotourl.access.Passkey;
 import gotourl.access.Role;
 import gotourl.access.Scope;
 import gotourl.access.Secret.SecretHash;
@@ -15,6 +17,7 @@ import gotourl.owner.Owner;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +31,9 @@ public final class JsonUser {
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
+  /** WebAuthn counts signatures with 32 bits. */
+  private static final long MAX_SIGN_COUNT = 0xffff_ffffL;
+
   private final JsonParser in;
   private final JsonValues values;
 
@@ -39,6 +45,7 @@ public final class JsonUser {
   /** Reads the object at the current token. The user has no sessions and no invitation. */
   public User user() throws InvalidRowException {
     long number = 0;
+    String id = "";
     String name = "";
     String email = "";
     String role = "";
@@ -46,7 +53,11 @@ public final class JsonUser {
     Optional<Instant> created = Optional.empty();
     Optional<Instant> lastSignIn = Optional.empty();
     String passwordHash = "";
+    List<String> groups = List.of();
+    String issuer = "";
+    String subject = "";
     List<PersonalKey> keys = List.of();
+    List<Passkey> passkeys = List.of();
     values.openObject(ACCOUNT);
     Set<String> seen = new HashSet<>();
     for (String member = next(seen); member != null; member = next(seen)) {
@@ -59,7 +70,12 @@ public final class JsonUser {
         case CREATED_AT -> created = Optional.of(values.time(member));
         case LAST_SIGN_IN_AT -> lastSignIn = Optional.of(values.time(member));
         case PASSWORD_HASH -> passwordHash = values.text(member);
+        case USER_ID -> id = values.text(member);
+        case GROUPS -> groups = values.texts(member);
+        case ISSUER -> issuer = values.text(member);
+        case SUBJECT -> subject = values.text(member);
         case KEYS -> keys = keys();
+        case PASSKEYS -> passkeys = passkeys();
         default -> throw unknown(member);
       }
     }
@@ -68,12 +84,18 @@ public final class JsonUser {
         passwordHash.isEmpty() || UserPasswords.isHash(passwordHash),
         "passwordHash is not an Argon2id hash that this version of Goto can verify");
     require(!isDisabled || keys.isEmpty(), "a disabled user cannot have API keys");
+    Optional<ExternalIdentity> identity = identity(issuer, subject);
+    require(
+        UserProfile.isEmail(email) || (email.isEmpty() && identity.isPresent()),
+        QuotedText.of(email) + " is not a valid email address");
     return new User(
         (int) number,
-        Owner.newUser(RANDOM),
+        Owner.parse(id)
+            .filter(Owner::isUser)
+            .orElseThrow(() -> new InvalidRowException("the user's id is missing or invalid")),
         1,
-        profile(name, email, role, isDisabled),
-        Optional.empty(),
+        profile(name, email, role, groups, isDisabled),
+        identity,
         created.orElseThrow(() -> new InvalidRowException("createdAt is missing")),
         lastSignIn,
         passwordHash,
@@ -81,17 +103,38 @@ public final class JsonUser {
         newSessionKey(),
         List.of(),
         keys,
-        List.of());
+        passkeys);
   }
 
-  private static UserProfile profile(String name, String email, String role, boolean isDisabled)
+  private static Optional<ExternalIdentity> identity(String issuer, String subject)
+      throws InvalidRowException {
+    if (issuer.isEmpty() && subject.isEmpty()) {
+      return Optional.empty();
+    }
+    require(
+        ExternalIdentity.isPart(issuer) && ExternalIdentity.isPart(subject),
+        "issuer and subject must both have 1 to " + ExternalIdentity.MAX_LENGTH + " characters");
+    ExternalIdentity identity = new ExternalIdentity(issuer, subject);
+    require(
+        !identity.isProxy() || ExternalIdentity.isProxySubject(subject),
+        QuotedText.of(subject) + " is not a valid subject for a proxy user");
+    return Optional.of(identity);
+  }
+
+  private static UserProfile profile(
+      String name, String email, String role, List<String> groups, boolean isDisabled)
       throws InvalidRowException {
     require(UserProfile.isName(name), QuotedText.of(name) + " is not a valid name for a user");
-    require(UserProfile.isEmail(email), QuotedText.of(email) + " is not a valid email address");
+    require(
+        groups.size() <= UserProfile.MAX_GROUPS,
+        "a user can be in up to " + UserProfile.MAX_GROUPS + " groups");
+    for (String group : groups) {
+      require(Owner.isGroupName(group), QuotedText.of(group) + " is not a valid name for a group");
+    }
     Role parsed =
         Role.parse(role)
             .orElseThrow(() -> new InvalidRowException("unknown role " + QuotedText.of(role)));
-    return new UserProfile(name, email, parsed, isDisabled);
+    return new UserProfile(name, email, parsed, groups, isDisabled);
   }
 
   private static SecretHash newSessionKey() {
@@ -144,6 +187,61 @@ public final class JsonUser {
         created.orElseThrow(() -> new InvalidRowException("an API key's createdAt is missing")),
         expires,
         lastUsed);
+  }
+
+  private List<Passkey> passkeys() throws InvalidRowException {
+    values.openArray(PASSKEYS);
+    List<Passkey> passkeys = new ArrayList<>();
+    Set<String> ids = new HashSet<>();
+    while (in.nextToken() != JsonToken.END_ARRAY) {
+      require(
+          passkeys.size() < User.MAX_PASSKEYS,
+          "a user can have up to " + User.MAX_PASSKEYS + " passkeys");
+      passkeys.add(passkey());
+      require(ids.add(passkeys.getLast().id()), "two passkeys have the same id");
+    }
+    return passkeys;
+  }
+
+  private Passkey passkey() throws InvalidRowException {
+    String id = "";
+    String name = "";
+    String publicKey = "";
+    long signCount = 0;
+    boolean isBackupEligible = false;
+    Optional<Instant> created = Optional.empty();
+    Optional<Instant> lastUsed = Optional.empty();
+    values.openObject("a passkey");
+    Set<String> seen = new HashSet<>();
+    for (String member = next(seen); member != null; member = next(seen)) {
+      switch (member) {
+        case PASSKEY_ID -> id = base64(member);
+        case NAME -> name = values.text(member);
+        case PUBLIC_KEY -> publicKey = base64(member);
+        case SIGN_COUNT -> signCount = values.number(member, MAX_SIGN_COUNT);
+        case BACKUP_ELIGIBLE -> isBackupEligible = values.flag(member);
+        case CREATED_AT -> created = Optional.of(values.time(member));
+        case LAST_USED_AT -> lastUsed = Optional.of(values.time(member));
+        default -> throw unknown(member);
+      }
+    }
+    require(!id.isEmpty() && !publicKey.isEmpty(), "a passkey's id or publicKey is missing");
+    require(UserProfile.isName(name), QuotedText.of(name) + " is not a valid name for a passkey");
+    return new Passkey(
+        id,
+        name,
+        publicKey,
+        signCount,
+        isBackupEligible,
+        created.orElseThrow(() -> new InvalidRowException("a passkey's createdAt is missing")),
+        lastUsed);
+  }
+
+  /** Reads a part of a passkey, in the unpadded form in which it is stored and compared. */
+  private String base64(String member) throws InvalidRowException {
+    String text = Base64.getUrlEncoder().withoutPadding().encodeToString(values.bytes(member));
+    require(text.length() <= Passkey.MAX_ENCODED_LENGTH, "a passkey's " + member + " is too long");
+    return text;
   }
 
   /** Moves to the value of the object's next member and returns its name, or null at the end. */

@@ -80,7 +80,7 @@ export const CODES = {
 const URL_TEXT = 'Die URL ist ungültig oder auf diesem Server nicht erlaubt. Erwartet wird eine URL wie https://example.com/seite.';
 const TEXT = 'Der Text ist zu lang oder enthält unzulässige Zeichen.';
 const POSITIVE = 'Geben Sie eine ganze Zahl ab 1 ein, oder lassen Sie das Feld leer.';
-const PASSWORD = 'Das Passwort muss 12 bis 256 Zeichen lang sein.';
+const PASSWORD = 'Das Passwort muss 12 bis 256 Zeichen lang sein und darf nicht leicht zu erraten sein. Vermeiden Sie gängige Passwörter, Zeichenfolgen, Ihren Namen und Ihre E-Mail-Adresse.';
 const PERIOD = 'Der Zeitraum ist ungültig. Der Beginn muss vor dem Ende liegen.';
 
 /**
@@ -118,6 +118,7 @@ const FIELDS = {
   creationsPerHour: 'Diese Anzahl ist zu klein oder zu groß. Lassen Sie das Feld leer, wenn kein Limit gelten soll.',
   expiresAt: 'Das Datum muss in der Zukunft und vor dem Jahr 10000 liegen.',
   email: 'Geben Sie eine E-Mail-Adresse ein, etwa ada@example.org.',
+  groups: 'Ein Benutzer kann höchstens 50 Gruppen haben, deren Namen höchstens 100 Zeichen lang sind.',
   currentPassword: 'Das Passwort ist falsch.',
   newPassword: PASSWORD,
   'session.password': PASSWORD,

@@ -50,7 +50,7 @@ class SecretNamesTest {
   void namesAreForThoseWhoMayKnowThem() {
     String anna = make("anna");
     server.runAs(anna, "add", URL, "-code=a");
-    assertThat(server.runAs(anna, "history", "a").out().getFirst()).endsWith(", secret 2");
+    assertThat(server.runAs(anna, "history", "a").out().getFirst()).endsWith(", author 2");
     assertThat(server.runAs(anna, "list", "-author=2").out()).hasSize(1);
     assertThat(server.runAs(anna, "list", "-author=anna").err())
         .containsExactly("goto: permission denied: this requires an API key with the admin scope");

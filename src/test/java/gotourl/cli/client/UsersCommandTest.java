@@ -51,10 +51,11 @@ class UsersCommandTest {
         .singleElement()
         .asString()
         .contains("user 2 (" + ADA + ")", "expires at 2");
-    assertThat(row(ADA)).matches("2 +Ada +ada@example.org +editor +invited");
+    assertThat(row(ADA)).matches("2 +Ada +ada@example.org +editor +invited +password");
 
     accept(invited);
-    assertThat(row(ADA)).matches("2 +Ada +ada@example.org +editor +active +\\d{4}-\\d\\d-\\d\\d");
+    assertThat(row(ADA))
+        .matches("2 +Ada +ada@example.org +editor +active +password +\\d{4}-\\d\\d-\\d\\d");
   }
 
   @Test
@@ -79,7 +80,7 @@ class UsersCommandTest {
     invite(ADA, "Ada");
     assertFails(
         ExitCode.FAILED,
-        "no user has the email address \"da@example.org\"",
+        "no user has the email address, name or ID \"da@example.org\"",
         "rm",
         "da@example.org");
     assertThat(row(ADA)).startsWith("2 ");
@@ -90,9 +91,9 @@ class UsersCommandTest {
     invite(ADA, "Ada");
     assertThat(server.run("users", "edit", ADA, "-role=viewer").out())
         .anyMatch(line -> line.matches("role +viewer"));
-    assertThat(row(ADA)).matches("2 +Ada +ada@example.org +viewer +invited");
+    assertThat(row(ADA)).matches("2 +Ada +ada@example.org +viewer +invited +password");
     server.run("users", "edit", "2", "-name=Countess", "-email=al@example.org");
-    assertThat(row("Countess")).matches("2 +Countess +al@example.org +viewer +invited");
+    assertThat(row("Countess")).matches("2 +Countess +al@example.org +viewer +invited +password");
   }
 
   @Test
@@ -144,7 +145,7 @@ class UsersCommandTest {
     assertThat(server.run("users", "rm", ADA, "-json").line()).isEqualTo("{\"removed\":2}");
     assertFails(ExitCode.FAILED, "There is no user with this number.", "show", "2");
     assertThat(server.run("list", "-author=2").line()).startsWith("a ");
-    assertThat(server.run("history", "a").out().getFirst()).endsWith(", secret 2");
+    assertThat(server.run("history", "a").out().getFirst()).endsWith(", author 2");
   }
 
   @Test
@@ -155,6 +156,8 @@ class UsersCommandTest {
 
     Output recovered = server.runBeside(Map.of(), "users", "recover", ADA);
     assertThat(recovered.err().getFirst()).contains("is enabled and is an admin");
+    Map<String, Object> old = Map.of("email", ADA, "password", "a long passphrase");
+    assertThat(post(request("session"), old).statusCode()).isEqualTo(401);
     accept(recovered);
     assertThat(row(ADA)).matches(".* admin +active .*");
   }
@@ -168,9 +171,8 @@ class UsersCommandTest {
     assertFails(usage, "use \"goto users rm USER\"", "rm");
     assertFails(usage, "use \"goto users rm USER\"", "rm", ADA, "laptop");
     assertFails(usage, "use \"goto users revoke USER KEY\"", "revoke", ADA);
-    assertFails(usage, "\"Ada\" is not a user's number or email address", "rm", "Ada");
     assertFails(usage, "requires -name and -role", "invite", "bob@example.org", "-name=Bob");
-    assertFails(usage, "requires -name, -email or -role", "edit", ADA);
+    assertFails(usage, "requires -name, -email, -role", "edit", ADA);
     assertFails(usage, "-role does not apply", "disable", ADA, "-role=viewer");
     assertFails(usage, "-role does not apply", "-role=admin");
     assertThat(server.run("users", "-json").line()).isEqualTo(before);
@@ -187,7 +189,11 @@ class UsersCommandTest {
         "-name=A",
         "-role=viewer");
     assertFails(
-        ExitCode.FAILED, "-role must be viewer, editor or admin", "edit", ADA, "-role=boss");
+        ExitCode.FAILED,
+        "-role must be viewer, member, editor or admin",
+        "edit",
+        ADA,
+        "-role=boss");
     assertFails(ExitCode.FAILED, "email must be an email address", "edit", ADA, "-email=ada");
   }
 
@@ -242,6 +248,45 @@ class UsersCommandTest {
     assertThat(server.runAs(personal.secret(), "history", "a").out())
         .isNotEmpty()
         .noneMatch(line -> line.contains("Ada"));
+  }
+
+  @Test
+  void groupsAreSetReplacedAndListed() {
+    server.run(
+        "users", "invite", ADA, "-name=Ada", "-role=member", "-group=ops", "-group=cn=a,ou=b");
+    invite("bob@example.org", "Bob");
+    assertThat(server.run("users", "-group=cn=a,ou=b").out())
+        .hasSize(2)
+        .last()
+        .asString()
+        .contains("Ada", "member", "ops");
+
+    server.run("users", "edit", ADA, "-group=sales");
+    assertThat(row(ADA)).endsWith("  sales");
+    server.run("users", "edit", ADA, "-group=");
+    assertThat(row(ADA)).endsWith("password");
+  }
+
+  @Test
+  void aUserIsFoundByIdOrByAUniqueName() {
+    invite(ADA, "Ada");
+    String id =
+        server.run("users", "show", "Ada", "-json").line().replaceFirst(".*\"(user:\\w+).*", "$1");
+    invite("byron@example.org", "Ada");
+
+    assertFails(ExitCode.USAGE_ERROR, "matches 2 users", "rm", "Ada");
+    assertThat(server.run("users", "rm", id).line()).startsWith("deleted user 2 ");
+  }
+
+  @Test
+  void revokeEndsThePasswordAtOnce() throws Exception {
+    accept(invite(ADA, "Ada"));
+    Output reset = server.run("users", "reset", ADA, "-revoke");
+    assertThat(row(ADA)).contains("invited");
+
+    accept(reset);
+    assertThat(server.run("users", "edit", ADA, "-revoke", "-json").line())
+        .contains("\"hasPassword\":false");
   }
 
   private void assertFails(int code, String message, String... arguments) {

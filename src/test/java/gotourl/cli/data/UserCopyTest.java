@@ -1,16 +1,22 @@
 package gotourl.cli.data;
 
+import static gotourl.cli.data.UserCopy.marked;
 import static gotourl.support.TestUsers.user;
 import static gotourl.support.TestUsers.withEmail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.access.PackedUser;
+import gotourl.access.RemoteUser;
+import gotourl.access.SecretService;
 import gotourl.access.User;
 import gotourl.access.UserTable;
 import gotourl.support.MemoryCredentials;
 import gotourl.transfer.row.TransferException;
+import java.time.InstantSource;
 import java.util.Map;
+import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +38,7 @@ class UserCopyTest {
     copy.update(table(anna, ben));
     new UserCopy(cluster).update(table(anna, ben));
 
-    assertThat(users()).containsExactly(anna, ben);
+    assertThat(users()).containsExactly(marked(anna), marked(ben));
   }
 
   @Test
@@ -43,7 +49,7 @@ class UserCopyTest {
 
     copy.update(table(annaLater, benLater));
 
-    assertThat(users()).containsExactly(annaLater, benLater);
+    assertThat(users()).containsExactly(marked(annaLater), marked(benLater));
   }
 
   @Test
@@ -55,7 +61,7 @@ class UserCopyTest {
     new UserCopy(cluster).update(table(anna, ben));
 
     assertThat(copy.numbers()).isEqualTo(Map.of(2, 5, 3, 3));
-    assertThat(users()).containsExactly(other, ben, anna.copyAs(5, 1));
+    assertThat(users()).containsExactly(other, marked(ben), marked(anna.copyAs(5, 1)));
   }
 
   @Test
@@ -67,6 +73,32 @@ class UserCopyTest {
         .isInstanceOf(TransferException.class)
         .hasMessageContaining("anna@example.org");
     assertThat(users()).containsExactly(other);
+  }
+
+  @Test
+  void aRerunDeletesCopiesOfDeletedUsersButNoUserOfTheCluster() {
+    User other = user(2, "other@example.org");
+    cluster.users().put(PackedUser.of(other));
+    copy.update(table(anna, ben));
+
+    new UserCopy(cluster).update(table(ben));
+
+    assertThat(users()).containsExactly(other, marked(ben));
+  }
+
+  @Test
+  void aProxyUserGetsTheNumberOfTheirEntry() {
+    MemoryCredentials source = new MemoryCredentials();
+    new SecretService(source, InstantSource.system(), new Random(1))
+        .remoteUsers()
+        .signIn(new RemoteUser("dora", Set.of("staff")));
+    cluster.adopt(source.all().getFirst());
+
+    copy.update(source.users().table());
+
+    assertThat(users())
+        .containsExactly(marked(source.users().table().find(1).orElseThrow().copyAs(6, 1)));
+    assertThat(cluster.all().getFirst().credential().number()).isEqualTo(6);
   }
 
   private Stream<User> users() {

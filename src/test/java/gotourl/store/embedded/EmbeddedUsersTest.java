@@ -3,7 +3,14 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.CredentialLimits;
+import gotourl.access.CredentialStore;
+import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
+import gotourl.access.RemoteUser;
+import gotourl.access.RemoteUsers;
+import gotourl.access.Scope;
+import gotourl.access.SecretService;
 import gotourl.access.User;
 import gotourl.access.UserStore;
 import gotourl.journal.SyncPolicy;
@@ -12,11 +19,17 @@ import gotourl.store.embedded.maintenance.Retention;
 import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.SimDisk;
 import gotourl.support.TestUsers;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class EmbeddedUsersTest {
 
@@ -77,6 +90,53 @@ class EmbeddedUsersTest {
     disk.crash();
 
     assertThat(usersIn(SimStore.open(disk))).containsExactly(kept);
+  }
+
+  @Test
+  void compactionRemovesOldRevisions() throws Exception {
+    EmbeddedStore store = SimStore.open(disk, SyncPolicy.ALWAYS, SEGMENT_BYTES, NO_HISTORY, 1);
+    User user = TestUsers.user(1, "0@example.org");
+    long written = 0;
+    for (int i = 1; i <= 2_000; i++) {
+      store.credentials().users().put(PackedUser.of(user));
+      written += PackedUser.of(user).size();
+      user = TestUsers.withEmail(user, i + "@example.org");
+      store.saveOnce();
+      store.maintainOnce();
+    }
+
+    long stored = 0;
+    for (String name : disk.list()) {
+      stored += name.endsWith(".seg") ? disk.bytes(name).length : 0;
+    }
+    assertThat(stored).isLessThan(written / 2);
+    disk.crash();
+    disk.delete(CheckpointFile.NAME);
+    assertThat(usersIn(SimStore.open(disk))).map(User::revision).containsExactly(2_000);
+  }
+
+  @Test
+  void proxyUsersAreNotLimitedByApiKeysAndLeaveRoomForThem(@TempDir Path data) throws Exception {
+    int count = CredentialStore.MAX_CREDENTIALS + 50;
+    try (EmbeddedStore store =
+        EmbeddedStore.open(new EmbeddedStore.Options(data, SyncPolicy.NEVER, 2 * count, false))) {
+      SecretService secrets =
+          new SecretService(store.credentials(), InstantSource.system(), new Random(1));
+      List<CompletableFuture<RemoteUsers.Outcome>> signIns =
+          IntStream.range(0, 2 * count)
+              .mapToObj(i -> secrets.remoteUsers().signIn(new RemoteUser("u" + i / 2, Set.of())))
+              .map(stage -> stage.toCompletableFuture())
+              .toList();
+
+      assertThat(signIns)
+          .map(CompletableFuture::join)
+          .hasOnlyElementsOfType(RemoteUsers.SignedIn.class);
+      assertThat(usersIn(store)).hasSize(count);
+      assertThat(secrets.list()).hasSize(CredentialStore.MAX_CREDENTIALS);
+      var key = new NewCredential("shop", Set.of(Scope.READ), CredentialLimits.NONE, null);
+      assertThat(secrets.create(key).toCompletableFuture().join())
+          .isInstanceOf(SecretService.Created.class);
+    }
   }
 
   private static List<User> usersIn(EmbeddedStore store) {

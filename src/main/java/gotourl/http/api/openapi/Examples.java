@@ -53,7 +53,8 @@ final class Examples {
 
   private static final String USER =
       """
-      {"number": 3, "name": "Ada Lovelace", "email": "ada@example.org", "role": "editor", "disabled": false,
+      {"number": 3, "id": "user:5c1f0e7a92b4", "name": "Ada Lovelace", "email": "ada@example.org", "role": "editor",
+       "groups": ["marketing"], "disabled": false, "signIn": "password", "subject": null,
        "hasPassword": true, "createdAt": "2026-01-31T12:00:00.000Z", "lastSignInAt": "2026-01-31T12:30:00.000Z",
        "invitationExpiresAt": null, "keys": []}\
       """;
@@ -109,10 +110,11 @@ final class Examples {
      "SecretList": {"value": {"secrets": [{%4$s, %5$s}], "revoked": []}},
      "User": {"value": %8$s},
      "UserPage": {"value": {"users": [%8$s], "next": null}},
+     "GroupList": {"value": {"groups": [{"name": "marketing", "users": 12}]}},
      "NewUser": {"value": {"name": "Ada Lovelace", "email": "ada@example.org", "role": "editor"}},
      "UserChange": {"value": {"role": "viewer"}},
      "PasswordChange": {"value": {"currentPassword": "correct horse battery", "newPassword": "a much better passphrase"}},
-     "NewPersonalKey": {"value": {"name": "laptop", "scopes": ["create", "read"]}},
+     "NewPersonalKey": {"value": {"name": "laptop", "scopes": ["create", "read"], "currentPassword": "correct horse battery"}},
      "PersonalKey": {"value": {"id": "4f9c2a71d03b58e6", "name": "laptop", "scopes": ["create", "read"],
        "createdAt": "2026-01-31T12:00:00.000Z", "expiresAt": null, "lastUsedAt": null, "secret": "goto_…"}},
      "SignIn": {"value": {"secret": "goto_…"}},

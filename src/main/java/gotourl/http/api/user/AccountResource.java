@@ -5,7 +5,6 @@ import static gotourl.http.api.user.UserProblems.attempt;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.NewCredential;
-import gotourl.access.Role;
 import gotourl.access.Scope;
 import gotourl.access.Secret.SecretHash;
 import gotourl.access.User;
@@ -38,6 +37,8 @@ public record AccountResource(UserService users, UserSessions sessions) {
   private static final String EMAIL = "email";
   private static final String INVITATION = "invitation";
   private static final String PASSWORD = "password";
+  private static final String CURRENT_PASSWORD = "currentPassword";
+  private static final String NEW_PASSWORD = "newPassword";
 
   /** Returns whether a sign-in request has a user's fields rather than an API key or token. */
   public static boolean isUserSignIn(Map<String, @Nullable Object> body) {
@@ -59,11 +60,10 @@ public record AccountResource(UserService users, UserSessions sessions) {
       User user =
           isInvited
               ? users.accept(identity.orElseThrow(), password.orElseThrow())
-              : verify(
+              : limited(
                   call,
                   accountOf(identity.orElseThrow()),
-                  identity.orElseThrow(),
-                  password.orElseThrow());
+                  () -> users.verify(identity.orElseThrow(), password.orElseThrow()));
       return sessions.signIn(user, browser(call), remember);
     });
   }
@@ -73,7 +73,27 @@ public record AccountResource(UserService users, UserSessions sessions) {
     return ByteBuffer.wrap(SecretHash.ofText(UserProfile.normalize(email)).bytes()).getLong();
   }
 
-  private User verify(ApiRequest call, long account, String email, String password)
+  /** Verifies the password of the signed-in user. */
+  private User confirm(ApiRequest call, Credential caller, String password)
+      throws UserException, ApiException {
+    try {
+      // Attempts count by number here, so that failed sign-ins by others cannot get in the way.
+      return limited(call, caller.number(), () -> users.verify(caller.number(), password));
+    } catch (UserException e) {
+      if (e.reason() == UserException.Reason.WRONG_PASSWORD) {
+        throw wrongCurrentPassword();
+      }
+      throw e;
+    }
+  }
+
+  /** Avoids status 401, which would tell the dashboard that the session has ended. */
+  private static ApiException wrongCurrentPassword() {
+    return new ApiException(FieldError.value(CURRENT_PASSWORD, "is wrong").response());
+  }
+
+  /** Runs a password check within the limits on wrong passwords. */
+  private static User limited(ApiRequest call, long account, UserProblems.Action<User> check)
       throws UserException, ApiException {
     PasswordAttempts attempts = call.passwordAttempts();
     Duration wait = attempts.spend(account);
@@ -81,12 +101,12 @@ public record AccountResource(UserService users, UserSessions sessions) {
       throw new ApiException(
           Problem.later(
               Problem.TOO_MANY_ATTEMPTS,
-              "Too many wrong passwords were entered. Try again in a minute.",
+              "Too many wrong passwords were entered. Try again in a few minutes.",
               wait.toSeconds() + 1));
     }
     boolean isWrong = false;
     try {
-      return users.verify(email, password);
+      return check.run();
     } catch (UserException e) {
       isWrong = e.reason() == UserException.Reason.WRONG_PASSWORD;
       throw e;
@@ -102,14 +122,14 @@ public record AccountResource(UserService users, UserSessions sessions) {
   }
 
   /**
-   * Requires a session that was started with a password. Otherwise a leaked API key could create
-   * others that outlive it or have more scopes.
+   * Requires a user who has signed in as a person. Otherwise a leaked API key could create others
+   * that outlive it or have more scopes.
    */
   public static void requireSignedInUser(Credential caller) throws ApiException {
     if (!caller.isSignedInUser()) {
       throw new ApiException(
           Problem.FORBIDDEN,
-          "Sign in to the dashboard with your email address and password to manage your account.");
+          "Sign in to the dashboard as a user, not with an API key, to manage your account.");
     }
   }
 
@@ -120,13 +140,15 @@ public record AccountResource(UserService users, UserSessions sessions) {
   /** Changes the password, which ends all sessions, and starts a new one for this browser. */
   public ApiResponse changePassword(ApiRequest call, Credential caller) throws ApiException {
     BodyReader body = BodyReader.of(call, ContentTypes.JSON);
-    Optional<String> current = body.required("currentPassword", FieldParsers::text);
-    Optional<String> password = body.required("newPassword", BodyReader::newPassword);
+    Optional<String> current = body.required(CURRENT_PASSWORD, FieldParsers::text);
+    Optional<String> password = body.required(NEW_PASSWORD, BodyReader::newPassword);
     body.finish();
     try {
-      // Attempts count by number here, so that failed sign-ins by others cannot prevent the change.
-      String email = users.get(caller.number()).profile().email();
-      User user = verify(call, caller.number(), email, current.orElseThrow());
+      if (!users.get(caller.number()).hasPassword()) {
+        throw new ApiException(
+            Problem.REFUSED, "You sign in through single sign-on, so you have no password here.");
+      }
+      User user = confirm(call, caller, current.orElseThrow());
       User changed = users.changePassword(user, password.orElseThrow());
       String token =
           sessions
@@ -135,25 +157,34 @@ public record AccountResource(UserService users, UserSessions sessions) {
       ApiResponse.Field cookie = call.sessionCookie(token).orElseThrow();
       return ApiResponse.empty(204).uncached().with(cookie.name(), cookie.value());
     } catch (UserException e) {
-      // Status 401 would tell the dashboard that the session has ended.
-      return e.reason() == UserException.Reason.WRONG_PASSWORD
-          ? FieldError.value("currentPassword", "is wrong").response()
-          : UserProblems.response(e);
+      return switch (e.reason()) {
+        case WRONG_PASSWORD -> wrongCurrentPassword().response();
+        case WEAK_PASSWORD -> UserProblems.weakPassword(NEW_PASSWORD);
+        default -> UserProblems.response(e);
+      };
     }
   }
 
+  /** Asks for the password, so that a stolen session cannot be turned into a permanent key. */
   public ApiResponse createKey(ApiRequest call, Credential caller) throws ApiException {
+    User user = attempt(() -> users.get(caller.number()));
     BodyReader body = BodyReader.of(call, ContentTypes.JSON);
     Optional<String> name = body.required("name", BodyReader::name);
     Optional<Set<Scope>> scopes = body.required("scopes", json -> scopes(json, caller));
     Instant expires = body.optional("expiresAt", this::expiry).flatMap(time -> time).orElse(null);
+    Optional<String> password =
+        user.hasPassword()
+            ? body.required(CURRENT_PASSWORD, FieldParsers::text)
+            : body.optional(CURRENT_PASSWORD, FieldParsers::text);
     body.finish();
     NewCredential request =
         new NewCredential(name.orElseThrow(), scopes.orElseThrow(), CredentialLimits.NONE, expires);
     return attempt(() -> {
-      Role role = users.get(caller.number()).profile().role();
+      if (password.isPresent()) {
+        var _ = confirm(call, caller, password.get());
+      }
       UserService.CreatedKey created = users.createKey(caller.number(), request);
-      Map<String, @Nullable Object> json = UserJson.of(created.key(), role);
+      Map<String, @Nullable Object> json = UserJson.of(created.key(), user.profile().role());
       json.put("secret", created.secret().reveal());
       return UserJson.response(201, json);
     });

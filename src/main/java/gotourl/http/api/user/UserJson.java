@@ -1,5 +1,6 @@
 package gotourl.http.api.user;
 
+import gotourl.access.ExternalIdentity;
 import gotourl.access.NewCredential;
 import gotourl.access.Role;
 import gotourl.access.Scope;
@@ -10,6 +11,7 @@ import gotourl.access.UserProfile;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.json.JsonTree;
 import gotourl.json.JsonWriter;
+import gotourl.owner.Owner;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,16 +21,22 @@ public final class UserJson {
 
   private static final String ROLE =
       """
-      {"type": "string", "enum": ["viewer", "editor", "admin"], "description": "A viewer reads links and statistics, an editor also creates and changes links, and an admin also manages the server."}\
+      {"type": "string", "enum": ["viewer", "member", "editor", "admin"], "description": "A viewer reads links and statistics. A member also creates links, and changes their own and their groups' links. An editor changes all links, and an admin also manages the server. For a proxy user, this is the lowest role that includes the scopes of their last request, and it cannot be edited."}\
       """;
 
   private static final String PROFILE =
       """
       "name": {"type": "string", "minLength": 1, "maxLength": %d},
-      "email": {"type": "string", "maxLength": %d, "description": "The address that the user signs in with. It is unique regardless of case."},
-      "role": %s\
+      "email": {"type": "string", "maxLength": %d, "description": "The address that the user signs in with. It is unique regardless of case. It is empty if single sign-on provided none."},
+      "role": %s,
+      "groups": {"type": "array", "maxItems": %d, "items": {"type": "string", "minLength": 1, "maxLength": %d}, "description": "The names of the user's groups, which are case-sensitive. A change replaces the whole list. Single sign-on overwrites it."}\
       """
-          .formatted(NewCredential.MAX_NAME_LENGTH, UserProfile.MAX_EMAIL_LENGTH, ROLE);
+          .formatted(
+              NewCredential.MAX_NAME_LENGTH,
+              UserProfile.MAX_EMAIL_LENGTH,
+              ROLE,
+              UserProfile.MAX_GROUPS,
+              Owner.MAX_GROUP_LENGTH);
 
   private static final String DISABLED =
       """
@@ -54,10 +62,13 @@ public final class UserJson {
     schemas.put(
         "User",
         """
-        {"type": "object", "required": ["number", "name", "email", "role", "disabled", "hasPassword", "createdAt", "lastSignInAt", "invitationExpiresAt", "keys"], "properties": {
+        {"type": "object", "required": ["number", "id", "name", "email", "role", "groups", "disabled", "signIn", "subject", "hasPassword", "createdAt", "lastSignInAt", "invitationExpiresAt", "keys"], "properties": {
           "number": {"type": "integer", "minimum": 1, "description": "The number of the user. It appears as the author in link histories, and no API key has the same number."},
+          "id": {"type": "string", "description": "The ID by which the user's links refer to their owner. An export and import keeps it."},
           %s, %s,
-          "hasPassword": {"type": "boolean", "description": "False until the user has accepted an invitation."},
+          "signIn": {"type": "string", "enum": ["password", "oidc", "proxy"], "description": "How the user signs in."},
+          "subject": {"type": ["string", "null"], "description": "The user's name at the proxy, or their ID at the OpenID Connect provider. Null for other users."},
+          "hasPassword": {"type": "boolean", "description": "False until the user has accepted an invitation, after the password has been revoked, and for users of single sign-on."},
           "createdAt": {"type": "string", "format": "date-time"},
           "lastSignInAt": {"type": ["string", "null"], "format": "date-time"},
           "invitationExpiresAt": {"type": ["string", "null"], "format": "date-time", "description": "When the user's unused invitation expires or has expired. Null if there is none."},
@@ -81,9 +92,18 @@ public final class UserJson {
     schemas.put(
         "UserChange",
         """
-        {"type": "object", "additionalProperties": false, "properties": {%s, %s}}
+        {"type": "object", "additionalProperties": false, "properties": {%s, %s,
+          "hasPassword": {"type": "boolean", "description": "Only false is allowed. It revokes the user's password, passkeys, sessions, API keys and invitation."}}}
         """
             .formatted(PROFILE, DISABLED));
+    schemas.put(
+        "GroupList",
+        """
+        {"type": "object", "required": ["groups"], "properties": {
+          "groups": {"type": "array", "description": "The groups that have users, sorted by name.", "items": {"type": "object", "required": ["name", "users"], "properties": {
+            "name": {"type": "string"},
+            "users": {"type": "integer", "minimum": 1, "description": "The number of users in the group."}}}}}}
+        """);
     schemas.put(
         "PersonalKey",
         """
@@ -103,6 +123,7 @@ public final class UserJson {
         {"type": "object", "additionalProperties": false, "required": ["name", "scopes"], "properties": {
           "name": {"type": "string", "minLength": 1, "maxLength": %d},
           %s,
+          "currentPassword": {"type": "string", "description": "Required if the user has a password."},
           "expiresAt": {"type": ["string", "null"], "format": "date-time", "description": "When the key expires. Null means never."}}}
         """
             .formatted(NewCredential.MAX_NAME_LENGTH, SCOPES));
@@ -120,16 +141,24 @@ public final class UserJson {
   static Map<String, @Nullable Object> of(User user) {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     json.put("number", user.number());
+    json.put("id", user.id().text());
     json.put("name", user.profile().name());
     json.put("email", user.profile().email());
     json.put("role", user.profile().role().label());
+    json.put("groups", user.profile().groups());
     json.put("disabled", user.profile().isDisabled());
-    json.put("hasPassword", !user.passwordHash().isEmpty());
+    json.put("signIn", user.identity().map(UserJson::signInMethod).orElse("password"));
+    json.put("subject", user.identity().map(ExternalIdentity::subject).orElse(null));
+    json.put("hasPassword", user.hasPassword());
     json.put("createdAt", user.created());
     json.put("lastSignInAt", user.lastSignIn().orElse(null));
     json.put("invitationExpiresAt", user.invitation().map(User.Invitation::expires).orElse(null));
     json.put("keys", user.keys().stream().map(key -> of(key, user.profile().role())).toList());
     return json;
+  }
+
+  private static String signInMethod(ExternalIdentity identity) {
+    return identity.isProxy() ? "proxy" : "oidc";
   }
 
   static Map<String, @Nullable Object> of(PersonalKey key, Role role) {

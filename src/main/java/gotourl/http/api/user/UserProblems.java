@@ -4,6 +4,7 @@ import gotourl.access.User;
 import gotourl.access.UserException;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.WriteFailures;
 
@@ -36,6 +37,19 @@ public final class UserProblems {
           Problem.of(Problem.USER_DISABLED, "The user is disabled. Enable the user first.");
       case WRONG_PASSWORD ->
           Problem.of(Problem.UNAUTHENTICATED, "The email address or the password is wrong.");
+      case WEAK_PASSWORD -> weakPassword("password");
+      case SINGLE_SIGN_ON_ONLY ->
+          Problem.of(
+              Problem.REFUSED,
+              "The user signs in through single sign-on and has no password. To let an admin in while the provider is down, use \"goto users recover\".");
+      case NO_EMAIL ->
+          Problem.of(
+              Problem.REFUSED,
+              "The user has no email address to sign in with. Set one with \"goto users edit USER -email EMAIL\".");
+      case MANAGED_BY_PROXY ->
+          Problem.of(
+              Problem.REFUSED,
+              "A proxy user's role comes from the -user-scopes file, and their groups come from the proxy. Change them there.");
       case INVALID_INVITATION ->
           Problem.of(
               Problem.UNAUTHENTICATED,
@@ -53,5 +67,12 @@ public final class UserProblems {
               Problem.BUSY, "Too many requests are in progress. Try again in a moment.", 1);
       case UNSAVED -> WriteFailures.of(failure.unsaved(), "Check the user before you try again.");
     };
+  }
+
+  static ApiResponse weakPassword(String field) {
+    return FieldError.value(
+            field,
+            "is too easy to guess; avoid common passwords, sequences, your name and your email address")
+        .response();
   }
 }

@@ -2,11 +2,13 @@ package gotourl.http.api.user;
 
 import static gotourl.http.api.user.UserProblems.attempt;
 
+import gotourl.access.ExternalIdentity;
 import gotourl.access.PackedUser;
 import gotourl.access.Role;
 import gotourl.access.User;
 import gotourl.access.UserProfile;
 import gotourl.access.UserService;
+import gotourl.access.UserService.Reset;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
@@ -20,14 +22,20 @@ import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
 import gotourl.link.url.BaseUrl;
+import gotourl.owner.Owner;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code users}: admins invite, list, edit and delete users. */
@@ -40,7 +48,9 @@ public record UsersResource(UserService users, BaseUrl base) {
 
   private static final Spec SEARCH =
       new Spec(
-          "search", "Text that the name or the email address contains, in any case.", Schemas.TEXT);
+          "search",
+          "Text that the name, the email address or the subject contains, in any case, or the whole ID.",
+          Schemas.TEXT);
   private static final Spec LIMIT =
       new Spec(
           "limit",
@@ -49,7 +59,19 @@ public record UsersResource(UserService users, BaseUrl base) {
   private static final Spec CURSOR =
       new Spec("cursor", "The value of next in the previous response.", Schemas.TEXT);
 
-  public static final List<Spec> PARAMETERS = List.of(SEARCH, LIMIT, CURSOR);
+  private static final Spec GROUP =
+      new Spec("group", "The exact name of a group that the users are in.", Schemas.TEXT);
+  private static final Spec GROUP_SEARCH =
+      new Spec("search", "Text that the group's name contains, in any case.", Schemas.TEXT);
+  private static final Spec MODE =
+      new Spec(
+          "mode",
+          "With keep, the current password works until the link is used. revoke immediately ends the user's password, passkeys, sessions and API keys. recover does the same, enables the user and makes them an admin. Only recover can give a password to a user of single sign-on.",
+          Schemas.oneOf(Stream.of(Reset.values()).map(UsersResource::label).toList(), "keep"));
+
+  public static final List<Spec> PARAMETERS = List.of(SEARCH, LIMIT, CURSOR, GROUP);
+  public static final List<Spec> GROUP_PARAMETERS = List.of(GROUP_SEARCH);
+  public static final List<Spec> INVITATION_PARAMETERS = List.of(MODE);
 
   public ApiResponse list(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
@@ -66,12 +88,14 @@ public record UsersResource(UserService users, BaseUrl base) {
     }
     faults.throwIfAny();
     String search = query.getOrDefault(SEARCH, "").strip().toLowerCase(Locale.ROOT);
+    String group = query.get(GROUP);
     List<User> found =
         users
             .all()
             .after(after)
             .map(PackedUser::unpack)
-            .filter(user -> matches(user.profile(), search))
+            .filter(user -> matches(user, search))
+            .filter(user -> group == null || user.profile().groups().contains(group))
             .limit(limit + 1L)
             .toList();
     Map<String, @Nullable Object> page = new LinkedHashMap<>();
@@ -80,9 +104,40 @@ public record UsersResource(UserService users, BaseUrl base) {
     return UserJson.response(200, page);
   }
 
-  private static boolean matches(UserProfile profile, String search) {
-    return profile.name().toLowerCase(Locale.ROOT).contains(search)
-        || profile.email().toLowerCase(Locale.ROOT).contains(search);
+  private static boolean matches(User user, String search) {
+    return contains(user.profile().name(), search)
+        || contains(user.profile().email(), search)
+        || contains(user.identity().map(ExternalIdentity::subject).orElse(""), search)
+        || user.id().text().equals(search);
+  }
+
+  private static boolean contains(String text, String lowerCase) {
+    return text.toLowerCase(Locale.ROOT).contains(lowerCase);
+  }
+
+  /** Lists the first groups by name. A group exists as long as a user is in it. */
+  public ApiResponse listGroups(ApiRequest call) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    Map<Spec, String> query = RequestField.texts(call, GROUP_PARAMETERS, faults);
+    faults.throwIfAny();
+    String search = query.getOrDefault(GROUP_SEARCH, "").strip().toLowerCase(Locale.ROOT);
+    NavigableMap<String, Integer> sizes = new TreeMap<>();
+    users
+        .all()
+        .after(0)
+        .flatMap(user -> user.unpack().profile().groups().stream())
+        .filter(group -> contains(group, search))
+        .forEach(group -> {
+          sizes.merge(group, 1, Integer::sum);
+          if (sizes.size() > MAX_LIMIT) {
+            sizes.pollLastEntry();
+          }
+        });
+    List<?> groups =
+        sizes.entrySet().stream()
+            .map(group -> new TreeMap<>(Map.of("name", group.getKey(), "users", group.getValue())))
+            .toList();
+    return UserJson.response(200, Map.of("groups", groups));
   }
 
   public ApiResponse create(ApiRequest call) throws ApiException {
@@ -90,14 +145,29 @@ public record UsersResource(UserService users, BaseUrl base) {
     Optional<String> name = body.required("name", BodyReader::name);
     Optional<String> email = body.required("email", UsersResource::email);
     Optional<Role> role = body.required("role", UsersResource::role);
+    List<String> groups = body.optional("groups", UsersResource::groups).orElse(List.of());
     body.finish();
     UserProfile profile =
-        new UserProfile(name.orElseThrow(), email.orElseThrow(), role.orElseThrow(), false);
+        new UserProfile(name.orElseThrow(), email.orElseThrow(), role.orElseThrow(), groups, false);
     return invited(attempt(() -> users.invite(profile)));
   }
 
-  public ApiResponse invite(String number) throws ApiException {
-    return invited(attempt(() -> users.inviteAgain(number(number))));
+  public ApiResponse invite(ApiRequest call, String number) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    String mode =
+        RequestField.texts(call, INVITATION_PARAMETERS, faults)
+            .getOrDefault(MODE, label(Reset.KEEP));
+    Optional<Reset> reset =
+        Stream.of(Reset.values()).filter(each -> label(each).equals(mode)).findAny();
+    if (reset.isEmpty()) {
+      faults.add(FieldError.shape(MODE.name(), "must be keep, revoke or recover"));
+    }
+    faults.throwIfAny();
+    return invited(attempt(() -> users.inviteAgain(number(number), reset.orElseThrow())));
+  }
+
+  private static String label(Reset reset) {
+    return reset.name().toLowerCase(Locale.ROOT);
   }
 
   /** The token is in the URL's fragment, which browsers never send to a server. */
@@ -118,6 +188,8 @@ public record UsersResource(UserService users, BaseUrl base) {
     Optional<String> email = body.optional("email", UsersResource::email);
     Optional<Role> role = body.optional("role", UsersResource::role);
     Optional<Boolean> disabled = body.optional("disabled", UsersResource::flag);
+    Optional<List<String>> groups = body.optional("groups", UsersResource::groups);
+    boolean revokesPassword = body.optional("hasPassword", UsersResource::onlyFalse).isPresent();
     body.finish();
     UnaryOperator<UserProfile> change =
         old ->
@@ -125,9 +197,10 @@ public record UsersResource(UserService users, BaseUrl base) {
                 name.orElse(old.name()),
                 email.orElse(old.email()),
                 role.orElse(old.role()),
-                old.groups(),
+                groups.orElse(old.groups()),
                 disabled.orElse(old.isDisabled()));
-    return UserJson.response(200, UserJson.of(attempt(() -> users.edit(number(number), change))));
+    return UserJson.response(
+        200, UserJson.of(attempt(() -> users.edit(number(number), change, revokesPassword))));
   }
 
   public ApiResponse delete(String number) throws ApiException {
@@ -160,6 +233,37 @@ public record UsersResource(UserService users, BaseUrl base) {
   private static Role role(@Nullable Object json) throws InvalidValueException {
     return Role.parse(FieldParsers.text(json))
         .orElseThrow(() -> InvalidValueException.value("must be viewer, member, editor or admin"));
+  }
+
+  /** Parses the names of groups. As in any merge patch, null removes them. */
+  private static List<String> groups(@Nullable Object json) throws InvalidValueException {
+    if (json == null) {
+      return List.of();
+    }
+    if (!(json instanceof List<?> items)) {
+      throw InvalidValueException.shape("must be an array of strings");
+    }
+    Set<String> groups = new HashSet<>();
+    for (Object item : items) {
+      if (!(item instanceof String name)) {
+        throw InvalidValueException.shape("must be an array of strings");
+      }
+      groups.add(name.strip());
+    }
+    if (groups.size() > UserProfile.MAX_GROUPS || !groups.stream().allMatch(Owner::isGroupName)) {
+      throw InvalidValueException.value(
+          "must have at most %d names, each 1 to %d characters long, without control characters"
+              .formatted(UserProfile.MAX_GROUPS, Owner.MAX_GROUP_LENGTH));
+    }
+    return List.copyOf(groups);
+  }
+
+  private static boolean onlyFalse(@Nullable Object json) throws InvalidValueException {
+    if (flag(json)) {
+      throw InvalidValueException.value(
+          "can only be set to false; create a link to set a password");
+    }
+    return false;
   }
 
   /** Rejects null, which must not enable a user by accident. */

@@ -36,7 +36,8 @@ public final class CredentialTable {
   public static final int MAX_NUMBER = Integer.MAX_VALUE - 1;
 
   /**
-   * The active credentials: up to {@link CredentialStore#MAX_CREDENTIALS}, plus the admin secret.
+   * The active credentials: up to {@link CredentialStore#MAX_CREDENTIALS} each of API keys and
+   * proxy users, plus the admin secret.
    */
   private final NavigableMap<Integer, StoredCredential> byNumber = new ConcurrentSkipListMap<>();
 

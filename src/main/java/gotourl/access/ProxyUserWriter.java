@@ -1,0 +1,147 @@
+package gotourl.access;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.UserStore.Outcome;
+import gotourl.owner.Owner;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
+
+/**
+ * Creates proxy users, and saves changes to their role and groups. Thread-safe; never blocks.
+ *
+ * <p>The first {@link CredentialStore#MAX_CREDENTIALS} proxy users also have an <i>entry</i>: a
+ * credential with the user's number and without an API key. The API promises to list entries along
+ * with API keys, and servers of earlier releases know a proxy user only by their entry.
+ */
+final class ProxyUserWriter {
+
+  /**
+   * Placeholder scopes, because a stored credential needs at least one. They must not include
+   * admin, or the next startup would assume that an admin key exists.
+   */
+  private static final Set<Scope> ENTRY_SCOPES = Set.of(Scope.READ);
+
+  private final CredentialStore store;
+  private final InstantSource clock;
+  private final RandomGenerator random;
+
+  /** The running saves, each of which has a waiting request. A user's requests share one save. */
+  private final Map<ExternalIdentity, CompletionStage<Outcome>> pending = new ConcurrentHashMap<>();
+
+  ProxyUserWriter(CredentialStore store, InstantSource clock, RandomGenerator random) {
+    this.store = store;
+    this.clock = clock;
+    this.random = random;
+  }
+
+  Optional<User> findUser(String name) {
+    return store.users().table().withIdentity(ExternalIdentity.ofProxyUser(name));
+  }
+
+  /**
+   * Finds a user's entry. New entries are stored under the hash of the normalized name. Earlier
+   * versions hashed the name without normalizing it, so an exact match takes precedence.
+   */
+  Optional<StoredCredential> findEntry(String name) {
+    ExternalIdentity identity = ExternalIdentity.ofProxyUser(name);
+    return store
+        .find(SecretHash.ofUser(name))
+        .or(() -> store.find(SecretHash.ofUser(identity.subject())))
+        .or(() -> store.all().stream().filter(stored -> stored.isEntryOf(identity)).findFirst());
+  }
+
+  static boolean matches(User user, Role role, List<String> groups) {
+    return user.profile().role() == role && user.profile().groups().equals(groups);
+  }
+
+  /** Creates or updates the user with this name. */
+  CompletionStage<Outcome> save(String name, Role role, List<String> groups) {
+    ExternalIdentity identity = ExternalIdentity.ofProxyUser(name);
+    CompletableFuture<Void> start = new CompletableFuture<>();
+    CompletionStage<Outcome> save =
+        start
+            .thenCompose(_ ->
+                findUser(name)
+                    .map(user -> update(user, role, groups))
+                    .orElseGet(() -> register(name, role, groups)))
+            .whenComplete((_, _) -> pending.remove(identity));
+    CompletionStage<Outcome> running = pending.putIfAbsent(identity, save);
+    if (running != null) {
+      return running;
+    }
+    start.complete(null);
+    return save;
+  }
+
+  private CompletionStage<Outcome> update(User user, Role role, List<String> groups) {
+    if (matches(user, role, groups)) {
+      return completedFuture(new UserStore.Done());
+    }
+    UserProfile old = user.profile();
+    User.Builder next = user.next();
+    next.profile = new UserProfile(old.name(), old.email(), role, groups, old.isDisabled());
+    return store.users().put(PackedUser.of(next.build()));
+  }
+
+  /** Obtains a number, which is that of the user's entry if they can have one. */
+  private CompletionStage<Outcome> register(String name, Role role, List<String> groups) {
+    Optional<StoredCredential> existing = findEntry(name);
+    CompletionStage<CredentialStore.Added> entry =
+        existing.isPresent()
+            ? completedFuture(new CredentialStore.New(existing.get()))
+            : store.add(
+                new NewCredential(name, ENTRY_SCOPES, CredentialLimits.NONE, null),
+                SecretHash.ofUser(RemoteUser.normalize(name)));
+    return entry.thenCompose(added ->
+        switch (added) {
+          case CredentialStore.New(StoredCredential stored) ->
+              create(stored.credential().number(), stored.credential().name(), role, groups);
+          case CredentialStore.Full _ -> registerWithoutEntry(name, role, groups);
+          case CredentialStore.Unsaved unsaved -> completedFuture(unsaved);
+        });
+  }
+
+  private CompletionStage<Outcome> registerWithoutEntry(
+      String name, Role role, List<String> groups) {
+    if (!store.users().table().hasRoomForUser()) {
+      return completedFuture(UserStore.Refused.FULL); // Do not use up a number on every request.
+    }
+    return store
+        .claimNumber()
+        .thenCompose(claim ->
+            switch (claim) {
+              case CredentialStore.Claimed(int number) -> create(number, name, role, groups);
+              case CredentialStore.Full _ -> completedFuture(UserStore.Refused.FULL);
+              case CredentialStore.Unsaved unsaved -> completedFuture(unsaved);
+            });
+  }
+
+  /**
+   * Creates a proxy user. A name that is an email address becomes their address, unless another
+   * user has it. Two users are never merged.
+   */
+  private CompletionStage<Outcome> create(int number, String name, Role role, List<String> groups) {
+    boolean isFreeEmail =
+        UserProfile.isEmail(name) && store.users().table().withEmail(name).isEmpty();
+    User.Builder first =
+        User.create(
+                number,
+                Owner.newUser(random),
+                new UserProfile(name, isFreeEmail ? name : "", role, groups, false),
+                clock.instant().truncatedTo(ChronoUnit.MILLIS),
+                UserService.newSessionKey(random))
+            .next();
+    first.identity = Optional.of(ExternalIdentity.ofProxyUser(name));
+    return store.users().put(PackedUser.of(first.buildUnsaved()));
+  }
+}

@@ -1,0 +1,75 @@
+// An input for a user's groups. It suggests existing groups, and accepts new ones.
+
+import { html, nothing } from '../lib/lit-html.js';
+import { live } from '../lib/directives/live.js';
+import { get } from '../api.js';
+import { focusOn } from '../focus.js';
+import { icon } from '../icons.js';
+import { tint } from '../labels.js';
+import { redraw } from '../redraw.js';
+import { Remote } from '../remote.js';
+import { t } from '../texts.js';
+
+/** Unlike tags, group names are case-sensitive and can contain commas, as LDAP names do. */
+export class GroupField {
+  #typed = '';
+
+  /** @type {string[]} */
+  #chosen;
+
+  /** @type {Remote<{name: string}[]>} */
+  #suggestions = new Remote(async () => (await get('groups', { search: this.#typed.trim() })).groups);
+
+  constructor(/** @type {string[]} */ groups) {
+    this.#chosen = groups;
+    void this.#suggestions.load();
+  }
+
+  /** The chosen groups, including one that is typed but not yet added. */
+  get value() {
+    return [...new Set([...this.#chosen, this.#typed.trim()])].filter((name) => name);
+  }
+
+  #setTyped(/** @type {string} */ text) {
+    this.#typed = text;
+    void this.#suggestions.load();
+    redraw();
+  }
+
+  #add() {
+    this.#chosen = this.value;
+    this.#setTyped('');
+  }
+
+  #remove(/** @type {string} */ group) {
+    this.#chosen = this.#chosen.filter((name) => name !== group);
+    redraw();
+    focusOn('#groups');
+  }
+
+  #press(/** @type {KeyboardEvent} */ event) {
+    if (event.key === 'Enter' && !event.isComposing && this.#typed.trim()) {
+      event.preventDefault();
+      this.#add();
+    }
+  }
+
+  render(/** @type {import('./form.js').Form} */ form) {
+    const texts = t.settings.users;
+    const chip = (/** @type {string} */ name) => html`<li class="tag" .style=${tint(name)}><bdi>${name}</bdi><button type="button"
+      class="bare" aria-label=${texts.removeGroup(name)} @click=${() => this.#remove(name)}>${icon('close')}</button></li>`;
+    const offered = (this.#suggestions.value ?? []).filter(({ name }) => !this.#chosen.includes(name));
+    return html`<div class="field">
+      <label for="groups">${texts.groups}</label>
+      <div class="tag-field">
+        <ul class="chosen-tags" ?hidden=${this.#chosen.length === 0}>${this.#chosen.map(chip)}</ul>
+        <input id="groups" name="groups" list="group-suggestions" placeholder=${texts.addGroup} autocomplete="off" spellcheck="false"
+          autocapitalize="none" aria-invalid=${'groups' in form.errors ? 'true' : nothing} aria-describedby="groups-error groups-hint"
+          .value=${live(this.#typed)} @keydown=${(/** @type {KeyboardEvent} */ event) => this.#press(event)}
+          @input=${(/** @type {Event} */ event) => this.#setTyped(/** @type {HTMLInputElement} */ (event.target).value)}>
+        <datalist id="group-suggestions">${offered.map(({ name }) => html`<option value=${name}></option>`)}</datalist>
+      </div>
+      ${form.notes('groups', texts.groupsHint)}
+    </div>`;
+  }
+}
