@@ -116,6 +116,8 @@ public final class UserScopes {
    */
   public static Parsed read(BufferedReader in, String separators) throws IOException {
     Map<Subject, Grant> lines = new HashMap<>();
+    // A file can have tens of thousands of lines, which share a few distinct grants.
+    Map<Grant, Grant> shared = new HashMap<>();
     Set<String> spellings = new HashSet<>();
     List<String> warnings = new ArrayList<>();
     int number = 0;
@@ -163,7 +165,7 @@ public final class UserScopes {
         warnings.add(
             where + "is already listed with a different spelling; only the shared scopes apply");
       }
-      lines.merge(subject, grant, Grant::intersection);
+      lines.merge(subject, shared.computeIfAbsent(grant, same -> same), Grant::intersection);
     }
     return new Valid(new UserScopes(lines), List.copyOf(warnings));
   }

@@ -23,7 +23,7 @@ public final class UserTable {
   /** The limit on users, because every server holds all of them in memory. */
   public static final int MAX_USERS = 100_000;
 
-  /** The limit on the packed size of all users, of whom a typical one takes 300 bytes. */
+  /** The limit on the packed size of all users, of whom a typical one takes 380 bytes. */
   public static final int MAX_BYTES = 24 << 20;
 
   private static final int CHUNK = 256;

@@ -659,10 +659,10 @@ class OpenApiTest {
       Object next = admin.get("users?limit=1&search=example").field("next");
       Object grace = admin.get("users?cursor=" + next).list("users").getFirst().get("number");
       String[][] requests = {
-        {"GET", "users?group=staff", ""},
+        {"GET", "users", ""},
         {"GET", user, ""},
         {"POST", "users", profile.replace("alan@", "turing@") + "}"},
-        {"GET", "groups?search=s", ""},
+        {"GET", "groups", ""},
         {"POST", user + "/invitation?mode=revoke", ""},
         {"PATCH", user, profile + ", 'disabled': false, 'hasPassword': false}"},
         {"DELETE", "users/" + grace + "/keys/" + key, ""},
@@ -671,6 +671,8 @@ class OpenApiTest {
       Caller reader = accounts.withKey(admin.post("secrets", "{'name': 'a', 'scopes': ['read']}"));
       admin.post("users", profile.replace("alan@", "@") + "}");
       admin.patch(user, "{'role': 'owner'}");
+      admin.get("users?group=staff");
+      admin.get("groups?search=s");
       admin.post(accounts.throughProxy("eve", "").user() + "/invitation", "");
       for (String[] request : requests) {
         reader.send(request[0], request[1], request[2]);

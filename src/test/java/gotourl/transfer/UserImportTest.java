@@ -137,7 +137,7 @@ class UserImportTest {
     "laptop, '', an API key's",
     "lastSignInAt, sessions, unknown field",
     "lastSignInAt, createdAt, appears twice",
-    "'\"number\":2,\"name', '\"number\":2000000000,\"name', is too high",
+    "'\"number\":2,\"id', '\"number\":2000000000,\"id', is too high",
     "'\"role\"', '\"disabled\":true,\"role\"', a disabled user cannot have API keys"
   })
   void anInvalidUserIsReported(String valid, String invalid, String message) throws IOException {

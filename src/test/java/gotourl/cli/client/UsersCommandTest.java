@@ -322,7 +322,13 @@ class UsersCommandTest {
     HttpResponse<byte[]> response =
         post(
             request("account/keys").header("Cookie", cookie),
-            Map.of("name", name, "scopes", List.of("create", "read", "write")));
+            Map.of(
+                "name",
+                name,
+                "scopes",
+                List.of("create", "read", "write"),
+                "currentPassword",
+                "a long passphrase"));
     assertThat(response.statusCode()).isEqualTo(201);
     var key = new HttpReply(response.statusCode(), response.headers(), response.body()).object();
     return new PersonalKey(JsonTree.text(key, "id"), JsonTree.text(key, "secret"));

@@ -97,8 +97,8 @@ class UserCopyTest {
     copy.update(source.users().table());
 
     assertThat(users())
-        .containsExactly(marked(source.users().table().find(1).orElseThrow().copyAs(6, 1)));
-    assertThat(cluster.all().getFirst().credential().number()).isEqualTo(6);
+        .containsExactly(marked(source.users().table().find(1).orElseThrow().copyAs(5, 1)));
+    assertThat(cluster.all().getFirst().credential().number()).isEqualTo(5);
   }
 
   private Stream<User> users() {
