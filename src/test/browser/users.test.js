@@ -166,9 +166,9 @@ browserTest(
     await page.getByText('Another user has this email address.').waitFor();
     await page.getByLabel('Email').fill('torvalds@example.org');
     await page.getByRole('radio', { name: /^Member/ }).check();
-    await page.getByLabel('Groups').fill('cn=kernel,ou=teams');
+    await page.getByRole('combobox', { name: 'Groups' }).fill('cn=kernel,ou=teams');
     await page.keyboard.press('Enter');
-    await page.getByLabel('Groups').fill('git');
+    await page.getByRole('combobox', { name: 'Groups' }).fill('git');
     await button(page, 'Save').click();
     await row(page, 'torvalds@example.org').getByText('Member').waitFor();
     assert.deepEqual((await server.ask('GET', `users/${number}`)).groups, ['cn=kernel,ou=teams', 'git']);

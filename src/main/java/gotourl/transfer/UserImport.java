@@ -119,20 +119,22 @@ final class UserImport {
   private Optional<String> save(User user, int number) {
     PackedUser packed = PackedUser.of(user.copyAs(number, 1));
     for (int tries = 1; ; tries++) {
-      UserStore.Outcome outcome = credentials.users().put(packed).toCompletableFuture().join();
-      if (outcome instanceof CredentialStore.Unsaved unsaved) {
-        pipeline.pause(tries, unsaved);
-      } else if (outcome == UserStore.Refused.EMAIL_TAKEN) {
-        return Optional.of(EMAIL_TAKEN);
-      } else if (outcome == UserStore.Refused.FULL) {
-        return Optional.of(FULL);
-      } else if (outcome instanceof UserStore.Refused
-          && credentials.users().latest().withId(user.id()).isEmpty()) {
-        return Optional.of(IDENTITY_TAKEN); // The user has signed in here in the meantime.
-      } else {
-        // A refusal means that an unconfirmed attempt was saved.
-        authors.add(user.number(), number);
-        return Optional.empty();
+      switch (credentials.users().put(packed).toCompletableFuture().join()) {
+        case CredentialStore.Unsaved unsaved -> pipeline.pause(tries, unsaved);
+        case UserStore.Refused.EMAIL_TAKEN -> {
+          return Optional.of(EMAIL_TAKEN);
+        }
+        case UserStore.Refused.FULL -> {
+          return Optional.of(FULL);
+        }
+        case UserStore.Refused _ when credentials.users().latest().withId(user.id()).isEmpty() -> {
+          return Optional.of(IDENTITY_TAKEN); // The user has signed in here in the meantime.
+        }
+        case UserStore.Done _, UserStore.Refused _ -> {
+          // A refusal means that an unconfirmed attempt was saved.
+          authors.add(user.number(), number);
+          return Optional.empty();
+        }
       }
     }
   }

@@ -687,7 +687,7 @@ class OpenApiTest {
       String change = "{'currentPassword': '%s', 'newPassword': '%s'}";
       String remember =
           "{'email': '%s', 'password': '%s', 'remember': true}".formatted(ADA, PASSWORD);
-      ada.post("account/keys", "{'name': '', 'scopes': []}");
+      ada.post("account/keys", "{'name': '', 'scopes': [], 'currentPassword': ''}");
       ada.post("account/password", change.formatted(PASSWORD, "short"));
       ada.delete("account/keys/none");
       accounts.anonymous().post("session", "{'invitation': 'x', 'password': 'short'}");
