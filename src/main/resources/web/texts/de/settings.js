@@ -23,7 +23,7 @@ export const settings = {
       tags: 'Tags gruppieren Links in der Liste und in der Statistik.',
       utm: 'Vorlagen füllen die UTM-Parameter eines Links aus. Alle auf diesem Server können sie verwenden.',
       shares: 'Wer eine dieser URLs kennt, kann die Klickzahlen ohne Anmeldung sehen.',
-      users: 'Benutzer melden sich mit E-Mail-Adresse und Passwort an. Ihre Rolle bestimmt, was sie tun dürfen.',
+      users: 'Benutzer melden sich mit einem Passwort oder per Single Sign-on an. Ihre Rolle bestimmt, was sie tun dürfen.',
       secrets: 'Erstellen Sie für jede Person und jedes Programm einen eigenen Schlüssel, damit Sie ihn einzeln widerrufen können.',
       server: 'Der Zustand und die Konfiguration dieses Servers.',
       jobs: 'Sichern Sie Ihre Daten und verfolgen Sie Importe und Exporte.',

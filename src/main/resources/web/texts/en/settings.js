@@ -20,7 +20,7 @@ export const settings = {
       tags: 'Tags group links in the list and in the statistics.',
       utm: 'Templates fill in the UTM parameters of a link. Everyone on this server can use them.',
       shares: 'Anyone who has one of these URLs can view the click totals without signing in.',
-      users: 'Users sign in with their email address and a password. Their role decides what they can do.',
+      users: 'Users sign in with a password or single sign-on. Their role decides what they can do.',
       secrets: 'Create a separate key for each person or program, so that you can revoke it individually.',
       server: 'The health and the configuration of this server.',
       jobs: 'Back up your data, and follow imports and exports.',
