@@ -1,6 +1,7 @@
 package gotourl.transfer.file;
 
 import static gotourl.transfer.row.ExportNames.*;
+import static gotourl.transfer.row.ExportNames.AUTHOR_NAME;
 import static gotourl.transfer.row.ExportNames.BODY;
 import static gotourl.transfer.row.ExportNames.DOCUMENT;
 import static gotourl.transfer.row.ExportNames.OWNER;
@@ -172,7 +173,7 @@ final class ExportLine {
       case SHORT_URL -> {} // Ignored, because the code and the domain have their own fields.
       case RULE_IDS -> in.skipChildren(); // Ignored, because the IDs are derived from the rules.
       case OWNER -> owner(values.text(member));
-      case OWNER_NAME -> in.skipChildren(); // Ignored, because the API derives it from the owner.
+      case OWNER_NAME, AUTHOR_NAME -> in.skipChildren(); // The API derives these.
       case PRIVATE -> {
         settings = settings.withPrivate(values.flag(member));
         access = access.withPrivate(settings.isPrivate());
