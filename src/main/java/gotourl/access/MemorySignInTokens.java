@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** Stores the {@link SignInTokens} of a single server in memory. Its methods never block. */
 final class MemorySignInTokens implements SignInTokens {
 
-  /** The maximum number of unused tokens. At the limit, a new token evicts the oldest. */
-  static final int MAX_TOKENS = 100;
+  /** The maximum number of unused tokens, which take 2 MB. A new token then evicts the oldest. */
+  static final int MAX_TOKENS = 10_000;
 
   private final LongSupplier nanos;
   private final RandomGenerator random;

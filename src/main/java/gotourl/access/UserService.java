@@ -80,7 +80,10 @@ public final class UserService {
   public enum Reset {
     /** The current password works until the link is used. */
     KEEP,
-    /** Revokes the password, passkeys, sessions and API keys of a compromised account at once. */
+    /**
+     * Revokes the password of a compromised account at once, with everything that it gave access
+     * to.
+     */
     REVOKE,
     /**
      * Like {@link #REVOKE}, but also enables the user and makes them an admin. This is the only way
@@ -123,6 +126,10 @@ public final class UserService {
   }
 
   private void revokeAccess(User.Builder user) {
+    if (!user.passwordHash.isEmpty()) {
+      // Anyone who knew the password could have connected their own identity.
+      user.identity = user.identity.filter(ExternalIdentity::isProxy);
+    }
     user.passwordHash = "";
     user.passkeys.clear();
     user.keys.clear();
@@ -210,10 +217,6 @@ public final class UserService {
         next -> {
           if (!isValid(next.invitation, hash)) {
             throw new UserException(Reason.INVALID_INVITATION);
-          }
-          if (!next.passwordHash.isEmpty()) {
-            // Anyone who knew the old password could have connected their own identity.
-            next.identity = next.identity.filter(ExternalIdentity::isProxy);
           }
           revokeAccess(next);
           next.passwordHash = passwordHash;

@@ -17,7 +17,7 @@ function connect(/** @type {Account} */ { email }) {
     // The hidden field tells password managers which entry to use.
     fields: (form) => html`<p>${texts.effects(provider)}</p>
       <input hidden autocomplete="username" value=${email}>
-      ${form.input('password', t.settings.account.currentPassword, { type: 'password', autocomplete: 'current-password', isRequired: true })}`,
+      ${form.input('currentPassword', t.settings.account.currentPassword, { type: 'password', autocomplete: 'current-password', isRequired: true })}`,
     async send(data) {
       const { url } = await callJson('POST', 'account/identity', { body: Object.fromEntries(data) });
       location.assign(url);

@@ -223,7 +223,7 @@ class OidcSignUpTest {
   }
 
   private Flow connect(Caller browser, Map<String, Object> user) throws IOException {
-    Reply begun = browser.post("account/identity", "{'password': '%s'}".formatted(PASSWORD));
+    Reply begun = browser.post("account/identity", "{'currentPassword': '%s'}".formatted(PASSWORD));
     return new Flow(
         TestSignOn.cookie(begun.header("Set-Cookie")),
         sso.provider.authorize(String.valueOf(begun.field("url")), user));
@@ -232,7 +232,7 @@ class OidcSignUpTest {
   @Test
   void aUserConnectsTheirAccountWithTheirPasswordAndAResetDisconnectsIt() throws IOException {
     Caller ada = accounts.join(ADA, "editor");
-    assertThat(ada.post("account/identity", "{'password': 'wrong'}").status()).isEqualTo(422);
+    assertThat(ada.post("account/identity", "{'currentPassword': 'wrong'}").status()).isEqualTo(422);
     Map<String, Object> unverified = with(user("lovelace"), "email_verified", false);
     Flow flow = connect(ada, unverified);
     Flow second = connect(ada, user("eve"));

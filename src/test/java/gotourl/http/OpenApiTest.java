@@ -741,7 +741,7 @@ class OpenApiTest {
     try (TestAccounts accounts = new TestAccounts(file);
         MockProvider provider = new MockProvider()) {
       String path = "account/identity";
-      String body = "{'password': '%s'}".formatted(PASSWORD);
+      String body = "{'currentPassword': '%s'}".formatted(PASSWORD);
       accounts.join(ADA, "editor");
       Caller ada = accounts.withSession(accounts.staySignedIn(ADA));
       ada.post(path, body);

@@ -119,7 +119,7 @@ final class Examples {
      "NewUser": {"value": {"name": "Ada Lovelace", "email": "ada@example.org", "role": "editor"}},
      "UserChange": {"value": {"role": "viewer"}},
      "PasswordChange": {"value": {"currentPassword": "correct horse battery", "newPassword": "a much better passphrase"}},
-     "IdentityRequest": {"value": {"password": "correct horse battery"}},
+     "IdentityRequest": {"value": {"currentPassword": "correct horse battery"}},
      "IdentityRedirect": {"value": {"url": "https://id.example/authorize?response_type=code&client_id=goto"}},
      "NewPersonalKey": {"value": {"name": "laptop", "scopes": ["create", "read"], "currentPassword": "correct horse battery"}},
      "PersonalKey": {"value": {"id": "4f9c2a71d03b58e6", "name": "laptop", "scopes": ["create", "read"],

@@ -74,7 +74,7 @@ public record AccountResource(UserService users, UserSessions sessions) {
   }
 
   /** Verifies the password of the signed-in user. */
-  private User confirm(ApiRequest call, Credential caller, String password)
+  User confirm(ApiRequest call, Credential caller, String password)
       throws UserException, ApiException {
     try {
       // Attempts count by number here, so that failed sign-ins by others cannot get in the way.

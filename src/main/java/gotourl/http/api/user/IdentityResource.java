@@ -9,7 +9,6 @@ import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ContentTypes;
-import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.Problem;
 import gotourl.link.url.BaseUrl;
@@ -26,8 +25,8 @@ public record IdentityResource(
 
   public static final String REQUEST_SCHEMA =
       """
-      {"type": "object", "additionalProperties": false, "required": ["password"], "properties": {
-        "password": {"type": "string", "description": "The user's current password."}}}
+      {"type": "object", "additionalProperties": false, "required": ["currentPassword"], "properties": {
+        "currentPassword": {"type": "string", "description": "The user's current password."}}}
       """;
 
   public static final String RESPONSE_SCHEMA =
@@ -36,7 +35,7 @@ public record IdentityResource(
         "url": {"type": "string", "format": "uri", "description": "The provider's sign-in page, which the same browser must open."}}}
       """;
 
-  private static final String PASSWORD = "password";
+  private static final String PASSWORD = "currentPassword";
   private static final String ACCOUNT_PAGE = "-/#/settings";
   private static final int RETRY_SECONDS = 5;
 
@@ -54,17 +53,13 @@ public record IdentityResource(
       if (user.identity().filter(ExternalIdentity::isProxy).isPresent()) {
         return Problem.of(Problem.FORBIDDEN, "Your account is already connected to the proxy.");
       }
-      User verified =
-          account.verify(call, user.number(), user.profile().email(), password.orElseThrow());
+      User verified = account.confirm(call, caller, password.orElseThrow());
       SingleSignOn.Begun begun =
           signOn.beginConnecting(verified, base.path().resolve(ACCOUNT_PAGE));
       ApiResponse.Field cookie = call.flowCookie(begun.flow().cookie()).orElseThrow();
       return UserJson.response(200, Map.of("url", begun.url())).with(cookie.name(), cookie.value());
     } catch (UserException e) {
-      // Status 401 would tell the dashboard that the session has ended.
-      return e.reason() == UserException.Reason.WRONG_PASSWORD
-          ? FieldError.value(PASSWORD, "is wrong").response()
-          : UserProblems.response(e);
+      return UserProblems.response(e);
     } catch (SignOnException e) {
       return Problem.later(
           Problem.PROVIDER_UNAVAILABLE,

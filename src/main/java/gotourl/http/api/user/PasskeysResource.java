@@ -91,8 +91,7 @@ public record PasskeysResource(PasskeyService passkeys, AccountResource account,
             Problem.FORBIDDEN,
             "Your account uses single sign-on. Add a passkey at your identity provider instead.");
       }
-      User user =
-          account.verify(call, caller.number(), known.profile().email(), password.orElseThrow());
+      User user = account.confirm(call, caller, password.orElseThrow());
       // The challenge is stored, so even the right password counts. This keeps a user from
       // evicting sign-in links.
       spend(call, caller.number());
