@@ -126,6 +126,11 @@ public final class SecretService implements Authenticator, AutoCloseable {
     return remoteUsers;
   }
 
+  /** Returns the users that this server knows, without asking a cluster for newer changes. */
+  public UserTable knownUsers() {
+    return store.users().table();
+  }
+
   public CompletionStage<CreateOutcome> create(NewCredential newCredential) {
     List<NewCredential.Fault> faults = newCredential.faults(clock.instant());
     if (!faults.isEmpty()) {

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -161,6 +163,18 @@ public final class UserScopes {
   /** Returns the number of users and groups that have a line, including {@code *}. */
   public int size() {
     return lines.size();
+  }
+
+  /** Returns the scopes of each line as text, by the user or group as the file names it. */
+  public SortedMap<String, String> describe() {
+    SortedMap<String, String> described = new TreeMap<>();
+    lines.forEach((subject, scopes) ->
+        described.put(
+            (subject.kind == Kind.GROUP ? GROUP : "") + subject.name,
+            scopes.isEmpty()
+                ? NONE
+                : scopes.stream().sorted().map(Scope::label).collect(Collectors.joining(", "))));
+    return described;
   }
 
   /** Returns the scopes of a user; empty if the user has no access. */

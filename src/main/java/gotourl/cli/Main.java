@@ -1,6 +1,7 @@
 package gotourl.cli;
 
 import gotourl.cli.client.AddCommand;
+import gotourl.cli.client.AuditCommand;
 import gotourl.cli.client.EditCommand;
 import gotourl.cli.client.GetCommand;
 import gotourl.cli.client.HistoryCommand;
@@ -59,6 +60,7 @@ public final class Main {
           new SecretsCommand(),
           new ClusterCommand(),
           new UsersCommand(),
+          new AuditCommand(),
           new SignInCommand(),
           new LoginCommand(),
           new LogoutCommand(),

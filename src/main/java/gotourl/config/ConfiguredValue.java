@@ -38,6 +38,10 @@ record ConfiguredValue(String value, String origin, @Nullable String placeholder
     return new ConfiguredValue(value, origin, "the content of the file");
   }
 
+  static boolean hasPassword(String text) {
+    return PASSWORD.matcher(text).find();
+  }
+
   /** Quotes {@code text} for an error message, hiding passwords and secret values. */
   String shown(String text) {
     return placeholder == null

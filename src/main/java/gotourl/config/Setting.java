@@ -290,6 +290,11 @@ public enum Setting {
       "move a link to the trash this many days after its expiry and its last change, up "
           + "to 36500. 0 means never",
       SERVE),
+  AUDIT_DAYS(
+      "DAYS",
+      "365",
+      "days that the audit log keeps an event, up to 36500. 0 means forever",
+      EnumSet.of(SERVE, IMPORT, EXPORT, SECRETS)),
   CLICKS("WORD", "on", "on or off: record clicks on links", SERVE),
   CLICK_EXCLUDE(
       "RANGES",
@@ -534,6 +539,7 @@ public enum Setting {
       case HISTORY_DAYS, HISTORY_VERSIONS, BIN_DAYS, EXPIRED_DAYS -> Group.LINKS;
       case ADD, ADMIN_SECRET, USER_SCOPES, UNKNOWN_LIMIT -> Group.ACCESS;
       case TRUST_USER_HEADER, TRUST_GROUPS_HEADER, TRUST_GROUPS_SEPARATOR -> Group.ACCESS;
+      case AUDIT_DAYS -> Group.ACCESS;
       case GEOIP, GEOIP_CITIES, COUNTRY_HEADER, CLICKS, CLICK_EXCLUDE, CLICK_DAYS -> Group.CLICKS;
       case OUTBOUND, OUTBOUND_ALLOW, FETCH_TITLES, CHECK_LINKS, GEOIP_URL -> Group.OUTBOUND;
       case FILE, SYNC, SAVE_QUEUE, ACCEPT_LOSS, BACKUP_DIR -> Group.STORAGE;

@@ -1,8 +1,10 @@
 package gotourl.server;
 
+import gotourl.audit.AuditLog;
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.link.LinkStore;
 import gotourl.link.TrashCleanup;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.time.InstantSource;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the store cleanup once an hour on a background thread. The cleanup is skipped while {@link
@@ -28,6 +31,8 @@ final class CleanupScheduler implements AutoCloseable {
   static final Duration INITIAL_DELAY = Duration.ofMinutes(5);
 
   private final TrashCleanup cleanUp;
+  private final boolean cleansTrash;
+  private final @Nullable AuditLog audit;
   private final ClockMonitor monitor;
   private final BooleanSupplier tryAcquireTurn;
   private final CountDownLatch closing = new CountDownLatch(1);
@@ -40,10 +45,13 @@ final class CleanupScheduler implements AutoCloseable {
   CleanupScheduler(
       LinkStore store,
       TrashCleanup.Options options,
+      @Nullable AuditLog audit,
       InstantSource clock,
       ClockMonitor monitor,
       BooleanSupplier tryAcquireTurn) {
     this.cleanUp = new TrashCleanup(store, options, clock, this::pause);
+    this.cleansTrash = options.isOn();
+    this.audit = audit;
     this.monitor = monitor;
     this.tryAcquireTurn = tryAcquireTurn;
   }
@@ -52,6 +60,7 @@ final class CleanupScheduler implements AutoCloseable {
   static CleanupScheduler start(
       LinkStore store,
       TrashCleanup.Options options,
+      @Nullable AuditLog audit,
       Path directory,
       BooleanSupplier tryAcquireTurn) {
     InstantSource clock = InstantSource.system();
@@ -59,10 +68,11 @@ final class CleanupScheduler implements AutoCloseable {
         new CleanupScheduler(
             store,
             options,
+            audit,
             clock,
             new ClockMonitor(directory, clock, System::nanoTime),
             tryAcquireTurn);
-    if (options.isOn()) {
+    if (options.isOn() || audit != null) {
       scheduler.loop.start(
           Thread.ofPlatform().daemon().name("goto-clean-up").unstarted(scheduler::run));
     }
@@ -92,6 +102,10 @@ final class CleanupScheduler implements AutoCloseable {
       if (!tryAcquireTurn.getAsBoolean()) {
         return;
       }
+      cleanAuditLog();
+      if (!cleansTrash) {
+        return;
+      }
       TrashCleanup.Round round = cleanUp.round();
       if (round.purged() + round.trashed() > 0) {
         LOG.log(
@@ -106,6 +120,16 @@ final class CleanupScheduler implements AutoCloseable {
       }
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, "the cleanup failed; it will run again in an hour", e);
+    }
+  }
+
+  private void cleanAuditLog() {
+    try {
+      if (audit != null) {
+        audit.cleanUp();
+      }
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "cannot delete expired events from the audit log: " + e);
     }
   }
 

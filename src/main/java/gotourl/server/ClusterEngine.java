@@ -2,6 +2,7 @@ package gotourl.server;
 
 import gotourl.access.CredentialStore;
 import gotourl.access.SecretService;
+import gotourl.audit.AuditLog;
 import gotourl.config.ClusterSettings;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
@@ -50,6 +51,7 @@ final class ClusterEngine implements StorageEngine {
   private final CassandraStore store;
   private final RestoreGuard guard;
   private final SharedClicks clicks;
+  private final AuditLog audit;
   private final AggregateCleanup aggregateCleanup = new AggregateCleanup(this::cleanUpAggregates);
 
   /** The membership of a server that has been started. A command has none. */
@@ -67,6 +69,9 @@ final class ClusterEngine implements StorageEngine {
     this.store = store;
     this.guard = new RestoreGuard(directory, address.keyspace(), store);
     this.clicks = store.clicks(configuration.clicks().fullDays());
+    this.audit =
+        AuditSetup.log(
+            configuration, store.access().auditEvents(configuration.audit().retention()));
   }
 
   /** Opens the engine for a command, which fails if the cluster is unreachable. */
@@ -158,6 +163,11 @@ final class ClusterEngine implements StorageEngine {
   }
 
   @Override
+  public AuditLog audit() {
+    return audit;
+  }
+
+  @Override
   public SecretService secrets() {
     return store.access().secrets();
   }
@@ -230,6 +240,7 @@ final class ClusterEngine implements StorageEngine {
     Optional<String> problem = Optional.ofNullable(membership).flatMap(ClusterMembership::problem);
     List<Check> checks = new ArrayList<>(ClusterChecks.of(store.status(), problem));
     store.durability().map(ClusterChecks::durability).ifPresent(checks::add);
+    AuditSetup.check(audit).ifPresent(checks::add);
     if (store.needsUpgrade()) {
       checks.add(ClusterChecks.pendingUpgrade());
     }
@@ -251,7 +262,8 @@ final class ClusterEngine implements StorageEngine {
     ClusterMembership started = membership;
     try (directory;
         store;
-        aggregateCleanup) {
+        aggregateCleanup;
+        audit) {
       if (started != null) {
         started.close();
       }

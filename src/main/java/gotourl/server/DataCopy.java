@@ -1,5 +1,6 @@
 package gotourl.server;
 
+import gotourl.store.audit.AuditCopy;
 import gotourl.store.clicks.ClickCopy;
 import gotourl.store.embedded.OpenException;
 import gotourl.store.embedded.copy.StoreBackup;
@@ -19,7 +20,8 @@ public final class DataCopy {
   public static StoreBackup create(Path source, Path target, LongPredicate watch)
       throws OpenException {
     try (ClickCopy clicks = new ClickCopy(source, target)) {
-      return StoreBackup.create(source, target, clicks::update, watch);
+      return StoreBackup.create(
+          source, target, () -> clicks.update() + AuditCopy.update(source, target), watch);
     }
   }
 }

@@ -2,6 +2,7 @@ package gotourl.server;
 
 import gotourl.access.CredentialStore;
 import gotourl.access.SecretService;
+import gotourl.audit.AuditLog;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
@@ -14,6 +15,7 @@ import gotourl.json.Timestamp;
 import gotourl.link.LinkCheckStore;
 import gotourl.metrics.Metrics;
 import gotourl.outbound.check.LinkCheckFiles;
+import gotourl.store.audit.AuditFiles;
 import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.store.embedded.EmbeddedStore;
@@ -32,11 +34,19 @@ import java.util.function.Supplier;
  * <p>If links cannot be saved, the health check fails, because an operator must act. Corrupted data
  * only causes a warning, because the intact links are still served and saved.
  */
-record EmbeddedEngine(EmbeddedStore links, Path directory) implements StorageEngine {
+record EmbeddedEngine(EmbeddedStore links, Path directory, AuditFiles auditFiles, AuditLog audit)
+    implements StorageEngine {
 
   static final String SAVING = "store:saving";
   static final String DAMAGE = "store:damage";
   static final String NEWER = "store:newer";
+
+  static EmbeddedEngine open(Configuration configuration) throws CommandException {
+    Path directory = configuration.store().directory();
+    AuditFiles files = AuditFiles.in(directory);
+    return new EmbeddedEngine(
+        DataDirectory.open(configuration), directory, files, AuditSetup.log(configuration, files));
+  }
 
   @Override
   public CredentialStore credentials() {
@@ -85,7 +95,9 @@ record EmbeddedEngine(EmbeddedStore links, Path directory) implements StorageEng
 
   @Override
   public List<Check> checks() {
-    return checks(links.status());
+    List<Check> checks = checks(links.status());
+    AuditSetup.check(audit).ifPresent(checks::add);
+    return checks;
   }
 
   static List<Check> checks(StoreStatus status) {
@@ -155,6 +167,9 @@ record EmbeddedEngine(EmbeddedStore links, Path directory) implements StorageEng
 
   @Override
   public void close() {
-    links.close();
+    try (links;
+        auditFiles) {
+      audit.close();
+    }
   }
 }

@@ -43,6 +43,7 @@ final class HealthMessages {
       case ClusterChecks.DURABILITY ->
           finding("durability", check, sentence(detail), sentence(detail));
       case ClusterChecks.UPGRADE -> finding("upgrade", check, "", sentence(detail));
+      case AuditSetup.CHECK -> finding("audit", check, "", sentence(detail));
       case ServerHealth.DISK -> disk(check);
       case CertificateReport.CHECK ->
           finding("certificates", check, "All certificates are valid.", sentence(detail));

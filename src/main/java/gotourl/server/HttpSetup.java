@@ -93,6 +93,7 @@ final class HttpSetup {
                 configuration.http().redirectStatus())
             .withClicks(links.clicks),
         jobs,
+        links.engine.audit(),
         backup(configuration),
         reporter,
         new Features(

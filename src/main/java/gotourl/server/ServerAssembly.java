@@ -98,7 +98,10 @@ public final class ServerAssembly implements AutoCloseable {
     try {
       SecretService secrets = engine.secrets();
       engine.start(configuration, secrets, terminal);
-      UserScopesFile userScopes = UserScopesFile.open(configuration, secrets.remoteUsers());
+      SettingsAudit settingsAudit =
+          new SettingsAudit(engine.audit(), configuration.store().directory());
+      UserScopesFile userScopes =
+          UserScopesFile.open(configuration, secrets.remoteUsers(), settingsAudit);
       Passwords passwords = new Passwords(new SecureRandom());
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       LinkStore links = engine.links();
@@ -135,10 +138,14 @@ public final class ServerAssembly implements AutoCloseable {
               Monitoring.serve(
                   configuration, engine, clicks, http, certificates, outbound, accessLog);
           Monitoring.start(accessLog);
+          settingsAudit.compareSettings(configuration.audit().values());
           CleanupScheduler cleanupScheduler =
               CleanupScheduler.start(
                   links,
                   configuration.cleanUp(),
+                  configuration.audit().retention().isZero() && configuration.cluster().isEmpty()
+                      ? null
+                      : engine.audit(),
                   configuration.store().directory(),
                   engine::tryAcquireCleanup);
           certificates.start();

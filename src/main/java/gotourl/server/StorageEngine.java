@@ -2,6 +2,7 @@ package gotourl.server;
 
 import gotourl.access.CredentialStore;
 import gotourl.access.SecretService;
+import gotourl.audit.AuditLog;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
@@ -29,7 +30,7 @@ public interface StorageEngine extends AutoCloseable {
   static StorageEngine open(Configuration configuration) throws CommandException {
     return configuration.cluster().isPresent()
         ? ClusterEngine.open(configuration, configuration.cluster().get())
-        : new EmbeddedEngine(DataDirectory.open(configuration), configuration.store().directory());
+        : EmbeddedEngine.open(configuration);
   }
 
   /** Like {@link #open}, but a cluster need not be reachable. Call {@link #start} next. */
@@ -42,6 +43,8 @@ public interface StorageEngine extends AutoCloseable {
   LinkStore links();
 
   CredentialStore credentials();
+
+  AuditLog audit();
 
   /** Creates the service for API keys and browser sessions. Call it only once. */
   SecretService secrets();

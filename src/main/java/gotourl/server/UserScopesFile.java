@@ -28,7 +28,7 @@ record UserScopesFile(Optional<WatchedFile> file) implements AutoCloseable {
   private static final Logger LOG = System.getLogger(UserScopesFile.class.getName());
 
   /** Loads the file at startup, if one is configured. An invalid file is a startup error. */
-  static UserScopesFile open(Configuration configuration, RemoteUsers users)
+  static UserScopesFile open(Configuration configuration, RemoteUsers users, SettingsAudit audit)
       throws CommandException {
     TrustedProxies proxies = configuration.http().proxies();
     if (!proxies.groupsHeader().isEmpty() && proxies.groupSeparator().isEmpty()) {
@@ -45,15 +45,18 @@ record UserScopesFile(Optional<WatchedFile> file) implements AutoCloseable {
     String separators = proxies.effectiveGroupSeparators();
     return new UserScopesFile(
         Optional.of(
-            WatchedFile.open(path, MAX_FILE_BYTES, in -> permit(path, in, separators, users))));
+            WatchedFile.open(
+                path, MAX_FILE_BYTES, in -> permit(path, in, separators, users, audit))));
   }
 
-  private static String permit(Path path, BufferedReader in, String separators, RemoteUsers users)
+  private static String permit(
+      Path path, BufferedReader in, String separators, RemoteUsers users, SettingsAudit audit)
       throws IOException, InvalidLineException {
     return switch (UserScopes.read(in, separators)) {
       case UserScopes.Valid(UserScopes scopes, List<String> warnings) -> {
         warn(path, warnings);
         users.permit(scopes);
+        audit.compareScopes(scopes.describe());
         yield scopes.size() + " scope entries for proxy users";
       }
       case UserScopes.Faulty(int line, String reason) ->

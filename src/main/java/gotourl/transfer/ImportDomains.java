@@ -1,5 +1,6 @@
 package gotourl.transfer;
 
+import gotourl.audit.AuditAction;
 import gotourl.link.Domains;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unlisted;
@@ -30,13 +31,20 @@ final class ImportDomains {
   private final UrlPolicy policy;
   private final DomainChoice choice;
   private final boolean createsDomains;
+  private final ImportAudit audit;
 
   /** The caller must resolve {@code choice} first, so it is never {@link DomainChoice.Default}. */
-  ImportDomains(LinkStore store, UrlPolicy policy, DomainChoice choice, boolean createsDomains) {
+  ImportDomains(
+      LinkStore store,
+      UrlPolicy policy,
+      DomainChoice choice,
+      boolean createsDomains,
+      ImportAudit audit) {
     this.store = store;
     this.policy = policy;
     this.choice = choice;
     this.createsDomains = createsDomains;
+    this.audit = audit;
   }
 
   /**
@@ -120,7 +128,7 @@ final class ImportDomains {
       return;
     }
     switch (store.domains().update(now.number(), _ -> imported).toCompletableFuture().join()) {
-      case Domains.Saved _ -> {}
+      case Domains.Saved(NamedDomain saved) -> audit.domainSaved(AuditAction.DOMAIN_UPDATED, saved);
       case Domains.NoRoom _ -> throw noRoom();
       case Unlisted unlisted ->
           throw new InvalidRowException(
@@ -186,7 +194,10 @@ final class ImportDomains {
         .create(name, foldsCase, fallbacks, options)
         .toCompletableFuture()
         .join()) {
-      case Domains.Saved(NamedDomain made) -> made;
+      case Domains.Saved(NamedDomain made) -> {
+        audit.domainSaved(AuditAction.DOMAIN_CREATED, made);
+        yield made;
+      }
       case Domains.Exists(NamedDomain existing) -> existing;
       case Domains.NoRoom _ -> throw noRoom();
       case Domains.Full _ ->

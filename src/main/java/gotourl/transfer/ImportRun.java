@@ -2,6 +2,7 @@ package gotourl.transfer;
 
 import gotourl.access.StoredCredential;
 import gotourl.access.User;
+import gotourl.audit.AuditEvent;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -41,6 +42,7 @@ final class ImportRun {
   private final ConflictResolver conflicts;
   private final ImportPipeline pipeline;
   private final ServerStateImport serverState;
+  private final ImportAudit audit;
   private final ClickImporter clicks;
   private final AliasImport aliases;
   private final int author;
@@ -67,6 +69,7 @@ final class ImportRun {
       ConflictResolver conflicts,
       ImportPipeline pipeline,
       ServerStateImport serverState,
+      ImportAudit audit,
       ClickImporter clicks,
       int author) {
     this.store = store;
@@ -76,6 +79,7 @@ final class ImportRun {
     this.conflicts = conflicts;
     this.pipeline = pipeline;
     this.serverState = serverState;
+    this.audit = audit;
     this.clicks = clicks;
     this.author = author;
     this.aliases = new AliasImport(validator, conflicts, pipeline, seen, this::save);
@@ -94,6 +98,8 @@ final class ImportRun {
     try (clicks;
         seen) {
       return runAll(source);
+    } finally {
+      audit.finish(); // A stopped import may have stored some events.
     }
   }
 
@@ -118,6 +124,7 @@ final class ImportRun {
 
   /** Saves the rows and clicks read so far, even if reading the source failed. */
   private void end() {
+    audit.finish();
     pipeline.settleAll();
     clicks.finish(() -> isCancelled);
   }
@@ -145,6 +152,7 @@ final class ImportRun {
       case Row.OfUser(RowPosition place, User user) -> serverState.users().add(place, user);
       case Row.OfAuthor(RowPosition _, int number, Instant created) ->
           serverState.users().recognize(number, created);
+      case Row.OfAuditEvent(RowPosition place, AuditEvent event) -> audit.add(place, event);
       case Row.OfEnd(RowPosition _, long nextNumber) -> {
         pipeline.settleAll();
         if (!options.dryRun() && nextNumber > store.nextNumber()) {

@@ -65,6 +65,7 @@ public final class RemoteToExport {
               Row.OfUser _,
               Row.OfAuthor _,
               Row.OfDocument _,
+              Row.OfAuditEvent _,
               Row.OfEnd _ ->
               throw new IllegalStateException("unexpected row from another product: " + row);
         }

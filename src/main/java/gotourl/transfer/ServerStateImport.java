@@ -24,20 +24,26 @@ final class ServerStateImport {
   private final LinkStore store;
   private final CredentialStore credentials;
   private final ImportPipeline pipeline;
+  private final ImportAudit audit;
   private final boolean isDryRun;
   private final boolean wasEmpty;
   private final AuthorMapping authors;
   private final UserImport users;
 
   ServerStateImport(
-      LinkStore store, CredentialStore credentials, ImportPipeline pipeline, boolean isDryRun) {
+      LinkStore store,
+      CredentialStore credentials,
+      ImportPipeline pipeline,
+      ImportAudit audit,
+      boolean isDryRun) {
     this.store = store;
     this.credentials = credentials;
     this.pipeline = pipeline;
+    this.audit = audit;
     this.isDryRun = isDryRun;
     this.wasEmpty = store.size() == 0;
     this.authors = new AuthorMapping(credentials, this::skipCredentialNumbersBefore);
-    this.users = new UserImport(credentials, authors, pipeline, isDryRun);
+    this.users = new UserImport(credentials, authors, pipeline, audit, isDryRun);
   }
 
   UserImport users() {
@@ -185,6 +191,7 @@ final class ServerStateImport {
       switch (credentials.adopt(stored).toCompletableFuture().join()) {
         case CredentialStore.New(StoredCredential made) -> {
           authors.add(number, made.credential().number());
+          audit.keyCreated(made.credential());
           return;
         }
         case CredentialStore.Full _ -> {

@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.access.CredentialStore;
+import gotourl.audit.AuditTrail;
 import gotourl.click.ClickStore;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
@@ -36,6 +37,9 @@ public final class Transfer {
   /** The click store, or empty if clicks are not imported or exported. */
   private final Optional<ClickStore> clicks;
 
+  /** The audit log and the actor, or empty if nothing is recorded. */
+  private final Optional<AuditTrail> audit;
+
   public Transfer(LinkStore store, CredentialStore credentials, UrlPolicy policy, BaseUrl base) {
     this(store, credentials, policy, base, Thread::sleep);
   }
@@ -47,12 +51,28 @@ public final class Transfer {
       UrlPolicy policy,
       BaseUrl base,
       int redirectStatus) {
-    this(store, credentials, policy, base, redirectStatus, Thread::sleep, Optional.empty());
+    this(
+        store,
+        credentials,
+        policy,
+        base,
+        redirectStatus,
+        Thread::sleep,
+        Optional.empty(),
+        Optional.empty());
   }
 
   public Transfer(
       LinkStore store, CredentialStore credentials, UrlPolicy policy, BaseUrl base, Pause pause) {
-    this(store, credentials, policy, base, DEFAULT_STATUS, pause, Optional.empty());
+    this(
+        store,
+        credentials,
+        policy,
+        base,
+        DEFAULT_STATUS,
+        pause,
+        Optional.empty(),
+        Optional.empty());
   }
 
   private Transfer(
@@ -62,7 +82,8 @@ public final class Transfer {
       BaseUrl base,
       int redirectStatus,
       Pause pause,
-      Optional<ClickStore> clicks) {
+      Optional<ClickStore> clicks,
+      Optional<AuditTrail> audit) {
     this.store = store;
     this.credentials = credentials;
     this.policy = policy;
@@ -70,11 +91,18 @@ public final class Transfer {
     this.redirectStatus = redirectStatus;
     this.pause = pause;
     this.clicks = clicks;
+    this.audit = audit;
   }
 
   public Transfer withClicks(ClickStore store) {
     return new Transfer(
-        this.store, credentials, policy, base, redirectStatus, pause, Optional.of(store));
+        this.store, credentials, policy, base, redirectStatus, pause, Optional.of(store), audit);
+  }
+
+  /** Returns a transfer that records its actions, and also exports and imports the audit log. */
+  public Transfer withAudit(AuditTrail trail) {
+    return new Transfer(
+        store, credentials, policy, base, redirectStatus, pause, clicks, Optional.of(trail));
   }
 
   /**
@@ -128,7 +156,6 @@ public final class Transfer {
       Consumer<RowReport> reports,
       int author,
       ChangeListener changes) {
-    ImportDomains domains = new ImportDomains(store, policy, choice, !options.dryRun());
     ConflictResolver conflicts = new ConflictResolver(store, options.onConflict(), author);
     ImportPipeline pipeline =
         new ImportPipeline(
@@ -137,6 +164,9 @@ public final class Transfer {
             options.onConflict() == OnConflict.FAIL,
             reports,
             changes);
+    ImportAudit importAudit = new ImportAudit(audit, pipeline, options.dryRun());
+    ImportDomains domains =
+        new ImportDomains(store, policy, choice, !options.dryRun(), importAudit);
     ClickImporter clickImport = new ClickImporter(store, clicks, domains, options, pipeline);
     pipeline.addListener(clickImport);
     return new ImportRun(
@@ -146,7 +176,8 @@ public final class Transfer {
         new LinkValidator(policy, domains),
         conflicts,
         pipeline,
-        new ServerStateImport(store, credentials, pipeline, options.dryRun()),
+        new ServerStateImport(store, credentials, pipeline, importAudit, options.dryRun()),
+        importAudit,
         clickImport,
         author);
   }
@@ -154,7 +185,7 @@ public final class Transfer {
   /** Creates an export of the links that match the filter. The caller then runs it. */
   public ExportTask exporting(LinkFilter filter) {
     ShortUrls urls = new ShortUrls(base, store.domains());
-    return new ExportTask(store, credentials, urls, policy, redirectStatus, filter, clicks);
+    return new ExportTask(store, credentials, urls, policy, redirectStatus, filter, clicks, audit);
   }
 
   /** Returns whether the file is a readable data file of the original {@code goto} program. */

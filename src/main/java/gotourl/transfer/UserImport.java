@@ -19,16 +19,19 @@ final class UserImport {
   private final CredentialStore credentials;
   private final AuthorMapping authors;
   private final ImportPipeline pipeline;
+  private final ImportAudit audit;
   private final boolean isDryRun;
 
   UserImport(
       CredentialStore credentials,
       AuthorMapping authors,
       ImportPipeline pipeline,
+      ImportAudit audit,
       boolean isDryRun) {
     this.credentials = credentials;
     this.authors = authors;
     this.pipeline = pipeline;
+    this.audit = audit;
     this.isDryRun = isDryRun;
   }
 
@@ -113,6 +116,7 @@ final class UserImport {
       } else {
         // The number is ours, so OUTDATED means that an unconfirmed attempt was saved.
         authors.add(user.number(), number);
+        audit.userCreated(number, user.profile());
         return Optional.empty();
       }
     }

@@ -52,7 +52,7 @@ class LayersTest {
         .layer("2 engines")
         .definedBy("gotourl.store..")
         .layer("1 domain and journal")
-        .definedBy("gotourl.journal..", "gotourl.link..", "gotourl.access..")
+        .definedBy("gotourl.journal..", "gotourl.link..", "gotourl.access..", "gotourl.audit..")
         .layer("0 utilities")
         .definedBy(
             "gotourl.metrics..",

@@ -673,7 +673,16 @@ class OpenApiTest {
         reader.send(request[0], request[1], request[2]);
         failAndSucceed(accounts, admin, request);
       }
+      useAuditLog(admin, reader);
     }
+  }
+
+  private static void useAuditLog(Caller admin, Caller reader) throws IOException {
+    Object next = admin.get("audit-log?limit=1").field("next");
+    admin.get("audit-log?action=user&actor=key&target=user&cursor=" + next);
+    admin.get("audit-log?since=2020-01-01T00:00:00Z&until=2040-01-01T00:00:00Z");
+    admin.get("audit-log?limit=0");
+    reader.get("audit-log");
   }
 
   private static void useAccount(ApiDescription file) throws IOException {

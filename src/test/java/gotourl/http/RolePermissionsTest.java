@@ -84,6 +84,7 @@ class RolePermissionsTest {
       DELETE /users/{number}/keys/{id}                   | admin
       POST /sign-in-links                                | admin
       GET /server                                        | admin
+      GET /audit-log                                     | admin
       POST /backup                                       | admin
       """;
 

@@ -31,6 +31,7 @@ import gotourl.link.redirect.Redirector;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.FakeOutbound;
+import gotourl.support.MemoryAuditEvents;
 import gotourl.support.MemoryClicks;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
@@ -80,6 +81,7 @@ public final class TestServer implements AutoCloseable {
   private final MemoryClicks clicks;
   private final FakeOutbound outbound = new FakeOutbound();
   private final MemoryCredentials kept;
+  final MemoryAuditEvents auditEvents = new MemoryAuditEvents();
   private final SecretService made;
 
   /** Made by the first job only. */
@@ -309,6 +311,7 @@ public final class TestServer implements AutoCloseable {
                     passwords,
                     new Transfer(around, kept, policy, BASE, setup.redirect()),
                     new Jobs(jobs, InstantSource.system()),
+                    auditEvents.log(clock),
                     backup,
                     () -> REPORT,
                     new Features(true, false, outbound, false),

@@ -21,6 +21,7 @@ class CleanupSchedulerTest {
         CleanupScheduler.start(
             new MemoryStore(),
             new TrashCleanup.Options(Duration.ofDays(30), Duration.ZERO),
+            null,
             dir,
             () -> true)) {
       assertThat(cleanupScheduler).isNotNull();
@@ -35,6 +36,7 @@ class CleanupSchedulerTest {
         CleanupScheduler.start(
             new MemoryStore(),
             new TrashCleanup.Options(Duration.ZERO, Duration.ZERO),
+            null,
             dir,
             () -> true)) {
       assertThat(cleanupScheduler).isNotNull();

@@ -58,7 +58,12 @@ class ClockMonitorTest {
   private CleanupScheduler start() {
     ClockMonitor monitor = new ClockMonitor(dir, () -> now, () -> nanos);
     return new CleanupScheduler(
-        store, new TrashCleanup.Options(MONTH, Duration.ZERO), () -> now, monitor, () -> true);
+        store,
+        new TrashCleanup.Options(MONTH, Duration.ZERO),
+        null,
+        () -> now,
+        monitor,
+        () -> true);
   }
 
   /** With a look each hour. */

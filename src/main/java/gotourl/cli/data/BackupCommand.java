@@ -11,11 +11,13 @@ import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.json.Timestamp;
+import gotourl.server.AuditSetup;
 import gotourl.server.CopyStatus;
 import gotourl.server.CopyStatusFiles;
 import gotourl.server.DataCopy;
 import gotourl.server.DataDirectory;
 import gotourl.server.ShutdownHook;
+import gotourl.store.audit.AuditCopy;
 import gotourl.store.clicks.ClickCopy;
 import gotourl.store.embedded.OpenException;
 import gotourl.store.embedded.copy.StoreBackup;
@@ -89,6 +91,7 @@ public final class BackupCommand implements Command {
   private static int once(
       Path source, Path target, @Nullable Duration staleAfter, ResultPrinter results)
       throws OpenException {
+    AuditSetup.recordBackup(source, target);
     StoreBackup made = DataCopy.create(source, target, bytes -> true);
     new CopyStatusFiles(source, results.terminal()::printError)
         .write(
@@ -113,8 +116,11 @@ public final class BackupCommand implements Command {
 
   private static int follow(Path source, Path target) throws OpenException, CommandException {
     StandbyFollower follower = new StandbyFollower(source, target);
+    AuditSetup.recordBackup(source, target);
     ClickCopy clicks = new ClickCopy(source, target); // Left open until the process exits.
-    StoreStandby standby = StoreStandby.open(source, target, clicks::update, follower);
+    StoreStandby standby =
+        StoreStandby.open(
+            source, target, () -> clicks.update() + AuditCopy.update(source, target), follower);
     ShutdownHook stop =
         ShutdownHook.onSignal(() -> {
           standby.close();

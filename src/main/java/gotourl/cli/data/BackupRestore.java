@@ -22,6 +22,7 @@ import gotourl.link.url.LinkReference;
 import gotourl.link.url.UrlPolicy;
 import gotourl.server.DataDirectory;
 import gotourl.server.ServerAssembly;
+import gotourl.store.audit.AuditFiles;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportOptions.OnConflict;
@@ -135,7 +136,8 @@ final class BackupRestore {
   }
 
   private void intoDirectory(Path tempDirectory) throws CommandException {
-    try (EmbeddedStore store = DataDirectory.open(configuration)) {
+    try (EmbeddedStore store = DataDirectory.open(configuration);
+        AuditFiles audit = AuditFiles.in(configuration.store().directory())) {
       Path links = tempDirectory.resolve("links.ndjson");
       selection.write(
           links,
@@ -148,6 +150,7 @@ final class BackupRestore {
       ImportOptions replacing = ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE);
       ImportTask importing =
           new Transfer(store, store.credentials(), policy, configuration.base())
+              .withAudit(OfflineData.trail(configuration, audit))
               .importing(
                   backup.toString(),
                   isDryRun ? replacing.dry() : replacing,

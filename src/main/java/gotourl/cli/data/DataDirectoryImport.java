@@ -1,5 +1,8 @@
 package gotourl.cli.data;
 
+import gotourl.audit.AuditIds;
+import gotourl.audit.AuditImport;
+import gotourl.audit.AuditStore;
 import gotourl.cli.client.Progress;
 import gotourl.cli.client.ResultPrinter;
 import gotourl.cli.command.CommandInput;
@@ -18,7 +21,9 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.UnreachableException;
+import gotourl.server.AuditSetup;
 import gotourl.server.ShutdownHook;
+import gotourl.store.audit.AuditFiles;
 import gotourl.store.cassandra.LinkReplica;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.transfer.row.TransferException;
@@ -139,8 +144,28 @@ final class DataDirectoryImport {
           new ServerStateCopy(cluster.store(), cluster.store().access().credentials());
       LinkCopy links = new LinkCopy(cluster.store().replica(), state, terminal::printError);
       boolean isRunning = follow(source, cluster, state, links);
+      copyAuditLog(cluster.store().access().auditEvents(configuration.audit().retention()));
       printResult(links, isRunning);
     }
+  }
+
+  /** Copies the events unchanged, because the cluster continues the same server's history. */
+  private void copyAuditLog(AuditStore cluster) throws IOException {
+    var _ =
+        ClusterRetry.call(() -> {
+          AuditImport copy = AuditSetup.log(configuration, cluster).beginImport();
+          try (AuditFiles files = AuditFiles.in(directory)) {
+            files.scan(
+                AuditIds.MIN,
+                AuditIds.MAX,
+                event -> {
+                  copy.add(event);
+                  return true;
+                });
+          }
+          copy.flush();
+          return copy.added();
+        });
   }
 
   /**

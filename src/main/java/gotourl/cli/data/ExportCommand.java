@@ -110,7 +110,8 @@ public final class ExportCommand implements Command {
                   policy,
                   configuration.base(),
                   configuration.http().redirectStatus())
-              .withClicks(data.clicks());
+              .withClicks(data.clicks())
+              .withAudit(data.audit());
       ExportTask exporting = transfer.exporting(LinkFilter.ALL);
       boolean hasReplaced = false;
       try (Progress progress = Progress.of(terminal, exporting::links)) {

@@ -106,7 +106,8 @@ public final class ImportCommand implements Command {
       var _ = ServerAssembly.blockList(configuration, policy);
       Transfer transfer =
           new Transfer(data.store(), data.credentials(), policy, configuration.base())
-              .withClicks(data.clicks());
+              .withClicks(data.clicks())
+              .withAudit(data.audit());
       ImportTask importing = transfer.importing(name, options, row -> printRow(row, rows, rowsTo));
       try (Progress progress = Progress.of(terminal, () -> importing.report().rows())) {
         Report report =

@@ -1,12 +1,17 @@
 package gotourl.cli.data;
 
 import gotourl.access.CredentialStore;
+import gotourl.audit.AuditParty;
+import gotourl.audit.AuditStore;
+import gotourl.audit.AuditTrail;
 import gotourl.click.ClickStore;
 import gotourl.config.ClusterSettings;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.link.LinkStore;
+import gotourl.server.AuditSetup;
 import gotourl.server.DataDirectory;
+import gotourl.store.audit.AuditFiles;
 import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.embedded.EmbeddedStore;
 import java.nio.file.Path;
@@ -21,6 +26,7 @@ record OfflineData(
     LinkStore store,
     CredentialStore credentials,
     ClickStore clicks,
+    AuditTrail audit,
     String where,
     Closeable resources)
     implements AutoCloseable {
@@ -62,13 +68,16 @@ record OfflineData(
   private static OfflineData inDirectory(
       Configuration configuration, EmbeddedStore store, EmbeddedClicks clicks) {
     Path directory = configuration.store().directory();
+    AuditFiles files = AuditFiles.in(directory);
     return new OfflineData(
         store,
         store.credentials(),
         clicks,
+        trail(configuration, files),
         DataDirectory.locationSuffix(directory),
         () -> {
-          try (store) {
+          try (store;
+              files) {
             clicks.close();
           }
         });
@@ -84,6 +93,9 @@ record OfflineData(
           connection.store(),
           connection.store().access().credentials(),
           connection.clicks(),
+          trail(
+              configuration,
+              connection.store().access().auditEvents(configuration.audit().retention())),
           " (in " + cluster.address() + ")",
           () -> {
             try (temporary) {
@@ -94,6 +106,10 @@ record OfflineData(
       temporary.close();
       throw e;
     }
+  }
+
+  static AuditTrail trail(Configuration configuration, AuditStore events) {
+    return AuditSetup.log(configuration, events).by(AuditParty.COMMAND, "");
   }
 
   @Override

@@ -1,6 +1,8 @@
 package gotourl.cli.data;
 
 import gotourl.access.Secret;
+import gotourl.audit.AuditAction;
+import gotourl.audit.AuditParty;
 import gotourl.cli.client.ApiClient;
 import gotourl.cli.client.Columns;
 import gotourl.cli.client.HttpReply;
@@ -244,6 +246,7 @@ public final class SecretsCommand extends RemoteCommand {
     DataDirectory.requireExisting(directory);
     try (StorageEngine engine = StorageEngine.open(configuration)) {
       String done = AdminSecret.generate(directory, engine.secrets(), results.terminal());
+      engine.audit().by(AuditParty.COMMAND, "").record(AuditAction.KEY_RESET, null, Map.of());
       results.print(Map.of("file", directory.resolve(AdminSecret.FILE).toString()), done);
     }
   }

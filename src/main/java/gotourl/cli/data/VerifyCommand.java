@@ -13,6 +13,7 @@ import gotourl.console.Terminal;
 import gotourl.io.FileOwner;
 import gotourl.json.Timestamp;
 import gotourl.server.DataDirectory;
+import gotourl.store.audit.AuditCopy;
 import gotourl.store.clicks.ClickVerification;
 import gotourl.store.embedded.OpenException;
 import gotourl.store.embedded.copy.BackupComparison;
@@ -90,6 +91,7 @@ public final class VerifyCommand implements Command {
     try {
       Repair done = Repair.repair(directory, clean, findingSink(results, findings));
       int clickFiles = repairClicks(directory, clean, findingSink(results, findings));
+      copyAuditLog(directory, clean);
       Map<String, Object> result = new LinkedHashMap<>();
       result.put("directory", directory.toString());
       result.put("copy", clean.toString());
@@ -115,6 +117,18 @@ public final class VerifyCommand implements Command {
       return ExitCode.DONE;
     } catch (OpenException e) {
       throw new CommandException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static void copyAuditLog(Path directory, Path clean) throws CommandException {
+    try {
+      var _ = AuditCopy.update(directory, clean);
+    } catch (IOException e) {
+      throw new CommandException(
+          clean
+              + " contains all links and clicks, but copying the audit log failed: "
+              + e.getMessage(),
+          e);
     }
   }
 

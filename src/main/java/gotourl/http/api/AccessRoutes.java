@@ -3,6 +3,9 @@ package gotourl.http.api;
 import static gotourl.access.Scope.ADMIN;
 import static gotourl.http.api.openapi.ResponseHeader.SET_COOKIE;
 
+import gotourl.audit.AuditAction;
+import gotourl.http.api.audit.AuditSubject;
+import gotourl.http.api.audit.RouteAudit;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.openapi.Operation.Content;
@@ -51,11 +54,13 @@ final class AccessRoutes {
         .returns(201, "MadeSecret")
         .problems(
             Problem.TOO_MANY_SECRETS, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.KEY_CREATED, AuditSubject.KEY)
         .handler((api, call) -> api.secrets.create(call));
     route("DELETE", "/secrets/{number...}", "revokeSecret", "Revoke an API key")
         .needs(ADMIN)
         .returns(204)
         .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.KEY_REVOKED, AuditSubject.KEY)
         .handler((api, call) -> api.secrets.revoke(call));
   }
 
@@ -71,6 +76,7 @@ final class AccessRoutes {
         .body(Content.json("NewUser"))
         .returns(201, "User")
         .problems(Problem.EMAIL_TAKEN, Problem.TOO_MANY_USERS, Problem.REFUSED)
+        .audit(AuditAction.USER_INVITED, AuditSubject.USER)
         .handler((api, call) -> api.users.create(call));
     route("GET", USER, "showUser", "Get a user")
         .needs(ADMIN)
@@ -80,19 +86,23 @@ final class AccessRoutes {
         .body(Content.mergePatch("UserChange"))
         .returns(200, "User")
         .problems(Problem.EMAIL_TAKEN, Problem.TOO_MANY_USERS, Problem.REFUSED)
+        .audit(AuditAction.USER_UPDATED, AuditSubject.USER)
         .handler((api, call) -> api.users.edit(call, call.variable("number")));
     userChange("DELETE", USER, "deleteUser", "Delete a user")
         .describe("The user's links are kept.")
         .returns(204)
+        .audit(AuditAction.USER_DELETED, AuditSubject.USER)
         .handler((api, call) -> api.users.delete(call.variable("number")));
     userChange("POST", USER + "/invitation", "inviteUser", "Create a link to set a user's password")
         .describe(
             "This replaces any earlier link. The current password works until the link is used.")
         .returns(201, "User")
         .problems(Problem.USER_DISABLED, Problem.TOO_MANY_USERS)
+        .audit(AuditAction.USER_LINK_CREATED, AuditSubject.USER)
         .handler((api, call) -> api.users.invite(call.variable("number")));
     userChange("DELETE", USER + "/keys/{id}", "revokeUserKey", "Revoke a user's API key")
         .returns(204)
+        .audit(AuditAction.KEY_REVOKED, AuditSubject.USER)
         .handler((api, call) -> api.users.revokeKey(call.variable("number"), call.variable("id")));
   }
 
@@ -116,6 +126,7 @@ final class AccessRoutes {
             Problem.BUSY,
             Problem.NOT_SAVED,
             Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.USER_PASSWORD_CHANGED, AuditSubject.ACCOUNT)
         .handler((api, call) -> api.account.changePassword(call, call.credential()));
     accountRoute("POST", "/account/keys", "createPersonalKey", "Create a personal API key")
         .body(Content.json("NewPersonalKey"))
@@ -126,10 +137,12 @@ final class AccessRoutes {
             Problem.REFUSED,
             Problem.NOT_SAVED,
             Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.KEY_CREATED, AuditSubject.ACCOUNT)
         .handler((api, call) -> api.account.createKey(call, call.credential()));
     accountRoute("DELETE", "/account/keys/{id}", "revokePersonalKey", "Revoke a personal API key")
         .returns(204)
         .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.KEY_REVOKED, AuditSubject.ACCOUNT)
         .handler((api, call) -> api.account.revokeKey(call.credential(), call.variable("id")));
   }
 
@@ -162,11 +175,13 @@ final class AccessRoutes {
             Problem.BUSY,
             Problem.NOT_SAVED,
             Problem.OUTCOME_UNKNOWN)
+        .audit(RouteAudit.SignIn.BY_FIELD)
         .handler((api, call) -> api.session.begin(call));
     route("DELETE", "/session", "endSession", "Sign out")
         .describe("Only this server's dashboard can call this endpoint.")
         .returns(204, SET_COOKIE)
         .problems(Problem.FORBIDDEN, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.SESSION_ENDED)
         .handler((api, call) -> api.session.end(call));
     route("GET", "/sessions", "listSessions", "List browser sessions")
         .describe(
@@ -176,12 +191,14 @@ final class AccessRoutes {
     route("DELETE", "/sessions/{id}", "revokeSession", "End a browser session")
         .returns(204)
         .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.SESSION_REVOKED, AuditSubject.SESSION)
         .handler((api, call) -> api.sessions.end(call));
     route("POST", "/sign-in-links", "makeSignin", "Create a one-time sign-in link")
         .describe("The request must be authenticated with an API key, not with a session.")
         .needs(ADMIN)
         .returns(201, "SignInLink")
         .problems(Problem.FORBIDDEN)
+        .audit(AuditAction.SESSION_LINK_CREATED)
         .handler((api, call) -> api.signInLinks.create(call));
   }
 }

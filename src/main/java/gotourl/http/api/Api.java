@@ -6,9 +6,12 @@ import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.access.SecretService;
 import gotourl.access.UserSessions;
+import gotourl.audit.AuditLog;
 import gotourl.click.ClickStore;
 import gotourl.click.UnsupportedQueryException;
 import gotourl.http.api.ApiRoute.Streaming;
+import gotourl.http.api.audit.AuditLogResource;
+import gotourl.http.api.audit.RouteAuditor;
 import gotourl.http.api.click.QueryPool;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
@@ -96,6 +99,8 @@ public final class Api {
   final JobsResource jobs;
   final BackupResource backups;
   final ServerResource server;
+  final AuditLogResource auditLog;
+  final RouteAuditor auditor;
 
   /**
    * Creates the API. The caller must close {@code passwords}. The {@code server} supplier may
@@ -112,6 +117,7 @@ public final class Api {
       Passwords passwords,
       Transfer transfer,
       Jobs jobs,
+      AuditLog audit,
       Optional<BackupResource.BackupTarget> backup,
       Supplier<ServerReport> server,
       Features features,
@@ -139,7 +145,7 @@ public final class Api {
     this.sessions = new SessionsResource(sessions);
     this.signInLinks = new SignInLinkResource(secrets.signInTokens(), base, InstantSource.system());
     this.creationAuthorization =
-        new CreationAuthorization(credentials, sessions, secrets.remoteUsers(), quotas);
+        new CreationAuthorization(credentials, sessions, secrets.remoteUsers(), quotas, audit);
     LinkCreation creation = new LinkCreation(shortener, links, passwords, quotas);
     this.links =
         new LinksResource(shortener, links, creation, retries, mapper, urls, totals, queries);
@@ -159,11 +165,28 @@ public final class Api {
     this.shares = new SharesResource(shared, urls);
     this.sharedStatistics = new SharedStatisticsResource(shared, this.clicks, urls);
     this.utmTemplates = new UtmTemplatesResource(links.documents());
-    this.imports = new ImportResource(transfer, jobs);
-    this.exports = new ExportResource(transfer, jobs);
+    this.imports = new ImportResource(transfer, jobs, audit);
+    this.exports = new ExportResource(transfer, jobs, audit);
     this.jobs = new JobsResource(jobs, transfer);
     this.backups = new BackupResource(backup, jobs);
     this.server = new ServerResource(server);
+    this.auditLog = new AuditLogResource(audit);
+    this.auditor = new RouteAuditor(audit, secrets::knownUsers);
+  }
+
+  /** Returns the audit log, for sign-ins outside the API. */
+  public AuditLog audit() {
+    return auditLog.audit();
+  }
+
+  /** Calls a GET route on behalf of another call. */
+  ApiResponse get(RoutedCall call, List<String> path) throws IOException {
+    Match<ApiRoute> match = match(path);
+    try {
+      return match.route("GET").orElseThrow(AccessDenied::notFound).handle(this, call.to(match));
+    } catch (ApiException refused) {
+      return refused.response();
+    }
   }
 
   /** Returns the authorization for creating links outside the API, such as with the web form. */

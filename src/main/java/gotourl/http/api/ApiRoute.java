@@ -1,6 +1,9 @@
 package gotourl.http.api;
 
 import gotourl.access.Scope;
+import gotourl.audit.AuditAction;
+import gotourl.http.api.audit.AuditSubject;
+import gotourl.http.api.audit.RouteAudit;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
@@ -76,6 +79,7 @@ final class ApiRoute implements Route {
   private @Nullable Scope scope;
   private Guard guard = (_, _) -> {};
   private Guard pathGuard = (_, _) -> {};
+  private @Nullable RouteAudit audit;
   private @Nullable Handler handler;
   private @Nullable Streaming streaming;
   private @Nullable UploadHandler streamHandler;
@@ -114,6 +118,31 @@ final class ApiRoute implements Route {
   ApiRoute pathGuard(Guard pathGuard) {
     this.pathGuard = pathGuard;
     return this;
+  }
+
+  /** Records each successful request in the audit log, with the fields that it has changed. */
+  ApiRoute audit(AuditAction action, AuditSubject subject) {
+    return audit(new RouteAudit.Change(action, subject));
+  }
+
+  /** Records each successful request in the audit log, with these request or response fields. */
+  ApiRoute audit(AuditAction action, String... details) {
+    return audit(new RouteAudit.Action(action, List.of(details)));
+  }
+
+  /** Declares that the route table records nothing for this route, and why. */
+  ApiRoute auditExempt(String reason) {
+    return audit(new RouteAudit.Exempt(reason));
+  }
+
+  /** Sets what the audit log records for the requests that are not streamed. */
+  ApiRoute audit(RouteAudit audit) {
+    this.audit = audit;
+    return this;
+  }
+
+  @Nullable RouteAudit declaredAudit() {
+    return audit;
   }
 
   /** Declares query parameters. Their parser must report unknown names and invalid values. */
@@ -223,7 +252,20 @@ final class ApiRoute implements Route {
 
   ApiResponse handle(Api api, RoutedCall call) throws ApiException, IOException {
     check(api, call);
-    return Objects.requireNonNull(handler, "the route is always streamed").handle(api, call);
+    Handler target = Objects.requireNonNull(handler, "the route is always streamed");
+    if (audit == null) {
+      return target.handle(api, call);
+    }
+    return api.auditor.run(
+        audit,
+        call.audited(path -> api.get(call, path)),
+        () -> {
+          try {
+            return target.handle(api, call);
+          } catch (ApiException refused) {
+            return refused.response();
+          }
+        });
   }
 
   @Nullable ApiResponse stream(Api api, RoutedCall call, StreamingApiRequest stream)

@@ -9,9 +9,12 @@ import static gotourl.http.api.openapi.ResponseHeader.ETAG;
 import static gotourl.http.api.openapi.ResponseHeader.LOCATION;
 import static gotourl.http.api.openapi.ResponseHeader.REPLAYED;
 
+import gotourl.audit.AuditAction;
 import gotourl.http.api.ApiRoute.Guard;
 import gotourl.http.api.ApiRoute.Streaming;
 import gotourl.http.api.QrCodeResource.Picture;
+import gotourl.http.api.audit.AuditLogResource;
+import gotourl.http.api.audit.AuditSubject;
 import gotourl.http.api.click.ClickFile;
 import gotourl.http.api.click.ClickParameter;
 import gotourl.http.api.click.LiveClicks;
@@ -366,6 +369,7 @@ final class ApiRoutes {
             Problem.REFUSED,
             Problem.NOT_SAVED,
             Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.DOMAIN_CREATED, AuditSubject.DOMAIN)
         .handler((api, call) -> api.domains.create(call));
     route("GET", "/domains/{name...}", "showDomain", "Get a domain")
         .needs(READ)
@@ -376,12 +380,14 @@ final class ApiRoutes {
         .body(Content.mergePatch("DomainChange"))
         .returns(200, "Domain")
         .problems(Problem.FORBIDDEN, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.DOMAIN_UPDATED, AuditSubject.DOMAIN)
         .handler((api, call) -> api.domains.change(call));
     route("DELETE", "/domains/{name...}", "removeDomain", "Delete a domain that has no links")
         .needs(ADMIN)
         .returns(204)
         .problems(
             Problem.FORBIDDEN, Problem.DOMAIN_IN_USE, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.DOMAIN_DELETED, AuditSubject.DOMAIN)
         .handler((api, call) -> api.domains.remove(call));
   }
 
@@ -396,6 +402,7 @@ final class ApiRoutes {
         .body(ImportResource.TYPES.stream().map(Content::file).toArray(Content[]::new))
         .returns(200, "Job", LOCATION)
         .problems(Problem.NOT_FINISHED)
+        .auditExempt("The import records each user, key and domain that it creates.")
         .upload((api, call, stream) -> api.imports.run(stream, call.credential()));
     route("GET", "/export", "exportLinks", "Export all links or clicks")
         .needs(READ)
@@ -443,11 +450,19 @@ final class ApiRoutes {
         .needs(ADMIN)
         .returns(200, "Server")
         .handler((api, _) -> api.server.show());
+    route("GET", "/audit-log", "listAuditEvents", "List the events of the audit log")
+        .describe(
+            "The newest event comes first. Repeat with the returned cursor until \"next\" is null.")
+        .needs(ADMIN)
+        .query(AuditLogResource.PARAMETERS)
+        .returns(200, "AuditPage")
+        .handler((api, call) -> api.auditLog.list(call));
     route("POST", "/backup", "startBackup", "Start a backup")
         .describe("Updates the backup in the directory set by -backup-dir.")
         .needs(ADMIN)
         .returns(202, "Job", LOCATION)
         .problems(Problem.NO_BACKUP_DIRECTORY)
+        .audit(AuditAction.DATA_BACKUP_STARTED, "id")
         .handler((api, call) -> api.backups.start(call));
   }
 }

@@ -1,6 +1,7 @@
 package gotourl.http.api;
 
 import gotourl.http.api.LinkField.Purpose;
+import gotourl.http.api.audit.AuditLogResource;
 import gotourl.http.api.click.ClickPage;
 import gotourl.http.api.click.StatisticsResponse;
 import gotourl.http.api.job.JobJson;
@@ -46,6 +47,7 @@ final class ApiSchemas {
     all.domains();
     all.secrets();
     all.schemas.putAll(UserJson.schemas());
+    all.schemas.put("AuditPage", AuditLogResource.SCHEMA);
     all.others();
     return all.schemas;
   }

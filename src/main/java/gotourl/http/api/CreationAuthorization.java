@@ -7,6 +7,7 @@ import gotourl.access.RemoteUser;
 import gotourl.access.RemoteUsers;
 import gotourl.access.Scope;
 import gotourl.access.SessionStore;
+import gotourl.audit.AuditLog;
 import gotourl.link.code.DomainKey;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,13 +24,19 @@ public final class CreationAuthorization {
   private final SessionStore sessions;
   private final RemoteUsers users;
   private final CreationQuotas quotas;
+  private final AuditLog audit;
 
   CreationAuthorization(
-      Authenticator credentials, SessionStore sessions, RemoteUsers users, CreationQuotas quotas) {
+      Authenticator credentials,
+      SessionStore sessions,
+      RemoteUsers users,
+      CreationQuotas quotas,
+      AuditLog audit) {
     this.credentials = credentials;
     this.sessions = sessions;
     this.users = users;
     this.quotas = quotas;
+    this.audit = audit;
   }
 
   public sealed interface Result {}
@@ -122,6 +129,11 @@ public final class CreationAuthorization {
 
   public SessionStore sessions() {
     return sessions;
+  }
+
+  /** Returns the audit log, whose methods block. */
+  public AuditLog audit() {
+    return audit;
   }
 
   public void refund(Credential credential) {

@@ -2,6 +2,8 @@ package gotourl.http.api;
 
 import gotourl.access.Credential;
 import gotourl.access.Scope;
+import gotourl.audit.AuditLog;
+import gotourl.audit.AuditParty;
 import gotourl.http.api.job.ExportParameter;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
@@ -24,10 +26,12 @@ final class ExportResource {
 
   private final Transfer transfer;
   private final Jobs jobs;
+  private final AuditLog audit;
 
-  ExportResource(Transfer transfer, Jobs jobs) {
+  ExportResource(Transfer transfer, Jobs jobs, AuditLog audit) {
     this.transfer = transfer;
     this.jobs = jobs;
+    this.audit = audit;
   }
 
   private static ExportOptions wanted(ApiRequest call, Credential credential) throws ApiException {
@@ -53,7 +57,10 @@ final class ExportResource {
 
   void run(StreamingApiRequest call, Credential credential) throws ApiException, IOException {
     ExportOptions options = wanted(call, credential);
-    ExportTask exporting = transfer.exporting(LinkFilter.ALL);
+    ExportTask exporting =
+        transfer
+            .withAudit(audit.by(AuditParty.of(credential), call.clientIp()))
+            .exporting(LinkFilter.ALL);
     FieldErrors faults = new FieldErrors();
     exporting
         .obstacle(options)

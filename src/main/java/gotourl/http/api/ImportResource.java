@@ -1,6 +1,8 @@
 package gotourl.http.api;
 
 import gotourl.access.Credential;
+import gotourl.audit.AuditLog;
+import gotourl.audit.AuditParty;
 import gotourl.http.api.job.ImportParameter;
 import gotourl.http.api.job.JobJson;
 import gotourl.http.api.message.ApiException;
@@ -30,10 +32,12 @@ final class ImportResource {
 
   private final Transfer transfer;
   private final Jobs jobs;
+  private final AuditLog audit;
 
-  ImportResource(Transfer transfer, Jobs jobs) {
+  ImportResource(Transfer transfer, Jobs jobs, AuditLog audit) {
     this.transfer = transfer;
     this.jobs = jobs;
+    this.audit = audit;
   }
 
   /** Runs the import. The response is not started until the last row has been saved. */
@@ -46,7 +50,7 @@ final class ImportResource {
     try {
       job =
           jobs.runImport(
-              transfer,
+              transfer.withAudit(audit.by(AuditParty.of(credential), call.clientIp())),
               NAME,
               wanted.options(),
               wanted.allRows(),

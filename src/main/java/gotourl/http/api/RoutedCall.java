@@ -3,6 +3,7 @@ package gotourl.http.api;
 import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.http.api.AccessScope.LinkName;
+import gotourl.http.api.audit.AuditedCall;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
@@ -64,6 +65,28 @@ final class RoutedCall implements ApiRequest {
     this.domain = domains.stream().map(Parameter::value).findFirst();
   }
 
+  private RoutedCall(RoutedCall original, Match<ApiRoute> match) {
+    this.request = original.request;
+    this.match = match;
+    this.caller = original.caller;
+    this.parameters = List.of();
+    this.domain = Optional.empty();
+  }
+
+  /** Returns a call by the same caller to another path, without parameters. */
+  RoutedCall to(Match<ApiRoute> other) {
+    return new RoutedCall(this, other);
+  }
+
+  AuditedCall audited(AuditedCall.Reader reader) {
+    return new AuditedCall(
+        this,
+        Optional.ofNullable(caller).map(Caller::credential),
+        caller != null && caller.proof() == Caller.Proof.SECRET,
+        match.variables(),
+        reader);
+  }
+
   Caller caller() {
     return Objects.requireNonNull(caller, "a public route has no caller");
   }
@@ -122,6 +145,11 @@ final class RoutedCall implements ApiRequest {
   @Override
   public Optional<ApiResponse.Field> sessionCookie(String token) {
     return request.sessionCookie(token);
+  }
+
+  @Override
+  public String clientIp() {
+    return request.clientIp();
   }
 
   @Override

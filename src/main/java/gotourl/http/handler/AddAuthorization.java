@@ -2,6 +2,8 @@ package gotourl.http.handler;
 
 import gotourl.access.Credential;
 import gotourl.access.UserSessions;
+import gotourl.audit.AuditParty;
+import gotourl.audit.SignInMethod;
 import gotourl.http.api.CreationAuthorization;
 import gotourl.http.message.Form;
 import gotourl.http.message.Header;
@@ -114,11 +116,23 @@ public final class AddAuthorization {
       return ANONYMOUS;
     }
     boolean isPost = HttpMethod.POST.equals(request.method());
-    return authorization.authorize(
-        request.header(HttpHeaderNames.AUTHORIZATION),
-        Form.secret(request),
-        isPost ? cookies.token(request) : "",
-        isPost ? cookies.user(request) : Optional.empty());
+    CreationAuthorization.Result result =
+        authorization.authorize(
+            request.header(HttpHeaderNames.AUTHORIZATION),
+            Form.secret(request),
+            isPost ? cookies.token(request) : "",
+            isPost ? cookies.user(request) : Optional.empty());
+    if (result instanceof CreationAuthorization.Unknown && hasSecretInForm(request)) {
+      authorization.audit().signInFailed(null, SignInMethod.KEY, request.client().text());
+    }
+    return result;
+  }
+
+  private static boolean hasSecretInForm(Request request) {
+    return !Form.secret(request).isEmpty()
+        && CreationAuthorization.secretIn(
+                request.header(HttpHeaderNames.AUTHORIZATION), request.user())
+            .isEmpty();
   }
 
   void refund(CreationAuthorization.Granted granted) {
@@ -145,17 +159,19 @@ public final class AddAuthorization {
    * this starts a session so that the key need not be entered again.
    */
   Visitor signIn(Request request, Credential credential) {
-    String secret = Form.secret(request);
-    boolean isInForm =
-        !secret.isEmpty()
-            && CreationAuthorization.secretIn(
-                    request.header(HttpHeaderNames.AUTHORIZATION), request.user())
-                .isEmpty();
-    if (cookies == null || !isInForm || !request.prefersHtml() || !cookies.canBegin(request)) {
+    if (authorization == null
+        || cookies == null
+        || !hasSecretInForm(request)
+        || !request.prefersHtml()
+        || !cookies.canBegin(request)) {
       return visitor(request);
     }
     try {
-      return Visitor.signedIn(credential, cookies.begin(request, secret));
+      Header cookie = cookies.begin(request, Form.secret(request));
+      authorization
+          .audit()
+          .signedIn(AuditParty.of(credential), SignInMethod.KEY, request.client().text());
+      return Visitor.signedIn(credential, cookie);
     } catch (UserSessions.NotEndedException e) {
       return visitor(request); // The browser keeps the session that it has.
     }

@@ -69,6 +69,11 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
   }
 
   @Override
+  public String clientIp() {
+    return request.client().text();
+  }
+
+  @Override
   public PasswordAttempts passwordAttempts() {
     return attempts.of(request.client());
   }

@@ -1,5 +1,8 @@
 package gotourl.http.handler;
 
+import gotourl.access.Credential;
+import gotourl.audit.AuditAction;
+import gotourl.audit.AuditParty;
 import gotourl.http.api.Api;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.JsonBody;
@@ -20,6 +23,8 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -91,7 +96,17 @@ public final class ApiHandler {
   }
 
   HandlerResult signOut(Request request) {
-    return signingOut.start(() -> cookies.signOut(request));
+    return signingOut.start(() -> {
+      Optional<Credential> signedIn =
+          api.creationAuthorization().sessions().find(cookies.token(request));
+      Response response = cookies.signOut(request);
+      if (signedIn.isPresent() && response.status() == Status.SEE_OTHER) {
+        api.audit()
+            .by(AuditParty.of(signedIn.get()), request.client().text())
+            .record(AuditAction.SESSION_ENDED, null, Map.of());
+      }
+      return response;
+    });
   }
 
   HandlerResult answer(Request request) {

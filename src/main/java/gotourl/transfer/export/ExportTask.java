@@ -2,6 +2,7 @@ package gotourl.transfer.export;
 
 import gotourl.access.CredentialStore;
 import gotourl.access.StoredCredential;
+import gotourl.audit.AuditTrail;
 import gotourl.click.ClickStore;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
@@ -48,6 +49,7 @@ public final class ExportTask {
   private final int redirectStatus;
   private final LinkFilter filter;
   private final Optional<ClickStore> clicks;
+  private final Optional<AuditTrail> audit;
   private final AtomicLong links = new AtomicLong();
   private volatile boolean isCancelled;
 
@@ -58,7 +60,8 @@ public final class ExportTask {
       UrlPolicy policy,
       int redirectStatus,
       LinkFilter filter,
-      Optional<ClickStore> clicks) {
+      Optional<ClickStore> clicks,
+      Optional<AuditTrail> audit) {
     this.store = store;
     this.credentials = credentials;
     this.urls = urls;
@@ -66,13 +69,14 @@ public final class ExportTask {
     this.redirectStatus = redirectStatus;
     this.filter = filter;
     this.clicks = clicks;
+    this.audit = audit;
   }
 
   /**
    * Writes everything that an import needs to recreate the store.
    *
-   * @param isSensitive whether to include users, the hashes of API keys and passwords, and the code
-   *     generator's secret
+   * @param isSensitive whether to include users, the audit log, the hashes of API keys and
+   *     passwords, and the code generator's secret
    */
   public void everything(OutputStream out, boolean isSensitive) throws IOException {
     // Read the code generator's state before the links, so that the export includes every code that
@@ -80,6 +84,9 @@ public final class ExportTask {
     Generator generator = store.generator();
     int nextSecret = credentials.nextNumber();
     ExportWriter writer = new ExportWriter(out, isSensitive);
+    // Record the export before any secret leaves the server.
+    Optional<AuditTrail.Export> events =
+        isSensitive ? audit.map(AuditTrail::beginExport) : Optional.empty();
     writer.begin(store.domain().foldsCase());
     for (NamedDomain domain : inOrder(exportedLinks().domains())) {
       writer.domain(domain);
@@ -95,6 +102,15 @@ public final class ExportTask {
       // Write the generator row after the credentials. Importing it advances the credential
       // counter, after which lower credential numbers are rejected.
       writer.generator(generator, nextSecret);
+    }
+    if (events.isPresent()) {
+      events
+          .get()
+          .scan(event -> {
+            requireNotCancelled();
+            writer.auditEvent(event);
+            return true;
+          });
     }
     exportedLinks()
         .forEach((link, domain) -> writer.link(link, domain, store.visits(link.number())));
@@ -294,11 +310,15 @@ public final class ExportTask {
 
   private Page page(ListRequest listing) throws IOException {
     return BlockingReads.page(() -> {
-      if (isCancelled) {
-        throw new TransferException("the export was cancelled");
-      }
+      requireNotCancelled();
       return store.list(listing);
     });
+  }
+
+  private void requireNotCancelled() {
+    if (isCancelled) {
+      throw new TransferException("the export was cancelled");
+    }
   }
 
   /**

@@ -11,6 +11,7 @@ import gotourl.access.Scope;
 import gotourl.access.StoredCredential;
 import gotourl.access.User;
 import gotourl.access.UserTable;
+import gotourl.audit.AuditEvent;
 import gotourl.json.JsonTree;
 import gotourl.json.JsonWriter;
 import gotourl.json.Timestamp;
@@ -103,6 +104,10 @@ public final class ExportWriter {
           json.writeNumberProperty(FORMAT_NAME, FORMAT);
           json.writeBooleanProperty(CASE_SENSITIVE, !foldsCase);
         });
+  }
+
+  void auditEvent(AuditEvent event) throws IOException {
+    row(ExportNames.AUDIT, () -> JsonTree.write(json.writeName(ExportNames.EVENT), event.json()));
   }
 
   void generator(Generator generator, int nextSecret) throws IOException {

@@ -11,6 +11,7 @@ import gotourl.access.Scope;
 import gotourl.access.Secret.SecretHash;
 import gotourl.access.StoredCredential;
 import gotourl.access.User;
+import gotourl.audit.AuditEvent;
 import gotourl.link.ImportOrigin;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
@@ -101,6 +102,7 @@ final class ExportLine {
   private Optional<Instant> expires = Optional.empty();
   private Optional<Instant> lastUsed = Optional.empty();
   private @Nullable User account;
+  private @Nullable Object event;
 
   /** The visit-specific fields, or {@code null} if the line has none. */
   private @Nullable ClickFields visit;
@@ -225,6 +227,7 @@ final class ExportLine {
       case LAST_USED_AT -> lastUsed = Optional.of(values.time(member));
       case HASH -> hash = values.bytes(member);
       case ACCOUNT -> account = new JsonUser(in, values).user();
+      case EVENT -> event = values.tree();
       case LINKS -> linkCount = values.number(member, Long.MAX_VALUE);
       default -> visitMember(member);
     }
@@ -261,6 +264,9 @@ final class ExportLine {
     if (account != null && !type.equals(USER)) {
       throw unknown(ACCOUNT);
     }
+    if (event != null && !type.equals(AUDIT)) {
+      throw unknown(EVENT);
+    }
     return switch (type) {
       case LINK -> link();
       case VISIT -> visit();
@@ -272,6 +278,7 @@ final class ExportLine {
       case AUTHOR -> author();
       case DOCUMENT -> new Row.OfDocument(place, name, body);
       case GENERATOR -> generator();
+      case AUDIT -> auditEvent();
       case END -> new Row.OfEnd(place, nextNumber);
       default -> throw new InvalidRowException("unknown row type " + QuotedText.of(type));
     };
@@ -383,6 +390,14 @@ final class ExportLine {
       throw new InvalidRowException("the author's number or createdAt is missing or invalid");
     }
     return new Row.OfAuthor(place, (int) number, created.get());
+  }
+
+  private Row auditEvent() throws InvalidRowException {
+    try {
+      return new Row.OfAuditEvent(place, AuditEvent.parse(event));
+    } catch (IllegalArgumentException e) {
+      throw new InvalidRowException("the audit event is invalid: " + e.getMessage());
+    }
   }
 
   private Row generator() throws InvalidRowException {

@@ -113,6 +113,9 @@ public final class ExportNames {
   public static final String DOCUMENT = "document";
   public static final String BODY = "body";
 
+  public static final String AUDIT = "audit";
+  public static final String EVENT = "event";
+
   public static final String VISIT = "visit";
 
   public static final String END = "end";

@@ -8,7 +8,10 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
@@ -48,6 +51,36 @@ public final class JsonValues {
             : in.getString();
     count(text.length());
     return text;
+  }
+
+  /** Reads any value as a {@linkplain gotourl.json.JsonTree tree}. */
+  public @Nullable Object tree() throws InvalidRowException {
+    count(0);
+    switch (in.currentToken()) {
+      case START_OBJECT -> {
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        while (in.nextToken() == JsonToken.PROPERTY_NAME) {
+          String name = in.currentName();
+          count(name.length());
+          var _ = in.nextToken();
+          members.put(name, tree());
+        }
+        return members;
+      }
+      case START_ARRAY -> {
+        List<@Nullable Object> items = new ArrayList<>();
+        while (in.nextToken() != JsonToken.END_ARRAY) {
+          items.add(tree());
+        }
+        return items;
+      }
+      case VALUE_STRING -> {
+        return scalar();
+      }
+      case null, default -> {
+        return JsonReader.read(scalar());
+      }
+    }
   }
 
   private void count(int valueChars) throws InvalidRowException {

@@ -3,6 +3,7 @@ package gotourl.transfer.row;
 import gotourl.access.PackedUser;
 import gotourl.access.StoredCredential;
 import gotourl.access.User;
+import gotourl.audit.AuditEvent;
 import gotourl.link.code.KeyGenerator.Generator;
 import gotourl.memory.Footprint;
 import java.time.Instant;
@@ -16,6 +17,8 @@ public sealed interface Row {
     return 4 * Footprint.OBJECT
         + switch (this) {
           case Read row -> row.link.footprint();
+          // The parsed tree takes several times as much memory as its text.
+          case OfAuditEvent row -> 8 * row.event.text().length();
           case OfClick(RowPosition _, SourceClick click) ->
               Footprint.of(List.of(click.domain(), click.code(), click.click().referrerPage()));
           case OfDomain(RowPosition _, SourceDomain domain) ->
@@ -82,6 +85,8 @@ public sealed interface Row {
   record OfCredential(RowPosition position, StoredCredential credential) implements Row {}
 
   record OfUser(RowPosition position, User user) implements Row {}
+
+  record OfAuditEvent(RowPosition position, AuditEvent event) implements Row {}
 
   /** Identifies the user who is the author of later links, without importing that user. */
   record OfAuthor(RowPosition position, int number, Instant created) implements Row {}

@@ -16,6 +16,7 @@ import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.FakeOutbound;
 import gotourl.support.KnownSecrets;
+import gotourl.support.MemoryAuditEvents;
 import gotourl.support.MemoryClicks;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
@@ -77,6 +78,7 @@ final class TestApi {
             new Passwords(new SecureRandom()),
             new Transfer(store, new MemoryCredentials(), policy, base),
             new Jobs(NO_DIRECTORY, InstantSource.system()),
+            new MemoryAuditEvents().log(InstantSource.system()),
             Optional.empty(),
             () -> REPORT,
             new Features(true, false, outbound, outbound.isEnabled()),

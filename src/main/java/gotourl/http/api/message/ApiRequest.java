@@ -50,6 +50,11 @@ public interface ApiRequest {
     return Optional.empty();
   }
 
+  /** Returns the client's IP address, or an empty string if it has none. */
+  default String clientIp() {
+    return "";
+  }
+
   PasswordAttempts passwordAttempts();
 
   /** Returns the request body, which is empty if there is none. */

@@ -3,6 +3,7 @@ package gotourl.store.cassandra.access;
 import gotourl.access.CredentialStore;
 import gotourl.access.SecretService;
 import gotourl.acme.FileStore;
+import gotourl.audit.AuditStore;
 import gotourl.link.UnreachableException;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterExecutor;
@@ -64,6 +65,11 @@ public final class SharedAccess {
         random,
         new SharedSignInTokens(session, random),
         authenticator -> new SharedSessions(session, authenticator, clock, random));
+  }
+
+  /** Opens the audit log. A retention of zero keeps events forever. */
+  public AuditStore auditEvents(Duration retention) {
+    return new SharedAuditEvents(session, retention);
   }
 
   /** Returns the shared files. If {@code mayOrder} is false, their lock is never granted. */

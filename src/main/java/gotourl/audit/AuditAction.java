@@ -1,0 +1,49 @@
+package gotourl.audit;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The actions that the audit log records. The part before the dot is the action's category. */
+public enum AuditAction {
+  SESSION_STARTED("session.started"),
+  SESSION_FAILED("session.failed"),
+  SESSION_ENDED("session.ended"),
+  SESSION_REVOKED("session.revoked"),
+  SESSION_LINK_CREATED("session.link-created"),
+  USER_INVITED("user.invited"),
+  USER_CREATED("user.created"),
+  USER_UPDATED("user.updated"),
+  USER_DELETED("user.deleted"),
+  USER_LINK_CREATED("user.link-created"),
+  USER_PASSWORD_CHANGED("user.password-changed"),
+  KEY_CREATED("key.created"),
+  KEY_REVOKED("key.revoked"),
+  KEY_RESET("key.reset"),
+  DOMAIN_CREATED("domain.created"),
+  DOMAIN_UPDATED("domain.updated"),
+  DOMAIN_DELETED("domain.deleted"),
+  SETTINGS_CHANGED("settings.changed"),
+  SETTINGS_SCOPES_CHANGED("settings.scopes-changed"),
+  DATA_EXPORTED("data.exported"),
+  DATA_BACKUP_STARTED("data.backup-started"),
+  AUDIT_IMPORTED("audit.imported"),
+  AUDIT_INTERRUPTED("audit.interrupted");
+
+  private final String label;
+
+  AuditAction(String label) {
+    this.label = label;
+  }
+
+  public String label() {
+    return label;
+  }
+
+  /** Returns the values that a query can filter by: all categories and actions. */
+  public static List<String> filters() {
+    return Stream.of(values())
+        .flatMap(each -> Stream.of(each.label.substring(0, each.label.indexOf('.')), each.label))
+        .distinct()
+        .toList();
+  }
+}
