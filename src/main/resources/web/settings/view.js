@@ -9,6 +9,7 @@ import { may } from '../session.js';
 import { t } from '../texts.js';
 import { accountPart } from './account.js';
 import { apiKeysPart } from './api-keys.js';
+import { auditLogPart } from './audit-log.js';
 import { domainsPart } from './domains.js';
 import { jobsPart } from './jobs.js';
 import { serverInfo } from './server-info.js';
@@ -38,6 +39,7 @@ const PARTS = {
   shares: sharesPart,
   users: usersPart,
   secrets: apiKeysPart,
+  audit: auditLogPart,
   server: serverPart,
   jobs: jobsPart,
 };

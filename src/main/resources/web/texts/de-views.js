@@ -1,8 +1,9 @@
 // The German texts of the views that load on demand.
 
+import { audit } from './de/audit.js';
 import { link } from './de/link.js';
 import { settings } from './de/settings.js';
 import { statistics } from './de/statistics.js';
 import { transfer } from './de/transfer.js';
 
-export const views = { ...link, ...settings, ...statistics, ...transfer };
+export const views = { ...audit, ...link, ...settings, ...statistics, ...transfer };

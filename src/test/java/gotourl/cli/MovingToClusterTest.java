@@ -27,9 +27,11 @@ import gotourl.link.code.Key;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
+import gotourl.store.audit.AuditFiles;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.embedded.EmbeddedStore;
+import gotourl.support.AuditStoreContract;
 import gotourl.support.CassandraKeyspaces;
 import gotourl.support.RandomLinkContent;
 import gotourl.support.TestUsers;
@@ -118,7 +120,10 @@ class MovingToClusterTest {
             : new String[] {"export", file.toString(), "-to", format, setting, where};
     Done done = run(words);
     assertThat(done.code()).as(done.err()).isEqualTo(ExitCode.DONE);
-    return Files.readAllLines(file);
+    // Each sensitive export adds an event to the audit log.
+    return Files.readAllLines(file).stream()
+        .filter(row -> !row.contains("\"data.exported\""))
+        .toList();
   }
 
   private EmbeddedStore directory(String name) throws Exception {
@@ -206,6 +211,8 @@ class MovingToClusterTest {
     assertThat(up.code()).as(up.err()).isEqualTo(ExitCode.DONE);
     assertThat(up.out()).contains("4 clicks added or updated", "0 skipped");
     assertThat(export("goto", "-store", address())).isEqualTo(links);
+    String moved = AuditStoreContract.events(AuditFiles.in(dir.resolve("d"))).getFirst().text();
+    assertThat(dir.resolve("export")).content().contains(moved);
     assertThat(export("clicks", "-store", address())).containsExactlyInAnyOrderElementsOf(clicks);
 
     assertThat(bringUp().out()).contains(": 0 links and 0 clicks added or updated");

@@ -77,7 +77,7 @@ public record AuditLogResource(AuditLog audit) {
             "field": {"type": "string"},
             "from": {"description": "The old value, or null."},
             "to": {"description": "The new value, or null."}}}},
-          "details": {"type": "object", "additionalProperties": true, "description": "Further facts that depend on the action, such as the method of a sign-in."},
+          "details": {"type": "object", "description": "Further facts that depend on the action, such as the method of a sign-in."},
           "imported": {"type": "boolean", "description": "Whether the event was imported from a file."}}}},
         "next": {"type": ["string", "null"], "description": "The cursor for the next request. Null if there are no more results. A page with a cursor may be empty."},
         "warning": {"type": ["string", "null"], "description": "Why this server currently cannot write events."}}}

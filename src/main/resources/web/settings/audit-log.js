@@ -1,0 +1,182 @@
+// The audit log. Its filters are URL parameters, as in #/settings?part=audit&actor=2.
+
+import { html, nothing } from '../lib/lit-html.js';
+import { get } from '../api.js';
+import { focusOn } from '../focus.js';
+import { moment } from '../format.js';
+import { icon } from '../icons.js';
+import { Remote } from '../remote.js';
+import { change, link } from '../route.js';
+import { selectField } from '../select-field.js';
+import { t } from '../texts.js';
+import { emptyCard, facts, item, listCard } from './cards.js';
+
+/**
+ * @typedef {{type: string, number: number | null, name: string}} Party
+ * @typedef {{field: string, from: unknown, to: unknown}} Change
+ * @typedef {object} AuditEvent
+ * @property {string} time
+ * @property {string} action
+ * @property {Party} actor
+ * @property {string | null} ip
+ * @property {Party | null} target
+ * @property {Change[]} changes
+ * @property {Record<string, unknown>} details
+ * @property {boolean} imported
+ * @typedef {{events: AuditEvent[], next: string | null, warning: string | null, trail: string[]}} Page
+ */
+
+const PAGE_SIZE = 50;
+
+/** The server examines 20,000 events per request, so this many requests cover a full audit log. */
+const MAX_REQUESTS = 100;
+
+const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
+
+let filters = new URLSearchParams();
+
+/** The cursors that lead from the first page to the current one. @type {string[]} */
+let cursors = [];
+
+/** Returns the start of a local day, or null if the date is missing or invalid. */
+function startOf(/** @type {string | null} */ date, daysLater = 0) {
+  const time = new Date(`${date}T00:00`);
+  time.setDate(time.getDate() + daysLater);
+  return Number.isNaN(time.getTime()) ? null : time.toISOString();
+}
+
+/** @type {Remote<Page>} */
+const page = new Remote(async () => {
+  const [wanted, trail] = [filters, cursors];
+  const query = {
+    action: wanted.get('action'),
+    actor: wanted.get('actor'),
+    target: wanted.get('target'),
+    since: startOf(wanted.get('from')),
+    until: startOf(wanted.get('to'), 1),
+  };
+  /** @type {Page} */
+  const found = { events: [], next: trail.at(-1) ?? null, warning: null, trail };
+  let requests = 0;
+  do {
+    const { events, next, warning } = await get('audit-log', { ...query, cursor: found.next, limit: PAGE_SIZE - found.events.length });
+    Object.assign(found, { events: [...found.events, ...events], next, warning });
+  } while (found.next && found.events.length < PAGE_SIZE && wanted === filters && ++requests < MAX_REQUESTS);
+  return found;
+});
+
+/** Looks up a text by a name from the server. An imported event can have any name. */
+const textOf = (/** @type {Record<string, string>} */ texts, /** @type {unknown} */ name) =>
+  typeof name === 'string' && Object.hasOwn(texts, name) ? texts[name] : undefined;
+
+/** Renders an actor or target as a link that filters by it. */
+function party(/** @type {'actor' | 'target'} */ role, /** @type {Party | null} */ who) {
+  if (!who) {
+    return t.audit.unknown;
+  }
+  const name = textOf(t.audit.types, who.type)?.replace('{name}', () => who.name).trim() ?? who.name;
+  const value = who.number ? String(who.number) : who.name || who.type;
+  return html`<a href=${link('settings', { part: 'audit', [role]: value })}><bdi>${name}</bdi></a>`;
+}
+
+/** Some actions have a second sentence, whose name has a suffix. */
+function variant(/** @type {AuditEvent} */ { actor, target, details }) {
+  if (details.count) {
+    return 'many';
+  }
+  if (target?.type === 'user') {
+    return target.number === actor.number ? 'self' : 'user';
+  }
+  return '';
+}
+
+function sentence(/** @type {AuditEvent} */ event) {
+  const { sentences } = t.audit;
+  const text = textOf(sentences, `${event.action}:${variant(event)}`) ?? textOf(sentences, event.action);
+  /** @type {Record<string, unknown>} */
+  const parts = {
+    '{actor}': party('actor', event.actor),
+    '{target}': event.target || text ? party('target', event.target) : nothing,
+    '{action}': event.action,
+    '{count}': String(event.details.count),
+  };
+  return (text ?? '{actor}: {action} {target}').split(/(\{\w+\})/).map((part) => parts[part] ?? part);
+}
+
+/** @returns {string} */
+function display(/** @type {unknown} */ value) {
+  if (Array.isArray(value)) {
+    return value.map(display).join(', ');
+  }
+  if (typeof value === 'boolean') {
+    return value ? t.audit.yes : t.audit.no;
+  }
+  if (typeof value === 'object' && value) {
+    const { name, scopes } = /** @type {Record<string, unknown>} */ (value);
+    return typeof name === 'string' ? name + (scopes ? ` (${display(scopes)})` : '') : JSON.stringify(value);
+  }
+  const text = String(value);
+  return TIME.test(text) && !Number.isNaN(Date.parse(text)) ? moment(text) : text;
+}
+
+function difference(/** @type {Change} */ { field, from, to }, /** @type {boolean} */ isSetting) {
+  const label = (!isSetting && textOf(t.audit.fields, field)) || field;
+  const show = (/** @type {unknown} */ value) => (field === 'role' && textOf(t.settings.roles, value)) || display(value);
+  const before = from === null ? nothing : html`<del><bdi>${show(from)}</bdi></del>`;
+  const after = to === null ? nothing : html`<bdi class="fact-value">${show(to)}</bdi>`;
+  return html`${label}: ${from === to ? t.audit.changed : html`${before}${from !== null && to !== null ? ' → ' : ''}${after}`}`;
+}
+
+function detail(/** @type {[string, unknown]} */ [name, value]) {
+  if (name === 'count' || !value) {
+    return '';
+  }
+  return textOf(t.audit.details, `${name}:${display(value === true ? '' : value)}`) ?? `${textOf(t.audit.fields, name) ?? name}: ${display(value)}`;
+}
+
+const row = (/** @type {AuditEvent} */ event) =>
+  item({
+    title: html`<span>${sentence(event)}</span> ${event.imported ? html`<span class="badge warning">${t.audit.imported}</span>` : nothing}`,
+    details: html`${facts(...event.changes.map((each) => difference(each, event.action.startsWith('settings.'))))}
+      ${facts(html`<time datetime=${event.time} title=${event.time}>${moment(event.time)}</time>`, event.ip, ...Object.entries(event.details).map(detail))}`,
+  });
+
+const input = (/** @type {'actor' | 'target' | 'from' | 'to'} */ name, /** @type {string} */ type) => html`<label>${t.audit.filters[name]}
+  <input type=${type} .value=${filters.get(name) ?? ''} autocomplete="off" spellcheck="false"
+    placeholder=${type === 'search' ? t.audit.filters.hint : nothing}
+    @change=${(/** @type {Event} */ event) => change({ [name]: /** @type {HTMLInputElement} */ (event.target).value.trim() }, { replace: true })}>
+</label>`;
+
+const toolbar = () => html`<div class="audit-filters">
+  ${selectField(t.audit.filters.action, filters.get('action') ?? '', Object.entries(t.audit.categories), (action) => change({ action }))}
+  ${input('actor', 'search')}${input('target', 'search')}${input('from', 'date')}${input('to', 'date')}
+</div>`;
+
+async function turnTo(/** @type {string[]} */ trail) {
+  cursors = trail;
+  await page.load();
+  focusOn('#part');
+}
+
+const pager = (/** @type {Page} */ { next, trail }) => html`<div class="actions">
+  <button type="button" class="quiet" ?disabled=${trail.length === 0} @click=${() => turnTo(trail.slice(0, -1))}>${t.audit.newer}</button>
+  <button type="button" class="quiet" ?disabled=${!next} @click=${() => next && turnTo([...trail, next])}>${t.audit.older}</button>
+</div>`;
+
+const list = (/** @type {Page} */ found) => html`
+  ${found.warning ? html`<p class="notice warning" role="alert">${icon('warning')}${t.audit.notWritten}</p>` : nothing}
+  ${found.events.length > 0 ? listCard(found.events.map(row)) : emptyCard('history', t.audit.none, nothing)}
+  ${found.next || found.trail.length > 0 ? pager(found) : nothing}`;
+
+/** @type {import('./view.js').Part} */
+export const auditLogPart = {
+  icon: 'history',
+  scope: 'admin',
+  show(query) {
+    filters = new URLSearchParams(query);
+    cursors = [];
+    void page.load();
+  },
+  refresh: () => page.refresh(),
+  render: () => html`${toolbar()}${page.show(list)}`,
+};
