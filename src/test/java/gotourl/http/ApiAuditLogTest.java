@@ -35,7 +35,7 @@ class ApiAuditLogTest {
   }
 
   private String body(String query) throws IOException {
-    return admin.get("audit-log?" + query).response().body();
+    return admin.get(query.isEmpty() ? "audit-log" : "audit-log?" + query).response().body();
   }
 
   private List<AuditEvent> events(String query) throws IOException {

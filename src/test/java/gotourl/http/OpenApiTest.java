@@ -673,16 +673,19 @@ class OpenApiTest {
         reader.send(request[0], request[1], request[2]);
         failAndSucceed(accounts, admin, request);
       }
-      useAuditLog(admin, reader);
+      useAuditLog(admin, reader, accounts.anonymous());
     }
   }
 
-  private static void useAuditLog(Caller admin, Caller reader) throws IOException {
+  private static void useAuditLog(Caller admin, Caller reader, Caller anonymous)
+      throws IOException {
     Object next = admin.get("audit-log?limit=1").field("next");
     admin.get("audit-log?action=user&actor=key&target=user&cursor=" + next);
     admin.get("audit-log?since=2020-01-01T00:00:00Z&until=2040-01-01T00:00:00Z");
     admin.get("audit-log?limit=0");
+    admin.with("Expect: x").get("audit-log");
     reader.get("audit-log");
+    anonymous.get("audit-log");
   }
 
   private static void useAccount(ApiDescription file) throws IOException {

@@ -57,7 +57,7 @@ export const audit = {
       target: 'Objekt',
       from: 'Von',
       to: 'Bis',
-      hint: 'Name oder Nummer',
+      hint: 'Name oder Nr.',
     },
     details: {
       'method:password': 'Mit Passwort',
