@@ -81,7 +81,7 @@ function party(/** @type {'actor' | 'target'} */ role, /** @type {Party | null} 
 
 /** Some actions have a second sentence, whose name has a suffix. */
 function variant(/** @type {AuditEvent} */ { actor, target, details }) {
-  if (details.count) {
+  if (details['count']) {
     return 'many';
   }
   if (target?.type === 'user') {
@@ -98,7 +98,7 @@ function sentence(/** @type {AuditEvent} */ event) {
     '{actor}': party('actor', event.actor),
     '{target}': event.target || text ? party('target', event.target) : nothing,
     '{action}': event.action,
-    '{count}': String(event.details.count),
+    '{count}': String(event.details['count']),
   };
   return (text ?? '{actor}: {action} {target}').split(/(\{\w+\})/).map((part) => parts[part] ?? part);
 }

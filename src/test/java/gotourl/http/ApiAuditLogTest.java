@@ -69,10 +69,9 @@ class ApiAuditLogTest {
     var key = ada.createKey("read");
     ada.delete("account/keys/" + key.field("id"));
     admin.delete(user + "/keys/" + ada.createKey("read").field("id"));
-    String change = "{'currentPassword': '%s', 'newPassword': 'another passphrase'}";
-    accounts
-        .withSession(ada.post("account/password", change.formatted(PASSWORD)))
-        .delete("session");
+    String change =
+        "{'currentPassword': '%s', 'newPassword': 'another passphrase'}".formatted(PASSWORD);
+    accounts.withSession(ada.post("account/password", change)).delete("session");
     var reset = admin.post(user + "/invitation", "");
     admin.patch(user, "{'name': 'Countess'}");
     admin.delete(user);

@@ -56,7 +56,7 @@ public final class JsonValues {
   /** Reads any value as a {@linkplain gotourl.json.JsonTree tree}. */
   public @Nullable Object tree() throws InvalidRowException {
     count(0);
-    switch (in.currentToken()) {
+    return switch (in.currentToken()) {
       case START_OBJECT -> {
         Map<String, @Nullable Object> members = new LinkedHashMap<>();
         while (in.nextToken() == JsonToken.PROPERTY_NAME) {
@@ -65,22 +65,18 @@ public final class JsonValues {
           var _ = in.nextToken();
           members.put(name, tree());
         }
-        return members;
+        yield members;
       }
       case START_ARRAY -> {
         List<@Nullable Object> items = new ArrayList<>();
         while (in.nextToken() != JsonToken.END_ARRAY) {
           items.add(tree());
         }
-        return items;
+        yield items;
       }
-      case VALUE_STRING -> {
-        return scalar();
-      }
-      case null, default -> {
-        return JsonReader.read(scalar());
-      }
-    }
+      case VALUE_STRING -> scalar();
+      case null, default -> JsonReader.read(scalar());
+    };
   }
 
   private void count(int valueChars) throws InvalidRowException {
