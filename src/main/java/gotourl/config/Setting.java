@@ -339,6 +339,11 @@ public enum Setting {
       "move a link to the trash this many days after its expiry and its last change, up "
           + "to 36500. 0 means never",
       SERVE),
+  AUDIT_DAYS(
+      "DAYS",
+      "365",
+      "days that the audit log keeps an event, up to 36500. 0 means forever",
+      EnumSet.of(SERVE, IMPORT, EXPORT, SECRETS)),
   CLICKS("WORD", "on", "on or off: record clicks on links", SERVE),
   CLICK_EXCLUDE(
       "RANGES",
@@ -591,6 +596,7 @@ public enum Setting {
       case OIDC_ISSUER, OIDC_CLIENT_ID, OIDC_CLIENT_SECRET, OIDC_SCOPES, OIDC_LABEL -> Group.ACCESS;
       case OIDC_GROUPS_CLAIM, OIDC_ALLOWED_DOMAINS, OIDC_ALLOWED_GROUPS -> Group.ACCESS;
       case OIDC_ROLES, OIDC_DEFAULT_ROLE -> Group.ACCESS;
+      case AUDIT_DAYS -> Group.ACCESS;
       case GEOIP, GEOIP_CITIES, COUNTRY_HEADER, CLICKS, CLICK_EXCLUDE, CLICK_DAYS -> Group.CLICKS;
       case OUTBOUND, OUTBOUND_ALLOW, FETCH_TITLES, CHECK_LINKS, GEOIP_URL -> Group.OUTBOUND;
       case FILE, SYNC, SAVE_QUEUE, ACCEPT_LOSS, BACKUP_DIR -> Group.STORAGE;

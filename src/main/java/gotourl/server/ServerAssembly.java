@@ -103,7 +103,10 @@ public final class ServerAssembly implements AutoCloseable {
       SecretService secrets = engine.secrets();
       secrets.showMembersOnlyOwnLinks(configuration.showsMembersOnlyOwnLinks());
       engine.start(configuration, secrets, terminal);
-      UserScopesFile userScopes = UserScopesFile.open(configuration, secrets.remoteUsers());
+      SettingsAudit settingsAudit =
+          new SettingsAudit(engine.audit(), configuration.store().directory());
+      UserScopesFile userScopes =
+          UserScopesFile.open(configuration, secrets.remoteUsers(), settingsAudit);
       SingleSignOn signOn = OidcSetup.of(configuration, secrets);
       Passwords passwords = new Passwords(new SecureRandom());
       UrlPolicy policy = new UrlPolicy(configuration.policy());
@@ -142,10 +145,14 @@ public final class ServerAssembly implements AutoCloseable {
               Monitoring.serve(
                   configuration, engine, clicks, http, certificates, outbound, accessLog);
           Monitoring.start(accessLog);
+          settingsAudit.compareSettings(configuration.audit().values());
           CleanupScheduler cleanupScheduler =
               CleanupScheduler.start(
                   links,
                   configuration.cleanUp(),
+                  configuration.audit().retention().isZero() && configuration.cluster().isEmpty()
+                      ? null
+                      : engine.audit(),
                   configuration.store().directory(),
                   engine::tryAcquireCleanup);
           certificates.start();

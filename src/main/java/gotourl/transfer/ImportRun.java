@@ -2,6 +2,7 @@ package gotourl.transfer;
 
 import gotourl.access.StoredCredential;
 import gotourl.access.User;
+import gotourl.audit.AuditEvent;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -42,6 +43,7 @@ final class ImportRun {
   private final ConflictResolver conflicts;
   private final ImportPipeline pipeline;
   private final ServerStateImport serverState;
+  private final ImportAudit audit;
   private final ClickImporter clicks;
   private final AliasImport aliases;
   private final OwnerMapping owners;
@@ -69,6 +71,7 @@ final class ImportRun {
       ConflictResolver conflicts,
       ImportPipeline pipeline,
       ServerStateImport serverState,
+      ImportAudit audit,
       ClickImporter clicks,
       OwnerMapping owners,
       int author) {
@@ -79,6 +82,7 @@ final class ImportRun {
     this.conflicts = conflicts;
     this.pipeline = pipeline;
     this.serverState = serverState;
+    this.audit = audit;
     this.clicks = clicks;
     this.owners = owners;
     this.author = author;
@@ -98,6 +102,8 @@ final class ImportRun {
     try (clicks;
         seen) {
       return runAll(source);
+    } finally {
+      audit.finish(); // A stopped import may have stored some events.
     }
   }
 
@@ -123,6 +129,7 @@ final class ImportRun {
 
   /** Saves the rows and clicks read so far, even if reading the source failed. */
   private void end() {
+    audit.finish();
     pipeline.settleAll();
     clicks.finish(() -> isCancelled);
   }
@@ -150,6 +157,7 @@ final class ImportRun {
       case Row.OfUser(RowPosition place, User user) -> serverState.users().add(place, user);
       case Row.OfAuthor(RowPosition _, int number, Instant created) ->
           serverState.users().recognize(number, created);
+      case Row.OfAuditEvent(RowPosition place, AuditEvent event) -> audit.add(place, event);
       case Row.OfEnd(RowPosition _, long nextNumber) -> {
         pipeline.settleAll();
         if (!options.dryRun() && nextNumber > store.nextNumber()) {

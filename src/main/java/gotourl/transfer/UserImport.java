@@ -22,16 +22,19 @@ final class UserImport {
   private final CredentialStore credentials;
   private final AuthorMapping authors;
   private final ImportPipeline pipeline;
+  private final ImportAudit audit;
   private final boolean isDryRun;
 
   UserImport(
       CredentialStore credentials,
       AuthorMapping authors,
       ImportPipeline pipeline,
+      ImportAudit audit,
       boolean isDryRun) {
     this.credentials = credentials;
     this.authors = authors;
     this.pipeline = pipeline;
+    this.audit = audit;
     this.isDryRun = isDryRun;
   }
 
@@ -133,6 +136,7 @@ final class UserImport {
         case UserStore.Done _, UserStore.Refused _ -> {
           // A refusal means that an unconfirmed attempt was saved.
           authors.add(user.number(), number);
+ audit.userCreated(number, user.profile());
           return Optional.empty();
         }
       }

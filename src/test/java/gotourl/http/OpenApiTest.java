@@ -734,6 +734,7 @@ class OpenApiTest {
         reader.send(request[0], request[1], request[2]);
         failAndSucceed(accounts, admin, request);
       }
+      useAuditLog(admin, reader, accounts.anonymous());
     }
   }
 
@@ -752,8 +753,19 @@ class OpenApiTest {
       accounts.advance(Duration.ofMinutes(1));
       accounts.admin().post(path, body);
       failAndSucceed(accounts, ada, "POST", path, body);
-      TestAccounts.countUntilLimited(_ -> ada.post(path, "{'password': 'wrong'}"));
+      TestAccounts.countUntilLimited(_ -> ada.post(path, "{'currentPassword': 'wrong'}"));
     }
+  }
+
+  private static void useAuditLog(Caller admin, Caller reader, Caller anonymous)
+      throws IOException {
+    Object next = admin.get("audit-log?limit=1").field("next");
+    admin.get("audit-log?action=user&actor=key&target=user&cursor=" + next);
+    admin.get("audit-log?since=2020-01-01T00:00:00Z&until=2040-01-01T00:00:00Z");
+    admin.get("audit-log?limit=0");
+    admin.with("Expect: x").get("audit-log");
+    reader.get("audit-log");
+    anonymous.get("audit-log");
   }
 
   private static void useAccount(ApiDescription file) throws IOException {

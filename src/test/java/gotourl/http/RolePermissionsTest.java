@@ -97,6 +97,7 @@ class RolePermissionsTest {
       DELETE /users/{number}/passkeys/{id}               | admin
       POST /sign-in-links                                | admin
       GET /server                                        | admin
+      GET /audit-log                                     | admin
       POST /backup                                       | admin
       """;
 

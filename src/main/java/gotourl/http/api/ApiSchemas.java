@@ -1,6 +1,7 @@
 package gotourl.http.api;
 
 import gotourl.http.api.LinkField.Purpose;
+import gotourl.http.api.audit.AuditLogResource;
 import gotourl.http.api.click.ClickPage;
 import gotourl.http.api.click.StatisticsResponse;
 import gotourl.http.api.job.JobJson;
@@ -52,6 +53,7 @@ final class ApiSchemas {
     all.secrets();
     all.schemas.putAll(UserJson.schemas());
     all.schemas.putAll(PasskeyJson.schemas());
+    all.schemas.put("AuditPage", AuditLogResource.SCHEMA);
     all.others();
     return all.schemas;
   }

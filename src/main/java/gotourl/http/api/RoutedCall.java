@@ -3,6 +3,7 @@ package gotourl.http.api;
 import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.http.api.AccessScope.LinkName;
+import gotourl.http.api.audit.AuditedCall;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
@@ -62,6 +63,28 @@ final class RoutedCall implements ApiRequest {
     }
     this.parameters = all.stream().filter(each -> !domains.contains(each)).toList();
     this.domain = domains.stream().map(Parameter::value).findFirst();
+  }
+
+  private RoutedCall(RoutedCall original, Match<ApiRoute> match) {
+    this.request = original.request;
+    this.match = match;
+    this.caller = original.caller;
+    this.parameters = List.of();
+    this.domain = Optional.empty();
+  }
+
+  /** Returns a call by the same caller to another path, without parameters. */
+  RoutedCall to(Match<ApiRoute> other) {
+    return new RoutedCall(this, other);
+  }
+
+  AuditedCall audited(AuditedCall.Reader reader) {
+    return new AuditedCall(
+        this,
+        Optional.ofNullable(caller).map(Caller::credential),
+        caller != null && caller.proof() == Caller.Proof.SECRET,
+        match.variables(),
+        reader);
   }
 
   Caller caller() {
@@ -127,6 +150,11 @@ final class RoutedCall implements ApiRequest {
   @Override
   public Optional<ApiResponse.Field> flowCookie(String value) {
     return request.flowCookie(value);
+  }
+
+  @Override
+  public String clientIp() {
+    return request.clientIp();
   }
 
   @Override

@@ -76,6 +76,11 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
   }
 
   @Override
+  public String clientIp() {
+    return request.client().text();
+  }
+
+  @Override
   public PasswordAttempts passwordAttempts() {
     return attempts.of(request.client());
   }
