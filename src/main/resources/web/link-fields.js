@@ -4,7 +4,7 @@
 import { language } from './language.js';
 
 /**
- * @typedef {'text' | 'textarea' | 'paragraph' | 'url' | 'number' | 'time' | 'checkbox' | 'code' | 'aliases' | 'tags' | 'visits' | 'status' | 'password' | 'rules' | 'path'} Control
+ * @typedef {'text' | 'textarea' | 'paragraph' | 'url' | 'number' | 'time' | 'checkbox' | 'code' | 'aliases' | 'tags' | 'visits' | 'status' | 'password' | 'rules' | 'path' | 'owner'} Control
  *
  * @typedef {object} FieldTexts
  * @property {string} [label]
@@ -131,6 +131,12 @@ const ROWS = /** @type {const} */ ({
     control: 'aliases', slot: 'code',
     en: { label: 'Aliases', hint: 'Other short codes for this link. They share its settings and statistics.' },
     de: { label: 'Aliasse', hint: 'Weitere Kurzcodes für diesen Link. Sie teilen seine Einstellungen und Statistiken.' },
+  },
+  owner: { control: 'owner', slot: 'note', en: { label: 'Owner' }, de: { label: 'Eigentümer' } },
+  private: {
+    control: 'checkbox', slot: 'access',
+    en: { label: 'Private: visitors must sign in', toggled: ['Made public', 'Made private'] },
+    de: { label: 'Privat: Besucher müssen sich anmelden', toggled: ['Auf öffentlich gesetzt', 'Auf privat gesetzt'] },
   },
 });
 

@@ -19,6 +19,9 @@ import { redraw } from './redraw.js';
  * @property {string} baseUrl the start of the default domain's short URLs
  * @property {Record<Feature, boolean>} features
  * @property {boolean} [user] whether the user has signed in with a password, and can therefore manage their account
+ * @property {string | null} owner the user's ID as the owner of links, or null for an API key that belongs to no user
+ * @property {string[]} owners the user and their groups
+ * @property {boolean} changesOnlyOwnLinks
  * @property {boolean} [cluster] whether the server is part of a cluster, which does not support every query
  */
 

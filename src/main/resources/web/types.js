@@ -31,6 +31,9 @@
  * @property {string | null} movedTo the link's current code, if this is an alias or a previous code
  * @property {string[]} formerCodes
  * @property {string[]} aliases
+ * @property {string | null} owner user:ID or group:NAME
+ * @property {string | null} ownerName null without an owner, or if the user was deleted
+ * @property {boolean} private
  * @property {string | null} [ogTitle] the title of the social preview
  * @property {string | null} [ogDescription]
  * @property {string | null} [ogImage]

@@ -3,6 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { moment } from '../format.js';
 import { fieldTexts, LINK_FIELDS, readableNames } from '../link-fields.js';
+import { ownerLabel } from '../ownership.js';
 import { forwardingText } from '../path-forwarding.js';
 import { t } from '../texts.js';
 import { ruleText } from './conditions.js';
@@ -29,6 +30,10 @@ function changeOf(/** @type {Name} */ name, /** @type {Link} */ now, /** @type {
   }
   if (!label || name === 'shortCode') {
     return [];
+  }
+  if (name === 'owner') {
+    // Two owners can have the same name.
+    return now.owner === before.owner ? [] : html`${label}: ${marked(before.owner ? [ownerLabel(before)] : [], now.owner ? [ownerLabel(now)] : [])}`;
   }
   const [old, fresh] = [textsOf(before, name), textsOf(now, name)];
   const removed = old.filter((each) => !fresh.includes(each));

@@ -6,6 +6,7 @@ import { live } from '../lib/directives/live.js';
 import { BASE_PATH } from '../base-path.js';
 import { fromLocal, number, toLocal } from '../format.js';
 import { fieldNames, LINK_FIELDS } from '../link-fields.js';
+import { mayChange } from '../ownership.js';
 import { pathForwarding, templateOffer } from '../path-forwarding.js';
 import { tagField } from '../tag-field.js';
 import { t } from '../texts.js';
@@ -15,6 +16,7 @@ import { campaign } from './campaign.js';
 import { card, collapsibleCard } from './card.js';
 import { codeField } from './code-field.js';
 import { checkbox, describedBy, field, idOf, input, orNull, textOf } from './field.js';
+import { ownerField } from './owner-field.js';
 import { rulesEditor } from './rules.js';
 import { socialPreview } from './social-preview.js';
 
@@ -85,7 +87,7 @@ function tags(/** @type {Draft} */ draft) {
 }
 
 const rules = (/** @type {Draft} */ draft) => html`<div id=${idOf('rules')} class=${'rules' in draft.errors ? 'invalid' : ''} tabindex="-1">
-  ${rulesEditor(draft.value('rules'), draft.value('longUrl'), (now) => draft.set('rules', now))}
+  ${rulesEditor(draft.value('rules'), draft.value('longUrl'), mayChange(draft.link) ? (now) => draft.set('rules', now) : null)}
   <p class="error">${draft.errors['rules'] ?? nothing}</p>
 </div>`;
 
@@ -107,6 +109,7 @@ const CONTROLS = {
   code: codeField,
   path: (draft) => pathForwarding(forwardingOf(draft)),
   aliases: aliasField,
+  owner: ownerField,
   status: redirectStatus,
   paragraph: (draft, name) => textarea(draft, name, (text) => text.replaceAll('\n', ' ')),
   textarea, checkbox, tags, visits, password, rules,

@@ -10,6 +10,7 @@ import { initial, siteIcon, tagLabel } from '../labels.js';
 import { takesPath } from '../links/badges.js';
 import { lastListUrl } from '../links/query.js';
 import { menu, SEPARATOR } from '../menu.js';
+import { groupOf, mayChange, ownerIcon, ownerLabel } from '../ownership.js';
 import { may } from '../session.js';
 import { t } from '../texts.js';
 import { toastError } from '../toasts.js';
@@ -62,17 +63,20 @@ function labels(/** @type {Link} */ link) {
   return html`<div class="labels">
     ${stateBadge(link)}
     ${validUntil && state !== 'expired' ? badge('clock', t.link.badges.expires(moment(validUntil))) : nothing}
+    ${link.private ? badge('private', t.links.private) : nothing}
     ${hasPassword ? badge('lock', t.link.badges.password) : nothing}
     ${takesPath(link) ? badge('path', t.links.takesPath) : nothing}
     ${maxVisits && visitsCounted !== null ? badge('clicks', t.link.badges.visits(number(visitsCounted), number(maxVisits))) : nothing}
     ${tags.map((tag) => tagLabel(tag, linkTo('links', { tag })))}
+    ${link.owner ? html`<a class="badge owner" href=${linkTo('links', { owner: link.owner })}
+      >${icon(ownerIcon(link.owner))}<bdi>${t.links.ownedBy(ownerLabel(link))}</bdi></a>` : nothing}
     <time class="soft" datetime=${createdAt} title=${moment(createdAt)}>${t.link.created(day(createdAt))}</time>
   </div>`;
 }
 
 function actionMenu(/** @type {Draft} */ draft) {
   const { shortCode, shortUrl, domain, state, enabled, movedTo } = draft.link;
-  const canChange = may('write') && state !== 'binned';
+  const canChange = mayChange(draft.link) && state !== 'binned';
   return menu({ id: 'link-menu', label: t.link.actions }, () => [
     { label: t.link.open, icon: 'open', run: () => window.open(shortUrl, '_blank', 'noreferrer') },
     may('create') && !movedTo && { label: t.link.duplicate, icon: 'duplicate', href: linkTo('links', { duplicate: shortCode, from: domain }) },
@@ -82,17 +86,26 @@ function actionMenu(/** @type {Draft} */ draft) {
   ]);
 }
 
-/**
- * @param {import('../icons.js').IconName} picture
- * @param {unknown} text
- * @param {unknown} [remedy] the buttons for a user who may change the link
- */
-const warning = (picture, text, remedy = nothing) =>
-  html`<div class="notice warning">${icon(picture)}<p>${text}</p>${may('write') ? remedy : nothing}</div>`;
+/** Tells a member why they cannot change someone else's link. */
+function ownerNotice(/** @type {Link} */ link) {
+  if (!may('write') || mayChange(link)) {
+    return nothing;
+  }
+  const { owner, ownerName } = link;
+  const text =
+    !owner ? t.owners.unowned
+    : !ownerName ? t.owners.ownedByDeleted
+    : groupOf(owner) ? t.owners.ownedByGroup(ownerName)
+    : t.owners.ownedBy(ownerName);
+  return html`<div class="notice">${icon('lock')}<p>${text}</p></div>`;
+}
 
 /** Explains why visitors do not reach the destination, and offers the remedy. */
 function notice(/** @type {Draft} */ draft) {
   const { state, broken, movedTo } = draft.link;
+  /** @type {(picture: import('../icons.js').IconName, text: unknown, remedy: unknown) => unknown} */
+  const warning = (picture, text, remedy) =>
+    html`<div class="notice warning">${icon(picture)}<p>${text}</p>${mayChange(draft.link) ? remedy : nothing}</div>`;
   if (state === 'binned') {
     return warning('bin', t.link.notices.binned, html`
       <button type="button" class="quiet" id="link-restore" @click=${handler(restore, draft)}>${t.common.restore}</button>
@@ -132,6 +145,6 @@ export function head(draft) {
         ${actionMenu(draft)}
       </div>
     </div>
-    ${notice(draft)}
+    ${notice(draft)} ${ownerNotice(link)}
   </div>`;
 }

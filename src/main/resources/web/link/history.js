@@ -4,8 +4,8 @@ import { html, nothing } from '../lib/lit-html.js';
 import { repeat } from '../lib/directives/repeat.js';
 import { callJson, get, path, Problem } from '../api.js';
 import { moment, relative } from '../format.js';
+import { mayChange } from '../ownership.js';
 import { redraw } from '../redraw.js';
-import { may } from '../session.js';
 import { failed, loading } from '../states.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../toasts.js';
@@ -81,7 +81,7 @@ async function restore(link, version, restored) {
   const now = await callJson('POST', path`links/${shortCode}/history/${version}/restore`, { query: { domain } });
   restored(now);
   const undo = () => restore(now, now.version - 1, restored);
-  toast(t.history.restored(version), now.version === link.version ? {} : { undo });
+  toast(t.history.restored(version), now.version === link.version || !mayChange(now) ? {} : { undo });
 }
 
 /**
@@ -145,7 +145,7 @@ function showAll() {
  */
 function versionRow(version, before, link, restored) {
   const { version: number, changedAt, author } = version;
-  const canRestore = number < link.version && version.shortCode === link.shortCode && may('write') && !link.movedTo;
+  const canRestore = number < link.version && version.shortCode === link.shortCode && mayChange(link) && !link.movedTo;
   return html`<p>
       <strong>${t.history.version(number)}</strong>
       ${number === link.version ? html`<span class="badge good">${t.history.current}</span>` : nothing}

@@ -33,10 +33,10 @@ const ADD = 'rules-add';
  *
  * @param {Rule[]} rules
  * @param {string} fallback the destination if no rule matches
- * @param {(rules: Rule[]) => void} changed called with all complete rules after each change
+ * @param {((rules: Rule[]) => void) | null} changed called with all complete rules after each change; null for a read-only user
  */
 export function rulesEditor(rules, fallback, changed) {
-  if (!may('write')) {
+  if (!changed) {
     return html`<div class="rules">
       <ol aria-label=${t.rules.title}>
         ${rules.map((rule) => html`<li class="rule">${ruleText(rule)} ${countryWarning(rule.conditions)}</li>`)}

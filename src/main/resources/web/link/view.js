@@ -8,6 +8,7 @@ import { DEFAULT_DOMAIN } from '../domains.js';
 import { focusOn } from '../focus.js';
 import { icon } from '../icons.js';
 import { lastListUrl } from '../links/query.js';
+import { checkForUsers, mayChange } from '../ownership.js';
 import { redraw } from '../redraw.js';
 import { may } from '../session.js';
 import { markStale } from '../stale.js';
@@ -147,7 +148,7 @@ function tabContent(/** @type {Draft} */ open) {
 }
 
 function page(/** @type {Draft} */ open) {
-  const isLocked = !may('write') || open.link.state === 'binned';
+  const isLocked = !mayChange(open.link) || open.link.state === 'binned';
   return html`<div class="link-page" @keydown=${saveByKey}>
     ${head(open)} ${tabBar(open)} ${open.link.movedTo ? nothing : form(open, isLocked)} ${tabContent(open)}
     ${isLocked ? nothing : saveBar(open)}
@@ -164,6 +165,7 @@ function loadTab() {
   }
   if (tab === 'edit') {
     utmTemplates.refresh();
+    checkForUsers();
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { confirm } from '../dialogs.js';
 import { html, nothing } from '../lib/lit-html.js';
+import { mayChange } from '../ownership.js';
 import { afterDrawing, redraw } from '../redraw.js';
 import { t } from '../texts.js';
 import { toast } from '../toasts.js';
@@ -55,7 +56,7 @@ export function keepFocus() {
 }
 
 /**
- * Updates links and offers to undo the update.
+ * Updates links and offers to undo the update, unless the user has given them away.
  *
  * @param {Link[]} links
  * @param {(link: Link) => Partial<Link>} change
@@ -63,14 +64,18 @@ export function keepFocus() {
  */
 export async function edit(links, change, message) {
   const done = await run(links, (notify) => changeLinks(links, change, notify));
-  replaceLinks(done.map((link) => withState({ ...link, ...change(link) })));
+  const updated = done.map((link) => withState({ ...link, ...change(link) }));
+  replaceLinks(updated);
   if (done.length > 0) {
-    toast(message(done.length), { undo: () => undo(done, change) });
+    toast(message(done.length), updated.every(mayChange) ? { undo: () => undo(done, change) } : {});
   }
 }
 
 export const setEnabled = (/** @type {Link[]} */ links, /** @type {boolean} */ enabled) =>
   edit(links, () => ({ enabled }), enabled ? t.links.enabled : t.links.disabled);
+
+export const setOwner = (/** @type {Link[]} */ links, /** @type {import('../ownership.js').Owned} */ owner) =>
+  edit(links, () => owner, t.links.ownerChanged);
 
 /** @param {Link[]} before @param {(link: Link) => Partial<Link>} change */
 async function undo(before, change) {

@@ -3,6 +3,7 @@
 import { day, moment, number } from '../format.js';
 import { icon } from '../icons.js';
 import { html, nothing } from '../lib/lit-html.js';
+import { fieldTexts } from '../link-fields.js';
 import { t } from '../texts.js';
 
 /** @typedef {import('../types.js').Link} Link */
@@ -32,6 +33,7 @@ export function badges(/** @type {Link} */ link) {
   return [
     state === 'active' ? nothing : html`<span class="badge ${TONES[state] ?? ''}">${t.links.states[state]}</span>`,
     broken ? brokenBadge(broken) : nothing,
+    link.private ? setting('private', t.links.private, fieldTexts('private').label) : nothing,
     hasPassword ? setting('lock', t.links.password) : nothing,
     rules.length > 0 ? setting('rules', t.links.rules(rules.length)) : nothing,
     takesPath(link) ? setting('path', t.links.takesPath, template ?? t.links.takesPath) : nothing,

@@ -1,10 +1,11 @@
-// The bar of actions for the selected links: compare, tag, disable, enable, delete, restore and export.
+// The bar of actions for the selected links: compare, tag, change the owner, disable, enable, delete, restore and export.
 
 import { save } from '../files.js';
 import { number } from '../format.js';
 import { icon } from '../icons.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { menu } from '../menu.js';
+import { mayChange, usesOwners } from '../ownership.js';
 import { afterDrawing, redraw } from '../redraw.js';
 import { link as linkTo } from '../route.js';
 import { hasFeature, may } from '../session.js';
@@ -13,6 +14,7 @@ import { t } from '../texts.js';
 import { deletePermanently, edit, keepFocus, progress, restore, setEnabled, trash } from './actions.js';
 import { toCsv, toLines } from './files.js';
 import { loadAll, pages } from './pages.js';
+import { changeOwner } from './people.js';
 import { clearSelection, selectedLinks, selectLoaded } from './selection.js';
 
 /** @typedef {import('../types.js').Link} Link */
@@ -38,13 +40,17 @@ export function bulkBar() {
   }
   const links = selectedLinks();
   const isAll = links.length === pages.links.length && pages.next !== null;
-  return html`<span class="count"><span role="status">${t.links.selected(links.length)}</span>
+  const own = links.filter(mayChange);
+  const readOnly = may('write') ? links.length - own.length : 0;
+  return html`<span class="count"><span role="status">${t.links.selected(links.length)}${readOnly > 0
+        ? html` <span class="read-only">${t.links.readOnly(readOnly)}</span>`
+        : nothing}</span>
       ${isAll ? html`<button type="button" class="bare link-like" @click=${selectRest}>${t.links.selectRest}</button>` : nothing}</span>
     <div class="bulk-actions">
       ${hasFeature('clicks') && links.length > 1 && links.length <= MAX_COMPARED
         ? html`<a class="button quiet" href=${comparisonOf(links)} title=${t.links.compare}>${labelled('compare', t.links.compare)}</a>`
         : nothing}
-      ${may('write') ? changeButtons(links) : nothing}
+      ${own.length > 0 ? changeButtons(own) : nothing}
       ${menu({ id: 'export-menu', label: t.links.export, content: labelled('download', t.links.export), classes: 'quiet' }, () => [
         { label: t.links.exportCsv, run: () => save('goto-links.csv', 'text/csv', toCsv(links)) },
         { label: t.links.exportLines, run: () => save('goto-links.ndjson', 'application/x-ndjson', toLines(links)) },
@@ -71,6 +77,7 @@ const changeButtons = (/** @type {Link[]} */ links) =>
     ? html`${button('undo', t.common.restore, () => restore(links))}
         ${button('bin', t.links.deletePermanently, () => deletePermanently(links))}`
     : html`${tagMenu()}
+        ${usesOwners() ? button('user', t.links.changeOwner, () => changeOwner(links)) : nothing}
         ${links.some((link) => link.enabled)
           ? button('off', t.links.disable, () => setEnabled(links, false))
           : button('check', t.links.enable, () => setEnabled(links, true))}
@@ -103,7 +110,7 @@ function changeTags(/** @type {SubmitEvent} */ event) {
   tags = [];
   if (names.length > 0) {
     void edit(
-      selectedLinks(),
+      selectedLinks().filter(mayChange),
       (link) => ({ tags: [...link.tags.filter((tag) => !isNamed(tag)), ...(isRemoval ? [] : names)] }),
       isRemoval ? t.links.untagged : t.links.tagged,
     );

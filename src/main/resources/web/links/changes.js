@@ -61,7 +61,8 @@ export const changeLinks = (links, rowOf, progress) =>
     links,
     BATCH_SIZE,
     async (batch) => {
-      const rows = batch.map((link) => ({ shortCode: link.shortCode, domain: link.domain, ...rowOf(link) }));
+      // A change of owner includes the name for the list, but the API does not accept that field.
+      const rows = batch.map((link) => ({ shortCode: link.shortCode, domain: link.domain, ...rowOf(link), ownerName: undefined }));
       const results = await sendRows('changes', rows);
       return results.map(({ status, problem }) => (status < 300 ? null : explain(new Problem(status, problem ?? {}))));
     },

@@ -4,6 +4,7 @@ import { allDomains, defaultHost, domainNames, DEFAULT_DOMAIN } from '../domains
 import { allApiKeys } from '../api-keys.js';
 import { html } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
+import { checkForUsers } from '../ownership.js';
 import { redraw } from '../redraw.js';
 import { may, currentUser } from '../session.js';
 
@@ -53,8 +54,9 @@ export function otherPeople() {
   return [...secrets, ...revoked].filter(({ number }) => number !== currentUser()?.number);
 }
 
-/** Loads the domains and authors for the filter menu. */
+/** Loads the choices for the filter menu. */
 export function loadChoices() {
+  checkForUsers();
   if (may('read')) {
     allDomains.refresh();
   }

@@ -6,6 +6,8 @@ import { focusOn } from '../focus.js';
 import { number } from '../format.js';
 import { icon } from '../icons.js';
 import { html, nothing } from '../lib/lit-html.js';
+import { picker } from '../owners/picker.js';
+import { newOwnerSearch } from '../owners/search.js';
 import { placeholderError } from '../path-forwarding.js';
 import { redraw } from '../redraw.js';
 import { route } from '../route.js';
@@ -22,7 +24,7 @@ import { CodeCheck, syntaxError } from './new-code.js';
 import { showResult } from './result.js';
 
 /** @typedef {import('../types.js').Link} Link */
-/** @typedef {Pick<Draft, 'longUrl' | 'domain' | 'shortCode' | 'title' | 'tags' | 'utm' | 'validUntil' | 'password' | 'extraPath' | 'template'>} Values */
+/** @typedef {Pick<Draft, 'longUrl' | 'domain' | 'shortCode' | 'title' | 'tags' | 'utm' | 'validUntil' | 'password' | 'extraPath' | 'template' | 'owner' | 'private'>} Values */
 
 const texts = t.links.dialog;
 
@@ -83,6 +85,7 @@ export class CreateForm {
   #closing = new AbortController();
   codeCheck = new CodeCheck(() => this.#tryReplaceCode());
   tagInput = tagField('new-tags');
+  ownerInput = picker('new-owner', newOwnerSearch);
 
   /** @type {number | null} the number of URLs that have been sent, or null if no request is running */
   #sent = null;

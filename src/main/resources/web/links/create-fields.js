@@ -8,8 +8,10 @@ import { html, nothing } from '../lib/lit-html.js';
 import { keyed } from '../lib/directives/keyed.js';
 import { live } from '../lib/directives/live.js';
 import { fieldTexts } from '../link-fields.js';
+import { giveAwayWarning } from '../owners/search.js';
+import { usesOwners } from '../ownership.js';
 import { pathForwarding, templateOffer } from '../path-forwarding.js';
-import { hasFeature } from '../session.js';
+import { currentUser, hasFeature } from '../session.js';
 import { t } from '../texts.js';
 import { linesOf } from '../urls.js';
 import { utmBuilder } from '../utm-builder.js';
@@ -20,7 +22,7 @@ import { qrPreviewUrl } from './qr.js';
 /** @typedef {import('./create-dialog.js').CreateForm} Form */
 
 /** The fields that can show an error, in the order of the form. Each has an input with the ID new-NAME. */
-export const FIELD_NAMES = /** @type {const} */ (['longUrl', 'shortCode', 'title', 'tags', 'extraPath', 'template', 'validUntil', 'password']);
+export const FIELD_NAMES = /** @type {const} */ (['longUrl', 'shortCode', 'title', 'tags', 'extraPath', 'template', 'owner', 'validUntil', 'password', 'private']);
 
 /** @typedef {typeof FIELD_NAMES[number]} FieldName */
 
@@ -28,7 +30,7 @@ const MAX_ROWS = 6;
 
 const texts = t.links.dialog;
 
-const typeInto = (/** @type {Form} */ form, /** @type {Exclude<FieldName, 'tags' | 'extraPath'>} */ name) => (/** @type {Event} */ event) =>
+const typeInto = (/** @type {Form} */ form, /** @type {Exclude<FieldName, 'tags' | 'extraPath' | 'owner' | 'private'>} */ name) => (/** @type {Event} */ event) =>
   form.set(name, /** @type {HTMLInputElement} */ (event.target).value);
 
 /**
@@ -82,9 +84,26 @@ export const fields = (/** @type {Form} */ form) => html`<div class="create-colu
   </div>
   <div class="create-side">
     <div class="qr-draft" role="group" aria-label=${t.links.qrCode}>${preview(form)}</div>
+    ${usesOwners() ? owner(form) : nothing}
     ${input(form, 'validUntil', { type: 'datetime-local', help: texts.expiryHint })}
     ${input(form, 'password', { type: 'password', help: texts.passwordHint })}
+    ${privateSwitch(form)}
   </div>
+</div>`;
+
+function owner(/** @type {Form} */ form) {
+  const { owner: selected } = form.draft;
+  const user = currentUser();
+  const name = selected?.name ?? (user?.owner ? user.name : t.links.noOwner);
+  const aria = { describedBy: 'new-owner-help', isInvalid: 'owner' in form.errors };
+  const warning = selected && giveAwayWarning(selected.value);
+  return field('owner', form.ownerInput(name, (option) => form.set('owner', option), aria), form.errors['owner'], warning ? hint(warning) : nothing);
+}
+
+const privateSwitch = (/** @type {Form} */ form) => html`<div class="field">
+  <label class="choice"><input type="checkbox" id="new-private" .checked=${live(form.draft.private)} aria-describedby="new-private-help"
+    @change=${() => form.set('private', !form.draft.private)}>${fieldTexts('private').label}</label>
+  <div id="new-private-help" aria-live="polite">${form.errors['private'] ? html`<p class="error">${form.errors['private']}</p>` : nothing}</div>
 </div>`;
 
 /** @returns {import('../path-forwarding.js').Form} */

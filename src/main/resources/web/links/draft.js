@@ -28,6 +28,9 @@ export class Draft {
 
   password = '';
 
+  /** @type {import('../owners/picker.js').Option | null} null for the server's default, which is the signed-in user */
+  owner = null;
+
   /** Whether the user has changed anything. */
   isEdited = false;
 
@@ -48,6 +51,7 @@ export class Draft {
     this.validUntil = toLocal(initial.validUntil ?? '');
     this.extraPath = initial.extraPath ?? 'none';
     this.template = initial.template ?? null;
+    this.private = initial.private ?? false;
     this.#carried = Object.fromEntries(CARRIED.filter((name) => initial[name]).map((name) => [name, initial[name]]));
   }
 
@@ -103,6 +107,8 @@ export class Draft {
       tags: this.tags,
       validUntil: fromLocal(this.validUntil) || null,
       password: this.password || null,
+      ...(this.owner && { owner: this.owner.value }),
+      ...(this.private && { private: true }),
       ...(this.extraPath !== 'none' && { extraPath: this.extraPath }),
       ...(this.template && { template: this.template }),
       ...(this.code && { shortCode: this.code }),

@@ -6,12 +6,15 @@ import { icon } from '../icons.js';
 import { tagLabel } from '../labels.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
-import { currentUser, hasFeature } from '../session.js';
+import { fieldTexts } from '../link-fields.js';
+import { currentUser, hasFeature, may } from '../session.js';
 import { tagField } from '../tag-field.js';
 import { t } from '../texts.js';
+import { toastError } from '../toasts.js';
 import { defaultHost, domainNames, DEFAULT_DOMAIN } from '../domains.js';
 import { otherPeople } from './choices.js';
 import { pages } from './pages.js';
+import { authorText, filteredOwner, handOver, loadPickers, mayHandOver, ownerText, pickers } from './people.js';
 import { DEFAULT_ORDER, without, withTags } from './query.js';
 
 const STATES = /** @type {const} */ (['active', 'disabled', 'scheduled', 'expired', 'used-up', 'binned']);
@@ -52,11 +55,12 @@ const people = () => [
 
 export const filterMenu = () => html`<button type="button" id="filter-button" class="quiet" popovertarget="filters"
     >${icon('filter')}<span>${t.links.filter}</span></button>
-  <div id="filters" class="popover" popover aria-label=${t.links.filter} role="group">
+  <div id="filters" class="popover" popover aria-label=${t.links.filter} role="group" @beforetoggle=${() => loadPickers().catch(toastError)}>
     <div class="field">
       <label for="filter-tag">${t.links.tags}</label>
       ${tagInput(route().query.getAll('tag'), (tags) => go(withTags(tags)))}
     </div>
+    ${pickers?.ownerFilter(fieldTexts('owner').label ?? '')}
     ${select('state', t.links.state, [['', t.links.allStates], ...STATES.map((state) => [state, t.links.states[state]])])}
     ${domainNames().length > 0
       ? select('domain', t.links.domain, [
@@ -65,7 +69,7 @@ export const filterMenu = () => html`<button type="button" id="filter-button" cl
           ...domainNames().map((name) => [name, name]),
         ])
       : nothing}
-    ${select('author', t.links.author, [['', t.links.anyone], ...people()])}
+    ${pickers && may('admin') ? pickers.authorFilter(t.links.author) : select('author', t.links.author, [['', t.links.anyone], ...people()])}
     ${hasFeature('linkChecks') ? brokenFilter() : nothing}
   </div>`;
 
@@ -90,7 +94,10 @@ function describe(/** @type {string} */ name, /** @type {string} */ value) {
     case 'broken':
       return value === 'true' ? t.links.brokenLinks : t.links.workingLinks;
     case 'author':
-      return t.links.by(people().find(([number]) => number === value)?.[1] ?? value);
+      return t.links.by(people().find(([number]) => number === value)?.[1] ?? authorText(value));
+    case 'owner':
+      // The "My links" button shows its own state.
+      return value === 'mine' && currentUser()?.owner ? null : value === 'none' ? t.links.noOwner : t.links.ownedBy(ownerText(value));
     case 'createdAfter':
       return t.links.since(value);
     case 'createdBefore':
@@ -127,5 +134,8 @@ export function chips() {
               >${isAny ? t.links.anyTag : t.links.allTags}</button></li>`
           : nothing}
         ${set.filter(({ name }) => hasFeature('clicks') && ['tag', 'domain'].includes(name)).map(statisticsLink)}
+        ${filteredOwner() && mayHandOver() && pages.links.length > 0
+          ? html`<li><button type="button" class="bare link-like" @click=${handOver}>${t.links.handOver}</button></li>`
+          : nothing}
       </ul>`;
 }

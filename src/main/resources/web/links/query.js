@@ -2,7 +2,7 @@
 
 import { route, go, link } from '../route.js';
 
-const FILTERS = ['search', 'tag', 'tagsMode', 'domain', 'state', 'broken', 'author', 'createdAfter', 'createdBefore'];
+const FILTERS = ['search', 'tag', 'tagsMode', 'domain', 'state', 'broken', 'author', 'owner', 'createdAfter', 'createdBefore'];
 
 /** The longest search text that the server accepts. */
 const LONGEST_SEARCH = 8_192;

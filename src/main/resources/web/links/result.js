@@ -5,6 +5,7 @@ import { readable } from '../format.js';
 import { icon } from '../icons.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { focusOn } from '../focus.js';
+import { mayChange } from '../ownership.js';
 import { redraw } from '../redraw.js';
 import { may } from '../session.js';
 import { t } from '../texts.js';
@@ -69,7 +70,7 @@ const card = (first, isSingle, undo) => html`<section class="card link-result" a
       ? linkButtons(first)
       : html`<button type="button" id="copy-result" @click=${() => copy(shortUrls(links).join('\n'), t.links.copiedAll)}
           >${icon('copy')}${t.links.copyAll}</button>`}
-    ${may('write') ? html`<button type="button" class="quiet" @click=${undo}>${icon('undo')}${t.common.undo}</button>` : nothing}
+    ${links.every(mayChange) ? html`<button type="button" class="quiet" @click=${undo}>${icon('undo')}${t.common.undo}</button>` : nothing}
   </div>
   ${isSingle ? nothing : rows()}
   <button type="button" class="bare icon-only dismiss" aria-label=${t.common.close} @click=${dismiss}>${icon('close')}</button>
@@ -93,4 +94,4 @@ const linkButtons = (/** @type {Link} */ link) => html`<button type="button" id=
     ? html`<button type="button" class="quiet" @click=${() => showQrDialog(link)}>${icon('qr')}${t.links.qrCode}</button>
         <button type="button" class="quiet" @click=${() => downloadQr(link)}>${icon('download')}${t.links.downloadQr}</button>`
     : nothing}
-  ${may('read') && may('write') ? html`<a class="button quiet" href=${pageOf(link, 'edit')}>${icon('edit')}${t.common.edit}</a>` : nothing}`;
+  ${may('read') && mayChange(link) ? html`<a class="button quiet" href=${pageOf(link, 'edit')}>${icon('edit')}${t.common.edit}</a>` : nothing}`;

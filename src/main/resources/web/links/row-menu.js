@@ -2,6 +2,7 @@
 
 import { keyed } from '../lib/directives/keyed.js';
 import { menu, SEPARATOR } from '../menu.js';
+import { mayChange } from '../ownership.js';
 import { may } from '../session.js';
 import { shortLinkText } from '../short-link.js';
 import { t } from '../texts.js';
@@ -22,19 +23,19 @@ const trashItems = (/** @type {Link} */ link) => [
 
 /** @returns {Items} */
 const items = (/** @type {Link} */ link) => [
-  may('write') && !link.movedTo && { label: t.common.edit, icon: 'edit', href: pageOf(link, 'edit') },
+  mayChange(link) && !link.movedTo && { label: t.common.edit, icon: 'edit', href: pageOf(link, 'edit') },
   { label: t.links.qrCode, icon: 'qr', run: () => showQrDialog(link) },
   may('create') && !link.movedTo && { label: t.links.duplicate, icon: 'duplicate', run: () => duplicate(link) },
-  may('write') && SEPARATOR,
-  may('write') && {
+  mayChange(link) && SEPARATOR,
+  mayChange(link) && {
     label: link.enabled ? t.links.disable : t.links.enable,
     icon: link.enabled ? 'off' : 'check',
     run: () => setEnabled([link], !link.enabled),
   },
-  may('write') && { label: t.common.delete, icon: 'bin', isDestructive: true, run: () => trash([link]) },
+  mayChange(link) && { label: t.common.delete, icon: 'bin', isDestructive: true, run: () => trash([link]) },
 ];
 
-export const hasMenu = (/** @type {Link} */ link) => may('read') && (link.state !== 'binned' || may('write'));
+export const hasMenu = (/** @type {Link} */ link) => may('read') && (link.state !== 'binned' || mayChange(link));
 
 /** Renders the menu. If a reload puts another link into the row, an open menu closes instead of acting on that link. */
 export function rowMenu(/** @type {Link} */ link, /** @type {number} */ index) {

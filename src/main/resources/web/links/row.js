@@ -7,6 +7,7 @@ import { initial, siteIcon, tagLabel } from '../labels.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { keyed } from '../lib/directives/keyed.js';
 import { live } from '../lib/directives/live.js';
+import { mayChange, ownerIcon, ownerLabel } from '../ownership.js';
 import { may } from '../session.js';
 import { shortLink, shortLinkText } from '../short-link.js';
 import { t } from '../texts.js';
@@ -53,14 +54,18 @@ export const row = (link, index, total, isOutline) => html`<li
     <span class="row-target">${isOutline ? nothing : icon('destination')}<bdi>${link.movedTo ? `/${link.movedTo}` : readable(link.longUrl)}</bdi></span>
   </span>
   <span class="row-tags">${tags(link.tags)}</span>
-  ${isOutline ? nothing : link.state === 'binned' && may('write') ? restoreButton(link) : clicks(link)}
+  ${isOutline ? nothing : link.state === 'binned' && mayChange(link) ? restoreButton(link) : clicks(link)}
   <time datetime=${link.createdAt} title=${isOutline ? nothing : moment(link.createdAt)}>${day(link.createdAt)}</time>
+  ${link.owner ? owner(link) : nothing}
   ${hasMenu(link) && !isOutline ? rowMenu(link, index) : nothing}
 </li>`;
 
 /** Renders the site icon. The server fetches it with the title, so the image is requested again when the title arrives. */
 const picture = (/** @type {Link} */ link) =>
   isPublic(link) ? keyed(link.title, siteIcon(link.longUrl)) : initial(readable(link.longUrl).replace(/[/:?#].*/s, ''));
+
+const owner = (/** @type {Link} */ link) => html`<span class="row-owner" title=${t.links.ownedBy(ownerLabel(link))}
+  >${icon(ownerIcon(link.owner))}<span class="hidden">${t.links.ownedBy('')}</span><bdi>${ownerLabel(link)}</bdi></span>`;
 
 function tags(/** @type {string[]} */ names) {
   const others = names.slice(TAGS_SHOWN);

@@ -1,4 +1,4 @@
-// The menu beside the page title, with the trash, the export of all links and the bookmarklet.
+// The menu beside the page title, with the trash, the handover of links, the export of all links and the bookmarklet.
 
 import { url } from '../api.js';
 import { BASE_PATH } from '../base-path.js';
@@ -10,6 +10,7 @@ import { menu } from '../menu.js';
 import { link } from '../route.js';
 import { may } from '../session.js';
 import { t } from '../texts.js';
+import { handOver, mayHandOver } from './people.js';
 
 /** Returns a bookmarklet that opens the dashboard with the URL and title of the current page. */
 const bookmarklet = () =>
@@ -30,6 +31,7 @@ const showBookmarklet = () =>
 export const tools = () =>
   menu({ id: 'tools', label: t.links.more }, () => [
     may('read') && { label: t.links.trash, icon: 'bin', href: link('links', { state: 'binned' }) },
+    mayHandOver() && { label: t.links.handOver, icon: 'user', run: handOver },
     may('admin') && { label: t.links.exportAll('CSV'), icon: 'download', href: url('export', { form: 'csv' }), download: '' },
     may('admin') && { label: t.links.exportAll('NDJSON'), icon: 'download', href: url('export'), download: '' },
     may('create') && { label: t.links.bookmarklet, icon: 'links', run: showBookmarklet },

@@ -18,6 +18,7 @@ import { chips, filterMenu, orderField } from './filters.js';
 import { keys } from './keys.js';
 import { createWithOptions, holdsUrls, omnibox, openOmnibox } from './omnibox.js';
 import { MAX_LINKS, openPages, pages, reloadPages, retry } from './pages.js';
+import { loadAuthorName, myLinksButton } from './people.js';
 import { isFiltered, listQuery, rememberList, showAll } from './query.js';
 import { closeResult, resultCard } from './result.js';
 import { fill, followLink, isShowingRows, leaveRows, openRows, resumeRows, rows } from './rows.js';
@@ -56,6 +57,7 @@ function show(/** @type {URLSearchParams} */ query) {
   if (!may('read')) {
     return;
   }
+  void loadAuthorName(query.get('author'));
   if (shown === wanted.toString() && pages.links.length > 0) {
     resumeRows();
     reloadList();
@@ -160,7 +162,7 @@ function toolbar() {
           .indeterminate=${live(isSelecting && countSelected() < pages.links.length)}
           @change=${countSelected() < pages.links.length ? selectLoaded : clearSelection}></label>`
       : nothing}
-    ${isSelecting ? bulkBar() : html`<span class="count" role="status">${count()}</span>${filterMenu()}${orderField()}`}
+    ${isSelecting ? bulkBar() : html`<span class="count" role="status">${count()}</span>${myLinksButton()}${filterMenu()}${orderField()}`}
   </div>`;
 }
 

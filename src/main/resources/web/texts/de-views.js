@@ -1,8 +1,9 @@
 // The German texts of the views that load on demand.
 
 import { link } from './de/link.js';
+import { owners } from './de/owners.js';
 import { settings } from './de/settings.js';
 import { statistics } from './de/statistics.js';
 import { transfer } from './de/transfer.js';
 
-export const views = { ...link, ...settings, ...statistics, ...transfer };
+export const views = { ...link, ...owners, ...settings, ...statistics, ...transfer };

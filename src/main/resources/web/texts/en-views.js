@@ -1,8 +1,9 @@
 // The English texts of the views that load on demand.
 
 import { link } from './en/link.js';
+import { owners } from './en/owners.js';
 import { settings } from './en/settings.js';
 import { statistics } from './en/statistics.js';
 import { transfer } from './en/transfer.js';
 
-export const views = { ...link, ...settings, ...statistics, ...transfer };
+export const views = { ...link, ...owners, ...settings, ...statistics, ...transfer };

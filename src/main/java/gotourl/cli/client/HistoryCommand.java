@@ -36,7 +36,7 @@ public final class HistoryCommand extends RemoteCommand {
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     HttpReply history = api.get(LinkResolver.resolve(api, input.first()).path("/history"));
-    results.print(history, reply -> lines(api, reply.list("versions")));
+    results.print(history, reply -> lines(api, reply.list("versions").stream().map(OwnerText::named).toList()));
     if (Boolean.TRUE.equals(history.object().get("truncated"))) {
       results
           .terminal()

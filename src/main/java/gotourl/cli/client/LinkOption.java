@@ -102,11 +102,12 @@ public final class LinkOption {
   private String hint() {
     return switch (attribute) {
       case SHORT_CODE -> "; generated for a new link if omitted";
-      case REDIRECT_OLD_CODE, ENABLED -> "; use =false to turn this off";
+      case REDIRECT_OLD_CODE, ENABLED, PRIVATE -> "; use =false to turn this off";
       case TAGS, ALIASES -> ", separated by commas";
       case VALID_SINCE -> ": 2027-06-30, \"2027-06-30 18:00\", or 12h or 30d from now";
       case VALID_UNTIL -> "; a date without a time means the end of that day";
       case RULES -> ", as JSON; @FILE reads them from a file";
+      case OWNER -> "; also accepts me, an email address, or null for no owner";
       case PASSWORD -> "; the command prompts for it";
       default -> "";
     };
@@ -120,6 +121,7 @@ public final class LinkOption {
       case DOMAIN -> "HOST";
       case REDIRECT_STATUS -> "STATUS";
       case EXTRA_PATH -> "MODE";
+      case OWNER -> "OWNER";
       case PASSWORD -> "";
       default ->
           switch (attribute.type().kind()) {

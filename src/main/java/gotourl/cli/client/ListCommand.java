@@ -75,6 +75,16 @@ public final class ListCommand extends RemoteCommand {
           "only links last changed by this user or API key, given by number, name or email "
               + "address. Only a number works without the admin scope");
 
+  private static final Parameter OWNER =
+      new Parameter(
+          "owner",
+          "owner",
+          "OWNER",
+          "only links of this owner: an email address, group:NAME, user:ID, me, or none");
+
+  private static final CommandOption MINE =
+      CommandOption.flag("mine", "only links that you or your groups own; needs a personal API key");
+
   private static List<Parameter> filters() {
     return List.of(
         new Parameter(
@@ -99,6 +109,7 @@ public final class ListCommand extends RemoteCommand {
             "tagsMode",
             "MODE",
             "whether links must have any (default) or all of the given tags"),
+        OWNER,
         CREATED_AFTER,
         CREATED_BEFORE,
         ORDER,
@@ -117,7 +128,7 @@ public final class ListCommand extends RemoteCommand {
 
   @Override
   public List<CommandOption> ownOptions() {
-    return Stream.concat(Parameter.options(filters()), Stream.of(AUTHOR, BROKEN, LIMIT, COUNT))
+    return Stream.concat(Parameter.options(filters()), Stream.of(MINE, AUTHOR, BROKEN, LIMIT, COUNT))
         .toList();
   }
 
@@ -145,6 +156,9 @@ public final class ListCommand extends RemoteCommand {
             List.of(
                 TimeParser.ofSystem().read(flag, text.get(), TimeParser.Meaning.PAST, terminal)));
       }
+    }
+    if (input.isOn(MINE) && parameters.putIfAbsent(OWNER.name(), List.of("mine")) != null) {
+      throw CommandException.usageError("-mine cannot be used with -owner");
     }
     if (input.isOn(BROKEN)) {
       parameters.put(BROKEN.name(), List.of("true"));

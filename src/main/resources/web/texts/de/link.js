@@ -66,7 +66,7 @@ export const link = {
       path: { title: 'Pfade', hint: 'Leiten Sie URLs weiter, die nach dem Kurzcode weitergehen.' },
       social: { title: 'Social-Media-Vorschau', hint: 'Legen Sie fest, was Messenger und soziale Netzwerke zeigen.' },
       time: { title: 'Zeitplan und Limits', hint: 'Legen Sie Start, Ablauf oder ein Besuchslimit fest.' },
-      access: { title: 'Zugriff', hint: 'Schützen Sie den Link mit einem Passwort.' },
+      access: { title: 'Zugriff', hint: 'Verlangen Sie eine Anmeldung oder ein Passwort.' },
       advanced: { title: 'Erweitert', hint: 'Steuern Sie URL-Parameter, Weiterleitung und Cache.' },
       rules: { title: 'Weiterleitungsregeln', hint: 'Leiten Sie je nach Gerät, Sprache oder Land weiter. Die erste passende Regel gilt.' },
       history: { title: 'Verlauf', hint: 'Sehen Sie, wer was geändert hat, und stellen Sie frühere Versionen wieder her.' },

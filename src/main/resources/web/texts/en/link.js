@@ -65,7 +65,7 @@ export const link = {
       path: { title: 'Paths', hint: 'Redirect URLs that continue after the short code.' },
       social: { title: 'Social preview', hint: 'Choose what chats and social media show.' },
       time: { title: 'Schedule and limits', hint: 'Set a start, an expiration or a visit limit.' },
-      access: { title: 'Access', hint: 'Require a password to open the link.' },
+      access: { title: 'Access', hint: 'Require visitors to sign in or enter a password.' },
       advanced: { title: 'Advanced', hint: 'Control forwarding, redirects and caching.' },
       rules: { title: 'Redirect rules', hint: 'Redirect by device, language, country and more. The first matching rule applies.' },
       history: { title: 'History', hint: 'See who changed what, and restore an earlier version.' },

@@ -1,0 +1,58 @@
+package gotourl.cli.client;
+
+import gotourl.cli.command.CommandInput;
+import gotourl.console.CommandException;
+import gotourl.json.JsonTree;
+import gotourl.transfer.row.Report;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** {@code goto users handover FROM TO}: gives all links of one owner to another. */
+final class HandoverAction {
+
+  static final String SYNTAX = "handover FROM TO";
+
+  static final String HELP =
+      SYNTAX
+          + ": gives all links of one owner to another. Each is an email address, group:NAME, me, or"
+          + " a user:ID as \"goto get\" prints it, which also works for a deleted user. Editors can"
+          + " run this too.";
+
+  private HandoverAction() {}
+
+  static void run(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    String from = input.at(1);
+    String to = input.at(2);
+    Map<String, @Nullable Object> request = Map.of("from", owner(api, from), "to", owner(api, to));
+    AtomicLong changed = new AtomicLong();
+    try (var _ = Progress.of(results.terminal(), changed::get)) {
+      Map<String, @Nullable Object> step;
+      do {
+        step = api.post("owners/handover", request).object();
+        changed.addAndGet(JsonTree.count(step, "changed"));
+      } while (Boolean.FALSE.equals(step.get("done")));
+    } catch (CommandException failure) {
+      if (changed.get() > 0) {
+        results
+            .terminal()
+            .printError(
+                "handed over %s before the error; run the command again for the rest"
+                    .formatted(Report.links(changed.get())));
+      }
+      throw failure;
+    }
+    results.print(
+        Map.of("changed", changed.get()),
+        "handed over %s from %s to %s%s"
+            .formatted(Report.links(changed.get()), from, to, api.locationSuffix()));
+  }
+
+  /** Resolves a user's number, which requires the admin scope. The server resolves all else. */
+  private static String owner(ApiClient api, String text) throws CommandException {
+    return text.matches("[0-9]{1,10}")
+        ? JsonTree.text(new UserLookup(api).get(text).json(), "id")
+        : text;
+  }
+}

@@ -1,0 +1,30 @@
+package gotourl.cli.client;
+
+import gotourl.json.JsonTree;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the owner of a link by name in text output. */
+final class OwnerText {
+
+  private static final String OWNER = "owner";
+  private static final String NAME = "ownerName";
+
+  private OwnerText() {}
+
+  /**
+   * Returns a link with one field for its owner, such as {@code Ada (user:ID)} or {@code
+   * group:sales}. The ID stays visible, because a handover from a deleted user needs it.
+   */
+  static Map<String, @Nullable Object> named(Map<String, @Nullable Object> link) {
+    Map<String, @Nullable Object> named = new LinkedHashMap<>(link);
+    named.remove(NAME);
+    String owner = JsonTree.text(link, OWNER);
+    if (owner.startsWith("user:")) {
+      String name = JsonTree.text(link, NAME);
+      named.put(OWNER, (name.isEmpty() ? "deleted user" : name) + " (" + owner + ")");
+    }
+    return named;
+  }
+}

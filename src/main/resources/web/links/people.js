@@ -1,0 +1,78 @@
+// The list's filters for owners and authors. Their pickers and dialogs load on demand.
+
+import { get, path } from '../api.js';
+import { authorName } from '../api-keys.js';
+import { icon } from '../icons.js';
+import { lazy } from '../lazy.js';
+import { html, nothing } from '../lib/lit-html.js';
+import { groupOf, mayChangeAll, ownerLabel, usesOwners } from '../ownership.js';
+import { redraw } from '../redraw.js';
+import { change, route } from '../route.js';
+import { currentUser, may } from '../session.js';
+import { t } from '../texts.js';
+import { toastError } from '../toasts.js';
+import { pages } from './pages.js';
+
+/** @type {typeof import('../owners/filter-fields.js') | null} */
+export let pickers = null;
+
+/** The names of the owners and authors that the list has been filtered by, by ID or number. @type {Map<string | null, string>} */
+const names = new Map();
+
+export const rememberName = (/** @type {string | null} */ value, /** @type {string} */ name) => names.set(value, name);
+
+export async function loadPickers() {
+  if (usesOwners()) {
+    pickers = await lazy(() => import('../owners/filter-fields.js'));
+    redraw();
+  }
+}
+
+/** Returns the name for the value of an owner filter. The URL has only a user's ID, but their links have their name. */
+export function ownerText(/** @type {string} */ value) {
+  if (value === 'mine' || value === 'none') {
+    return value === 'mine' ? t.links.mine : t.links.noOwner;
+  }
+  if (value === 'me' || value === currentUser()?.owner) {
+    return currentUser()?.name ?? value;
+  }
+  const link = pages.links.find(({ owner }) => owner === value);
+  if (link) {
+    rememberName(value, ownerLabel(link));
+  }
+  return groupOf(value) ?? names.get(value) ?? (value.startsWith('user:') ? t.links.otherUser : value);
+}
+
+export const authorText = (/** @type {string} */ value) => authorName(Number(value)) ?? names.get(value) ?? value;
+
+/** Loads the name of the user in the author filter. The filter keeps showing the number of an author who is not a user. */
+export async function loadAuthorName(/** @type {string | null} */ number) {
+  if (number && may('admin') && authorText(number) === number) {
+    const [user] = await Promise.allSettled([get(path`users/${number}`)]);
+    rememberName(number, user.status === 'fulfilled' ? user.value.name : number);
+    redraw();
+  }
+}
+
+export function myLinksButton() {
+  const isOn = route().query.get('owner') === 'mine';
+  return currentUser()?.owner
+    ? html`<button type="button" id="my-links" class="quiet" aria-pressed=${isOn} title=${t.links.mineHint}
+        @click=${() => change({ owner: isOn ? null : 'mine' })}>${icon('user')}<span>${t.links.mine}</span></button>`
+    : nothing;
+}
+
+/** Returns the user or group that the list is filtered by, if there is one. */
+export function filteredOwner() {
+  const value = route().query.get('owner') ?? '';
+  return /^(user|group):/.test(value) ? { value, name: ownerText(value) } : null;
+}
+
+export const mayHandOver = () => mayChangeAll() && usesOwners();
+
+const dialogs = () => lazy(() => import('../owners/dialogs.js'));
+
+export const handOver = () => dialogs().then(({ showHandover }) => showHandover(filteredOwner())).catch(toastError);
+
+export const changeOwner = (/** @type {import('../types.js').Link[]} */ links) =>
+  dialogs().then(({ showChangeOwner }) => showChangeOwner(links)).catch(toastError);

@@ -1,0 +1,152 @@
+// The dialogs that give links to another owner: the selected links, or all links of a user or a group.
+
+import { html, nothing } from '../lib/lit-html.js';
+import { callJson, get } from '../api.js';
+import { setOwner } from '../links/actions.js';
+import { redraw } from '../redraw.js';
+import { currentUser } from '../session.js';
+import { Form, InvalidField } from '../settings/form.js';
+import { markStale } from '../stale.js';
+import { t } from '../texts.js';
+import { toast, toastError } from '../toasts.js';
+import { picker } from './picker.js';
+import { giveAwayWarning, newOwnerSearch, ownerSearch } from './search.js';
+
+/** @typedef {import('./picker.js').Option} Option */
+
+/** A required picker in a {@link Form}. */
+class OwnerField {
+  #name;
+  #label;
+  #input;
+
+  /**
+   * @param {string} name the field name in the API
+   * @param {string} label
+   * @param {import('./picker.js').Search} search
+   * @param {Option | null} [selected]
+   */
+  constructor(name, label, search, selected = null) {
+    this.#name = name;
+    this.#label = label;
+    this.#input = picker(name, search);
+    this.selected = selected;
+  }
+
+  required() {
+    if (!this.selected) {
+      throw new InvalidField(this.#name, t.owners.required);
+    }
+    return this.selected;
+  }
+
+  render(/** @type {Form} */ form, hint = '') {
+    const name = this.#name;
+    const select = (/** @type {Option} */ option) => {
+      this.selected = option;
+      delete form.errors[name];
+    };
+    return html`<div class="field">
+      <label for=${name}>${this.#label}</label>
+      ${this.#input(this.selected?.name ?? '', select, { describedBy: `${name}-error ${name}-hint`, isInvalid: name in form.errors })}
+      ${form.notes(name, hint)}
+    </div>`;
+  }
+}
+
+export async function showChangeOwner(/** @type {import('../types.js').Link[]} */ links) {
+  const field = new OwnerField('owner', t.owners.newOwner, newOwnerSearch);
+  const owner = await Form.open({
+    title: t.owners.changeTitle(links.length),
+    action: t.links.changeOwner,
+    fields: (form) => field.render(form, field.selected ? giveAwayWarning(field.selected.value) : ''),
+    send: async () => field.required(),
+  });
+  if (owner) {
+    await setOwner(links, { owner: owner.value, ownerName: owner.value && owner.name });
+  }
+}
+
+/** Moves all links of one owner to another. The server does that in steps, so it can be stopped and continued. */
+class Handover {
+  changed = 0;
+  isStopped = false;
+
+  /** @type {number | null} the expected number of links, or null while no request is running */
+  total = null;
+
+  /** @param {Option} from @param {Option} to */
+  async run(from, to) {
+    if (from.value === to.value) {
+      throw new InvalidField('to', t.owners.sameOwner);
+    }
+    try {
+      this.total = this.changed + (await get('links', { owner: from.value, total: true, limit: 1 })).total;
+      for (let isDone = false; !isDone && !this.isStopped; ) {
+        redraw();
+        const step = await callJson('POST', 'owners/handover', { body: { from: from.value, to: to.value } });
+        this.changed += step.changed;
+        isDone = step.done;
+      }
+    } finally {
+      this.total = null;
+    }
+  }
+
+  progress() {
+    // The total leaves out the links in the trash, and may be a lower bound.
+    return html`<div class="handover-progress">
+      ${this.total === null ? nothing : html`<progress aria-label=${t.links.handOver} max=${Math.max(this.total, this.changed, 1)} value=${this.changed}></progress>`}
+      <p class="hint" role="status">${this.changed > 0 ? t.owners.handedOver(this.changed) : nothing}</p>
+    </div>`;
+  }
+}
+
+/**
+ * Shows the handover dialog. Closing it stops a running handover after the current step.
+ *
+ * @param {Option | null} owner the current owner, or null to let the user choose one
+ * @param {string} [intro]
+ */
+export async function showHandover(owner, intro = t.owners.handoverIntro) {
+  const from = new OwnerField('from', t.owners.currentOwner, ownerSearch(), owner);
+  const to = new OwnerField('to', t.owners.newOwner, ownerSearch());
+  const handover = new Handover();
+  let running = Promise.resolve();
+  const isComplete = await Form.open({
+    title: owner ? t.owners.handoverTitle(owner.name) : t.links.handOver,
+    action: t.links.handOver,
+    fields: (form) => html`<p>${intro}</p>
+      <fieldset class="handover" ?disabled=${handover.total !== null}>${owner ? nothing : from.render(form)}${to.render(form)}</fieldset>
+      ${handover.progress()}`,
+    send: () => (running = handover.run(from.required(), to.required())).then(() => true),
+  });
+  const wasRunning = handover.total !== null;
+  handover.isStopped = true;
+  if (wasRunning) {
+    await running.catch(toastError);
+  }
+  if (isComplete) {
+    toast(handover.changed > 0 ? t.owners.handedOver(handover.changed) : t.owners.noLinks);
+  } else if (handover.changed > 0) {
+    toast(t.owners.stopped(handover.changed));
+  }
+  markStale();
+}
+
+export const handOverUser = (/** @type {import('../types.js').Account} */ { id, name }) => showHandover({ value: id, name });
+
+/** Offers to hand over the links of a user who was just disabled or deleted, if they own any. */
+export async function offerHandover(/** @type {import('../types.js').Account} */ { id, name }) {
+  if (id === currentUser()?.owner) {
+    return; // The session has ended with the user's access.
+  }
+  try {
+    const { links, next } = await get('links', { owner: id, limit: 1 });
+    if (links.length > 0 || next !== null) {
+      await showHandover({ value: id, name }, t.owners.stillOwns(name));
+    }
+  } catch (error) {
+    toastError(error);
+  }
+}
