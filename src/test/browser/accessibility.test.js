@@ -1,13 +1,9 @@
 // Every page by the rules of WCAG 2.2, levels A and AA, as far as a program can tell: in light and in dark, wide and narrow.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { faults } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
 import { addSample } from './support/sample.js';
-
-const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
 /** Each view, and a selector of something that it loads. */
 const VIEWS = {
@@ -50,22 +46,6 @@ const browserTest = browserTests({
     sharedHash = new URL((await server.ask('POST', 'shares', { tag: 'print' })).url).hash;
   },
 });
-
-/**
- * Faults of what is shown, a line each.
- *
- * @param {import('playwright-core').Page} page
- * @returns {Promise<string[]>}
- */
-export async function faults(page) {
-  await page.evaluate(AXE);
-  return page.evaluate(async (rules) => {
-    const { violations } = await /** @type {any} */ (globalThis).axe.run(document, { runOnly: rules });
-    return violations.flatMap((/** @type {any} */ violation) =>
-      violation.nodes.map((/** @type {any} */ node) => `${violation.id}: ${node.html} ${node.failureSummary}`),
-    );
-  }, RULES);
-}
 
 for (const [look, options] of /** @type {const} */ ([
   ['wide and light', { colorScheme: 'light', viewport: { width: 1200, height: 900 } }],

@@ -58,6 +58,7 @@
  *
  * @typedef {object} Account a user
  * @property {number} number
+ * @property {string} id the user as the owner of links
  * @property {string} name
  * @property {string} email
  * @property {'viewer' | 'editor' | 'admin'} role

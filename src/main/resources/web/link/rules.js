@@ -6,7 +6,7 @@ import { repeat } from '../lib/directives/repeat.js';
 import { focusOn } from '../focus.js';
 import { readable } from '../format.js';
 import { icon } from '../icons.js';
-import { hasFeature, may } from '../session.js';
+import { hasFeature } from '../session.js';
 import { t } from '../texts.js';
 import { toast } from '../toasts.js';
 import { conditionField } from './condition-field.js';

@@ -8,6 +8,7 @@ import { focusOn } from '../focus.js';
 import { moment, relative } from '../format.js';
 import { initial } from '../labels.js';
 import { SEPARATOR } from '../menu.js';
+import { handOverUser, offerHandover } from '../owners/dialogs.js';
 import { Remote } from '../remote.js';
 import { currentUser, resume } from '../session.js';
 import { t } from '../texts.js';
@@ -104,14 +105,14 @@ const enable = (/** @type {Account} */ user) =>
 async function disable(/** @type {Account} */ user) {
   const texts = t.settings.users;
   if (await confirm(texts.disableTitle(user.name), warn(user, texts.disableText), texts.disable)) {
-    await changeAccess(user, callJson('PATCH', pathOf(user), { body: { disabled: true } }), texts.disabled(user.name));
+    await changeAccess(user, callJson('PATCH', pathOf(user), { body: { disabled: true } }).then(() => void offerHandover(user)), texts.disabled(user.name));
   }
 }
 
 async function remove(/** @type {Account} */ user) {
   const texts = t.settings.users;
   if (await confirm(texts.deleteTitle(user.name), warn(user, texts.deleteText), t.common.delete)) {
-    await changeAccess(user, callJson('DELETE', pathOf(user)), texts.deleted(user.name));
+    await changeAccess(user, callJson('DELETE', pathOf(user)).then(() => void offerHandover(user)), texts.deleted(user.name));
   }
 }
 
@@ -140,6 +141,7 @@ function row(/** @type {Account} */ user) {
       { label: t.common.edit, icon: 'edit', run: () => edit(user) },
       !user.disabled && { label: user.hasPassword ? texts.resetPassword : texts.inviteAgain, icon: 'lock', run: () => createLink(user) },
       user.disabled ? { label: texts.enable, icon: 'check', run: () => enable(user) } : { label: texts.disable, icon: 'off', run: () => disable(user) },
+      { label: t.links.handOver, icon: 'links', run: () => handOverUser(user) },
       SEPARATOR,
       { label: t.common.delete, icon: 'bin', isDestructive: true, run: () => remove(user) },
     ]),

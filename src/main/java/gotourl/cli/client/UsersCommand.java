@@ -30,7 +30,7 @@ public final class UsersCommand extends RemoteCommand {
   @Override
   public CommandInfo info() {
     return CommandInfo.of(
-        "users [list|show|invite|edit|disable|enable|reset|revoke|rm|recover] [USER] [KEY]",
+        "users [list|show|invite|edit|disable|enable|reset|revoke|handover|rm|recover] [USER] [KEY]",
         Setting.Use.CLIENT,
         "Invites and manages users.",
         "USER is a user's number or email address. This command requires an API key with the admin scope.",
@@ -42,6 +42,7 @@ public final class UsersCommand extends RemoteCommand {
         "enable USER: lets a disabled user sign in again.",
         "reset USER: prints a one-time link with which the user chooses a new password. The current password works until then.",
         "revoke USER KEY: revokes a personal API key, given by its ID or name.",
+        HandoverAction.HELP,
         "rm USER: permanently deletes a user. Their links are kept.",
         "recover EMAIL: enables a user, makes them an admin and prints a link like reset. Run it on the server, where it uses the admin secret.",
         SERVER_HELP,
@@ -65,11 +66,15 @@ public final class UsersCommand extends RemoteCommand {
       case "enable" -> setDisabled(api, input, false, results);
       case "reset" -> reset(api, input, results);
       case "revoke" -> revoke(api, input, results);
+      case "handover" -> {
+        expect(input, HandoverAction.SYNTAX);
+        HandoverAction.run(api, input, results);
+      }
       case "rm" -> remove(api, input, results);
       case "recover" -> recover(api, input, results);
       default ->
           throw CommandException.usageError(
-              "\"goto users\" expects list, show, invite, edit, disable, enable, reset, revoke, rm or recover, not \""
+              "\"goto users\" expects list, show, invite, edit, disable, enable, reset, revoke, handover, rm or recover, not \""
                   + input.first()
                   + "\"");
     }

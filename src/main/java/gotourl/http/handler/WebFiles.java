@@ -39,6 +39,7 @@ record WebFiles(Map<String, byte[]> byPath, List<String> preloaded) {
           "style.css",
           "links/style.css",
           "link/style.css",
+          "owners/style.css",
           "statistics/style.css",
           "transfer/style.css",
           "settings/style.css",

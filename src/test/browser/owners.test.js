@@ -1,0 +1,147 @@
+// Owners and private links in the link screens.
+
+import assert from 'node:assert/strict';
+import { faults } from './support/axe.js';
+import { browserTests, eventually } from './support/browser.js';
+
+/**
+ * @typedef {import('./support/browser.js').Page} Page
+ * @typedef {import('./support/server.js').Goto} Goto
+ */
+
+const SIGNED_OUT = { signedIn: false };
+
+const browserTest = browserTests({ prepare: (server) => server.add({ shortCode: 'old', longUrl: 'https://example.org/old' }) });
+
+const button = (/** @type {Page} */ page, /** @type {string} */ name) => page.getByRole('button', { name, exact: true });
+const submit = (/** @type {Page} */ page, /** @type {string} */ name) => page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
+const codes = (/** @type {Page} */ page) => page.locator('.row-name a').allInnerTexts();
+
+const invite = (/** @type {Goto} */ server, /** @type {string} */ name, role = 'member') =>
+  server.ask('POST', 'users', { name, email: `${name.toLowerCase()}@example.org`, role });
+
+/** Creates a user, and signs the browser in as that user. */
+async function join(/** @type {Page} */ page, /** @type {Goto} */ server, /** @type {string} */ name, /** @type {string} */ role) {
+  const user = await invite(server, name, role);
+  const invitation = new URLSearchParams(new URL(user.invitationUrl).hash.slice(1)).get('invitation');
+  await page.request.post('/-/api/v1/session', { headers: { Origin: server.url }, data: { invitation, password: 'a long passphrase' } });
+  return user;
+}
+
+const addLink = (/** @type {Goto} */ server, /** @type {string} */ shortCode, /** @type {string} */ owner) =>
+  server.add({ shortCode, longUrl: `https://example.org/${shortCode}`, owner });
+
+async function pick(/** @type {Page} */ page, /** @type {string} */ label, /** @type {string} */ text) {
+  await page.getByRole('combobox', { name: label, exact: true }).fill(text);
+  await page.keyboard.press('Enter');
+}
+
+// This test comes first, because it needs a server without users.
+browserTest('without users, nothing mentions owners, and a link can be private', async ({ page, server }) => {
+  await button(page, 'Create link').click();
+  await page.getByLabel('Destination URL').fill('https://example.org/wiki');
+  await page.getByLabel('Short code').fill('wiki');
+  await page.getByLabel('Private: visitors must sign in').check();
+  assert.doesNotMatch(await page.getByRole('dialog').innerText(), /owner/i);
+  await submit(page, 'Create link');
+  await page.locator('.link-rows').getByText('Private', { exact: true }).waitFor();
+  await page.getByLabel('Select all links in the list').check();
+  await button(page, 'Delete').waitFor();
+  assert.doesNotMatch(await page.locator('main').innerText(), /owner|my links/i);
+
+  await page.goto('/-/#/link?code=wiki&tab=edit');
+  await page.getByLabel('Private: visitors must sign in').uncheck();
+  assert.doesNotMatch(await page.locator('main').innerText(), /owner/i);
+  await button(page, 'Save').click();
+  await page.getByRole('link', { name: 'History' }).click();
+  await page.getByText('Made public').waitFor();
+  await server.ask('DELETE', 'links/wiki');
+});
+
+browserTest(
+  'a member filters their links, and can change only those',
+  async ({ page, server }) => {
+    const [mia, bob] = [await join(page, server, 'Mia', 'member'), await invite(server, 'Bob')];
+    await addLink(server, 'mias', mia.email);
+    await addLink(server, 'bobs', bob.email);
+    await page.goto('/-/');
+    await button(page, 'My links').click();
+    await eventually(() => codes(page), ['mias']);
+    assert.match(page.url(), /owner=mine/);
+    await button(page, 'Filter').click();
+    await pick(page, 'Owner', 'bob');
+    await eventually(() => codes(page), ['bobs']);
+    await page.reload();
+    await button(page, 'Remove filter Owner: Bob').click();
+
+    await page.getByRole('button', { name: /^Actions for .*bobs/ }).click();
+    await eventually(async () => (await page.getByRole('menuitem').allInnerTexts()).map((text) => text.trim()), ['QR code', 'Duplicate']);
+    await page.keyboard.press('Escape');
+    await eventually(async () => (await codes(page)).length, 3);
+    await page.getByLabel('Select all links in the list').check();
+    await page.getByText('2 are read-only').waitFor();
+    await button(page, 'Disable').click();
+    await page.getByText('1 link disabled.').waitFor();
+    assert.equal(await page.getByRole('alert').count(), 0);
+
+    await page.goto('/-/#/link?code=bobs&tab=edit');
+    await page.getByText('This link belongs to Bob.').waitFor();
+    assert.ok(await page.getByLabel('Destination URL').isDisabled());
+    assert.deepEqual(await faults(page), []);
+  },
+  SIGNED_OUT,
+);
+
+browserTest(
+  'an editor selects an owner in both forms and in bulk, and the history has the names',
+  async ({ page, server }) => {
+    await join(page, server, 'Eve', 'editor');
+    await invite(server, 'Grace');
+    await page.goto('/-/#/links?new=true&code=plan&url=https://example.org/plan');
+    await page.getByRole('combobox', { name: 'Owner' }).fill('grace@');
+    await page.getByRole('option', { name: 'Grace' }).waitFor();
+    assert.deepEqual(await faults(page), []);
+    await page.getByRole('option', { name: 'Grace' }).click();
+    await submit(page, 'Create link');
+
+    await page.getByRole('checkbox', { name: /plan$/ }).check();
+    await button(page, 'Change owner').click();
+    await submit(page, 'Change owner');
+    await page.getByText('Select a user or a group from the list.').waitFor();
+    await pick(page, 'New owner', 'eve');
+    await eventually(() => page.getByRole('combobox', { name: 'New owner' }).inputValue(), 'Eve');
+    await submit(page, 'Change owner');
+    await page.getByTitle('Owner: Eve').waitFor();
+    await page.getByRole('status').getByRole('button', { name: 'Undo' }).click();
+    await page.getByTitle('Owner: Grace').waitFor();
+
+    await page.goto('/-/#/link?code=plan&tab=edit');
+    await pick(page, 'Owner', 'no owner');
+    await button(page, 'Save').click();
+    await page.getByText('Changes saved.').waitFor();
+    await page.getByRole('link', { name: 'History' }).click();
+    await eventually(() => page.locator('.history del').allTextContents(), ['before: Grace', 'before: Eve', 'before: Grace']);
+  },
+  SIGNED_OUT,
+);
+
+browserTest('the links of a deleted user can be handed over right away, or later', async ({ page, server }) => {
+  const [tom, zoe] = [await invite(server, 'Tom'), await invite(server, 'Zoe')];
+  await addLink(server, 'toms', tom.email);
+  await page.goto('/-/#/settings?part=users');
+  await button(page, 'Actions for Tom').click();
+  await page.getByRole('menuitem', { name: 'Delete' }).click();
+  await submit(page, 'Delete');
+  await page.getByText('Tom still owns links').waitFor();
+  await submit(page, 'Cancel');
+
+  await page.goto('/-/#/link?code=toms&tab=history');
+  await page.getByRole('link', { name: 'Owner: Deleted user' }).click();
+  await button(page, 'Hand over links').click();
+  await page.getByRole('combobox', { name: 'New owner' }).fill('zoe');
+  await page.getByRole('option', { name: 'Zoe' }).click();
+  assert.deepEqual(await faults(page), []);
+  await submit(page, 'Hand over links');
+  await page.getByText('No links found').waitFor();
+  assert.equal((await server.ask('GET', 'links/toms')).owner, zoe.id);
+});
