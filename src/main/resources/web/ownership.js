@@ -11,15 +11,18 @@ const GROUP = 'group:';
 
 const hasUsers = new Remote(async () => (await get('owners', { limit: 1 })).owners.length > 0);
 
+/** Whether the user may look up users and groups. Viewers and restricted API keys see only the owners of links. */
+export const maySearchOwners = () => (may('create') || may('write')) && !currentUser()?.domains?.length && !currentUser()?.tags.length;
+
 /** Finds out whether the server has users, unless the session already shows that it has. */
 export function checkForUsers() {
-  if (may('read') && !currentUser()?.owner) {
+  if (!currentUser()?.owner && maySearchOwners()) {
     hasUsers.refresh();
   }
 }
 
 /** Whether the server has users. Without them, the dashboard offers nothing about owners. */
-export const usesOwners = () => !!currentUser()?.owner || !!hasUsers.value;
+export const usesOwners = () => !!currentUser()?.owner || (!!hasUsers.value && maySearchOwners());
 
 /** Whether the user may change every link, and not only those that they or their groups own. */
 export const mayChangeAll = () => may('write') && !currentUser()?.changesOnlyOwnLinks;

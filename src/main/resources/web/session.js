@@ -22,6 +22,7 @@ import { redraw } from './redraw.js';
  * @property {string | null} owner the user's ID as the owner of links, or null for an API key that belongs to no user
  * @property {string[]} owners the user and their groups
  * @property {boolean} changesOnlyOwnLinks
+ * @property {boolean} seesOnlyOwnLinks
  * @property {boolean} [cluster] whether the server is part of a cluster, which does not support every query
  */
 

@@ -22,6 +22,7 @@
  * @property {boolean} hasPassword
  * @property {number} version
  * @property {number | null} author the number of a user or an API key
+ * @property {string | null} authorName null unless the author is an existing user
  * @property {string} createdAt
  * @property {string} changedAt
  * @property {'active' | 'disabled' | 'scheduled' | 'expired' | 'binned' | 'used-up' | 'moved'} state

@@ -5,9 +5,10 @@ import { live } from './lib/directives/live.js';
 import { callJson, get, path } from './api.js';
 import { openDialog } from './dialogs.js';
 import { icon } from './icons.js';
+import { mayChangeAll } from './ownership.js';
 import { redraw } from './redraw.js';
 import { Remote } from './remote.js';
-import { currentUser, may } from './session.js';
+import { currentUser } from './session.js';
 import { t } from './texts.js';
 import { readUtm, UTM_NAMES, writeUtm } from './utm.js';
 
@@ -19,8 +20,8 @@ import { readUtm, UTM_NAMES, writeUtm } from './utm.js';
 /** @type {Remote<{templates: UtmTemplate[]}>} */
 export const utmTemplates = new Remote(() => get('utm-templates'));
 
-/** All users share the templates, so a key that is restricted to domains or tags cannot change them. */
-export const mayEditTemplates = () => may('write') && !currentUser()?.domains?.length && !currentUser()?.tags.length;
+/** All users share the templates, so a member or a key that is restricted to domains or tags cannot change them. */
+export const mayEditTemplates = () => mayChangeAll() && !currentUser()?.domains?.length && !currentUser()?.tags.length;
 
 /** Returns the UTM parameters of a URL. */
 export const utmOf = (/** @type {string} */ target) =>

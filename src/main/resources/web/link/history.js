@@ -58,10 +58,7 @@ async function find(code, domain) {
 
 async function load(/** @type {Link} */ { shortCode, domain }) {
   const now = requested;
-  const [found] = await Promise.allSettled([find(shortCode, domain)]);
-  if (found.status === 'fulfilled') {
-    await loadAuthors(found.value.versions.map(({ author }) => author));
-  }
+  const [found] = await Promise.allSettled([find(shortCode, domain), loadAuthors()]);
   if (now !== requested) {
     return;
   }
@@ -144,13 +141,13 @@ function showAll() {
  * @param {Restored} restored
  */
 function versionRow(version, before, link, restored) {
-  const { version: number, changedAt, author } = version;
+  const { version: number, changedAt, author, authorName } = version;
   const canRestore = number < link.version && version.shortCode === link.shortCode && mayChange(link) && !link.movedTo;
   return html`<p>
       <strong>${t.history.version(number)}</strong>
       ${number === link.version ? html`<span class="badge good">${t.history.current}</span>` : nothing}
       <span class="soft"><time datetime=${changedAt} title=${moment(changedAt)}>${relative(changedAt)}</time>
-        ${author === null ? t.history.anonymous : t.history.by(authorLabel(author))}</span>
+        ${author === null ? t.history.anonymous : t.history.by(authorLabel(author, authorName))}</span>
       ${canRestore
         ? html`<button type="button" class="quiet" aria-label=${t.history.restoreVersion(number)}
             @click=${() => restore(link, number, restored).catch(toastError)}>${t.common.restore}</button>`

@@ -2,17 +2,17 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { picker } from '../owners/picker.js';
-import { giveAwayWarning, newOwnerSearch } from '../owners/search.js';
+import { giveAwayWarning, newOwners } from '../owners/search.js';
 import { ownerLabel, usesOwners } from '../ownership.js';
 import { describedBy, field, idOf } from './field.js';
 
-const input = picker(idOf('owner'), newOwnerSearch);
+const input = picker(idOf('owner'), newOwners);
 
 /** The name of the owner that was selected last. The draft has only the owner's ID. */
 let selectedName = '';
 
 export function ownerField(/** @type {import('./draft.js').Draft} */ draft) {
-  if (!usesOwners() && !draft.link.owner) {
+  if (!usesOwners()) {
     return nothing;
   }
   const select = (/** @type {import('../owners/picker.js').Option} */ { value, name }) => {

@@ -7,7 +7,7 @@ import { number } from '../format.js';
 import { icon } from '../icons.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { picker } from '../owners/picker.js';
-import { newOwnerSearch } from '../owners/search.js';
+import { ownersOfNewLink } from '../owners/search.js';
 import { placeholderError } from '../path-forwarding.js';
 import { redraw } from '../redraw.js';
 import { route } from '../route.js';
@@ -85,7 +85,7 @@ export class CreateForm {
   #closing = new AbortController();
   codeCheck = new CodeCheck(() => this.#tryReplaceCode());
   tagInput = tagField('new-tags');
-  ownerInput = picker('new-owner', newOwnerSearch);
+  ownerInput = picker('new-owner', ownersOfNewLink);
 
   /** @type {number | null} the number of URLs that have been sent, or null if no request is running */
   #sent = null;

@@ -8,7 +8,6 @@ import { html, nothing } from '../lib/lit-html.js';
 import { keyed } from '../lib/directives/keyed.js';
 import { live } from '../lib/directives/live.js';
 import { fieldTexts } from '../link-fields.js';
-import { giveAwayWarning } from '../owners/search.js';
 import { usesOwners } from '../ownership.js';
 import { pathForwarding, templateOffer } from '../path-forwarding.js';
 import { currentUser, hasFeature } from '../session.js';
@@ -96,8 +95,7 @@ function owner(/** @type {Form} */ form) {
   const user = currentUser();
   const name = selected?.name ?? (user?.owner ? user.name : t.links.noOwner);
   const aria = { describedBy: 'new-owner-help', isInvalid: 'owner' in form.errors };
-  const warning = selected && giveAwayWarning(selected.value);
-  return field('owner', form.ownerInput(name, (option) => form.set('owner', option), aria), form.errors['owner'], warning ? hint(warning) : nothing);
+  return field('owner', form.ownerInput(name, (option) => form.set('owner', option), aria), form.errors['owner']);
 }
 
 const privateSwitch = (/** @type {Form} */ form) => html`<div class="field">

@@ -7,14 +7,14 @@ import { tagLabel } from '../labels.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
 import { fieldTexts } from '../link-fields.js';
-import { currentUser, hasFeature, may } from '../session.js';
+import { currentUser, hasFeature } from '../session.js';
 import { tagField } from '../tag-field.js';
 import { t } from '../texts.js';
 import { toastError } from '../toasts.js';
 import { defaultHost, domainNames, DEFAULT_DOMAIN } from '../domains.js';
 import { otherPeople } from './choices.js';
 import { pages } from './pages.js';
-import { authorText, filteredOwner, handOver, loadPickers, mayHandOver, ownerText, pickers } from './people.js';
+import { authorText, filteredOwner, handOver, hasMyLinksButton, loadPickers, mayHandOver, ownerText, pickers } from './people.js';
 import { DEFAULT_ORDER, without, withTags } from './query.js';
 
 const STATES = /** @type {const} */ (['active', 'disabled', 'scheduled', 'expired', 'used-up', 'binned']);
@@ -69,7 +69,7 @@ export const filterMenu = () => html`<button type="button" id="filter-button" cl
           ...domainNames().map((name) => [name, name]),
         ])
       : nothing}
-    ${pickers && may('admin') ? pickers.authorFilter(t.links.author) : select('author', t.links.author, [['', t.links.anyone], ...people()])}
+    ${pickers?.authorFilter(t.links.author) ?? select('author', t.links.author, [['', t.links.anyone], ...people()])}
     ${hasFeature('linkChecks') ? brokenFilter() : nothing}
   </div>`;
 
@@ -97,7 +97,7 @@ function describe(/** @type {string} */ name, /** @type {string} */ value) {
       return t.links.by(people().find(([number]) => number === value)?.[1] ?? authorText(value));
     case 'owner':
       // The "My links" button shows its own state.
-      return value === 'mine' && currentUser()?.owner ? null : value === 'none' ? t.links.noOwner : t.links.ownedBy(ownerText(value));
+      return value === 'mine' && hasMyLinksButton() ? null : value === 'none' ? t.links.noOwner : t.links.ownedBy(ownerText(value));
     case 'createdAfter':
       return t.links.since(value);
     case 'createdBefore':

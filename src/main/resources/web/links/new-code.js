@@ -91,7 +91,7 @@ async function lookUp(/** @type {string} */ code, /** @type {string} */ domain) 
     if (!(error instanceof Problem)) {
       throw error;
     }
-    // An API key that is restricted to tags also gets 404 for the links that it may not see.
-    return error.status === 404 && currentUser()?.tags.length === 0 ? { isAvailable: true } : {};
+    // A caller who is restricted to tags or to their own links also gets 404 for the links that they may not see.
+    return error.status === 404 && currentUser()?.tags.length === 0 && !currentUser()?.seesOnlyOwnLinks ? { isAvailable: true } : {};
   }
 }

@@ -1,6 +1,5 @@
 // The list's filters for owners and authors. Their pickers and dialogs load on demand.
 
-import { get, path } from '../api.js';
 import { authorName } from '../api-keys.js';
 import { icon } from '../icons.js';
 import { lazy } from '../lazy.js';
@@ -8,7 +7,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { groupOf, mayChangeAll, ownerLabel, usesOwners } from '../ownership.js';
 import { redraw } from '../redraw.js';
 import { change, route } from '../route.js';
-import { currentUser, may } from '../session.js';
+import { currentUser } from '../session.js';
 import { t } from '../texts.js';
 import { toastError } from '../toasts.js';
 import { pages } from './pages.js';
@@ -43,29 +42,28 @@ export function ownerText(/** @type {string} */ value) {
   return groupOf(value) ?? names.get(value) ?? (value.startsWith('user:') ? t.links.otherUser : value);
 }
 
-export const authorText = (/** @type {string} */ value) => authorName(Number(value)) ?? names.get(value) ?? value;
-
-/** Loads the name of the user in the author filter. The filter keeps showing the number of an author who is not a user. */
-export async function loadAuthorName(/** @type {string | null} */ number) {
-  if (number && may('admin') && authorText(number) === number) {
-    const [user] = await Promise.allSettled([get(path`users/${number}`)]);
-    rememberName(number, user.status === 'fulfilled' ? user.value.name : number);
-    redraw();
+export function authorText(/** @type {string} */ number) {
+  const name = authorName(Number(number)) ?? pages.links.find(({ author }) => String(author) === number)?.authorName;
+  if (name) {
+    rememberName(number, name);
   }
+  return names.get(number) ?? number;
 }
+
+export const hasMyLinksButton = () => !!currentUser()?.owner && !currentUser()?.seesOnlyOwnLinks;
 
 export function myLinksButton() {
   const isOn = route().query.get('owner') === 'mine';
-  return currentUser()?.owner
+  return hasMyLinksButton()
     ? html`<button type="button" id="my-links" class="quiet" aria-pressed=${isOn} title=${t.links.mineHint}
         @click=${() => change({ owner: isOn ? null : 'mine' })}>${icon('user')}<span>${t.links.mine}</span></button>`
     : nothing;
 }
 
-/** Returns the user or group that the list is filtered by, if there is one. */
+/** Returns the owner that the list is filtered by, if there is exactly one. */
 export function filteredOwner() {
   const value = route().query.get('owner') ?? '';
-  return /^(user|group):/.test(value) ? { value, name: ownerText(value) } : null;
+  return /^(user:|group:|none$)/.test(value) ? { value, name: ownerText(value) } : null;
 }
 
 export const mayHandOver = () => mayChangeAll() && usesOwners();

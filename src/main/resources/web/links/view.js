@@ -18,7 +18,7 @@ import { chips, filterMenu, orderField } from './filters.js';
 import { keys } from './keys.js';
 import { createWithOptions, holdsUrls, omnibox, openOmnibox } from './omnibox.js';
 import { MAX_LINKS, openPages, pages, reloadPages, retry } from './pages.js';
-import { loadAuthorName, myLinksButton } from './people.js';
+import { myLinksButton } from './people.js';
 import { isFiltered, listQuery, rememberList, showAll } from './query.js';
 import { closeResult, resultCard } from './result.js';
 import { fill, followLink, isShowingRows, leaveRows, openRows, resumeRows, rows } from './rows.js';
@@ -57,7 +57,6 @@ function show(/** @type {URLSearchParams} */ query) {
   if (!may('read')) {
     return;
   }
-  void loadAuthorName(query.get('author'));
   if (shown === wanted.toString() && pages.links.length > 0) {
     resumeRows();
     reloadList();

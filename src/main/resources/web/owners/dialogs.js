@@ -10,7 +10,7 @@ import { markStale } from '../stale.js';
 import { t } from '../texts.js';
 import { toast, toastError } from '../toasts.js';
 import { picker } from './picker.js';
-import { giveAwayWarning, newOwnerSearch, ownerSearch } from './search.js';
+import { activeOwners, currentOwners, giveAwayWarning, newOwners } from './search.js';
 
 /** @typedef {import('./picker.js').Option} Option */
 
@@ -55,7 +55,7 @@ class OwnerField {
 }
 
 export async function showChangeOwner(/** @type {import('../types.js').Link[]} */ links) {
-  const field = new OwnerField('owner', t.owners.newOwner, newOwnerSearch);
+  const field = new OwnerField('owner', t.owners.newOwner, newOwners);
   const owner = await Form.open({
     title: t.owners.changeTitle(links.length),
     action: t.links.changeOwner,
@@ -64,6 +64,9 @@ export async function showChangeOwner(/** @type {import('../types.js').Link[]} *
   });
   if (owner) {
     await setOwner(links, { owner: owner.value, ownerName: owner.value && owner.name });
+    if (currentUser()?.seesOnlyOwnLinks) {
+      markStale();
+    }
   }
 }
 
@@ -109,8 +112,8 @@ class Handover {
  * @param {string} [intro]
  */
 export async function showHandover(owner, intro = t.owners.handoverIntro) {
-  const from = new OwnerField('from', t.owners.currentOwner, ownerSearch(), owner);
-  const to = new OwnerField('to', t.owners.newOwner, ownerSearch());
+  const from = new OwnerField('from', t.owners.currentOwner, currentOwners, owner);
+  const to = new OwnerField('to', t.owners.newOwner, activeOwners);
   const handover = new Handover();
   let running = Promise.resolve();
   const isComplete = await Form.open({

@@ -3,10 +3,11 @@
 import { html } from '../lib/lit-html.js';
 import { authorText, ownerText, rememberName } from '../links/people.js';
 import { change, route } from '../route.js';
-import { currentUser } from '../session.js';
 import { t } from '../texts.js';
 import { picker } from './picker.js';
-import { authorSearch, ownerSearch } from './search.js';
+import { among, authors, currentOwners, inOrder } from './search.js';
+
+const anyone = among(() => [{ value: null, name: t.links.anyone, icon: 'filter' }]);
 
 /**
  * @param {'owner' | 'author'} name the URL parameter
@@ -14,7 +15,7 @@ import { authorSearch, ownerSearch } from './search.js';
  * @param {(value: string) => string} textOf
  */
 function filterField(name, search, textOf) {
-  const input = picker(`filter-${name}`, search);
+  const input = picker(`filter-${name}`, inOrder(anyone, search));
   const select = (/** @type {import('./picker.js').Option} */ option) => {
     rememberName(option.value, option.name);
     change({ [name]: option.value });
@@ -25,13 +26,6 @@ function filterField(name, search, textOf) {
   };
 }
 
-/** @returns {import('./picker.js').Option[]} */
-const specialOwners = () => [
-  { value: null, name: t.links.anyone, icon: 'filter' },
-  ...(currentUser()?.owner ? [{ value: 'mine', name: t.links.mine, detail: t.links.mineHint }] : []),
-  { value: 'none', name: t.links.noOwner, icon: 'close' },
-];
+export const ownerFilter = filterField('owner', currentOwners, ownerText);
 
-export const ownerFilter = filterField('owner', ownerSearch(specialOwners), ownerText);
-
-export const authorFilter = filterField('author', authorSearch, authorText);
+export const authorFilter = filterField('author', authors, authorText);

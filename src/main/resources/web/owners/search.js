@@ -2,8 +2,9 @@
 
 import { get } from '../api.js';
 import { otherPeople } from '../links/choices.js';
-import { groupOf, mayChange, ownerIcon } from '../ownership.js';
-import { currentUser } from '../session.js';
+import { pages } from '../links/pages.js';
+import { groupOf, mayChange, maySearchOwners, ownerIcon, ownerLabel } from '../ownership.js';
+import { currentUser, may } from '../session.js';
 import { t } from '../texts.js';
 
 /**
@@ -11,11 +12,21 @@ import { t } from '../texts.js';
  * @typedef {import('./picker.js').Search} Search
  */
 
-/** The number of matches to request. The user finds the others by typing more. */
+/** The number of matches from each source. The user finds the others by typing more. */
 const LIMIT = 20;
 
-const matching = (/** @type {Option[]} */ options, /** @type {string} */ text) =>
-  options.filter(({ name }) => name.toLowerCase().includes(text.toLowerCase()));
+/** Keeps the first option of each value. */
+function unique(/** @type {Option[]} */ options) {
+  const seen = new Set();
+  return options.filter(({ value }) => !seen.has(value) && seen.add(value));
+}
+
+/** @type {(options: () => Option[]) => Search} */
+export const among = (options) => async (text) =>
+  unique(options()).filter(({ name }) => name.toLowerCase().includes(text.toLowerCase())).slice(0, LIMIT);
+
+/** @type {(...searches: Search[]) => Search} */
+export const inOrder = (...searches) => async (text, signal) => unique((await Promise.all(searches.map((each) => each(text, signal)))).flat());
 
 /** @returns {Option} */
 const optionOf = (/** @type {{owner: string, name: string, email?: string | null}} */ { owner, name, email = null }) => ({
@@ -25,41 +36,48 @@ const optionOf = (/** @type {{owner: string, name: string, email?: string | null
   icon: ownerIcon(owner),
 });
 
-/** Returns the signed-in user and their groups. */
-function ownOptions() {
+/** The signed-in user and their groups. */
+const ownOwners = among(() => {
   const { owner, owners = [], name = '' } = currentUser() ?? {};
-  const groups = owners.filter((each) => each !== owner);
-  return [...(owner ? [owner] : []), ...groups].map((each) => optionOf({ owner: each, name: groupOf(each) ?? name }));
-}
+  return [...(owner ? [owner] : []), ...owners].map((each) => optionOf({ owner: each, name: groupOf(each) ?? name }));
+});
 
-/**
- * Returns a search for users and groups. The signed-in user and their groups come first.
- *
- * @param {() => Option[]} [special] options that are not owners, such as "No owner"
- * @returns {Search}
- */
-export const ownerSearch = (special = () => []) => async (text, signal) => {
-  const first = matching([...special(), ...ownOptions()], text);
-  /** @type {Option[]} */
-  const found = (await get('owners', { search: text, limit: LIMIT }, signal)).owners.map(optionOf);
-  return [...first, ...found.filter(({ value }) => !first.some((each) => each.value === value))];
-};
+/** The enabled users and their groups. @type {Search} */
+const directory = async (search, signal) =>
+  maySearchOwners() ? (await get('owners', { search, limit: LIMIT }, signal)).owners.map(optionOf) : [];
 
-/** Searches for the new owner of a link. A member cannot leave a link without one. */
-export const newOwnerSearch = ownerSearch(() => (currentUser()?.changesOnlyOwnLinks ? [] : [{ value: null, name: t.links.noOwner, icon: 'close' }]));
+/** The owners of the links in the list, who include disabled and deleted users. */
+const listedOwners = among(() => pages.links.flatMap((link) => (link.owner ? [optionOf({ owner: link.owner, name: ownerLabel(link) })] : [])));
+
+const noOwner = (/** @type {string | null} */ value) => among(() => [{ value, name: t.links.noOwner, icon: 'close' }]);
+
+export const activeOwners = inOrder(ownOwners, directory);
+
+/** The owners whose links the user can see. @type {Search} */
+export const currentOwners = (text, signal) =>
+  (currentUser()?.seesOnlyOwnLinks ? ownOwners : inOrder(noOwner('none'), activeOwners, listedOwners))(text, signal);
+
+/** A member cannot leave a link without an owner. @type {Search} */
+export const newOwners = (text, signal) =>
+  (currentUser()?.changesOnlyOwnLinks ? activeOwners : inOrder(noOwner(null), activeOwners))(text, signal);
+
+/** A member cannot create a link for someone else. @type {Search} */
+export const ownersOfNewLink = (text, signal) => (currentUser()?.changesOnlyOwnLinks ? ownOwners : newOwners)(text, signal);
 
 /** Returns a warning if a member cannot change the links of this owner, or an empty string. */
-export const giveAwayWarning = (/** @type {string | null} */ owner) =>
-  currentUser()?.changesOnlyOwnLinks && !mayChange({ owner }) ? t.owners.givesAway : '';
+export const giveAwayWarning = (/** @type {string | null} */ owner) => (mayChange({ owner }) ? '' : t.owners.givesAway);
 
-/** Searches for users and API keys by their author numbers. This requires the admin scope. @type {Search} */
-export async function authorSearch(text, signal) {
-  /** @type {{users: import('../types.js').Account[]}} */
-  const { users } = await get('users', { search: text, limit: LIMIT }, signal);
-  const { number: own, name: ownName = '' } = currentUser() ?? {};
-  /** @type {Option[]} */
-  const keys = otherPeople().map(({ number, name }) => ({ value: String(number), name, detail: t.session.apiKey, icon: 'key' }));
-  const first = matching([{ value: null, name: t.links.anyone, icon: 'filter' }, { value: String(own), name: ownName, detail: t.owners.you }], text);
-  const found = users.map(({ number, name, email }) => ({ value: String(number), name, detail: email }));
-  return [...first, ...found.filter(({ value }) => !first.some((each) => each.value === value)), ...matching(keys, text).slice(0, LIMIT)];
+/** @type {Search} */
+async function users(search, signal) {
+  /** @type {import('../types.js').Account[]} */
+  const found = may('admin') ? (await get('users', { search, limit: LIMIT }, signal)).users : [];
+  return found.map(({ number, name, email }) => ({ value: String(number), name, detail: email }));
 }
+
+/** The authors by number. Only admins find all users and API keys. Others find the authors of the links in the list. */
+export const authors = inOrder(
+  among(() => [{ value: String(currentUser()?.number), name: currentUser()?.name ?? '', detail: t.owners.you }]),
+  users,
+  among(() => pages.links.flatMap(({ author, authorName }) => (authorName ? [{ value: String(author), name: authorName }] : []))),
+  among(() => otherPeople().map(({ number, name }) => ({ value: String(number), name, detail: t.session.apiKey, icon: 'key' }))),
+);

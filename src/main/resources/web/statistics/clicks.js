@@ -5,8 +5,9 @@ import { callJson } from '../api.js';
 import { confirm } from '../dialogs.js';
 import { day, moment } from '../format.js';
 import { icon } from '../icons.js';
+import { mayChangeAll } from '../ownership.js';
 import { redraw } from '../redraw.js';
-import { isInCluster, may, currentUser } from '../session.js';
+import { isInCluster, currentUser } from '../session.js';
 import { shortLinkText } from '../short-link.js';
 import { failed, loading } from '../states.js';
 import { t } from '../texts.js';
@@ -84,10 +85,10 @@ function toggle(/** @type {Event} */ event) {
 
 /**
  * Returns whether the user can delete a visitor's clicks. These clicks can be on any link, so the action is unavailable
- * to API keys that are restricted to domains or tags. It is also unavailable in a cluster, which cannot search the
- * clicks of all links.
+ * to members, and to API keys that are restricted to domains or tags. It is also unavailable in a cluster, which
+ * cannot search the clicks of all links.
  */
-const mayDeleteVisitor = () => may('write') && !currentUser()?.domains && !currentUser()?.tags.length && !isInCluster();
+const mayDeleteVisitor = () => mayChangeAll() && !currentUser()?.domains && !currentUser()?.tags.length && !isInCluster();
 
 /**
  * @param {Click} click

@@ -174,22 +174,22 @@ export const statisticsPanel = {
   },
 
   /**
-   * @param {Rules} [rules] the selected link's saved rules, for a view that can change them
+   * @param {import('../types.js').Link | null} [saved] the selected link, for a view that can change it
    * @param {unknown} [scopeField] a field at the start of the toolbar that selects the links
    */
-  render: (rules = link?.value ?? null, scopeField = nothing) =>
+  render: (saved = link?.value ?? null, scopeField = nothing) =>
     may('read')
       ? html`<section id="statistics" class="statistics" tabindex="-1" aria-label=${t.statistics.title}>
           <div class="statistics-controls">
             <div class="statistics-toolbar">
               ${scopeField} ${periodFields(query, findStart)}
-              <div class="toolbar-actions">${shareButton(choice)} ${optionsMenu(query, menuItems)}</div>
+              <div class="toolbar-actions">${shareButton(choice, saved)} ${optionsMenu(query, menuItems)}</div>
             </div>
-            ${filterChips(query, choice, rules)}
+            ${filterChips(query, choice, saved)}
           </div>
           ${choice.orphans ? html`<p class="notice">${icon('info')} ${t.statistics.orphansHint}</p>` : nothing}
           ${hasFeature('clicks') ? nothing : html`<p class="notice warning">${icon('warning')} ${t.statistics.off}</p>`}
-          ${content(rules)}
+          ${content(saved)}
         </section>`
       : empty(t.common.forbidden, nothing, 'lock'),
 

@@ -7,10 +7,10 @@ import { confirm, openDialog } from '../dialogs.js';
 import { focusOn } from '../focus.js';
 import { day } from '../format.js';
 import { icon } from '../icons.js';
+import { mayChange, mayChangeAll } from '../ownership.js';
 import { redraw } from '../redraw.js';
 import { Remote } from '../remote.js';
 import { link } from '../route.js';
-import { may } from '../session.js';
 import { shortLinkText } from '../short-link.js';
 import { t } from '../texts.js';
 import { zone } from '../zone.js';
@@ -23,10 +23,17 @@ import { allTags, hasNoLinks } from './choices.js';
 
 const words = t.statistics.sharing;
 
-/** Renders the Share button, if the user may share statistics. */
-export function shareButton(/** @type {Choice} */ choice) {
+/**
+ * Renders the Share button, if the user may share statistics. Members can share only their own links, and nobody can
+ * share a private link.
+ *
+ * @param {Choice} choice
+ * @param {import('../types.js').Link | null} shown the chosen link, once it has loaded
+ */
+export function shareButton(choice, shown) {
+  const isAllowed = shown ? mayChange(shown) && !shown.private : mayChangeAll();
   const isShareable = choice.code || (choice.tag && !choice.domain);
-  return may('write') && !choice.orphans && (isShareable || !hasNoLinks())
+  return isAllowed && !choice.orphans && (isShareable || !hasNoLinks())
     ? html`<button type="button" class="quiet" @click=${() => (isShareable ? openShareDialog(choice) : askForTag())}
         >${icon('share')}<span class="optional">${words.button}</span></button>`
     : nothing;

@@ -5,7 +5,7 @@ import { allDomains, domainName } from '../domains.js';
 import { icon } from '../icons.js';
 import { tint } from '../labels.js';
 import { change, link } from '../route.js';
-import { may } from '../session.js';
+import { currentUser, may } from '../session.js';
 import { shortLinkText } from '../short-link.js';
 import { t } from '../texts.js';
 import { allTags, hasNoLinks, loadChoices } from './choices.js';
@@ -62,7 +62,7 @@ function scopeField() {
   const scope = (/** @type {Choice} */ each, /** @type {string} */ name) => option(optionValue(each), name, optionValue(choice));
   const tagNames = withChosen(allTags.value, choice.tag);
   const domains = withChosen(allDomains.value, choice.domain);
-  const options = html`${scope({}, t.statistics.everything)} ${scope({ orphans: true }, t.statistics.orphansTitle)}
+  const options = html`${scope({}, t.statistics.everything)} ${currentUser()?.seesOnlyOwnLinks ? nothing : scope({ orphans: true }, t.statistics.orphansTitle)}
     ${domains.length > 1 || choice.domain
       ? html`<optgroup label=${t.statistics.domains}>${domains.map((domain) => scope({ domain }, domainName(domain)))}</optgroup>`
       : nothing}

@@ -15,7 +15,7 @@ final class HandoverAction {
 
   static final String HELP =
       SYNTAX
-          + ": gives all links of one owner to another. Each is an email address, group:NAME, me, or"
+          + ": gives all links of one owner to another. Each is an email address, group:NAME, me, none, or"
           + " a user:ID as \"goto get\" prints it, which also works for a deleted user. Editors can"
           + " run this too.";
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryCommand extends RemoteCommand {
 
   /** The fields that are printed in the heading of each version. */
-  private static final Set<String> HEADING = Set.of("version", "changedAt", "author");
+  private static final Set<String> HEADING = Set.of("version", "changedAt", "author", "authorName");
 
   /** The click count is not versioned, and the rule IDs only follow from the rules. */
   private static final Set<String> OMITTED = Set.of("clicks", "ruleIds");
@@ -36,7 +37,9 @@ public final class HistoryCommand extends RemoteCommand {
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     HttpReply history = api.get(LinkResolver.resolve(api, input.first()).path("/history"));
-    results.print(history, reply -> lines(api, reply.list("versions").stream().map(OwnerText::named).toList()));
+    results.print(
+        history,
+        reply -> lines(api, reply.list("versions").stream().map(OwnerText::named).toList()));
     if (Boolean.TRUE.equals(history.object().get("truncated"))) {
       results
           .terminal()
@@ -59,7 +62,10 @@ public final class HistoryCommand extends RemoteCommand {
       Map<String, @Nullable Object> version = versions.get(i);
       lines.add(heading(version, authors));
       Columns changes = new Columns();
-      authors.name(author(version)).ifPresent(name -> changes.add(" ", "author", name));
+      authors
+          .name(author(version))
+          .or(() -> userName(version))
+          .ifPresent(name -> changes.add(" ", "author", name));
       Map<String, @Nullable Object> before = i + 1 < versions.size() ? versions.get(i + 1) : null;
       version.forEach((name, value) -> {
         if (shouldShow(name, value, before)) {
@@ -76,9 +82,14 @@ public final class HistoryCommand extends RemoteCommand {
     return JsonTree.text(version, "author");
   }
 
+  /** Returns the author's name if they are a user, which needs no admin scope. */
+  private static Optional<String> userName(Map<String, @Nullable Object> version) {
+    return Optional.of(JsonTree.text(version, "authorName")).filter(name -> !name.isEmpty());
+  }
+
   private static String heading(Map<String, @Nullable Object> version, LinkAuthors authors) {
     String author = author(version);
-    String kind = authors.isUser(author) ? "user " : "secret ";
+    String kind = authors.isUser(author) || userName(version).isPresent() ? "user " : "secret ";
     return "version %s, %s, %s"
         .formatted(
             JsonTree.text(version, "version"),

@@ -83,7 +83,8 @@ public final class ListCommand extends RemoteCommand {
           "only links of this owner: an email address, group:NAME, user:ID, me, or none");
 
   private static final CommandOption MINE =
-      CommandOption.flag("mine", "only links that you or your groups own; needs a personal API key");
+      CommandOption.flag(
+          "mine", "only links that you or your groups own; needs a personal API key");
 
   private static List<Parameter> filters() {
     return List.of(
@@ -128,7 +129,8 @@ public final class ListCommand extends RemoteCommand {
 
   @Override
   public List<CommandOption> ownOptions() {
-    return Stream.concat(Parameter.options(filters()), Stream.of(MINE, AUTHOR, BROKEN, LIMIT, COUNT))
+    return Stream.concat(
+            Parameter.options(filters()), Stream.of(MINE, AUTHOR, BROKEN, LIMIT, COUNT))
         .toList();
   }
 

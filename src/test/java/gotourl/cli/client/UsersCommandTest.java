@@ -240,8 +240,10 @@ class UsersCommandTest {
     assertThat(history.get(1)).matches(" +author +Ada <ada@example.org>");
     assertThat(history).anyMatch(line -> line.endsWith(", secret 4"));
     assertThat(server.runAs(personal.secret(), "history", "a").out())
-        .isNotEmpty()
-        .noneMatch(line -> line.contains("Ada"));
+        .filteredOn(line -> line.contains("author"))
+        .singleElement()
+        .asString()
+        .matches(" +author +Ada");
   }
 
   private void assertFails(int code, String message, String... arguments) {
