@@ -62,7 +62,9 @@
  * @property {string} id the user as the owner of links
  * @property {string} name
  * @property {string} email
- * @property {'viewer' | 'editor' | 'admin'} role
+ * @property {'viewer' | 'member' | 'editor' | 'admin'} role
+ * @property {string[]} groups
+ * @property {'password' | 'oidc' | 'proxy'} signIn
  * @property {boolean} disabled
  * @property {boolean} hasPassword
  * @property {string | null} lastSignInAt

@@ -3,7 +3,6 @@ package gotourl.cli.client;
 import gotourl.cli.command.CommandInput;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
-import gotourl.transfer.row.Report;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -39,14 +38,18 @@ final class HandoverAction {
             .terminal()
             .printError(
                 "handed over %s before the error; run the command again for the rest"
-                    .formatted(Report.links(changed.get())));
+                    .formatted(links(changed.get())));
       }
       throw failure;
     }
     results.print(
         Map.of("changed", changed.get()),
         "handed over %s from %s to %s%s"
-            .formatted(Report.links(changed.get()), from, to, api.locationSuffix()));
+            .formatted(links(changed.get()), from, to, api.locationSuffix()));
+  }
+
+  private static String links(long count) {
+    return count == 1 ? "1 link" : count + " links";
   }
 
   /** Resolves a user's number, which requires the admin scope. The server resolves all else. */

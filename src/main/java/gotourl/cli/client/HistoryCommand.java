@@ -89,12 +89,12 @@ public final class HistoryCommand extends RemoteCommand {
 
   private static String heading(Map<String, @Nullable Object> version, LinkAuthors authors) {
     String author = author(version);
-    String kind = authors.isUser(author) || userName(version).isPresent() ? "user " : "secret ";
+    String kind = userName(version).isPresent() ? "user" : authors.kind(author);
     return "version %s, %s, %s"
         .formatted(
             JsonTree.text(version, "version"),
             JsonTree.text(version, "changedAt"),
-            author.isEmpty() ? "without a secret" : kind + author);
+            author.isEmpty() ? "without a secret" : kind + " " + author);
   }
 
   /**
