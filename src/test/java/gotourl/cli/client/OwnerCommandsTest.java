@@ -23,6 +23,7 @@ class OwnerCommandsTest {
 
   private static final String ADA = "ada@example.org";
   private static final String BOB = "bob@example.org";
+  private static final String PASSWORD = "a long passphrase";
   private static final String URL = "https://example.org/";
 
   private final HttpClient browser = HttpClient.newHttpClient();
@@ -162,11 +163,17 @@ class OwnerCommandsTest {
   /** Accepts an invitation, and returns a new personal API key. */
   private String keyOf(String invitation) throws Exception {
     HttpReply session =
-        post(request("session"), Map.of("invitation", invitation, "password", "a long passphrase"));
+        post(request("session"), Map.of("invitation", invitation, "password", PASSWORD));
     HttpReply key =
         post(
             request("account/keys").header("Cookie", session.header("Set-Cookie").split(";", 2)[0]),
-            Map.of("name", "laptop", "scopes", List.of("create", "read", "write")));
+            Map.of(
+                "name",
+                "laptop",
+                "currentPassword",
+                PASSWORD,
+                "scopes",
+                List.of("create", "read", "write")));
     return JsonTree.text(key.object(), "secret");
   }
 
