@@ -39,7 +39,7 @@ public final class HistoryCommand extends RemoteCommand {
     HttpReply history = api.get(LinkResolver.resolve(api, input.first()).path("/history"));
     results.print(
         history,
-        reply -> lines(api, reply.list("versions").stream().map(OwnerText::named).toList()));
+        reply -> lines(api, reply.list("versions").stream().map(OwnerDisplay::named).toList()));
     if (Boolean.TRUE.equals(history.object().get("truncated"))) {
       results
           .terminal()

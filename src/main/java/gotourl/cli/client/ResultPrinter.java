@@ -57,7 +57,7 @@ public record ResultPrinter(Terminal terminal, boolean json) {
     if (reply.isEmpty()) {
       print(Map.of("shortCode", code), done);
     } else {
-      print(reply, answer -> fields(OwnerText.named(answer.object())));
+      print(reply, answer -> fields(OwnerDisplay.named(answer.object())));
     }
   }
 

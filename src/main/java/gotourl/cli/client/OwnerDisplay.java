@@ -6,12 +6,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the owner of a link by name in text output. */
-final class OwnerText {
+final class OwnerDisplay {
 
   private static final String OWNER = "owner";
   private static final String NAME = "ownerName";
 
-  private OwnerText() {}
+  private OwnerDisplay() {}
 
   /**
    * Returns a link with one field for its owner, such as {@code Ada (user:ID)} or {@code
