@@ -22,6 +22,7 @@
  * @property {boolean} hasPassword
  * @property {number} version
  * @property {number | null} author the number of a user or an API key
+ * @property {string | null} authorName null unless the author is an existing user
  * @property {string} createdAt
  * @property {string} changedAt
  * @property {'active' | 'disabled' | 'scheduled' | 'expired' | 'binned' | 'used-up' | 'moved'} state
@@ -31,6 +32,9 @@
  * @property {string | null} movedTo the link's current code, if this is an alias or a previous code
  * @property {string[]} formerCodes
  * @property {string[]} aliases
+ * @property {string | null} owner user:ID or group:NAME
+ * @property {string | null} ownerName null without an owner, or if the user was deleted
+ * @property {boolean} private
  * @property {string | null} [ogTitle] the title of the social preview
  * @property {string | null} [ogDescription]
  * @property {string | null} [ogImage]
@@ -55,6 +59,7 @@
  *
  * @typedef {object} Account a user
  * @property {number} number
+ * @property {string} id the user as the owner of links
  * @property {string} name
  * @property {string} email
  * @property {'viewer' | 'member' | 'editor' | 'admin'} role

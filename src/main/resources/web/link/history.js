@@ -4,8 +4,8 @@ import { html, nothing } from '../lib/lit-html.js';
 import { repeat } from '../lib/directives/repeat.js';
 import { callJson, get, path, Problem } from '../api.js';
 import { moment, relative } from '../format.js';
+import { mayChange } from '../ownership.js';
 import { redraw } from '../redraw.js';
-import { may } from '../session.js';
 import { failed, loading } from '../states.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../toasts.js';
@@ -58,10 +58,7 @@ async function find(code, domain) {
 
 async function load(/** @type {Link} */ { shortCode, domain }) {
   const now = requested;
-  const [found] = await Promise.allSettled([find(shortCode, domain)]);
-  if (found.status === 'fulfilled') {
-    await loadAuthors(found.value.versions.map(({ author }) => author));
-  }
+  const [found] = await Promise.allSettled([find(shortCode, domain), loadAuthors()]);
   if (now !== requested) {
     return;
   }
@@ -81,7 +78,7 @@ async function restore(link, version, restored) {
   const now = await callJson('POST', path`links/${shortCode}/history/${version}/restore`, { query: { domain } });
   restored(now);
   const undo = () => restore(now, now.version - 1, restored);
-  toast(t.history.restored(version), now.version === link.version ? {} : { undo });
+  toast(t.history.restored(version), now.version === link.version || !mayChange(now) ? {} : { undo });
 }
 
 /**
@@ -144,13 +141,13 @@ function showAll() {
  * @param {Restored} restored
  */
 function versionRow(version, before, link, restored) {
-  const { version: number, changedAt, author } = version;
-  const canRestore = number < link.version && version.shortCode === link.shortCode && may('write') && !link.movedTo;
+  const { version: number, changedAt, author, authorName } = version;
+  const canRestore = number < link.version && version.shortCode === link.shortCode && mayChange(link) && !link.movedTo;
   return html`<p>
       <strong>${t.history.version(number)}</strong>
       ${number === link.version ? html`<span class="badge good">${t.history.current}</span>` : nothing}
       <span class="soft"><time datetime=${changedAt} title=${moment(changedAt)}>${relative(changedAt)}</time>
-        ${author === null ? t.history.anonymous : t.history.by(authorLabel(author))}</span>
+        ${author === null ? t.history.anonymous : t.history.by(authorLabel(author, authorName))}</span>
       ${canRestore
         ? html`<button type="button" class="quiet" aria-label=${t.history.restoreVersion(number)}
             @click=${() => restore(link, number, restored).catch(toastError)}>${t.common.restore}</button>`

@@ -6,7 +6,7 @@ import { repeat } from '../lib/directives/repeat.js';
 import { focusOn } from '../focus.js';
 import { readable } from '../format.js';
 import { icon } from '../icons.js';
-import { hasFeature, may } from '../session.js';
+import { hasFeature } from '../session.js';
 import { t } from '../texts.js';
 import { toast } from '../toasts.js';
 import { conditionField } from './condition-field.js';
@@ -33,10 +33,10 @@ const ADD = 'rules-add';
  *
  * @param {Rule[]} rules
  * @param {string} fallback the destination if no rule matches
- * @param {(rules: Rule[]) => void} changed called with all complete rules after each change
+ * @param {((rules: Rule[]) => void) | null} changed called with all complete rules after each change; null for a read-only user
  */
 export function rulesEditor(rules, fallback, changed) {
-  if (!may('write')) {
+  if (!changed) {
     return html`<div class="rules">
       <ol aria-label=${t.rules.title}>
         ${rules.map((rule) => html`<li class="rule">${ruleText(rule)} ${countryWarning(rule.conditions)}</li>`)}

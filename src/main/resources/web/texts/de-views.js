@@ -2,8 +2,9 @@
 
 import { audit } from './de/audit.js';
 import { link } from './de/link.js';
+import { owners } from './de/owners.js';
 import { settings } from './de/settings.js';
 import { statistics } from './de/statistics.js';
 import { transfer } from './de/transfer.js';
 
-export const views = { ...audit, ...link, ...settings, ...statistics, ...transfer };
+export const views = { ...audit, ...link, ...owners, ...settings, ...statistics, ...transfer };

@@ -2,8 +2,9 @@
 
 import { audit } from './en/audit.js';
 import { link } from './en/link.js';
+import { owners } from './en/owners.js';
 import { settings } from './en/settings.js';
 import { statistics } from './en/statistics.js';
 import { transfer } from './en/transfer.js';
 
-export const views = { ...audit, ...link, ...settings, ...statistics, ...transfer };
+export const views = { ...audit, ...link, ...owners, ...settings, ...statistics, ...transfer };

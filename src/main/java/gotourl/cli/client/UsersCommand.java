@@ -35,7 +35,7 @@ public final class UsersCommand extends RemoteCommand {
   @Override
   public CommandInfo info() {
     return CommandInfo.of(
-        "users [list|show|invite|edit|disable|enable|reset|revoke|rm-passkey|rm|recover] [USER] [KEY]",
+        "users [list|show|invite|edit|disable|enable|reset|revoke|rm-passkey|handover|rm|recover] [USER] [KEY]",
         Setting.Use.CLIENT,
         "Invites and manages users.",
         "USER is a user's number, ID, email address or name. This command requires an API key with the admin scope.",
@@ -48,6 +48,7 @@ public final class UsersCommand extends RemoteCommand {
         "reset USER: prints a one-time link with which the user chooses a new password. The current password works until then, unless you add -revoke.",
         "revoke USER KEY: revokes a personal API key, given by its ID or name.",
         "rm-passkey USER KEY: removes a passkey, given by its ID or name.",
+        HandoverAction.HELP,
         "rm USER: permanently deletes a user. Their links are kept.",
         "recover USER: enables a user, makes them an admin and prints a link like reset -revoke, even if they use single sign-on. Run it on the server, where it uses the admin secret.",
         SERVER_HELP,
@@ -72,11 +73,15 @@ public final class UsersCommand extends RemoteCommand {
       case "reset" -> reset(api, input, results);
       case "revoke" -> revoke(api, input, results);
       case "rm-passkey" -> removePasskey(api, input, results);
+      case "handover" -> {
+        expect(input, HandoverAction.SYNTAX);
+        HandoverAction.run(api, input, results);
+      }
       case "rm" -> remove(api, input, results);
       case "recover" -> recover(api, input, results);
       default ->
           throw CommandException.usageError(
-              "\"goto users\" expects list, show, invite, edit, disable, enable, reset, revoke, rm-passkey, rm or recover, not \""
+              "\"goto users\" expects list, show, invite, edit, disable, enable, reset, revoke, rm-passkey, handover, rm or recover, not \""
                   + input.first()
                   + "\"");
     }

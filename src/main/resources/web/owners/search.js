@@ -1,0 +1,83 @@
+// The searches behind the pickers for owners and authors.
+
+import { get } from '../api.js';
+import { otherPeople } from '../links/choices.js';
+import { pages } from '../links/pages.js';
+import { groupOf, mayChange, maySearchOwners, ownerIcon, ownerLabel } from '../ownership.js';
+import { currentUser, may } from '../session.js';
+import { t } from '../texts.js';
+
+/**
+ * @typedef {import('./picker.js').Option} Option
+ * @typedef {import('./picker.js').Search} Search
+ */
+
+/** The number of matches from each source. The user finds the others by typing more. */
+const LIMIT = 20;
+
+/** Keeps the first option of each value. */
+function unique(/** @type {Option[]} */ options) {
+  const seen = new Set();
+  return options.filter(({ value }) => !seen.has(value) && seen.add(value));
+}
+
+/** @type {(options: () => Option[]) => Search} */
+export const among = (options) => async (text) =>
+  unique(options()).filter(({ name }) => name.toLowerCase().includes(text.toLowerCase())).slice(0, LIMIT);
+
+/** @type {(...searches: Search[]) => Search} */
+export const inOrder = (...searches) => async (text, signal) => unique((await Promise.all(searches.map((each) => each(text, signal)))).flat());
+
+/** @returns {Option} */
+const optionOf = (/** @type {{owner: string, name: string, email?: string | null}} */ { owner, name, email = null }) => ({
+  value: owner,
+  name,
+  detail: groupOf(owner) ? t.owners.group : owner === currentUser()?.owner ? t.owners.you : email,
+  icon: ownerIcon(owner),
+});
+
+/** The signed-in user and their groups. */
+const ownOwners = among(() => {
+  const { owner, owners = [], name = '' } = currentUser() ?? {};
+  return [...(owner ? [owner] : []), ...owners].map((each) => optionOf({ owner: each, name: groupOf(each) ?? name }));
+});
+
+/** The enabled users and their groups. @type {Search} */
+const directory = async (search, signal) =>
+  maySearchOwners() ? (await get('owners', { search, limit: LIMIT }, signal)).owners.map(optionOf) : [];
+
+/** The owners of the links in the list, who include disabled and deleted users. */
+const listedOwners = among(() => pages.links.flatMap((link) => (link.owner ? [optionOf({ owner: link.owner, name: ownerLabel(link) })] : [])));
+
+const noOwner = (/** @type {string | null} */ value) => among(() => [{ value, name: t.links.noOwner, icon: 'close' }]);
+
+export const activeOwners = inOrder(ownOwners, directory);
+
+/** The owners whose links the user can see. @type {Search} */
+export const currentOwners = (text, signal) =>
+  (currentUser()?.seesOnlyOwnLinks ? ownOwners : inOrder(noOwner('none'), activeOwners, listedOwners))(text, signal);
+
+/** A member cannot leave a link without an owner. @type {Search} */
+export const newOwners = (text, signal) =>
+  (currentUser()?.changesOnlyOwnLinks ? activeOwners : inOrder(noOwner(null), activeOwners))(text, signal);
+
+/** A member cannot create a link for someone else. @type {Search} */
+export const ownersOfNewLink = (text, signal) => (currentUser()?.changesOnlyOwnLinks ? ownOwners : newOwners)(text, signal);
+
+/** Returns a warning if a member cannot change the links of this owner, or an empty string. */
+export const giveAwayWarning = (/** @type {string | null} */ owner) => (mayChange({ owner }) ? '' : t.owners.givesAway);
+
+/** @type {Search} */
+async function users(search, signal) {
+  /** @type {import('../types.js').Account[]} */
+  const found = may('admin') ? (await get('users', { search, limit: LIMIT }, signal)).users : [];
+  return found.map(({ number, name, email }) => ({ value: String(number), name, detail: email }));
+}
+
+/** The authors by number. Only admins find all users and API keys. Others find the authors of the links in the list. */
+export const authors = inOrder(
+  among(() => [{ value: String(currentUser()?.number), name: currentUser()?.name ?? '', detail: t.owners.you }]),
+  users,
+  among(() => pages.links.flatMap(({ author, authorName }) => (authorName ? [{ value: String(author), name: authorName }] : []))),
+  among(() => otherPeople().map(({ number, name }) => ({ value: String(number), name, detail: t.session.apiKey, icon: 'key' }))),
+);
