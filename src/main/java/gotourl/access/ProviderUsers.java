@@ -31,9 +31,16 @@ public final class ProviderUsers {
   private final UserService users;
   private final UserWriter writer;
   private final SignUpRules rules;
+  private final ExternalUserListener listener;
   private final RefusedUserLog log;
 
-  ProviderUsers(UserService users, UserStore store, SignUpRules rules, InstantSource clock) {
+  ProviderUsers(
+      UserService users,
+      UserStore store,
+      SignUpRules rules,
+      ExternalUserListener listener,
+      InstantSource clock) {
+    this.listener = listener;
     this.users = users;
     this.writer = new UserWriter(store);
     this.rules = rules;
@@ -96,7 +103,9 @@ public final class ProviderUsers {
     String name =
         nameOf(emailOf(claimed)).or(() -> nameOf(claimed.identity().subject())).orElse("User");
     UserProfile profile = merge(new UserProfile(name, "", rules.defaultRole(), false), claimed);
-    return users.add(profile, user -> user.identity = Optional.of(claimed.identity()));
+    User added = users.add(profile, user -> user.identity = Optional.of(claimed.identity()));
+    listener.saved(Optional.empty(), added);
+    return added;
   }
 
   /**
@@ -152,22 +161,25 @@ public final class ProviderUsers {
    */
   private User update(User user, ProviderProfile claimed, Predicate<User.Builder> isEligible)
       throws UserException {
-    return writer.update(
-        user.number(),
-        next -> {
-          if (next.profile.isDisabled()) {
-            throw new UserException(UserException.Reason.DISABLED);
-          }
-          if (!isEligible.test(next)) {
-            throw new UserException(UserException.Reason.BUSY);
-          }
-          UserProfile profile = merge(next.profile, claimed);
-          if (next.identity.isEmpty() || !isSameEmail(next.profile.email(), profile.email())) {
-            next.invitation = Optional.empty();
-          }
-          next.identity = Optional.of(claimed.identity());
-          next.profile = profile;
-        });
+    User saved =
+        writer.update(
+            user.number(),
+            next -> {
+              if (next.profile.isDisabled()) {
+                throw new UserException(UserException.Reason.DISABLED);
+              }
+              if (!isEligible.test(next)) {
+                throw new UserException(UserException.Reason.BUSY);
+              }
+              UserProfile profile = merge(next.profile, claimed);
+              if (next.identity.isEmpty() || !isSameEmail(next.profile.email(), profile.email())) {
+                next.invitation = Optional.empty();
+              }
+              next.identity = Optional.of(claimed.identity());
+              next.profile = profile;
+            });
+    listener.saved(Optional.of(user), saved);
+    return saved;
   }
 
   /** Applies the provider's values to a profile, and logs those that cannot be stored. */

@@ -32,13 +32,19 @@ final class ProxyUserWriter {
   private static final Set<Scope> ENTRY_SCOPES = Set.of(Scope.READ);
 
   private final CredentialStore store;
+  private final ExternalUserListener listener;
   private final InstantSource clock;
   private final RandomGenerator random;
 
   /** The running saves, each of which has a waiting request. A user's requests share one save. */
   private final Map<ExternalIdentity, CompletionStage<Outcome>> pending = new ConcurrentHashMap<>();
 
-  ProxyUserWriter(CredentialStore store, InstantSource clock, RandomGenerator random) {
+  ProxyUserWriter(
+      CredentialStore store,
+      ExternalUserListener listener,
+      InstantSource clock,
+      RandomGenerator random) {
+    this.listener = listener;
     this.store = store;
     this.clock = clock;
     this.random = random;
@@ -90,10 +96,10 @@ final class ProxyUserWriter {
     UserProfile old = user.profile();
     User.Builder next = user.next();
     next.profile = new UserProfile(old.name(), old.email(), role, groups, old.isDisabled());
-    return store.users().put(PackedUser.of(next.build()));
+    return put(Optional.of(user), next.build());
   }
 
-  /** Obtains a number, which is that of the user's entry if they can have one. */
+  /** Obtains a number, from the user's entry if they can have one. */
   private CompletionStage<Outcome> register(String name, Role role, List<String> groups) {
     Optional<StoredCredential> existing = findEntry(name);
     CompletionStage<CredentialStore.Added> entry =
@@ -142,6 +148,21 @@ final class ProxyUserWriter {
                 UserService.newSessionKey(random))
             .next();
     first.identity = Optional.of(ExternalIdentity.ofProxyUser(name));
-    return store.users().put(PackedUser.of(first.buildUnsaved()));
+    return put(Optional.empty(), first.buildUnsaved());
+  }
+
+  /** Calls the listener on a new thread, because the store's thread must not block. */
+  private CompletionStage<Outcome> put(Optional<User> before, User after) {
+    return store
+        .users()
+        .put(PackedUser.of(after))
+        .thenApplyAsync(
+            outcome -> {
+              if (outcome instanceof UserStore.Done) {
+                listener.saved(before, after);
+              }
+              return outcome;
+            },
+            Thread::startVirtualThread);
   }
 }

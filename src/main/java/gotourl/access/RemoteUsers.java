@@ -37,11 +37,12 @@ public final class RemoteUsers {
       CredentialStore store,
       UserCredentials credentials,
       LastUseTracker uses,
+      ExternalUserListener listener,
       InstantSource clock,
       RandomGenerator random) {
     this.store = store;
     this.credentials = credentials;
-    this.writer = new ProxyUserWriter(store, clock, random);
+    this.writer = new ProxyUserWriter(store, listener, clock, random);
     this.uses = uses;
     this.clock = clock;
     this.refusals = new RefusedUserLog(clock);

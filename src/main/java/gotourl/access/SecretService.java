@@ -28,6 +28,7 @@ public final class SecretService implements Authenticator, AutoCloseable {
   private final Function<Authenticator, SessionStore> sessions;
   private final RemoteUsers remoteUsers;
   private final UserService users;
+  private volatile ExternalUserListener listener = (_, _) -> {};
   private final UserCredentials userCredentials = new UserCredentials();
   private final UserAuthenticator userAuthenticator;
 
@@ -62,7 +63,8 @@ public final class SecretService implements Authenticator, AutoCloseable {
     this.uses = new LastUseTracker(store);
     this.signInTokens = signInTokens;
     this.sessions = sessions;
-    this.remoteUsers = new RemoteUsers(store, userCredentials, uses, clock, random);
+    this.remoteUsers =
+        new RemoteUsers(store, userCredentials, uses, this::externalUserSaved, clock, random);
     this.users = new UserService(store, clock, random);
     this.userAuthenticator = new UserAuthenticator(store.users(), userCredentials, clock);
   }
@@ -128,7 +130,15 @@ public final class SecretService implements Authenticator, AutoCloseable {
 
   /** Creates the service for the users of an identity provider. */
   public ProviderUsers providerUsers(SignUpRules rules) {
-    return new ProviderUsers(users, store.users(), rules, clock);
+    return new ProviderUsers(users, store.users(), rules, this::externalUserSaved, clock);
+  }
+
+  public void setListener(ExternalUserListener listener) {
+    this.listener = listener;
+  }
+
+  private void externalUserSaved(Optional<User> before, User after) {
+    listener.saved(before, after);
   }
 
   public OwnerDirectory owners() {

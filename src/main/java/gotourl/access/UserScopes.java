@@ -180,13 +180,18 @@ public final class UserScopes {
   /** Returns the scopes of each line as text, by the user or group as the file names it. */
   public SortedMap<String, String> describe() {
     SortedMap<String, String> described = new TreeMap<>();
-    lines.forEach((subject, scopes) ->
-        described.put(
-            (subject.kind == Kind.GROUP ? GROUP : "") + subject.name,
-            scopes.isEmpty()
-                ? NONE
-                : scopes.stream().sorted().map(Scope::label).collect(Collectors.joining(", "))));
+    lines.forEach((subject, grant) ->
+        described.put((subject.kind == Kind.GROUP ? GROUP : "") + subject.name, describe(grant)));
     return described;
+  }
+
+  private static String describe(Grant grant) {
+    if (grant.isEmpty()) {
+      return NONE;
+    }
+    String scopes =
+        grant.scopes().stream().sorted().map(Scope::label).collect(Collectors.joining(", "));
+    return grant.limit() == Ownership.Limit.NONE ? scopes : scopes + " (as a member)";
   }
 
   /** Returns the permissions of a user in a request from the proxy. */

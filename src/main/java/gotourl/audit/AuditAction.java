@@ -16,6 +16,7 @@ public enum AuditAction {
   USER_DELETED("user.deleted"),
   USER_LINK_CREATED("user.link-created"),
   USER_PASSWORD_CHANGED("user.password-changed"),
+  USER_LINKS_HANDED_OVER("user.links-handed-over"),
   KEY_CREATED("key.created"),
   KEY_REVOKED("key.revoked"),
   KEY_RESET("key.reset"),

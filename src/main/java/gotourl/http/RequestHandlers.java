@@ -100,7 +100,7 @@ record RequestHandlers(Router router, HealthProbes probes, Histogram addNanos) {
             api == null ? null : new Dashboard(site, signOn == null ? "" : signOn.label()),
             api == null || signOn == null
                 ? null
-                : new OidcPages(signOn, api.userSessions(), options.base(), site),
+                : new OidcPages(signOn, api.userSessions(), api.audit(), options.base(), site),
             challenges,
             options.isRedirectOnly());
     return new RequestHandlers(router, probes, addNanos);

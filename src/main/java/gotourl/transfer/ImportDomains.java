@@ -155,9 +155,9 @@ final class ImportDomains {
     }
     switch (store.domains().update(now.number(), _ -> imported).toCompletableFuture().join()) {
       case Domains.Saved(NamedDomain saved) -> {
- audit.domainSaved(AuditAction.DOMAIN_UPDATED, saved);
- withholdLinks(saved);
- }
+        audit.domainSaved(AuditAction.DOMAIN_UPDATED, saved);
+        withholdLinks(saved);
+      }
       case Domains.NoRoom _ -> throw noRoom();
       case Unlisted unlisted ->
           throw new InvalidRowException(

@@ -136,7 +136,7 @@ final class UserImport {
         case UserStore.Done _, UserStore.Refused _ -> {
           // A refusal means that an unconfirmed attempt was saved.
           authors.add(user.number(), number);
- audit.userCreated(number, user.profile());
+          audit.userCreated(number, user.profile());
           return Optional.empty();
         }
       }

@@ -232,7 +232,8 @@ class OidcSignUpTest {
   @Test
   void aUserConnectsTheirAccountWithTheirPasswordAndAResetDisconnectsIt() throws IOException {
     Caller ada = accounts.join(ADA, "editor");
-    assertThat(ada.post("account/identity", "{'currentPassword': 'wrong'}").status()).isEqualTo(422);
+    assertThat(ada.post("account/identity", "{'currentPassword': 'wrong'}").status())
+        .isEqualTo(422);
     Map<String, Object> unverified = with(user("lovelace"), "email_verified", false);
     Flow flow = connect(ada, unverified);
     Flow second = connect(ada, user("eve"));
@@ -244,6 +245,36 @@ class OidcSignUpTest {
     assertThat(accounts.signIn(ADA, PASSWORD).status()).isEqualTo(201);
     accounts.accept(accounts.admin().post(ada.user() + "/invitation", ""), PASSWORD);
     assertThat(sso.signIn(unverified)).isEqualTo("not-allowed");
+  }
+
+  @Test
+  void revokingAPasswordDisconnectsTheIdentityAtOnce() throws IOException {
+    Caller ada = accounts.join(ADA, "editor");
+    String path = ada.user();
+    assertThat(outcome(sso.finish(connect(ada, user("eve"))))).isEqualTo(SUCCESS);
+
+    assertThat(accounts.admin().post(path + "/invitation?mode=revoke", "").status()).isEqualTo(201);
+
+    assertThat(sso.signIn(user("eve"))).isEqualTo("not-allowed");
+  }
+
+  @Test
+  void signInsAndChangesFromTheProviderAreAudited() throws IOException {
+    serve(Set.of(), Set.of(), ROLES);
+    sso.signIn(user("ada", "staff"));
+    sso.signIn(user("ada", "it"));
+    sso.signIn(user("eve"));
+
+    assertThat(accounts.admin().get("audit-log").list("events"))
+        .extracting(event -> event.get("action") + " " + event.get("details"))
+        .containsExactly(
+            "session.failed {method=oidc}",
+            "session.started {method=oidc}",
+            "user.updated {source=oidc}",
+            "session.started {method=oidc}",
+            "user.created {source=oidc}");
+    assertThat(accounts.admin().get("audit-log?action=user.updated").list("events").toString())
+        .contains("field=role, from=editor, to=admin");
   }
 
   @Test

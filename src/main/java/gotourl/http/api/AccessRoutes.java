@@ -150,6 +150,7 @@ final class AccessRoutes {
             Problem.TOO_MANY_ATTEMPTS,
             Problem.BUSY,
             Problem.PROVIDER_UNAVAILABLE)
+        .auditExempt("the account changes when the provider's callback arrives")
         .handler((api, call) -> api.identity.connect(call, call.credential()));
     accountRoute("POST", "/account/keys", "createPersonalKey", "Create a personal API key")
         .body(Content.json("NewPersonalKey"))
@@ -177,32 +178,38 @@ final class AccessRoutes {
         .body(Content.json("PasswordConfirmation"))
         .returns(200, "PasskeyOptions")
         .problems(Problem.REFUSED, Problem.TOO_MANY_PASSKEYS, Problem.TOO_MANY_ATTEMPTS)
+        .auditExempt("this only issues a challenge")
         .handler((api, call) -> api.passkeys.creationOptions(call, call.credential()));
     accountRoute("POST", "/account/passkeys", "addPasskey", "Add a passkey")
         .body(Content.json("NewPasskey"))
         .returns(201, "Passkey")
         .problems(Problem.REFUSED, Problem.TOO_MANY_PASSKEYS, Problem.TOO_MANY_USERS)
         .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.USER_UPDATED, AuditSubject.ACCOUNT)
         .handler((api, call) -> api.passkeys.add(call, call.credential()));
     accountRoute("PATCH", "/account/passkeys/{id}", "renamePasskey", "Rename a passkey")
         .body(Content.mergePatch("PasskeyChange"))
         .returns(200, "Passkey")
         .problems(Problem.NOT_FOUND, Problem.REFUSED, Problem.TOO_MANY_USERS)
         .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.USER_UPDATED, AuditSubject.ACCOUNT)
         .handler((api, call) -> api.passkeys.rename(call, call.credential(), call.variable("id")));
     accountRoute("DELETE", "/account/passkeys/{id}", "removePasskey", "Remove a passkey")
         .returns(204)
         .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.USER_UPDATED, AuditSubject.ACCOUNT)
         .handler(
             (api, call) -> api.passkeys.remove(call.credential().number(), call.variable("id")));
     userChange("DELETE", USER + "/passkeys/{id}", "removeUserPasskey", "Remove a user's passkey")
         .returns(204)
+        .audit(AuditAction.USER_UPDATED, AuditSubject.USER)
         .handler((api, call) -> api.passkeys.remove(call.variable("number"), call.variable("id")));
     route("POST", "/session/passkey-options", "beginPasskeySignIn", "Start a passkey sign-in")
         .describe("Only this server's dashboard can call this endpoint.")
         .anonymous()
         .returns(200, "PasskeyOptions")
         .problems(Problem.FORBIDDEN)
+        .auditExempt("this only issues a challenge")
         .handler((api, call) -> api.passkeys.requestOptions(call));
   }
 
@@ -258,6 +265,7 @@ final class AccessRoutes {
         .body(Content.json("NewVisitToken"))
         .returns(201, "VisitToken")
         .problems(Problem.FORBIDDEN, Problem.REFUSED)
+        .auditExempt("visits to links are not tracked")
         .handler((api, call) ->
             switch (call.caller().proof()) {
               case SESSION -> api.visitTokens.createForSession(call, call.credential());

@@ -8,6 +8,7 @@ import gotourl.access.SecretService;
 import gotourl.access.UserSessions;
 import gotourl.access.VisitPasses;
 import gotourl.audit.AuditLog;
+import gotourl.audit.ExternalUserAudit;
 import gotourl.click.ClickStore;
 import gotourl.click.UnsupportedQueryException;
 import gotourl.http.api.ApiRoute.Streaming;
@@ -143,6 +144,7 @@ public final class Api {
     ResultMapper mapper = new ResultMapper(urls, links, totals, directory);
     CreationQuotas quotas = new CreationQuotas(System::nanoTime);
     UserSessions sessions = secrets.sessions(credentials);
+    secrets.setListener(new ExternalUserAudit(audit));
     this.base = base;
     this.access = new AccessScope(links);
     this.bearer = new BearerAuthentication(credentials, sessions, secrets.remoteUsers());

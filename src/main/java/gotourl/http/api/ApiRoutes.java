@@ -377,6 +377,7 @@ final class ApiRoutes {
         .body(Content.json("Handover"))
         .returns(200, "HandoverStep")
         .problems(Problem.REFUSED, Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+        .audit(AuditAction.USER_LINKS_HANDED_OVER, "from", "to", "changed")
         .handler((api, call) -> api.owners.handOver(call, call.credential()));
   }
 

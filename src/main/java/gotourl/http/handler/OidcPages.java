@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.access.SignOnException;
 import gotourl.access.SignOnException.Reason;
 import gotourl.access.UserSessions;
+import gotourl.audit.AuditLog;
+import gotourl.audit.AuditParty;
+import gotourl.audit.SignInMethod;
 import gotourl.http.api.message.ApiRequest.Parameter;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Header;
@@ -54,6 +57,7 @@ public final class OidcPages {
 
   private final SingleSignOn signOn;
   private final UserSessions sessions;
+  private final AuditLog audit;
   private final SessionCookies cookies;
   private final BaseUrl base;
   private final String dashboard;
@@ -62,7 +66,9 @@ public final class OidcPages {
   private final ClientRateLimiter failures =
       new ClientRateLimiter(Optional.of(FAILED_CALLBACKS), System::nanoTime);
 
-  public OidcPages(SingleSignOn signOn, UserSessions sessions, BaseUrl base, Site site) {
+  public OidcPages(
+      SingleSignOn signOn, UserSessions sessions, AuditLog audit, BaseUrl base, Site site) {
+    this.audit = audit;
     this.signOn = signOn;
     this.sessions = sessions;
     this.cookies = new SessionCookies(sessions, base);
@@ -122,15 +128,20 @@ public final class OidcPages {
       return failure(Reason.BUSY, returnPath);
     }
     UserAgent browser = UserAgent.of(request.header(HttpHeaderNames.USER_AGENT));
+    String ip = request.client().text();
     Response response;
     try {
       Optional<String> session = signOn.finish(flow, parameters, sessions, browser);
       failures.refund(request.client());
+      session
+          .flatMap(sessions::find)
+          .ifPresent(user -> audit.signedIn(AuditParty.of(user), SignInMethod.OIDC, ip));
       // A redirect would continue the provider's cross-site navigation, in which browsers withhold
       // the SameSite=Strict session cookie. A page starts a navigation of its own.
       Response page = signedIn.reply(Status.OK, Map.of("target", returnPath));
       response = session.map(token -> with(page, cookies.adopt(request, token))).orElse(page);
     } catch (SignOnException e) {
+      audit.signInFailed(null, SignInMethod.OIDC, ip);
       response = failure(e.reason(), returnPath);
     }
     // A stale or forged callback must not end the sign-in that is in progress.
