@@ -98,6 +98,29 @@ class ApiAuditLogTest {
   }
 
   @Test
+  void aProxyUserIsRecordedWhenTheyAreCreatedOrChangedButNotForEachRequest() throws IOException {
+    accounts.throughProxy("ada", "").get("session");
+    accounts.throughProxy("ada", "").get("session");
+    accounts.throughProxy("ada", "sales").get("session");
+
+    assertThat(story("action=user"))
+        .containsExactly(
+            "user.created server: user:ada {source=proxy}",
+            "user.updated server: user:ada {source=proxy}");
+  }
+
+  @Test
+  void aHandoverIsRecorded() throws IOException {
+    admin.post("links", "{'longUrl': 'https://example.org/', 'owner': 'group:a'}");
+    admin.post("owners/handover", "{'from': 'group:a', 'to': 'group:b'}");
+
+    assertThat(story("action=user.links-handed-over"))
+        .singleElement()
+        .asString()
+        .endsWith("{changed=1, from=group:a, to=group:b}");
+  }
+
+  @Test
   void anUpdateListsOnlyWhatHasChanged() throws IOException {
     String user = TestAccounts.path(accounts.invite(ADA, "editor"));
     admin.patch(user, "{'name': 'Ada', 'role': 'admin'}");

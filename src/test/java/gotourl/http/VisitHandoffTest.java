@@ -72,7 +72,7 @@ class VisitHandoffTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"viewer", "editor", "admin"})
+  @ValueSource(strings = {"viewer", "member", "editor", "admin"})
   void everyRoleCanVisitUntilTheUserIsDisabled(String role) throws IOException {
     Caller ada = accounts.join(ADA, role);
     String pass = pass(ada);
