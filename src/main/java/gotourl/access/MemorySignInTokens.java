@@ -69,4 +69,9 @@ final class MemorySignInTokens implements SignInTokens {
     }
     return signingKey;
   }
+
+  @Override
+  public SignInTokens separate() {
+    return new MemorySignInTokens(nanos, random);
+  }
 }

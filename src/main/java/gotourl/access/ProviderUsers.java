@@ -91,6 +91,7 @@ public final class ProviderUsers {
   private boolean isInvited(User.Builder user, ProviderProfile claimed) {
     return user.identity.isEmpty()
         && user.passwordHash.isEmpty()
+        && user.lastSignIn.isEmpty()
         && user.invitation.filter(found -> users.now().isBefore(found.expires())).isPresent()
         && isSameEmail(user.profile.email(), emailOf(claimed));
   }

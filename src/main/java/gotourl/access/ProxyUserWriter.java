@@ -67,7 +67,13 @@ final class ProxyUserWriter {
   }
 
   static boolean matches(User user, Role role, List<String> groups) {
-    return user.profile().role() == role && user.profile().groups().equals(groups);
+    return user.profile().role() == roleToStore(user, role)
+        && user.profile().groups().equals(groups);
+  }
+
+  /** A recovered user stays an admin until their password and invitation are revoked. */
+  private static Role roleToStore(User user, Role granted) {
+    return user.hasPassword() || user.invitation().isPresent() ? user.profile().role() : granted;
   }
 
   /** Creates or updates the user with this name. */
@@ -95,7 +101,8 @@ final class ProxyUserWriter {
     }
     UserProfile old = user.profile();
     User.Builder next = user.next();
-    next.profile = new UserProfile(old.name(), old.email(), role, groups, old.isDisabled());
+    next.profile =
+        new UserProfile(old.name(), old.email(), roleToStore(user, role), groups, old.isDisabled());
     return put(Optional.of(user), next.build());
   }
 

@@ -117,7 +117,8 @@ public final class SecretService implements Authenticator, AutoCloseable {
   }
 
   public VisitPasses visitPasses(Authenticator credentials, SessionStore sessions) {
-    return new VisitPasses(credentials, sessions, signInTokens, store, remoteUsers, clock);
+    return new VisitPasses(
+        credentials, sessions, signInTokens.separate(), store, remoteUsers, clock);
   }
 
   public UserService users() {

@@ -29,4 +29,9 @@ public interface SignInTokens {
    * can request, and that therefore cannot be stored.
    */
   SecretHash signingKey();
+
+  /** Returns a store for another purpose, whose tokens cannot displace these. */
+  default SignInTokens separate() {
+    return this;
+  }
 }

@@ -23,6 +23,8 @@ public final class UserException extends Exception {
     /** The role and groups of a proxy user cannot be edited. */
     MANAGED_BY_PROXY,
     INVALID_INVITATION,
+    /** The caller has lost access since the request began. */
+    ACCESS_LOST,
     TOO_MANY_USERS,
     TOO_MANY_KEYS,
     NO_SUCH_PASSKEY,

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -34,6 +35,19 @@ public final class UserService {
     this.passwords = new UserPasswords(random);
     this.clock = clock;
     this.random = random;
+  }
+
+  private UserService(UserService other, BooleanSupplier isAuthorized) {
+    this.credentials = other.credentials;
+    this.writer = new UserWriter(credentials.users(), isAuthorized);
+    this.passwords = other.passwords;
+    this.clock = other.clock;
+    this.random = other.random;
+  }
+
+  /** Returns a service that changes a user only if the caller still has access at that moment. */
+  public UserService onlyWhile(BooleanSupplier isAuthorized) {
+    return new UserService(this, isAuthorized);
   }
 
   /** A user and the token of their new invitation, which is not stored. */
@@ -86,10 +100,15 @@ public final class UserService {
      */
     REVOKE,
     /**
-     * Like {@link #REVOKE}, but also enables the user and makes them an admin. This is the only way
-     * to give a password to a user who signs in through a provider or proxy.
+     * Like {@link #REVOKE}, but also enables the user and makes them an admin. A user who signs in
+     * through a provider or proxy keeps that identity.
      */
-    RECOVER
+    RECOVER,
+    /**
+     * Like {@link #REVOKE}, but also removes the user's identity at a provider. They then count as
+     * newly invited, so a provider can claim them by email address.
+     */
+    RECONNECT
   }
 
   public Invited inviteAgain(int number) throws UserException {
@@ -110,6 +129,10 @@ public final class UserService {
                     new UserProfile(old.name(), old.email(), Role.ADMIN, old.groups(), false);
               } else if (old.isDisabled()) {
                 throw new UserException(Reason.DISABLED);
+              } else if (reset == Reset.RECONNECT
+                  && next.identity.filter(ExternalIdentity::isProxy).isEmpty()) {
+                next.identity = Optional.empty();
+                next.lastSignIn = Optional.empty();
               } else if (next.identity.isPresent() && !hasPassword) {
                 throw new UserException(Reason.SINGLE_SIGN_ON_ONLY);
               }
@@ -119,7 +142,10 @@ public final class UserService {
               if (reset != Reset.KEEP) {
                 revokeAccess(next);
               }
-              boolean isNew = !hasPassword && next.lastSignIn.isEmpty() && next.identity.isEmpty();
+              boolean isNew =
+                  next.passwordHash.isEmpty()
+                      && next.lastSignIn.isEmpty()
+                      && next.identity.isEmpty();
               next.invitation = invitation(token, isNew ? INVITATION_LIFE : RESET_LIFE);
             });
     return new Invited(user, token);

@@ -1,10 +1,21 @@
 package gotourl.access;
 
-/** Saves changes to users, and repeats a change if another one came first. Calls block. */
-record UserWriter(UserStore store) {
+import java.util.function.BooleanSupplier;
+
+/**
+ * Saves changes to users, and repeats a change if another one came first. Calls block.
+ *
+ * @param isAuthorized is checked after the user has been read. A request that changes its own user
+ *     therefore cannot succeed after a change that has revoked its access.
+ */
+record UserWriter(UserStore store, BooleanSupplier isAuthorized) {
 
   /** The limit on conflicts, each of which means that another change of the user has succeeded. */
   private static final int MAX_ATTEMPTS = 20;
+
+  UserWriter(UserStore store) {
+    this(store, () -> true);
+  }
 
   /** A change, which may be applied several times. */
   interface Edit {
@@ -23,6 +34,9 @@ record UserWriter(UserStore store) {
               .find(number)
               .orElseThrow(() -> new UserException(UserException.Reason.NO_SUCH_USER))
               .next();
+      if (!isAuthorized.getAsBoolean()) {
+        throw new UserException(UserException.Reason.ACCESS_LOST);
+      }
       edit.apply(next);
       User user = next.build();
       UserStore.Outcome outcome = put(user);

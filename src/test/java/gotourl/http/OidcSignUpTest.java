@@ -248,14 +248,29 @@ class OidcSignUpTest {
   }
 
   @Test
-  void revokingAPasswordDisconnectsTheIdentityAtOnce() throws IOException {
+  void revokingAPasswordDisconnectsAnIdentityWhichCannotClaimTheAccountAgain() throws IOException {
     Caller ada = accounts.join(ADA, "editor");
     String path = ada.user();
     assertThat(outcome(sso.finish(connect(ada, user("eve"))))).isEqualTo(SUCCESS);
 
-    assertThat(accounts.admin().post(path + "/invitation?mode=revoke", "").status()).isEqualTo(201);
+    accounts.admin().post(path + "/invitation?mode=revoke", "");
 
-    assertThat(sso.signIn(user("eve"))).isEqualTo("not-allowed");
+    assertThat(sso.signIn(user("eve"))).isEqualTo("email-taken");
+  }
+
+  @Test
+  void anAdminMovesAUserToAnotherIdentityWithoutChangingTheirRole() throws IOException {
+    accounts.invite(ADA, "member");
+    assertThat(sso.signIn(user("ada"))).isEqualTo(SUCCESS);
+    String path = pathOf("ada");
+    Map<String, Object> moved = with(user("moved"), "email", ADA);
+    assertThat(sso.signIn(moved)).isEqualTo("email-taken");
+
+    accounts.admin().post(path + "/invitation?mode=reconnect", "");
+
+    assertThat(sso.signIn(moved)).isEqualTo(SUCCESS);
+    assertThat(pathOf("moved")).isEqualTo(path);
+    assertThat(accounts.admin().get(path).field("role")).isEqualTo("member");
   }
 
   @Test

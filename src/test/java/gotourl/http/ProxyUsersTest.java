@@ -123,7 +123,9 @@ class ProxyUsersTest {
 
     permit("");
     Reply link = admin.post(user + "/invitation?mode=recover", "");
+    ada.get("session"); // The page of the link asks for this through the proxy.
     Caller rescued = accounts.withSession(accounts.accept(link, PASSWORD));
+    ada.get("session");
     assertThat(rescued.get("users").status()).isEqualTo(200);
 
     admin.patch(user, "{'hasPassword': false}");

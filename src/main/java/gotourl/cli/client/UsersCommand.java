@@ -31,6 +31,10 @@ public final class UsersCommand extends RemoteCommand {
   private static final CommandOption REVOKE =
       CommandOption.flag(
           "revoke", "immediately revoke the user's password, passkeys, sessions and API keys");
+  private static final CommandOption RECONNECT =
+      CommandOption.flag(
+          "reconnect",
+          "like -revoke, but also disconnect the user from their single sign-on identity");
 
   @Override
   public CommandInfo info() {
@@ -45,7 +49,7 @@ public final class UsersCommand extends RemoteCommand {
         "edit USER: changes a user's -name, -email, -role or groups. -group replaces all groups. -revoke removes their password.",
         "disable USER: blocks a user, and permanently ends their sessions, API keys and invitation.",
         "enable USER: lets a disabled user sign in again.",
-        "reset USER: prints a one-time link with which the user chooses a new password. The current password works until then, unless you add -revoke.",
+        "reset USER: prints a one-time link with which the user chooses a new password. The current password works until then, unless you add -revoke. -reconnect invites a user of single sign-on again, for a new provider or identity.",
         "revoke USER KEY: revokes a personal API key, given by its ID or name.",
         "rm-passkey USER KEY: removes a passkey, given by its ID or name.",
         HandoverAction.HELP,
@@ -57,7 +61,7 @@ public final class UsersCommand extends RemoteCommand {
 
   @Override
   public List<CommandOption> ownOptions() {
-    return List.of(SEARCH, NAME, EMAIL, ROLE, GROUP, REVOKE);
+    return List.of(SEARCH, NAME, EMAIL, ROLE, GROUP, REVOKE, RECONNECT);
   }
 
   @Override
@@ -177,8 +181,11 @@ public final class UsersCommand extends RemoteCommand {
 
   private void reset(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "reset USER", REVOKE);
+    expect(input, "reset USER", REVOKE, RECONNECT);
     String mode = input.isOn(REVOKE) ? "?mode=revoke" : "";
+    if (input.isOn(RECONNECT)) {
+      mode = "?mode=reconnect";
+    }
     printInvitation(api.post(user(api, input).path() + "/invitation" + mode, ""), results);
   }
 
@@ -233,7 +240,10 @@ public final class UsersCommand extends RemoteCommand {
         results
             .terminal()
             .printError(
-                "the password bypasses single sign-on; remove it later with \"goto users edit %s -revoke\""
+                ("the password bypasses single sign-on; remove it later with \"goto users "
+                        + (user.signIn().equals("oidc")
+                            ? "reset %s -reconnect\""
+                            : "edit %s -revoke\""))
                     .formatted(user.number()));
       }
     }

@@ -95,7 +95,7 @@ final class AccessRoutes {
         .returns(200, "User")
         .problems(Problem.EMAIL_TAKEN, Problem.TOO_MANY_USERS, Problem.REFUSED)
         .audit(AuditAction.USER_UPDATED, AuditSubject.USER)
-        .handler((api, call) -> api.users.edit(call, call.variable("number")));
+        .handler((api, call) -> users(api, call).edit(call, call.variable("number")));
     userChange("DELETE", USER, "deleteUser", "Delete a user")
         .describe("The user's links are kept.")
         .returns(204)
@@ -108,11 +108,16 @@ final class AccessRoutes {
         .returns(201, "User")
         .problems(Problem.USER_DISABLED, Problem.TOO_MANY_USERS, Problem.REFUSED)
         .audit(AuditAction.USER_LINK_CREATED, AuditSubject.USER)
-        .handler((api, call) -> api.users.invite(call, call.variable("number")));
+        .handler((api, call) -> users(api, call).invite(call, call.variable("number")));
     userChange("DELETE", USER + "/keys/{id}", "revokeUserKey", "Revoke a user's API key")
         .returns(204)
         .audit(AuditAction.KEY_REVOKED, AuditSubject.USER)
         .handler((api, call) -> api.users.revokeKey(call.variable("number"), call.variable("id")));
+  }
+
+  /** Keeps an admin who is being disabled or demoted from undoing that with a running request. */
+  private static UsersResource users(Api api, RoutedCall call) {
+    return api.users.onlyWhile(call.caller()::hasAccess);
   }
 
   private ApiRoute userChange(String method, String path, String operationId, String summary) {
@@ -164,7 +169,8 @@ final class AccessRoutes {
             Problem.NOT_SAVED,
             Problem.OUTCOME_UNKNOWN)
         .audit(AuditAction.KEY_CREATED, AuditSubject.ACCOUNT)
-        .handler((api, call) -> api.account.createKey(call, call.credential()));
+        .handler((api, call) ->
+            api.account.onlyWhile(call.caller()::hasAccess).createKey(call, call.credential()));
     accountRoute("DELETE", "/account/keys/{id}", "revokePersonalKey", "Revoke a personal API key")
         .returns(204)
         .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)

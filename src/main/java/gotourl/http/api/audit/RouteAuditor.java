@@ -13,19 +13,17 @@ import gotourl.link.UnreachableException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a route's handler, and records what the route has declared before the response is sent. */
+/**
+ * Runs a route's handler, and records what the route has declared before the response is sent.
+ *
+ * <p>Concurrent changes of one resource can show up in each other's events. A lock would prevent
+ * that, but would let a user delay the request that disables them.
+ */
 public final class RouteAuditor {
-
-  /** Changes of one resource take turns, so that each event has only its own differences. */
-  private static final int LOCKS = 64;
 
   public interface Handler {
     ApiResponse handle() throws IOException;
@@ -33,8 +31,6 @@ public final class RouteAuditor {
 
   private final AuditLog audit;
   private final Supplier<UserTable> users;
-  private final List<ReentrantLock> locks =
-      Stream.generate(ReentrantLock::new).limit(LOCKS).toList();
 
   public RouteAuditor(AuditLog audit, Supplier<UserTable> users) {
     this.audit = audit;
@@ -64,16 +60,10 @@ public final class RouteAuditor {
       recordChange(declared, call, created, Map.of(), response);
       return response;
     }
-    Lock lock = locks.get(Math.floorMod(id.toLowerCase(Locale.ROOT).hashCode(), LOCKS));
-    lock.lock();
-    try {
-      Map<String, @Nullable Object> before = subject.read(call, id);
-      ApiResponse response = handler.handle();
-      recordChange(declared, call, id, before, response);
-      return response;
-    } finally {
-      lock.unlock();
-    }
+    Map<String, @Nullable Object> before = subject.read(call, id);
+    ApiResponse response = handler.handle();
+    recordChange(declared, call, id, before, response);
+    return response;
   }
 
   private void recordChange(

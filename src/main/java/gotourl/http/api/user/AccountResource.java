@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Signs users in, and serves {@code account}: their own password and API keys. */
@@ -39,6 +40,11 @@ public record AccountResource(UserService users, UserSessions sessions) {
   private static final String PASSWORD = "password";
   private static final String CURRENT_PASSWORD = "currentPassword";
   private static final String NEW_PASSWORD = "newPassword";
+
+  /** See {@link UserService#onlyWhile}. */
+  public AccountResource onlyWhile(BooleanSupplier isAuthorized) {
+    return new AccountResource(users.onlyWhile(isAuthorized), sessions);
+  }
 
   /** Returns whether a sign-in request has a user's fields rather than an API key or token. */
   public static boolean isUserSignIn(Map<String, @Nullable Object> body) {

@@ -50,6 +50,9 @@ public final class UserProblems {
           Problem.of(
               Problem.REFUSED,
               "A proxy user's role comes from the -user-scopes file, and their groups come from the proxy. Change them there.");
+      case ACCESS_LOST ->
+          Problem.of(
+              Problem.UNAUTHENTICATED, "Your access has just been revoked. Nothing was changed.");
       case INVALID_INVITATION ->
           Problem.of(
               Problem.UNAUTHENTICATED,

@@ -34,6 +34,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,12 +67,17 @@ public record UsersResource(UserService users, BaseUrl base) {
   private static final Spec MODE =
       new Spec(
           "mode",
-          "With keep, the current password works until the link is used. revoke immediately ends the user's password, passkeys, sessions and API keys. recover does the same, enables the user and makes them an admin. Only recover can give a password to a user of single sign-on.",
+          "With keep, the current password works until the link is used. revoke immediately ends the user's password, passkeys, sessions and API keys. recover does the same, enables the user and makes them an admin. reconnect is like revoke, but also removes their OpenID Connect identity and invites them as if they were new. For a user who has only single sign-on, keep and revoke are refused.",
           Schemas.oneOf(Stream.of(Reset.values()).map(UsersResource::label).toList(), "keep"));
 
   public static final List<Spec> PARAMETERS = List.of(SEARCH, LIMIT, CURSOR, GROUP);
   public static final List<Spec> GROUP_PARAMETERS = List.of(GROUP_SEARCH);
   public static final List<Spec> INVITATION_PARAMETERS = List.of(MODE);
+
+  /** See {@link UserService#onlyWhile}. */
+  public UsersResource onlyWhile(BooleanSupplier isAuthorized) {
+    return new UsersResource(users.onlyWhile(isAuthorized), base);
+  }
 
   public ApiResponse list(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
@@ -160,7 +166,7 @@ public record UsersResource(UserService users, BaseUrl base) {
     Optional<Reset> reset =
         Stream.of(Reset.values()).filter(each -> label(each).equals(mode)).findAny();
     if (reset.isEmpty()) {
-      faults.add(FieldError.shape(MODE.name(), "must be keep, revoke or recover"));
+      faults.add(FieldError.shape(MODE.name(), "must be keep, revoke, recover or reconnect"));
     }
     faults.throwIfAny();
     return invited(attempt(() -> users.inviteAgain(number(number), reset.orElseThrow())));

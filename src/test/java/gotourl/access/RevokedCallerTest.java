@@ -1,0 +1,51 @@
+package gotourl.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gotourl.support.MemoryCredentials;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/** A request must not outrun the change that revokes its access. */
+class RevokedCallerTest {
+
+  private static final UserProfile ADMIN =
+      new UserProfile("Eve", "e@example.org", Role.ADMIN, false);
+
+  private final SecretService secrets =
+      new SecretService(new MemoryCredentials(), InstantSource.system(), new SecureRandom());
+  private final UserService users = secrets.users();
+
+  @Test
+  void anAdminCannotUndoTheirOwnDisablingWithARequestThatIsAlreadyRunning() throws Exception {
+    User eve = users.invite(ADMIN).user();
+    AtomicBoolean isFirstAttempt = new AtomicBoolean(true);
+    UserService asEve = users.onlyWhile(() -> secrets.find(eve.sessionKey()).isPresent());
+
+    assertThatThrownBy(() ->
+            asEve.edit(
+                eve.number(),
+                _ -> {
+                  if (isFirstAttempt.getAndSet(false)) {
+                    disable(eve);
+                  }
+                  return ADMIN;
+                }))
+        .isInstanceOfSatisfying(
+            UserException.class,
+            e -> assertThat(e.reason()).isEqualTo(UserException.Reason.ACCESS_LOST));
+
+    assertThat(users.get(eve.number()).profile().isDisabled()).isTrue();
+  }
+
+  private void disable(User user) {
+    try {
+      users.edit(user.number(), old -> new UserProfile(old.name(), old.email(), old.role(), true));
+    } catch (UserException e) {
+      throw new AssertionError(e);
+    }
+  }
+}
