@@ -24,7 +24,7 @@ final class OidcSettings {
   static Optional<OidcOptions> of(SettingValues values) {
     if (!values.isGiven(Setting.OIDC_ISSUER)) {
       for (Setting setting : Setting.values()) {
-        if (setting.name().startsWith("OIDC_") && values.isGiven(setting)) {
+        if (setting.name().startsWith("OIDC_") && isChanged(values, setting)) {
           values.addError(setting, "requires -oidc-issuer");
         }
       }
@@ -48,6 +48,11 @@ final class OidcSettings {
             claim.equals(NO_GROUPS) ? Optional.empty() : Optional.of(claim),
             values.read(Setting.OIDC_LABEL, SettingParsers::siteName),
             rules(values)));
+  }
+
+  private static boolean isChanged(SettingValues values, Setting setting) {
+    return values.isGiven(setting)
+        && !values.read(setting, text -> text).equals(setting.defaultValue());
   }
 
   private static String required(SettingValues values, Setting setting, String how) {

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  * owner, so that lists can filter by it. The copies are saved after the link and can be out of date
  * after a crash, so decisions about a single code use {@link #withCurrentOwner}. Never blocks.
  */
-record AliasOwners(LinkStore store) {
+public record AliasOwners(LinkStore store) {
 
   private static final System.Logger LOG = System.getLogger(AliasOwners.class.getName());
 
@@ -32,6 +32,11 @@ record AliasOwners(LinkStore store) {
         : store
             .findLatest(alias.successor().get())
             .thenApply(found -> found.filter(link -> link.isSuccessorOf(alias)).map(Link::owner));
+  }
+
+  /** Like {@link #updateAll}, but only if a change has given the link another owner. */
+  public CompletionStage<Void> follow(Link before, Link after) {
+    return before.owner().equals(after.owner()) ? completedFuture(null) : updateAll(after);
   }
 
   /** Updates the other codes of a link. A failure is only logged, because the link is saved. */

@@ -138,7 +138,7 @@ public final class Shortener implements AutoCloseable {
     }
     CompletionStage<Shortened> added = codes().add(domain, accepted, format, options);
     if (options.reuses()) {
-      added = added.thenCompose(outcome -> reusingByAlias(outcome, accepted));
+      added = added.thenCompose(outcome -> reusingByAlias(outcome, accepted, options));
     }
     // With a fetched title, the link would no longer match the next identical request.
     return options.reuses() && accepted.metadata().title().isEmpty()
@@ -147,7 +147,8 @@ public final class Shortener implements AutoCloseable {
   }
 
   /** Looks for an identical link behind a taken alias, since no other link can have that alias. */
-  private CompletionStage<Shortened> reusingByAlias(Shortened outcome, LinkContent requested) {
+  private CompletionStage<Shortened> reusingByAlias(
+      Shortened outcome, LinkContent requested, AddOptions options) {
     if (!(outcome instanceof Aliases.Taken(Key alias))) {
       return completedFuture(outcome);
     }
@@ -155,7 +156,7 @@ public final class Shortener implements AutoCloseable {
         .findCurrent(alias)
         .thenApply(found ->
             found
-                .filter(link -> isReusable(link, requested))
+                .filter(link -> isReusable(link, requested, options))
                 .<Shortened>map(Existing::new)
                 .orElse(outcome));
   }
@@ -196,19 +197,18 @@ public final class Shortener implements AutoCloseable {
           requestingTitle(
               add(store, key, accepted, withoutReuse(options))
                   .<Shortened>thenApply(added ->
-                      added instanceof Taken(Link holder)
-                              && options.reuses()
-                              && isReusable(holder, accepted)
+                      added instanceof Taken(Link holder) && isReusable(holder, accepted, options)
                           ? new Existing(holder)
                           : added));
     };
   }
 
   /** Compares a link with a request. If the request has no title, the link's may be fetched. */
-  private boolean isReusable(Link link, LinkContent requested) {
+  private boolean isReusable(Link link, LinkContent requested, AddOptions options) {
     boolean ignoresTitle = titles.isEnabled() && requested.metadata().title().isEmpty();
     LinkMetadata metadata = ignoresTitle ? link.metadata().withTitle("") : link.metadata();
-    return link.content().withMetadata(metadata).hasSameContentAs(requested);
+    return options.reusable(requested).stream()
+        .anyMatch(link.content().withMetadata(metadata)::hasSameContentAs);
   }
 
   private CompletionStage<Shortened> requestingTitle(CompletionStage<Shortened> adding) {

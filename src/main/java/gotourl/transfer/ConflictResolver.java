@@ -3,6 +3,7 @@ package gotourl.transfer;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.link.AddOptions;
+import gotourl.link.AliasOwners;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -188,7 +189,21 @@ final class ConflictResolver {
   }
 
   private CompletionStage<Settled> replace(LinkValidator.Valid link, Link existing) {
-    LinkContent content = replacement(link, existing);
+    return current(existing)
+        .thenCompose(current -> replace(link, existing, replacement(link, existing, current)));
+  }
+
+  /** Returns the link that an alias or previous code belongs to, and any other link itself. */
+  private CompletableFuture<Link> current(Link link) {
+    return link.successor()
+        .map(key ->
+            BlockingReads.start(store, key)
+                .thenApply(found -> found.filter(each -> each.isSuccessorOf(link)).orElse(link)))
+        .orElseGet(() -> completedFuture(link));
+  }
+
+  private CompletionStage<Settled> replace(
+      LinkValidator.Valid link, Link existing, LinkContent content) {
     if (existing.content().hasSameContentAs(content)) {
       return completedFuture(SAME.saved(existing));
     }
@@ -200,13 +215,17 @@ final class ConflictResolver {
   /**
    * Returns the content that replaces an existing link. Most sources know neither owners nor
    * private links, so the link keeps both properties unless the row states otherwise.
+   *
+   * @param current the link that has these properties, if {@code existing} is one of its other
+   *     codes
    */
-  private static LinkContent replacement(LinkValidator.Valid link, Link existing) {
+  private static LinkContent replacement(LinkValidator.Valid link, Link existing, Link current) {
     LinkContent content = keepingOtherCodes(existing, link.content());
     if (content.metadata().owner().isNone()) {
-      content = content.withMetadata(content.metadata().withOwner(existing.metadata().owner()));
+      content = content.withMetadata(content.metadata().withOwner(current.owner()));
     }
-    return existing.settings().isPrivate() && !link.isExplicitlyPublic()
+    boolean isAlias = content.settings().movedTo().isPresent();
+    return current.settings().isPrivate() && !link.isExplicitlyPublic() && !isAlias
         ? content.withSettings(content.settings().withPrivate(true))
         : content;
   }
@@ -238,7 +257,10 @@ final class ConflictResolver {
   private CompletionStage<Settled> settle(
       LinkValidator.Valid link, Link before, Replaced replaced) {
     return switch (replaced) {
-      case LinkStore.Saved(Link saved) -> completedFuture(replaced(link, before).saved(saved));
+      case LinkStore.Saved(Link saved) ->
+          new AliasOwners(store)
+              .follow(before, saved)
+              .thenApply(_ -> replaced(link, before).saved(saved));
       case Unsaved unsaved -> completedFuture(new NotSaved(unsaved, replaced(link, before)));
       case LinkStore.Stale _, LinkStore.Missing _ ->
           completedFuture(conflict(replaced(link, before)));
@@ -315,7 +337,7 @@ final class ConflictResolver {
     return switch (onConflict) {
       case KEEP, FAIL -> kept(link, existing);
       case REPLACE ->
-          existing.content().hasSameContentAs(replacement(link, existing))
+          existing.content().hasSameContentAs(replacement(link, existing, current(existing).join()))
               ? SAME.saved(existing)
               : replaced(link, existing).saved(existing);
       case RENAME ->

@@ -2,10 +2,10 @@ package gotourl.transfer;
 
 import gotourl.audit.AuditAction;
 import gotourl.link.Domains;
-import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.ListRequest;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.AppLinkFile;
 import gotourl.link.domain.DomainList;
@@ -13,13 +13,14 @@ import gotourl.link.domain.DomainName;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
-import gotourl.link.privacy.DomainWithholding;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
+import gotourl.transfer.row.BlockingReads;
 import gotourl.transfer.row.DomainChoice;
 import gotourl.transfer.row.InvalidRowException;
 import gotourl.transfer.row.QuotedText;
 import gotourl.transfer.row.SourceDomain;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -149,14 +150,15 @@ final class ImportDomains {
 
   private void takeDefault(Fallbacks fallbacks, DomainOptions options) throws InvalidRowException {
     NamedDomain now = store.domains().current().ofDefault();
-    NamedDomain imported = now.withFallbacks(fallbacks).withOptions(options);
+    NamedDomain imported =
+        now.withFallbacks(fallbacks)
+            .withOptions(options.withPrivate(options.isPrivate() && isDefaultUnused()));
     if (!createsDomains || now.isConfigured() || !imported.isConfigured()) {
       return;
     }
     switch (store.domains().update(now.number(), _ -> imported).toCompletableFuture().join()) {
       case Domains.Saved(NamedDomain saved) -> {
         audit.domainSaved(AuditAction.DOMAIN_UPDATED, saved);
-        withholdLinks(saved);
       }
       case Domains.NoRoom _ -> throw noRoom();
       case Unlisted unlisted ->
@@ -167,14 +169,19 @@ final class ImportDomains {
     }
   }
 
-  private void withholdLinks(NamedDomain domain) throws InvalidRowException {
-    if (!domain.isPrivate()) {
-      return;
+  /**
+   * Returns whether the default domain may become private. An import must not hide the links that
+   * are already there, so it otherwise makes each of its own links private.
+   */
+  private boolean isDefaultUnused() throws InvalidRowException {
+    if (choice instanceof DomainChoice.Named) {
+      return false;
     }
-    var failure = new DomainWithholding(new LinkService(store, policy)).update(domain.number());
-    if (failure.isPresent()) {
-      throw new InvalidRowException(
-          "its links were not all hidden from older versions, because " + failure.get().message());
+    ListRequest any = ListRequest.first(ListRequest.Order.NEWEST, 1);
+    try {
+      return BlockingReads.page(() -> store.list(any)).links().isEmpty();
+    } catch (IOException e) {
+      throw new InvalidRowException("the existing links cannot be read: " + e.getMessage());
     }
   }
 

@@ -1,5 +1,6 @@
 package gotourl.transfer;
 
+import gotourl.link.AliasOwners;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
@@ -227,6 +228,7 @@ final class UndoTask {
       switch (saving.outcome.join()) {
         case LinkStore.Saved(Link link) -> {
           changes.settled(Outcome.REPLACED, link);
+          new AliasOwners(store).follow(saving.link, link).toCompletableFuture().join();
           report(link.key(), saving.decision);
           return;
         }

@@ -137,7 +137,7 @@ class CompletionCommandTest {
     assertThat(offered("secrets", "re")).contains("revoke", "reset").doesNotContain("new");
     assertThat(offered("users", "re")).contains("reset", "revoke", "recover");
     assertThat(offered("users", "edit", "2", "-role", ""))
-        .containsExactly("viewer", "editor", "admin");
+        .containsExactly("viewer", "member", "editor", "admin");
   }
 
   @Test

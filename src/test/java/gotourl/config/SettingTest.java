@@ -58,7 +58,8 @@ class SettingTest {
   void onlySecretsAreForNobodysEyes() {
     assertThat(Setting.values())
         .filteredOn(Setting::isSecret)
-        .containsExactlyInAnyOrder(Setting.ADMIN_SECRET, Setting.SECRET, Setting.IMPORT_KEY);
+        .containsExactlyInAnyOrder(
+            Setting.ADMIN_SECRET, Setting.OIDC_CLIENT_SECRET, Setting.SECRET, Setting.IMPORT_KEY);
   }
 
   private static Configuration loaded(Map<Setting, String> flags) {

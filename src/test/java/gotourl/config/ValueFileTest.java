@@ -27,7 +27,7 @@ class ValueFileTest {
       assertThat(load(Map.of(setting.fileEnvironmentName(), file(setting.defaultValue()))))
           .usingRecursiveComparison()
           // What came from a file is never shown.
-          .ignoringFields("configuration.settings")
+          .ignoringFields("configuration.settings", "configuration.audit.values")
           .isEqualTo(load(Map.of(setting.environmentName(), setting.defaultValue())));
     }
     assertThat(load(Map.of(setting.fileEnvironmentName(), dir.resolve("missing").toString())))

@@ -11,6 +11,7 @@ import gotourl.support.SampleValues;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,9 +41,11 @@ class ApiLinkFieldsTest {
         """;
     assertThat(edit(LinkAttribute.RULES, rules).json().keySet())
         .containsExactlyElementsOf(
-            LinkAttribute.ALL.stream()
-                .filter(field -> !field.access().isWriteOnly())
-                .map(LinkAttribute::label)
+            Stream.concat(
+                    LinkAttribute.ALL.stream()
+                        .filter(field -> !field.access().isWriteOnly())
+                        .map(LinkAttribute::label),
+                    Stream.of("ownerName", "authorName"))
                 .toList());
   }
 

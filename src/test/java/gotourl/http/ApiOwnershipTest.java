@@ -265,6 +265,19 @@ class ApiOwnershipTest {
   }
 
   @Test
+  void aProxyUserStillReusesTheLinksFromBeforeThereWereOwners() throws Exception {
+    TestTeam team = new TestTeam(accounts, RESTRICTED);
+    String named = "{'shortCode': 'old', 'longUrl': 'https://example.org/old'}";
+    team.admin.post("links", named);
+    Caller proxyUser = accounts.throughProxy("grace", "");
+
+    for (String body : new String[] {named, "{'longUrl': 'https://example.org/old'}"}) {
+      assertThat(proxyUser.post("links?reuse=true", body).field("shortCode")).isEqualTo("old");
+    }
+    assertThat(team.ada.post("links?reuse=true", named).status()).isEqualTo(409);
+  }
+
+  @Test
   void aRestrictedMembersShareEndsWhenTheLinkIsGivenAway() throws Exception {
     TestTeam team = new TestTeam(accounts, RESTRICTED);
     team.create("a", ADA);

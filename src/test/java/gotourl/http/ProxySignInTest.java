@@ -9,8 +9,10 @@ import gotourl.access.TestScopes;
 import gotourl.http.TestServer.Setup;
 import gotourl.http.handler.AddMode;
 import gotourl.support.KnownSecrets;
+import gotourl.support.MemoryCredentials;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,22 +73,26 @@ class ProxySignInTest {
 
   @Test
   void aProxyUserFollowsPrivateLinksEvenWhereTheProxyDoesNotNameThem() throws IOException {
-    browser.post(
-        "{\"longUrl\": \"https://example.org/\", \"shortCode\": \"plans\", \"private\": true}",
-        ADA,
-        OURS);
-    assertThat(server.get("/plans", ADA, "Sec-Fetch-Site: cross-site").status()).isEqualTo(302);
+    try (TestServer real =
+        new TestServer(setup(HERE), new MemoryCredentials(), InstantSource.system())) {
+      ApiClient client = new ApiClient(real, "");
+      client.post(
+          "{\"longUrl\": \"https://example.org/\", \"shortCode\": \"plans\", \"private\": true}",
+          ADA,
+          OURS);
+      assertThat(real.get("/plans", ADA, "Sec-Fetch-Site: cross-site").status()).isEqualTo(302);
 
-    Handoff handoff = Handoff.start(server, "h");
-    String json = "Content-Type: application/json";
-    String pass =
-        handoff.pass(
-            browser.send("POST", "/-/api/v1/visit-tokens", handoff.request(), json, ADA, OURS));
-    assertThat(server.get("/plans", pass).status()).isEqualTo(302);
+      Handoff handoff = Handoff.start(real, "h");
+      String json = "Content-Type: application/json";
+      String pass =
+          handoff.pass(
+              client.send("POST", "/-/api/v1/visit-tokens", handoff.request(), json, ADA, OURS));
+      assertThat(real.get("/plans", pass).status()).isEqualTo(302);
 
-    permit("ada = none");
-    assertThat(server.get("/plans", pass).status()).isEqualTo(401);
-    assertThat(server.get("/plans", ADA).status()).isEqualTo(401);
+      real.remoteUsers().permit(TestScopes.of("ada = none"));
+      assertThat(real.get("/plans", pass).status()).isEqualTo(401);
+      assertThat(real.get("/plans", ADA).status()).isEqualTo(401);
+    }
   }
 
   @Test

@@ -254,6 +254,27 @@ class VisitHandoffTest {
   }
 
   @Test
+  void anImportMakesTheDefaultDomainPrivateOnlyOnAServerWithoutLinks() throws IOException {
+    accounts.admin().patch("domains/DEFAULT", "{'private': true}");
+    accounts.admin().post("links", "{'shortCode': 'wiki', 'longUrl': 'https://secret.example/'}");
+    String export = accounts.admin().get("export").response().body();
+
+    for (boolean hasLinks : List.of(true, false)) {
+      KnownSecrets secrets = new KnownSecrets();
+      try (TestServer other = new TestServer(Setup.USUAL, secrets)) {
+        ApiClient admin = new ApiClient(other, secrets.of(Scope.ADMIN));
+        if (hasLinks) {
+          admin.post("{\"shortCode\": \"shop\", \"longUrl\": \"https://example.org/\"}");
+        }
+        admin.send("POST", "/-/api/v1/import", export, "Content-Type: application/octet-stream");
+
+        assertThat(other.get("/shop").status()).isEqualTo(hasLinks ? 302 : 401);
+        assertThat(other.get("/wiki").status()).isEqualTo(401);
+      }
+    }
+  }
+
+  @Test
   void anImportKeepsTheLinksOfAPrivateDomainPrivate() throws IOException {
     for (String domain : List.of("new.example", "known.example")) {
       accounts.admin().post("domains", "{'name': '%s', 'private': true}".formatted(domain));

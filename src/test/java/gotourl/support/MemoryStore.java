@@ -211,9 +211,10 @@ public class MemoryStore implements TestStore {
   public synchronized CompletionStage<Added> add(Key key, LinkContent draft, AddOptions manner) {
     if (refusing == null && manner.reuses() && reuse == Reuse.READY) {
       Optional<Link> equal =
-          byKey.values().stream()
+          manner.reusable(draft).stream()
+              .flatMap(content ->
+                  byKey.values().stream().filter(link -> link.content().hasSameContentAs(content)))
               .filter(link -> link.key().domain() == key.domain())
-              .filter(link -> link.content().hasSameContentAs(draft))
               .findFirst();
       if (equal.isPresent()) {
         return CompletableFuture.completedFuture(new Existing(equal.get()));

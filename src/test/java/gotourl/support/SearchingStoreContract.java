@@ -92,6 +92,21 @@ public abstract class SearchingStoreContract extends OwnerContract {
         .isGreaterThan(first.number());
   }
 
+  @Test
+  void aLinkWithoutAnOwnerIsReusedForAnOwnerOnlyOnRequest() {
+    awaitReuse();
+    LinkContent annas = ownedBy(ANNA).withTarget("https://example.org/older");
+    LinkContent unowned = ownedBy(Owner.NONE).withTarget(annas.target());
+    Link old = added(store.add(key("old"), unowned, REUSING));
+
+    assertThat(join(store.add(key("b"), annas, REUSING.alsoReusingUnowned())))
+        .isEqualTo(new Existing(old));
+
+    Link own = added(store.add(key("b"), annas, REUSING));
+    assertThat(join(store.add(key("c"), annas, REUSING.alsoReusingUnowned())))
+        .isEqualTo(new Existing(own));
+  }
+
   /** There are more owners than a store compares links for one target. */
   @Test
   void ownerAndVisibilityMustMatchForReuse() {

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.access.PackedUser;
 import gotourl.access.User;
 import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.Owner;
@@ -98,6 +100,37 @@ class OwnerImportTest {
         .asString()
         .startsWith("line 2")
         .endsWith("not the email address of any user: \"ben@example.org\", \"Carla\"");
+  }
+
+  /** Imports the private link "a", and gives it the alias "b". */
+  private void addPrivateLinkWithAlias() throws IOException {
+    run(PRIVATE_LINK, ImportOptions.DEFAULT);
+    LinkContent content = link().content();
+    LinkMetadata listing = content.metadata().withAliases(List.of("b"));
+    store.replace(key("a"), 1, content.withMetadata(listing));
+    store.add(key("b"), content.movedTo("a", true));
+  }
+
+  private Link alias() {
+    return store.find(key("b")).toCompletableFuture().join().orElseThrow();
+  }
+
+  @Test
+  void replacingAnAliasOfAPrivateLinkPublishesNothing() throws IOException {
+    addPrivateLinkWithAlias();
+
+    assertThat(run("code,url\nb,http://a/\n", REPLACE)).containsExactly(Outcome.REPLACED);
+
+    assertThat(alias().settings().isPrivate()).isTrue();
+  }
+
+  @Test
+  void aliasesFollowAnImportedOwner() throws IOException {
+    addPrivateLinkWithAlias();
+
+    run("code,url,owner\na,http://a/,anna@example.org\n", REPLACE);
+
+    assertThat(alias().owner()).isEqualTo(anna.id());
   }
 
   @Test

@@ -4,6 +4,7 @@ import gotourl.config.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Formats the general help, which fits on one screen, and the help for each command. */
 final class HelpFormatter {
@@ -21,6 +22,13 @@ final class HelpFormatter {
           Map.entry("Server", "serve signin users secrets audit jobs cluster"),
           Map.entry("Data", "import export backup verify purge dump"),
           Map.entry("Other", "completion"));
+
+  /**
+   * Matches the part of a list of choices that fits on the first line, if the list is too long for
+   * any line.
+   */
+  private static final Pattern LONG_CHOICE =
+      Pattern.compile("(?=\\[\\S{" + WIDTH + "})(\\S{1,60}\\|)");
 
   private final List<String> lines = new ArrayList<>();
 
@@ -52,7 +60,7 @@ final class HelpFormatter {
     HelpFormatter help = new HelpFormatter();
     CommandInfo info = command.info();
     String synopsis = (info.name() + " " + String.join(" ", info.arguments())).strip();
-    help.wrap("Usage: goto " + synopsis + " [OPTION...]", 0);
+    help.wrap("Usage: goto " + LONG_CHOICE.matcher(synopsis).replaceAll("$1 ") + " [OPTION...]", 0);
     help.paragraph(info.summary());
     if (info.names().size() > 1) {
       help.wrap("Aliases: " + String.join(", ", info.names().subList(1, info.names().size())), 0);

@@ -2,6 +2,7 @@ package gotourl.http.api;
 
 import gotourl.access.CreationQuotas;
 import gotourl.access.Credential;
+import gotourl.access.Ownership;
 import gotourl.http.api.LinkField.Purpose;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.FieldError;
@@ -64,13 +65,15 @@ final class LinkCreation {
               LinkField.DOMAIN.label(), "must be a domain that this API key can access"));
     }
     AccessScope.requireOwnTag(credential, input.tags(), faults);
+    boolean acceptsUnowned =
+        input.owner == null && credential.ownership().limit() == Ownership.Limit.NONE;
     assignOwner(input, credential, faults);
     faults.throwIfAny();
     Duration wait = quotas.take(credential);
     if (wait.isPositive()) {
       throw new ApiException(ResultMapper.quotaUsedUp(credential, wait));
     }
-    return create(input, credential, options);
+    return create(input, credential, acceptsUnowned ? options.alsoReusingUnowned() : options);
   }
 
   /** Gives the link to its creator, unless the request names another owner that is allowed. */

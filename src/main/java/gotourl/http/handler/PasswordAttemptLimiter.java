@@ -94,9 +94,11 @@ public final class PasswordAttemptLimiter {
     return link == PasswordAttempts.NO_ACCOUNT ? 0 : link + 1;
   }
 
-  /** Returns an ID for the pair, which is exempt from limits if the client is. */
+  /** Returns an ID for the pair, which is exempt from limits if the client or the link is. */
   private long counted(ClientAddress client, long link) {
     long id = byClient.clientId(client);
-    return id == ClientRateLimiter.NOT_COUNTED ? id : id * 0x9E3779B97F4A7C15L + link;
+    return id == ClientRateLimiter.NOT_COUNTED || link == PasswordAttempts.NO_ACCOUNT
+        ? ClientRateLimiter.NOT_COUNTED
+        : id * 0x9E3779B97F4A7C15L + link;
   }
 }

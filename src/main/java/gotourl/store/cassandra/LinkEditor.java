@@ -88,7 +88,7 @@ final class LinkEditor {
         (claim, precondition) ->
             create(newLink(key, interned.get(), options.origin()), options, claim, precondition);
     return options.reuses()
-        ? reuse.add(key, interned.get(), creation)
+        ? reuse.add(key, interned.get(), options, creation)
         : creation.create(UUID.randomUUID(), _ -> true);
   }
 

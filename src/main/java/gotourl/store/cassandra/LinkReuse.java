@@ -1,5 +1,6 @@
 package gotourl.store.cassandra;
 
+import gotourl.link.AddOptions;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Added;
@@ -62,11 +63,12 @@ final class LinkReuse {
   }
 
   /** Returns an identical link in the key's domain, or else the outcome of {@code creation}. */
-  Added add(Key key, LinkContent content, Creation creation) {
+  Added add(Key key, LinkContent content, AddOptions options, Creation creation) {
     Request request = new Request(key, content, creation);
     // Identical requests on this server queue here instead of contending for the claim.
-    return request
-        .existing()
+    return options.reusable(content).stream()
+        .flatMap(reusable -> new Request(key, reusable, creation).existing().stream())
+        .findFirst()
         .orElseGet(() -> locks.withLock(key.withCode(request.hash.toString()), request::run));
   }
 

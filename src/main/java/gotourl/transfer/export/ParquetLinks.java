@@ -123,7 +123,7 @@ final class ParquetLinks implements LinkWriter {
     extraPaths.add(link.settings().extraPath().label());
     templates.add(link.settings().template().map(UrlTemplate::text).orElse(""));
     owners.add(current.metadata().owner().text());
-    visibilities.add(current.settings().isPrivate() ? "private" : "public");
+    visibilities.add(current.settings().isPrivate() || domain.isPrivate() ? "private" : "public");
     chars += codes.getLast().length() + link.target().length() + owners.getLast().length();
     chars += titles.getLast().length() + tags.getLast().length() + templates.getLast().length();
     rows++;

@@ -164,8 +164,13 @@ public final class LinkDecisions {
       return new Unsaved(Unsaved.Cause.RETRY_KEYS_FULL, RETRY_AFTER_FORGETTING);
     }
     ReuseIndex reuse = tables.secondary().reuse();
-    Link equal = options.reuses() && reuse != null ? reuse.find(key.domain(), content) : null;
-    return equal == null ? null : new Existing(equal);
+    for (LinkContent reusable : options.reusable(content)) {
+      Link equal = reuse == null ? null : reuse.find(key.domain(), reusable);
+      if (equal != null) {
+        return new Existing(equal);
+      }
+    }
+    return null;
   }
 
   /** Creates a link with the current time and the next number. */
