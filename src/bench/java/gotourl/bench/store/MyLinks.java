@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * <p>The arguments {@code DIRECTORY load LINKS} fill the store and print {@code RESULT seconds
  * cpu-seconds}. The arguments {@code DIRECTORY PERSON REQUEST} open it and send one request
  * repeatedly. They print {@code RESULT links first-ms first-cpu-ms median-ms median-cpu-ms}, where
- * the CPU time is that of the search thread.
+ * the CPU time is measured on the search thread.
  */
 public final class MyLinks {
 
