@@ -184,19 +184,26 @@ class HostileCallsTest {
     }
   }
 
-  /** The longest code, and everything as large as it can be. */
+  /** A bitmap of the largest picture would take 16 MiB even with one byte per pixel. */
   @Test
-  void theLargestPictureIsDrawnInTime() {
+  void theLargestPictureIsDrawnInLittleMemory() {
+    var threads = (com.sun.management.ThreadMXBean) THREADS;
     String code = "ü".repeat(127);
     api.link(code, "https://example.org/a");
     for (String picture : new String[] {"qr.svg", "qr.png"}) {
       for (String level : new String[] {"L", "M", "Q", "H"}) {
         for (String size : new String[] {"64", "300", "4096"}) {
-          answered(
+          TestCall call =
               new TestCall("GET", "links/" + code + "/" + picture)
                   .parameter("size", size)
                   .parameter("margin", "0")
-                  .parameter("errorCorrection", level));
+                  .parameter("errorCorrection", level);
+          assertThat(api.admin(call).status()).isLessThan(500); // Loads the classes.
+          long before = threads.getCurrentThreadAllocatedBytes();
+          api.admin(call);
+          assertThat(threads.getCurrentThreadAllocatedBytes() - before)
+              .as(call.toString())
+              .isLessThan(8 << 20);
         }
       }
     }
