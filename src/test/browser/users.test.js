@@ -42,6 +42,10 @@ async function setPassword(/** @type {Page} */ page, /** @type {string} */ passw
 }
 
 // These two tests come first, because they need a server without users.
+async function declineHandover(/** @type {Page} */ page) {
+  await page.getByRole('dialog', { name: /^Hand over links/ }).getByRole('button', { name: 'Cancel' }).click();
+}
+
 browserTest('the offer to create the first user can be dismissed', async ({ page }) => {
   await page.goto('/-/#/settings');
   await button(page, 'No thanks').click();
@@ -182,12 +186,14 @@ browserTest(
     assert.equal((await server.ask('GET', `users/${number}`)).hasPassword, false);
     await act(page, 'Linus', 'Disable');
     await dialogButton(page, 'Disable').click();
+    await declineHandover(page);
     await row(page, 'Linus').getByText('Disabled', { exact: true }).waitFor();
     assert.equal(await page.getByLabel('Password reset link').count(), 0);
     await act(page, 'Linus', 'Enable');
     await row(page, 'Linus').getByText('Disabled', { exact: true }).waitFor({ state: 'detached' });
     await act(page, 'Linus', 'Delete');
     await dialogButton(page, 'Delete').click();
+    await declineHandover(page);
     await row(page, 'torvalds@example.org').waitFor({ state: 'detached' });
     await assert.rejects(server.ask('GET', `users/${number}`), /404/);
   },

@@ -81,6 +81,19 @@ export async function signOnTests(issuerPath, startProvider) {
   );
 
   browserTest(
+    'a private link leads through the provider to its target',
+    async ({ page, server }) => {
+      const target = `${provider}${issuerPath}/.well-known/openid-configuration`;
+      await server.add({ longUrl: target, shortCode: 'plans', private: true });
+      await page.goto(`${server.url}/plans`);
+      await button(page, 'Continue with SSO').click();
+      await signInAtProvider(page, 'ada');
+      await page.waitForURL(target);
+    },
+    { signedIn: false },
+  );
+
+  browserTest(
     'a user without access is told so in their language',
     async ({ page, server }) => {
       await page.goto(`${server.url}/-/`);
