@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("process")
 @Tag("cluster")
+@Tag("long")
 @TestMethodOrder(OrderAnnotation.class)
 class ClusterFaultTest {
 

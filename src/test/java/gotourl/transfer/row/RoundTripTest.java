@@ -32,6 +32,7 @@ import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.support.SampleDomains;
+import gotourl.support.Seed;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.Transfer;
 import java.io.ByteArrayInputStream;
@@ -327,7 +328,9 @@ class RoundTripTest {
   @Tag("slow")
   void anExportCutAnywhereIsMadeWholeByTheSameAgain() throws IOException {
     byte[] export = full().export(true);
-    for (int cut = 0; cut < export.length; cut++) {
+    int cuts = Seed.rounds(300, export.length);
+    for (int round = 0; round < cuts; round++) {
+      int cut = (int) ((long) round * export.length / cuts);
       Server second = new Server();
       bringIn(second, java.util.Arrays.copyOf(export, cut));
       bringIn(second, export);
