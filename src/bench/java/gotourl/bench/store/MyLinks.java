@@ -41,13 +41,19 @@ public final class MyLinks {
 
   /** The first three people are in groups without links, so that no page is filled early. */
   private enum Person {
-    NONE,
-    FEW,
-    OLD,
-    MANY;
+    NONE(USERS),
+    FEW(USERS + 1),
+    OLD(USERS + 2),
+    MANY(0);
+
+    private final int number;
+
+    Person(int number) {
+      this.number = number;
+    }
 
     Owner user() {
-      return MyLinks.user(this == MANY ? 0 : USERS + ordinal());
+      return MyLinks.user(number);
     }
 
     Set<Owner> owners() {
