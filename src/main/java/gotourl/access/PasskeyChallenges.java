@@ -3,7 +3,6 @@ package gotourl.access;
 import gotourl.access.Secret.SecretHash;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,8 +12,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Issues and checks WebAuthn challenges, in base64url. Any server can finish a ceremony.
@@ -27,7 +24,6 @@ record PasskeyChallenges(SignInTokens tokens, InstantSource clock, RandomGenerat
 
   static final Duration LIFE = SignInTokens.LIFE;
 
-  private static final String HMAC = "HmacSHA256";
   private static final String SIGN_IN = "passkey sign-in";
   private static final int SIGNED_BYTES = Long.BYTES + 16;
   private static final int BYTES = SIGNED_BYTES + 32;
@@ -73,14 +69,9 @@ record PasskeyChallenges(SignInTokens tokens, InstantSource clock, RandomGenerat
   }
 
   private byte[] withMac(byte[] signed) {
-    try {
-      Mac mac = Mac.getInstance(HMAC);
-      mac.init(new SecretKeySpec(tokens.signingKey().bytes(), HMAC));
-      mac.update(SIGN_IN.getBytes(StandardCharsets.US_ASCII));
-      return ByteBuffer.allocate(BYTES).put(signed).put(mac.doFinal(signed)).array();
-    } catch (GeneralSecurityException e) {
-      throw new AssertionError("every JVM supports " + HMAC, e);
-    }
+    byte[] mac =
+        Hmac.sign(tokens.signingKey(), SIGN_IN.getBytes(StandardCharsets.US_ASCII), signed);
+    return ByteBuffer.allocate(BYTES).put(signed).put(mac).array();
   }
 
   static String encode(byte[] bytes) {

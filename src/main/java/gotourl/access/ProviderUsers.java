@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.access.SignOnException.Reason;
 import gotourl.owner.Owner;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -16,8 +15,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Finds, creates and updates the accounts of an identity provider's users. Thread-safe; calls block
@@ -25,7 +22,6 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class ProviderUsers {
 
-  private static final String MAC = "HmacSHA256";
   private static final Pattern TICKET = Pattern.compile("(\\d{1,9})-(\\d{1,12})-[\\w-]+");
 
   private final UserService users;
@@ -117,14 +113,9 @@ public final class ProviderUsers {
   public static String ticket(User verified, Instant expires) {
     String claim = verified.number() + "-" + expires.getEpochSecond();
     String identity = verified.identity().map(ExternalIdentity::toString).orElse("");
-    try {
-      Mac mac = Mac.getInstance(MAC);
-      mac.init(new SecretKeySpec(verified.sessionKey().bytes(), MAC));
-      byte[] signature = mac.doFinal(("connect " + claim + " " + identity).getBytes(UTF_8));
-      return claim + "-" + Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
-    } catch (GeneralSecurityException e) {
-      throw new AssertionError("every JDK has " + MAC, e);
-    }
+    byte[] signature =
+        Hmac.sign(verified.sessionKey(), ("connect " + claim + " " + identity).getBytes(UTF_8));
+    return claim + "-" + Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
   }
 
   /** Connects the account that a {@link #ticket} names to an identity. */

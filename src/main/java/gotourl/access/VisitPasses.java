@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.access.Secret.SecretHash;
 import gotourl.visitor.UserAgent;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -12,8 +11,6 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Issues and checks the passes with which browsers follow the private links of one domain.
@@ -32,7 +29,6 @@ public final class VisitPasses {
   /** A token is redeemed at once, so this only has to cover a slow network and clock skew. */
   private static final Duration TOKEN_LIFE = Duration.ofMinutes(1);
 
-  private static final String HMAC = "HmacSHA256";
   private static final HexFormat HEX = HexFormat.of();
   private static final String HASH = "([0-9a-f]{64})";
   private static final Pattern CHALLENGE = Pattern.compile(HASH);
@@ -167,12 +163,6 @@ public final class VisitPasses {
   }
 
   private static byte[] sign(SecretHash key, String session, int domain) {
-    try {
-      Mac mac = Mac.getInstance(HMAC);
-      mac.init(new SecretKeySpec(key.bytes(), HMAC));
-      return mac.doFinal((session + " " + domain).getBytes(UTF_8));
-    } catch (GeneralSecurityException e) {
-      throw new AssertionError("every JVM supports " + HMAC, e);
-    }
+    return Hmac.sign(key, (session + " " + domain).getBytes(UTF_8));
   }
 }

@@ -57,7 +57,7 @@ public final class AuditCommand extends RemoteCommand {
   @Override
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    int left = limit(input);
+    int left = LimitOption.read(input, LIMIT, DEFAULT_LIMIT);
     Map<String, List<String>> query = query(input, results.terminal());
     String next;
     String warning;
@@ -95,18 +95,6 @@ public final class AuditCommand extends RemoteCommand {
       }
     }
     return query;
-  }
-
-  private static int limit(CommandInput input) throws CommandException {
-    String text = input.last(LIMIT.name()).orElse(Integer.toString(DEFAULT_LIMIT));
-    if (text.equals("all")) {
-      return Integer.MAX_VALUE;
-    }
-    if (!text.matches("[1-9][0-9]{0,8}")) {
-      throw CommandException.usageError(
-          "-limit: \"" + text + "\" must be a positive number or \"all\"");
-    }
-    return Integer.parseInt(text);
   }
 
   /** Formats a page. Lines are never shortened, because their ends have the changes. */

@@ -137,7 +137,7 @@ public final class ListCommand extends RemoteCommand {
   @Override
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    int limit = limit(input);
+    int limit = LimitOption.read(input, LIMIT, DEFAULT_LIMIT);
     Map<String, List<String>> parameters = parameters(api, input, results.terminal());
     if (input.isOn(COUNT)) {
       printCount(api, parameters, results);
@@ -258,18 +258,6 @@ public final class ListCommand extends RemoteCommand {
     }
     terminal.printError("-author: " + String.join(", ", authors.values()));
     return String.join(",", authors.keySet());
-  }
-
-  private static int limit(CommandInput input) throws CommandException {
-    String text = input.last(LIMIT.name()).orElse(Integer.toString(DEFAULT_LIMIT));
-    if (text.equals("all")) {
-      return Integer.MAX_VALUE;
-    }
-    if (!text.matches("[1-9][0-9]{0,8}")) {
-      throw CommandException.usageError(
-          "-limit: \"" + text + "\" must be a positive number or \"all\"");
-    }
-    return Integer.parseInt(text);
   }
 
   /**

@@ -63,7 +63,9 @@ record ClaimReader(
     };
   }
 
-  /** Returns an empty string for a value that is no name, so that it is reported as invalid. */
+  /**
+   * Returns an empty string for any other type, so that the value is reported as an invalid name.
+   */
   private static String name(@Nullable Object value) {
     return value instanceof String || value instanceof Number ? value.toString() : "";
   }

@@ -86,7 +86,7 @@ public record PasskeysResource(PasskeyService passkeys, AccountResource account,
     body.finish();
     try {
       User known = account.users().get(caller.number());
-      if (known.passwordHash().isEmpty()) {
+      if (!known.hasPassword()) {
         return Problem.of(
             Problem.FORBIDDEN,
             "Your account uses single sign-on. Add a passkey at your identity provider instead.");
@@ -98,10 +98,7 @@ public record PasskeysResource(PasskeyService passkeys, AccountResource account,
       String challenge = passkeys.beginRegistration(user);
       return UserJson.response(200, PasskeyJson.creationOptions(party(), user, challenge));
     } catch (UserException e) {
-      // Status 401 would tell the dashboard that the session has ended.
-      return e.reason() == UserException.Reason.WRONG_PASSWORD
-          ? FieldError.value(CURRENT_PASSWORD, "is wrong").response()
-          : UserProblems.response(e);
+      return UserProblems.response(e);
     }
   }
 
