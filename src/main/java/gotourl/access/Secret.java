@@ -111,6 +111,9 @@ public final class Secret {
 
     public static final int BYTES = 32;
 
+    /** Replaces the end of the hash of a {@link CompatibilityKey}. */
+    private static final byte[] COMPATIBILITY_MARK = "compat.1".getBytes(UTF_8);
+
     private final byte[] bytes;
 
     private SecretHash(byte[] bytes) {
@@ -156,6 +159,17 @@ public final class Secret {
       marked[0] = (byte) 0xff;
       System.arraycopy(text, 0, marked, 1, text.length);
       return ofBytes(marked);
+    }
+
+    /**
+     * Returns the form in which the hash of a {@link CompatibilityKey} is stored. No text has this
+     * hash, so neither the native API nor an older version of Goto can accept such a key.
+     */
+    SecretHash forCompatibility() {
+      byte[] marked = bytes.clone();
+      int length = COMPATIBILITY_MARK.length;
+      System.arraycopy(COMPATIBILITY_MARK, 0, marked, BYTES - length, length);
+      return new SecretHash(marked);
     }
 
     public byte[] bytes() {

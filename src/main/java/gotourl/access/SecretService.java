@@ -125,6 +125,10 @@ public final class SecretService implements Authenticator, AutoCloseable {
     return users;
   }
 
+  public CompatibilityKeys compatibilityKeys() {
+    return new CompatibilityKeys(store, uses, clock);
+  }
+
   public PasskeyService passkeys() {
     return new PasskeyService(store.users(), signInTokens, clock, random);
   }

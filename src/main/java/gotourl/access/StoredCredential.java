@@ -25,6 +25,11 @@ public record StoredCredential(
     return expires == null || now.isBefore(expires);
   }
 
+  /** Returns whether this is a {@link CompatibilityKey}. */
+  public boolean isCompatibilityKey() {
+    return hash.equals(hash.forCompatibility());
+  }
+
   /** Returns whether this is the entry of a proxy user; see {@link ProxyUserWriter}. */
   public boolean isRemoteUser() {
     return isRemoteUser(credential.name(), hash);

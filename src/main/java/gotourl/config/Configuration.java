@@ -3,6 +3,7 @@ package gotourl.config;
 import gotourl.access.Secret;
 import gotourl.http.HttpServer;
 import gotourl.http.handler.AddMode;
+import gotourl.http.handler.ApiOptions;
 import gotourl.http.handler.UnknownCodeHandler;
 import gotourl.link.Shortener;
 import gotourl.link.TrashCleanup;
@@ -124,6 +125,7 @@ public record Configuration(
     int redirect = values.read(Setting.REDIRECT, SettingParsers::redirect);
     AddMode add = mode(values.read(Setting.ADD, SettingParsers::add), base);
     int saveQueue = values.read(Setting.SAVE_QUEUE, SettingParsers::saveQueue);
+    ApiOptions apis = ApiSettings.of(values);
     EmbeddedStore.Options store =
         new EmbeddedStore.Options(
             directory,
@@ -134,7 +136,8 @@ public record Configuration(
             new Retention(
                 Duration.ofDays(values.read(Setting.HISTORY_DAYS, SettingParsers::days)),
                 values.read(Setting.HISTORY_VERSIONS, SettingParsers::historyVersions)),
-            values.read(Setting.REUSE_INDEX, SettingParsers::trueOrFalse));
+            values.read(Setting.REUSE_INDEX, SettingParsers::trueOrFalse)
+                || apis.hasCompatibleApi());
     Optional<ClusterSettings> cluster = ClusterSettings.of(values);
     Shortener.Options shortener =
         new Shortener.Options(
@@ -151,7 +154,7 @@ public record Configuration(
         values.read(Setting.ADMIN_SECRET, SettingParsers::optionalSecret),
         CertificateSettings.of(values, base, listening),
         values.read(Setting.LOOPS, SettingParsers::loops),
-        http(values, listening, base, redirect, add, policy),
+        http(values, listening, base, redirect, add, policy, apis),
         shortener,
         policy,
         values.read(Setting.BLOCKLIST, SettingParsers::optionalPath),
@@ -182,7 +185,8 @@ public record Configuration(
       BaseUrl base,
       int redirect,
       AddMode add,
-      UrlPolicy.Options policy) {
+      UrlPolicy.Options policy,
+      ApiOptions apis) {
     return new HttpServer.Options(
         listening.listeners(),
         listening.certificate(),
@@ -199,7 +203,8 @@ public record Configuration(
         values.read(Setting.FREE_PREVIEWS, SettingParsers::onOrOff),
         values.read(Setting.PREVIEW_ROBOTS, SettingParsers::onOrOff),
         ClickSettings.excludedClients(values),
-        values.read(Setting.REDIRECT_ONLY, SettingParsers::trueOrFalse));
+        values.read(Setting.REDIRECT_ONLY, SettingParsers::trueOrFalse),
+        apis);
   }
 
   /**

@@ -145,6 +145,22 @@ public enum Setting {
       "all",
       "which links users with the member role can see: all, or own (only their own and their groups' links)",
       SERVE),
+  SHLINK_API(
+      "WORD",
+      "off",
+      "on or off: serve the REST API of Shlink at /rest, for its apps and clients. This turns on -reuse-index",
+      SERVE),
+  YOURLS_API(
+      "WORD",
+      "off",
+      "on or off: serve the API of YOURLS at /yourls-api.php. This turns on -reuse-index",
+      SERVE),
+  CORS(
+      "ORIGINS",
+      "",
+      "origins whose pages may call the API with an API key: comma-separated origins such as "
+          + "https://app.example, or * for all. Can be repeated",
+      SERVE),
   ADMIN_SECRET(
       "SECRET",
       "",
@@ -266,7 +282,7 @@ public enum Setting {
   OUTBOUND_ALLOW(
       "RANGES",
       "",
-      "private addresses that -outbound may connect to: comma-separated IP addresses or ranges "
+      "private addresses that webhooks and -outbound may connect to: comma-separated IP addresses or ranges "
           + "such as 10.1.0.0/16. Can be repeated. By default only public addresses are allowed",
       SERVE),
   FETCH_TITLES("WORD", "on", "on or off: with -outbound, fetch page titles and site icons", SERVE),
@@ -553,7 +569,7 @@ public enum Setting {
   public boolean isList() {
     return switch (this) {
       case HTTP, HTTPS, HTTPS_REDIRECT, TRUST_PROXY, SCHEMES, CLICK_EXCLUDE, OUTBOUND_ALLOW -> true;
-      case OIDC_ALLOWED_DOMAINS, OIDC_ALLOWED_GROUPS, OIDC_ROLES -> true;
+      case OIDC_ALLOWED_DOMAINS, OIDC_ALLOWED_GROUPS, OIDC_ROLES, CORS -> true;
       default -> false;
     };
   }
@@ -591,7 +607,7 @@ public enum Setting {
           Group.LINKS;
       case HISTORY_DAYS, HISTORY_VERSIONS, BIN_DAYS, EXPIRED_DAYS -> Group.LINKS;
       case ADD, ADMIN_SECRET, USER_SCOPES, UNKNOWN_LIMIT -> Group.ACCESS;
-      case MEMBER_ACCESS -> Group.ACCESS;
+      case MEMBER_ACCESS, SHLINK_API, YOURLS_API, CORS -> Group.ACCESS;
       case TRUST_USER_HEADER, TRUST_GROUPS_HEADER, TRUST_GROUPS_SEPARATOR -> Group.ACCESS;
       case OIDC_ISSUER, OIDC_CLIENT_ID, OIDC_CLIENT_SECRET, OIDC_SCOPES, OIDC_LABEL -> Group.ACCESS;
       case OIDC_GROUPS_CLAIM, OIDC_ALLOWED_DOMAINS, OIDC_ALLOWED_GROUPS -> Group.ACCESS;

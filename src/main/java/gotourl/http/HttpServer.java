@@ -8,6 +8,7 @@ import gotourl.http.connection.RequestLog;
 import gotourl.http.handler.AcmeChallengeHandler;
 import gotourl.http.handler.AddMode;
 import gotourl.http.handler.AdminPages;
+import gotourl.http.handler.ApiOptions;
 import gotourl.http.handler.Health;
 import gotourl.http.handler.HealthProbes;
 import gotourl.http.handler.HttpsRedirectHandler;
@@ -86,7 +87,8 @@ public final class HttpServer implements AutoCloseable {
       boolean freePreviews,
       boolean previewRobots,
       List<AddressBlock> excludedClients,
-      boolean isRedirectOnly) {
+      boolean isRedirectOnly,
+      ApiOptions apis) {
 
     public Options {
       listeners = List.copyOf(listeners);

@@ -96,7 +96,7 @@ record RequestHandlers(Router router, HealthProbes probes, Histogram addNanos) {
             new OpenSearch(urls, site, users),
             robots,
             probes,
-            api == null ? null : new ApiHandler(api, options.base()),
+            api == null ? null : new ApiHandler(api, options.base(), options.apis()),
             api == null ? null : new Dashboard(site, signOn == null ? "" : signOn.label()),
             api == null || signOn == null
                 ? null

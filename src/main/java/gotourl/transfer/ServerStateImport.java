@@ -89,7 +89,7 @@ final class ServerStateImport {
     }
   }
 
-  /** Imports a share or a UTM template. An existing one is never replaced. */
+  /** Imports a document, such as a share or a UTM template. An existing one is never replaced. */
   void document(RowPosition place, String name, String body) {
     String existing = store.documents().all().get(name);
     if (body.equals(existing)) {
@@ -97,17 +97,18 @@ final class ServerStateImport {
     }
     String subject = "document " + QuotedText.of(name);
     if (!DocumentStore.isValid(name, body) || !Documents.isWellFormed(name, body)) {
-      pipeline.refuse(place, subject + " is neither a valid share nor a valid UTM template");
+      pipeline.refuse(place, subject + " is not a valid share, UTM template, webhook or signature");
     } else if (existing != null) {
       pipeline.warn(
           place,
           subject + " was skipped, because this server has its own version",
           Diagnostic.NONE);
     } else if (Documents.isSensitive(name) && !wasEmpty) {
-      // The share may have been revoked here, and an import must not restore it.
+      // It may have been revoked here, and an import must not restore it.
       pipeline.warn(
           place,
-          subject + " was skipped, because only a server without links imports shares",
+          subject
+              + " was skipped, because only a server without links imports shares, webhooks and signatures",
           Diagnostic.NONE);
     } else if (!isDryRun) {
       saveDocument(place, name, body);

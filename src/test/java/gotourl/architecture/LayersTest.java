@@ -111,6 +111,7 @@ class LayersTest {
               Set.of(
                   "AcmeChallengeHandler",
                   "AddMode",
+                  "ApiOptions",
                   "Health",
                   "Rate",
                   "RedirectServices",
@@ -140,7 +141,9 @@ class LayersTest {
                   "KeyGenerator",
                   "SequenceFork",
                   "SipHash")),
-          entry("link.document", Set.of("Documents", "Share", "Shares", "UtmTemplate")),
+          entry(
+              "link.document",
+              Set.of("Documents", "Share", "Shares", "StoredSignatures", "UtmTemplate")),
           entry(
               "link.domain",
               Set.of(

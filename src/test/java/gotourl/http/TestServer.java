@@ -14,6 +14,7 @@ import gotourl.http.api.ServerReport.Flag;
 import gotourl.http.api.ServerReport.HostCertificate;
 import gotourl.http.api.ServerReport.State;
 import gotourl.http.handler.AddMode;
+import gotourl.http.handler.ApiOptions;
 import gotourl.http.handler.RedirectServices;
 import gotourl.http.handler.UnknownCodeHandler;
 import gotourl.http.message.ConnectionLimits;
@@ -105,7 +106,8 @@ public final class TestServer implements AutoCloseable {
       UnknownCodeHandler.Options unknown,
       @Nullable AccessLog log,
       @Nullable ClickRings clicks,
-      Listening listening) {
+      Listening listening,
+      ApiOptions apis) {
 
     public static final Setup USUAL =
         new Setup(
@@ -119,31 +121,37 @@ public final class TestServer implements AutoCloseable {
             UnknownCodeHandler.Options.NONE,
             null,
             null,
-            Listening.USUAL);
+            Listening.USUAL,
+            ApiOptions.NATIVE_ONLY);
 
     public Setup redirect(int status) {
       return new Setup(
-          status, add, limits, around, siteName, logo, proxies, unknown, log, clicks, listening);
+          status, add, limits, around, siteName, logo, proxies, unknown, log, clicks, listening,
+          apis);
     }
 
     Setup add(AddMode mode) {
       return new Setup(
-          redirect, mode, limits, around, siteName, logo, proxies, unknown, log, clicks, listening);
+          redirect, mode, limits, around, siteName, logo, proxies, unknown, log, clicks, listening,
+          apis);
     }
 
     public Setup limits(ConnectionLimits others) {
       return new Setup(
-          redirect, add, others, around, siteName, logo, proxies, unknown, log, clicks, listening);
+          redirect, add, others, around, siteName, logo, proxies, unknown, log, clicks, listening,
+          apis);
     }
 
     public Setup around(Around other) {
       return new Setup(
-          redirect, add, limits, other, siteName, logo, proxies, unknown, log, clicks, listening);
+          redirect, add, limits, other, siteName, logo, proxies, unknown, log, clicks, listening,
+          apis);
     }
 
     Setup siteName(String other) {
       return new Setup(
-          redirect, add, limits, around, other, logo, proxies, unknown, log, clicks, listening);
+          redirect, add, limits, around, other, logo, proxies, unknown, log, clicks, listening,
+          apis);
     }
 
     Setup logo(Path file) {
@@ -158,7 +166,8 @@ public final class TestServer implements AutoCloseable {
           unknown,
           log,
           clicks,
-          listening);
+          listening,
+          apis);
     }
 
     public Setup proxies(String others) {
@@ -173,7 +182,8 @@ public final class TestServer implements AutoCloseable {
           unknown,
           log,
           clicks,
-          listening);
+          listening,
+          apis);
     }
 
     /** The proxies sign people in, by these headers. */
@@ -189,28 +199,38 @@ public final class TestServer implements AutoCloseable {
           unknown,
           log,
           clicks,
-          listening);
+          listening,
+          apis);
     }
 
     public Setup unknown(UnknownCodeHandler.Options other) {
       return new Setup(
-          redirect, add, limits, around, siteName, logo, proxies, other, log, clicks, listening);
+          redirect, add, limits, around, siteName, logo, proxies, other, log, clicks, listening,
+          apis);
     }
 
     Setup log(AccessLog noted) {
       return new Setup(
-          redirect, add, limits, around, siteName, logo, proxies, unknown, noted, clicks,
-          listening);
+          redirect, add, limits, around, siteName, logo, proxies, unknown, noted, clicks, listening,
+          apis);
     }
 
     Setup clicks(ClickRings rings) {
       return new Setup(
-          redirect, add, limits, around, siteName, logo, proxies, unknown, log, rings, listening);
+          redirect, add, limits, around, siteName, logo, proxies, unknown, log, rings, listening,
+          apis);
     }
 
     public Setup listening(Listening other) {
       return new Setup(
-          redirect, add, limits, around, siteName, logo, proxies, unknown, log, clicks, other);
+          redirect, add, limits, around, siteName, logo, proxies, unknown, log, clicks, other,
+          apis);
+    }
+
+    public Setup apis(ApiOptions other) {
+      return new Setup(
+          redirect, add, limits, around, siteName, logo, proxies, unknown, log, clicks, listening,
+          other);
     }
   }
 
@@ -360,7 +380,8 @@ public final class TestServer implements AutoCloseable {
         true,
         false,
         List.of(),
-        false);
+        false,
+        setup.apis());
   }
 
   public TestServer() {

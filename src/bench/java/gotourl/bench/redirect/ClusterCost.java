@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.http.HttpServer;
 import gotourl.http.Listener;
 import gotourl.http.handler.AddMode;
+import gotourl.http.handler.ApiOptions;
 import gotourl.http.handler.RedirectServices;
 import gotourl.http.handler.UnknownCodeHandler;
 import gotourl.http.proxy.TrustedProxies;
@@ -202,7 +203,8 @@ public final class ClusterCost {
                 true,
                 false,
                 List.of(),
-                false),
+                false,
+                ApiOptions.NATIVE_ONLY),
             store,
             new Shortener(store, policy, new Shortener.Options(7, true)),
             new RedirectServices(

@@ -55,7 +55,11 @@ final class AccessRoutes {
         .body(Content.json("NewSecret"))
         .returns(201, "MadeSecret")
         .problems(
-            Problem.TOO_MANY_SECRETS, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+            Problem.TOO_MANY_SECRETS,
+            Problem.NO_ROOM,
+            Problem.REFUSED,
+            Problem.NOT_SAVED,
+            Problem.OUTCOME_UNKNOWN)
         .audit(AuditAction.KEY_CREATED, AuditSubject.KEY)
         .handler((api, call) -> api.secrets.create(call));
     route("DELETE", "/secrets/{number...}", "revokeSecret", "Revoke an API key")

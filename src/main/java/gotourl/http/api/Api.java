@@ -15,6 +15,7 @@ import gotourl.http.api.ApiRoute.Streaming;
 import gotourl.http.api.audit.AuditLogResource;
 import gotourl.http.api.audit.RouteAuditor;
 import gotourl.http.api.click.QueryPool;
+import gotourl.http.api.key.RegisteredKeys;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
@@ -52,6 +53,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +81,8 @@ public final class Api {
   private final BearerAuthentication bearer;
   private final CreationAuthorization creationAuthorization;
   private final AccessScope access;
+  private final Authenticator credentials;
+  private final Services services;
 
   // The resources that the handlers in ApiRoutes call.
   final SessionResource session;
@@ -147,6 +151,8 @@ public final class Api {
     secrets.setListener(new ExternalUserAudit(audit));
     this.base = base;
     this.access = new AccessScope(links);
+    this.credentials = credentials;
+    this.services = new Services(links, totals, urls, queries);
     this.bearer = new BearerAuthentication(credentials, sessions, secrets.remoteUsers());
     this.users = new UsersResource(secrets.users(), base);
     this.account = new AccountResource(secrets.users(), sessions);
@@ -247,20 +253,76 @@ public final class Api {
     return SignInLinkResource.url(base, token);
   }
 
+  /**
+   * The services that a compatibility API reads from. It makes changes through {@link #handleAs}.
+   */
+  public record Services(LinkService links, LinkClicks clicks, ShortUrls urls, QueryPool queries) {}
+
+  /** Returns the services, with the links limited to those that a credential can access. */
+  public Services servicesOf(Credential credential) {
+    return new Services(
+        access.withinDomains(credential), services.clicks, services.urls, services.queries);
+  }
+
+  public Authenticator authenticator() {
+    return credentials;
+  }
+
+  public RegisteredKeys registeredKeys() {
+    return secrets.registeredKeys();
+  }
+
+  public BaseUrl base() {
+    return base;
+  }
+
+  /**
+   * Returns a check for whether the holder of an API key may still do all that it could at first.
+   *
+   * @param current reloads the credential
+   */
+  public static BooleanSupplier accessCheck(
+      Credential credential, Supplier<Optional<Credential>> current) {
+    return new Caller(credential, Caller.Proof.SECRET, current)::hasAccess;
+  }
+
   /** Handles a request. May block on the store. Throws only for internal errors. */
   public ApiResponse handle(ApiRequest call) {
+    return respond(() -> route(call, () -> authenticate(call)));
+  }
+
+  /** Handles a request for the holder of an API key, whom a compatibility API has authenticated. */
+  public ApiResponse handleAs(
+      Credential credential, Supplier<Optional<Credential>> current, ApiRequest call) {
+    return respond(() -> route(call, () -> new Caller(credential, Caller.Proof.SECRET, current)));
+  }
+
+  /** A step in handling a request. */
+  public interface Step<T extends @Nullable Object> {
+    T run() throws ApiException, IOException;
+  }
+
+  /** Runs a step, and converts the expected failures of the services to an {@link ApiException}. */
+  public static <T extends @Nullable Object> T attempt(Step<T> step)
+      throws ApiException, IOException {
     try {
-      return route(call);
+      return step.run();
+    } catch (UserSessions.NotEndedException e) {
+      throw new ApiException(UserProblems.response(e.reason()));
+    } catch (UnreachableException | CompletionException e) {
+      throw new ApiException(unreachable(e));
+    } catch (UnsupportedQueryException unanswered) {
+      throw new ApiException(notSupported(unanswered));
+    }
+  }
+
+  private static ApiResponse respond(Step<ApiResponse> handler) {
+    try {
+      return attempt(handler);
     } catch (ApiException refused) {
       return refused.response();
-    } catch (UserSessions.NotEndedException e) {
-      return UserProblems.response(e.reason());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    } catch (UnreachableException | CompletionException e) {
-      return unreachable(e);
-    } catch (UnsupportedQueryException unanswered) {
-      return notSupported(unanswered);
     }
   }
 
@@ -344,14 +406,15 @@ public final class Api {
   }
 
   /** Authenticates before routing, so that anonymous clients cannot tell which paths exist. */
-  private ApiResponse route(ApiRequest request) throws ApiException, IOException {
+  private ApiResponse route(ApiRequest request, Step<Caller> authentication)
+      throws ApiException, IOException {
     if (DESCRIPTION.equals(request.segments())) {
       return describe(request);
     }
     Match<ApiRoute> match = match(request.segments());
     Optional<ApiRoute> route = match.route(request.method());
     boolean isPublic = route.filter(ApiRoute::isPublic).isPresent();
-    RoutedCall call = admit(request, match, isPublic ? null : authenticate(request));
+    RoutedCall call = admit(request, match, isPublic ? null : authentication.run());
     if (route.isPresent()) {
       return route.get().handle(this, call);
     }

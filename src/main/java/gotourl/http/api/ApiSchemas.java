@@ -5,6 +5,8 @@ import gotourl.http.api.audit.AuditLogResource;
 import gotourl.http.api.click.ClickPage;
 import gotourl.http.api.click.StatisticsResponse;
 import gotourl.http.api.job.JobJson;
+import gotourl.http.api.key.KeyRegistration;
+import gotourl.http.api.key.RegisteredKeys;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
@@ -145,9 +147,13 @@ final class ApiSchemas {
 
   private void secrets() {
     List<SecretField> all = List.of(SecretField.values());
-    response("Secret", all);
-    response("MadeSecret", all, new Spec(SecretsResource.VALUE, SecretsResource.VALUE_SCHEMA));
-    request("NewSecret", only(all, SecretField::isSetByClient), RequestField::isRequired);
+    List<RequestField> shown = new ArrayList<>(all);
+    shown.addAll(RegisteredKeys.RESPONSE_FIELDS);
+    response("Secret", shown);
+    response("MadeSecret", shown, new Spec(SecretsResource.VALUE, SecretsResource.VALUE_SCHEMA));
+    List<RequestField> given = new ArrayList<>(only(all, SecretField::isSetByClient));
+    given.addAll(KeyRegistration.REQUEST_FIELDS);
+    request("NewSecret", given, RequestField::isRequired);
     schemas.put("SecretList", SecretsResource.LIST_SCHEMA);
     List<RequestField> session = new ArrayList<>(SecretField.OF_CREDENTIAL);
     session.addAll(OwnerJson.OF_SESSION);

@@ -9,6 +9,8 @@ import gotourl.access.Secret;
 import gotourl.access.SecretService;
 import gotourl.access.StoredCredential;
 import gotourl.http.api.AccessScope.DomainAccess;
+import gotourl.http.api.key.KeyRegistration;
+import gotourl.http.api.key.RegisteredKeys;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
@@ -20,15 +22,18 @@ import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.WriteFailures;
 import gotourl.json.JsonWriter;
 import gotourl.json.Timestamp;
+import gotourl.link.DocumentStore;
 import gotourl.link.LinkService;
 import gotourl.link.domain.NamedDomain;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 
 /** Serves {@code secrets}: lists, creates and revokes API keys. */
 final class SecretsResource {
@@ -37,7 +42,7 @@ final class SecretsResource {
 
   static final String VALUE_SCHEMA =
       """
-      {"type": "string", "readOnly": true, "description": "The API key. It is not stored, so it is only shown once."}
+      {"type": "string", "readOnly": true, "description": "The API key, which is only shown once. It is empty if you registered an existing key."}
       """;
 
   static final String LIST_SCHEMA =
@@ -53,10 +58,16 @@ final class SecretsResource {
 
   private final SecretService secrets;
   private final DomainAccess access;
+  private final DocumentStore documents;
 
   SecretsResource(SecretService secrets, LinkService links) {
     this.secrets = secrets;
     this.access = new DomainAccess(links);
+    this.documents = links.documents();
+  }
+
+  RegisteredKeys registeredKeys() {
+    return new RegisteredKeys(secrets.compatibilityKeys(), documents);
   }
 
   ApiResponse list() {
@@ -66,7 +77,7 @@ final class SecretsResource {
           out.writeArrayPropertyStart("secrets");
           for (StoredCredential stored : secrets.list()) {
             out.writeStartObject();
-            SecretField.write(out, stored);
+            write(out, stored);
             out.writeEndObject();
           }
           out.writeEndArray();
@@ -87,20 +98,42 @@ final class SecretsResource {
 
   ApiResponse create(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
-    Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
+    Map<String, @Nullable Object> body =
+        new LinkedHashMap<>(ContentTypes.read(call, ContentTypes.JSON, faults));
+    Optional<KeyRegistration> registration = KeyRegistration.takeFrom(body, faults);
     NewCredential newCredential =
         normalize(SecretField.read(body, faults), call.credential(), faults);
     faults.throwIfAny();
+    if (registration.isPresent()) {
+      return register(newCredential, registration.get());
+    }
     return switch (secrets.create(newCredential).toCompletableFuture().join()) {
-      case SecretService.Created(StoredCredential stored, Secret secret) -> shown(stored, secret);
+      case SecretService.Created(StoredCredential stored, Secret secret) ->
+          shown(stored, secret.reveal());
       case SecretService.Refused(List<NewCredential.Fault> wrong) -> refused(wrong);
-      case CredentialStore.NotAdded reason ->
-          notCreated(
-              reason, "If the key is in the list of API keys, revoke it and create another.");
+      case CredentialStore.NotAdded reason -> notCreated(reason);
     };
   }
 
-  private static ApiResponse notCreated(CredentialStore.NotAdded reason, String advice) {
+  private ApiResponse register(NewCredential request, KeyRegistration registration)
+      throws ApiException {
+    List<NewCredential.Fault> wrong = secrets.compatibilityKeys().faults(request);
+    if (!wrong.isEmpty()) {
+      return refused(wrong);
+    }
+    return switch (registeredKeys().register(request, registration)) {
+      case CredentialStore.New(StoredCredential stored) ->
+          shown(stored, registration.generatedValue());
+      case CredentialStore.NotAdded reason -> notCreated(reason);
+    };
+  }
+
+  private void write(JsonGenerator out, StoredCredential stored) {
+    SecretField.write(out, stored);
+    registeredKeys().write(out, stored);
+  }
+
+  private static ApiResponse notCreated(CredentialStore.NotAdded reason) {
     return switch (reason) {
       case CredentialStore.Full _ ->
           Problem.of(
@@ -108,7 +141,9 @@ final class SecretsResource {
               "The limit of "
                   + CredentialStore.MAX_CREDENTIALS
                   + " API keys has been reached. Revoke a key first.");
-      case CredentialStore.Unsaved unsaved -> WriteFailures.of(unsaved, advice);
+      case CredentialStore.Unsaved unsaved ->
+          WriteFailures.of(
+              unsaved, "If the key is in the list of API keys, revoke it and create another.");
     };
   }
 
@@ -135,12 +170,12 @@ final class SecretsResource {
   }
 
   /** Returns the response for a new API key. No other response contains the key's value. */
-  private static ApiResponse shown(StoredCredential stored, Secret secret) {
+  private ApiResponse shown(StoredCredential stored, String value) {
     byte[] body =
         JsonWriter.bytes(out -> {
           out.writeStartObject();
-          SecretField.write(out, stored);
-          out.writeStringProperty(VALUE, secret.reveal());
+          write(out, stored);
+          out.writeStringProperty(VALUE, value);
           out.writeEndObject();
         });
     return ApiResponse.json(201, body).uncached();
@@ -156,6 +191,11 @@ final class SecretsResource {
     OptionalInt named = EntityTags.version(call.variable("number"));
     if (named.isEmpty()) {
       throw AccessDenied.notFound();
+    }
+    for (StoredCredential stored : secrets.list()) {
+      if (stored.credential().number() == named.getAsInt()) {
+        registeredKeys().forgetValue(stored);
+      }
     }
     return switch (secrets.revoke(named.getAsInt()).toCompletableFuture().join()) {
       case CredentialStore.Gone _ -> ApiResponse.empty(204).uncached();

@@ -4,7 +4,6 @@ import gotourl.access.RemoteUser;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.PasswordAttempts;
-import gotourl.http.message.Header;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;
 import java.util.List;
@@ -19,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 sealed class ApiCall implements ApiRequest permits StreamedApiCall {
 
   private final Request request;
-  private final SessionCookies cookies;
-  private final PasswordAttemptLimiter attempts;
+  private final ApiEndpoint endpoint;
   private final AccessWatch watch = new AccessWatch();
   private volatile @Nullable BooleanSupplier hasAccess;
 
@@ -28,10 +26,17 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
   private boolean isCanceled;
   private @Nullable Runnable cancel;
 
-  ApiCall(Request request, SessionCookies cookies, PasswordAttemptLimiter attempts) {
+  ApiCall(Request request, ApiEndpoint endpoint) {
     this.request = request;
-    this.cookies = cookies;
-    this.attempts = attempts;
+    this.endpoint = endpoint;
+  }
+
+  Request request() {
+    return request;
+  }
+
+  private Optional<SessionCookies> cookies() {
+    return Optional.ofNullable(endpoint.cookies());
   }
 
   @Override
@@ -41,12 +46,12 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
 
   @Override
   public @Nullable List<String> segments() {
-    return ApiTarget.segments(request.rawPath());
+    return endpoint.segments(request);
   }
 
   @Override
   public @Nullable List<Parameter> parameters() {
-    return ApiTarget.parameters(request.query());
+    return endpoint.parameters(request);
   }
 
   @Override
@@ -56,23 +61,24 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
 
   @Override
   public String session() {
-    return cookies.token(request);
+    return cookies().map(cookies -> cookies.token(request)).orElse("");
   }
 
   @Override
   public Optional<RemoteUser> user() {
-    return cookies.user(request);
+    return cookies().flatMap(cookies -> cookies.user(request));
   }
 
   @Override
   public Optional<ApiResponse.Field> sessionCookie(String token) {
-    return cookies.field(request, token);
+    return cookies().flatMap(cookies -> cookies.field(request, token));
   }
 
   @Override
   public Optional<ApiResponse.Field> flowCookie(String value) {
-    Header cookie = cookies.flowCookie(request, value);
-    return Optional.of(new ApiResponse.Field(cookie.name(), cookie.value()));
+    return cookies()
+        .map(cookies -> cookies.flowCookie(request, value))
+        .map(cookie -> new ApiResponse.Field(cookie.name(), cookie.value()));
   }
 
   @Override
@@ -82,7 +88,7 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
 
   @Override
   public PasswordAttempts passwordAttempts() {
-    return attempts.of(request.client());
+    return endpoint.attempts(request);
   }
 
   @Override
@@ -97,7 +103,12 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
   }
 
   Response reply(ApiResponse response) {
-    return ApiHandler.reply(response, request.basePath());
+    return ApiHandler.reply(endpoint.finish(this, response), request.basePath());
+  }
+
+  /** Returns the response for an error that is in the format of the native API. */
+  Response fail(ApiResponse problem) {
+    return reply(endpoint.translate(this, problem));
   }
 
   /** Starts polling whether the client still has access. Only long-running calls need this. */

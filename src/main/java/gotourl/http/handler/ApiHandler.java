@@ -17,13 +17,13 @@ import gotourl.link.url.BasePath;
 import gotourl.link.url.BaseUrl;
 import gotourl.memory.Footprint;
 import gotourl.memory.MemoryBudget;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -31,8 +31,8 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes requests to the API and returns its responses. Each call runs on its own virtual thread,
- * so that it may wait for the store without blocking an event loop.
+ * Passes requests to the APIs and returns their responses. Each call runs on its own virtual
+ * thread, so that it may wait for the store without blocking an event loop.
  */
 public final class ApiHandler {
 
@@ -61,11 +61,11 @@ public final class ApiHandler {
   private static final Executor PLATFORM_THREADS =
       task -> Thread.ofPlatform().daemon().name("goto-stream").start(task);
 
-  private static final String ROOT = "-/api";
+  private static final ApiResponse BUSY = Api.busy();
+  private static final ApiResponse FAILED = problem(StandardResponses.FAILED);
 
-  private static final Response BUSY = reply(Api.busy());
-  private static final Response ACCESS_LOST = reply(Api.accessLost());
-  private static final Response FAILED = problem(StandardResponses.FAILED);
+  /** The last resort if even the conversion of an error fails. */
+  private static final Response UNCONVERTED_FAILURE = reply(FAILED);
 
   /**
    * The maximum number of concurrent streamed calls. The store's write queue can hold the pending
@@ -85,14 +85,41 @@ public final class ApiHandler {
   private final MemoryBudget parsed = new MemoryBudget(Footprint.scaled(MAX_PARSED_BYTES));
   private final BlockingTasks signingOut =
       new BlockingTasks("goto-sign-out", MAX_CALLS, StandardResponses.BUSY);
-  private final PasswordAttemptLimiter attempts =
-      PasswordAttemptLimiter.forAccounts(System::nanoTime);
   private final Api api;
   private final SessionCookies cookies;
+  private final ApiEndpoint own;
+  private final @Nullable ApiEndpoint shlink;
+  private final @Nullable ApiEndpoint yourls;
 
-  public ApiHandler(Api api, BaseUrl base) {
+  public ApiHandler(Api api, BaseUrl base, ApiOptions options) {
     this.api = api;
     this.cookies = new SessionCookies(api.creationAuthorization().sessions(), base);
+    this.own = new NativeEndpoint(api, cookies, options.corsOrigins());
+    ClientRateLimiter wrongKeys =
+        options.hasCompatibleApi() ? CompatibleEndpoint.newLimiter() : null;
+    this.shlink =
+        wrongKeys != null && options.shlink() ? CompatibleEndpoint.shlink(api, wrongKeys) : null;
+    this.yourls =
+        wrongKeys != null && options.yourls() ? CompatibleEndpoint.yourls(api, wrongKeys) : null;
+  }
+
+  /** Returns whether a request is for one of the APIs. The other methods require this. */
+  boolean serves(Request request) {
+    return findEndpoint(request) != null;
+  }
+
+  private @Nullable ApiEndpoint findEndpoint(Request request) {
+    if (shlink != null && ApiTarget.isShlinkRequest(request)) {
+      return shlink;
+    }
+    if (yourls != null && ApiTarget.isYourlsRequest(request)) {
+      return yourls;
+    }
+    return ApiTarget.isApiRequest(request) ? own : null;
+  }
+
+  private ApiEndpoint endpoint(Request request) {
+    return Objects.requireNonNull(findEndpoint(request), "the request is not for an API");
   }
 
   HandlerResult signOut(Request request) {
@@ -110,29 +137,31 @@ public final class ApiHandler {
   }
 
   HandlerResult answer(Request request) {
+    ApiCall call = new ApiCall(request, endpoint(request));
     if (!permits.tryAcquire()) {
-      return BUSY;
+      return call.fail(BUSY);
     }
     if (!requestBytes.tryAcquire(request.footprint())) {
       permits.release();
-      return BUSY;
+      return call.fail(BUSY);
     }
-    ApiCall call = new ApiCall(request, cookies, attempts);
     CompletableFuture<HandlerResult.Now> response = new CompletableFuture<>();
-    call.whenAccessLost(() -> response.complete(ACCESS_LOST));
+    call.whenAccessLost(() -> response.complete(call.fail(Api.accessLost())));
     return new HandlerResult.Later<HandlerResult.Now>(
         response.completeAsync(() -> answer(request, call), VIRTUAL_THREADS),
         answer -> answer,
         call::cancel,
-        FAILED);
+        UNCONVERTED_FAILURE);
   }
 
   private HandlerResult.Now answer(Request request, ApiCall call) {
     int parsedBytes = JsonBody.footprint(request.body());
     parsed.reserve(parsedBytes);
     try {
-      HandlerResult.Now documentation = documentation(request);
-      return documentation == null ? call.reply(api.handle(call)) : documentation;
+      return endpoint(request).handle(call);
+    } catch (RuntimeException e) {
+      LOG.log(Level.ERROR, "a request failed", e);
+      return call.fail(FAILED);
     } finally {
       call.stopWatch();
       permits.release();
@@ -141,37 +170,36 @@ public final class ApiHandler {
     }
   }
 
-  static boolean isStreamed(Request request) {
-    return Api.isStreamed(
-        request.method().name(),
-        ApiTarget.segments(request.rawPath()),
-        request.header(HttpHeaderNames.CONTENT_TYPE),
-        request.header(HttpHeaderNames.ACCEPT));
+  boolean isStreamed(Request request) {
+    ApiEndpoint endpoint = endpoint(request);
+    return endpoint.isStreamed(new ApiCall(request, endpoint));
   }
 
   void stream(Request request, StreamingExchange exchange) {
-    StreamedApiCall call = new StreamedApiCall(request, cookies, attempts, exchange);
-    boolean isLive = Api.isLive(call);
-    Semaphore own = isLive ? livePermits : streamPermits;
-    if (!own.tryAcquire()) {
-      exchange.answer(BUSY);
+    ApiEndpoint endpoint = endpoint(request);
+    StreamedApiCall call = new StreamedApiCall(request, endpoint, exchange);
+    boolean isLive = endpoint.isLive(call);
+    Semaphore slots = isLive ? livePermits : streamPermits;
+    if (!slots.tryAcquire()) {
+      exchange.answer(call.fail(BUSY));
       return;
     }
     exchange.onEnd(call::cancel);
     (isLive ? VIRTUAL_THREADS : PLATFORM_THREADS)
         .execute(() -> {
           try {
-            stream(call, exchange);
+            stream(endpoint, call, exchange);
           } finally {
             call.stopWatch();
-            own.release();
+            slots.release();
           }
         });
   }
 
-  private void stream(StreamedApiCall call, StreamingExchange exchange) {
+  private static void stream(
+      ApiEndpoint endpoint, StreamedApiCall call, StreamingExchange exchange) {
     try {
-      ApiResponse whole = api.handle(call);
+      ApiResponse whole = endpoint.handleStreamed(call);
       if (whole == null) {
         call.end();
       } else if (call.isBegun()) {
@@ -188,17 +216,9 @@ public final class ApiHandler {
       if (call.isBegun()) {
         exchange.abort();
       } else {
-        exchange.answer(FAILED);
+        exchange.answer(call.fail(FAILED));
       }
     }
-  }
-
-  private static HandlerResult.@Nullable Now documentation(Request request) {
-    String path = request.path();
-    if (ROOT.equals(path)) {
-      return UnknownCodeHandler.redirectTo(request.basePath().resolve(SwaggerUi.PATH));
-    }
-    return path != null && SwaggerUi.mayHave(path) ? SwaggerUi.answer(request, path) : null;
   }
 
   static Response reply(ApiResponse response) {
@@ -215,9 +235,13 @@ public final class ApiHandler {
     return Response.of(Status.of(response.status()), fields, response.body());
   }
 
-  /** Converts a plain-text error response to the error format of the API. */
-  static Response problem(Response refusal) {
-    Response problem = reply(Api.problem(refusal.status().code(), refusal.text()));
+  /** Converts a plain-text error response to the error format of the request's API. */
+  Response refusal(Request request, Response refusal) {
+    Response problem = new ApiCall(request, endpoint(request)).fail(problem(refusal));
     return refusal.last() ? problem.closing() : problem;
+  }
+
+  private static ApiResponse problem(Response refusal) {
+    return Api.problem(refusal.status().code(), refusal.text());
   }
 }

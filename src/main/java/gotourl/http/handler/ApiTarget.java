@@ -10,23 +10,41 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the path and query of requests to the API. */
+/** Parses the path and query of requests to the APIs. */
 final class ApiTarget {
 
   private static final String ROOT = "-/api";
 
   private static final List<String> ROOT_SEGMENTS = List.of(Api.ROOT.split("/", -1));
 
+  static final String SHLINK_ROOT = "rest";
+  static final String YOURLS_ROOT = "yourls-api.php";
+
   private ApiTarget() {}
 
   static boolean isApiRequest(Request request) {
-    String path = request.rawPath();
-    return path.startsWith(ROOT)
-        && (path.length() == ROOT.length() || path.charAt(ROOT.length()) == '/');
+    return isBelow(request.rawPath(), ROOT);
+  }
+
+  static boolean isShlinkRequest(Request request) {
+    return isBelow(request.rawPath(), SHLINK_ROOT);
+  }
+
+  static boolean isYourlsRequest(Request request) {
+    return YOURLS_ROOT.equals(request.path());
+  }
+
+  private static boolean isBelow(String path, String root) {
+    return path.startsWith(root)
+        && (path.length() == root.length() || path.charAt(root.length()) == '/');
   }
 
   /** Returns the decoded path segments below the API root, or {@code null} if one is malformed. */
   static @Nullable List<String> segments(String rawPath) {
+    return segments(rawPath, ROOT_SEGMENTS);
+  }
+
+  static @Nullable List<String> segments(String rawPath, List<String> root) {
     List<String> segments = new ArrayList<>();
     for (String part : rawPath.split("/", -1)) {
       String segment = PercentDecoder.decode(part, 0, part.length());
@@ -36,9 +54,8 @@ final class ApiTarget {
       segments.add(segment);
     }
     boolean isBelow =
-        segments.size() > ROOT_SEGMENTS.size()
-            && segments.subList(0, ROOT_SEGMENTS.size()).equals(ROOT_SEGMENTS);
-    return isBelow ? segments.subList(ROOT_SEGMENTS.size(), segments.size()) : List.of();
+        segments.size() > root.size() && segments.subList(0, root.size()).equals(root);
+    return isBelow ? segments.subList(root.size(), segments.size()) : List.of();
   }
 
   /** Returns the first value of a parameter, or empty if it is absent or the query is malformed. */

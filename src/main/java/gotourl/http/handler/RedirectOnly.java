@@ -22,7 +22,9 @@ final class RedirectOnly {
 
   /** Returns the response, or {@code null} if a redirect-only server handles the request. */
   static @Nullable Response refusal(Request request) {
-    if (ApiTarget.isApiRequest(request)) {
+    if (ApiTarget.isApiRequest(request)
+        || ApiTarget.isShlinkRequest(request)
+        || ApiTarget.isYourlsRequest(request)) {
       return FOR_API;
     }
     String path = request.path();

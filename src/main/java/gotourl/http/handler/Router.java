@@ -96,7 +96,7 @@ public final class Router extends RequestHandler {
 
   @Override
   public boolean isStreamed(Request request) {
-    return isForApi(request) && ApiHandler.isStreamed(request);
+    return isForApi(request) && Objects.requireNonNull(api).isStreamed(request);
   }
 
   @Override
@@ -105,7 +105,7 @@ public final class Router extends RequestHandler {
   }
 
   private boolean isForApi(Request request) {
-    return api != null && ApiTarget.isApiRequest(request) && !isOutsideBasePath(request);
+    return api != null && api.serves(request) && !isOutsideBasePath(request);
   }
 
   private boolean isOutsideBasePath(Request request) {
@@ -124,7 +124,7 @@ public final class Router extends RequestHandler {
 
   @Override
   public Response refusal(Request request, Response refusal) {
-    return isForApi(request) ? ApiHandler.problem(refusal) : refusal;
+    return isForApi(request) ? Objects.requireNonNull(api).refusal(request, refusal) : refusal;
   }
 
   /** Returns whether the path is a short link, or something that its visitors need. */
@@ -195,7 +195,7 @@ public final class Router extends RequestHandler {
     if (refusal != null) {
       return refusal;
     }
-    if (api != null && ApiTarget.isApiRequest(request)) {
+    if (api != null && api.serves(request)) {
       return api.answer(request);
     }
     String path = request.path();

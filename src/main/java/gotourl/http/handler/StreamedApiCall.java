@@ -24,14 +24,10 @@ final class StreamedApiCall extends ApiCall implements StreamingApiRequest {
   private final boolean isDownload;
   private @Nullable OutputStream answer;
 
-  StreamedApiCall(
-      Request request,
-      SessionCookies cookies,
-      PasswordAttemptLimiter attempts,
-      StreamingExchange exchange) {
-    super(request, cookies, attempts);
+  StreamedApiCall(Request request, ApiEndpoint endpoint, StreamingExchange exchange) {
+    super(request, endpoint);
     this.exchange = exchange;
-    this.isDownload = !Api.reportsErrorsInline(this);
+    this.isDownload = endpoint.isDownload(this);
   }
 
   @Override

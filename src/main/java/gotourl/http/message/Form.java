@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,7 @@ public final class Form {
 
   public static final String URL_ENCODED = "application/x-www-form-urlencoded";
 
+  private static final String MULTIPART = "multipart/form-data";
   private static final String SECRET = "secret";
 
   /** Matches a plausible form field name, which contains no slash, question mark or hash sign. */
@@ -53,6 +57,36 @@ public final class Form {
     return readBody(request, SECRET) instanceof Value(String secret) ? secret.strip() : "";
   }
 
+  /**
+   * Returns all fields of a form in the request body, or null if the form is malformed. A body that
+   * is not a form has no fields.
+   */
+  public static @Nullable List<Map.Entry<String, String>> bodyFields(Request request) {
+    String body = new String(request.body(), ISO_8859_1);
+    if (body.isEmpty()) {
+      return List.of();
+    }
+    return switch (request.contentType()) {
+      case URL_ENCODED -> encodedFields(body);
+      case MULTIPART -> Multipart.fields(body, request.header(HttpHeaderNames.CONTENT_TYPE));
+      default -> List.of();
+    };
+  }
+
+  private static @Nullable List<Map.Entry<String, String>> encodedFields(String body) {
+    List<Map.Entry<String, String>> fields = new ArrayList<>();
+    for (String field : body.split("&", -1)) {
+      String[] parts = field.split("=", 2);
+      String name = PercentDecoder.decodeField(parts[0]);
+      String value = parts.length == 1 ? "" : PercentDecoder.decodeField(parts[1]);
+      if (name == null || value == null) {
+        return null;
+      }
+      fields.add(Map.entry(name, value));
+    }
+    return fields;
+  }
+
   private static Read readBody(Request request, String field) {
     if (request.body().length == 0) {
       return new Value("");
@@ -64,8 +98,7 @@ public final class Form {
     String body = new String(request.body(), ISO_8859_1);
     return switch (request.contentType()) {
       case URL_ENCODED -> encoded(body, field);
-      case "multipart/form-data" ->
-          Multipart.read(body, request.header(HttpHeaderNames.CONTENT_TYPE), field);
+      case MULTIPART -> Multipart.read(body, request.header(HttpHeaderNames.CONTENT_TYPE), field);
       case String other -> new Unsupported();
     };
   }

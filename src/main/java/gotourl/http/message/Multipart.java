@@ -1,11 +1,15 @@
 package gotourl.http.message;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one field of a multipart/form-data body (RFC 7578) that is completely in memory.
+ * Reads the fields of a multipart/form-data body (RFC 7578) that is completely in memory.
  *
  * <pre>
  * --boundary CRLF
@@ -29,41 +33,78 @@ final class Multipart {
 
   private Multipart() {}
 
+  /** Reads the first field with this name. The parts after it are not examined. */
   static Form.Read read(String body, String contentType, String field) {
+    List<Map.Entry<String, String>> parts = parts(body, contentType, field);
+    if (parts == null) {
+      return new Form.Malformed();
+    }
+    return parts.isEmpty() || !parts.getLast().getKey().equals(field)
+        ? new Form.Value("")
+        : Form.part(parts.getLast().getValue());
+  }
+
+  /** Returns all fields except files, or null if the body is malformed. */
+  static @Nullable List<Map.Entry<String, String>> fields(String body, String contentType) {
+    List<Map.Entry<String, String>> parts = parts(body, contentType, null);
+    if (parts == null) {
+      return null;
+    }
+    List<Map.Entry<String, String>> fields = new ArrayList<>();
+    for (Map.Entry<String, String> part : parts) {
+      if (!(Form.part(part.getValue()) instanceof Form.Value(String value))) {
+        return null;
+      }
+      fields.add(Map.entry(part.getKey(), value));
+    }
+    return fields;
+  }
+
+  /**
+   * Returns the undecoded fields up to the one named {@code last}, or null if they are malformed.
+   */
+  private static @Nullable List<Map.Entry<String, String>> parts(
+      String body, String contentType, @Nullable String last) {
     Matcher found = BOUNDARY.matcher(contentType);
     String boundary = found.find() ? either(found) : "";
     if (boundary.isEmpty() || boundary.length() > MAX_BOUNDARY_LENGTH) {
-      return new Form.Malformed();
+      return null;
     }
     // A preamble may precede the first delimiter. Prepending CRLF lets the first delimiter match
     // the same pattern as the others.
     String text = "\r\n" + body;
     String delimiter = "\r\n--" + boundary;
+    List<Map.Entry<String, String>> parts = new ArrayList<>();
     int at = text.indexOf(delimiter);
     while (at >= 0) {
       int part = at + delimiter.length();
       if (text.startsWith("--", part)) {
-        return new Form.Value("");
+        return parts;
       }
       int head = text.indexOf("\r\n", part);
       int value = head < 0 ? -1 : text.indexOf("\r\n\r\n", head);
       int end = value < 0 ? -1 : text.indexOf(delimiter, value + 2);
       if (end < 0) {
-        return new Form.Malformed();
+        return null;
       }
-      if (isField(text.substring(head, value), field)) {
-        return Form.part(end < value + 4 ? "" : text.substring(value + 4, end));
+      String name = fieldName(text.substring(head, value));
+      if (name != null) {
+        parts.add(Map.entry(name, end < value + 4 ? "" : text.substring(value + 4, end)));
+        if (name.equals(last)) {
+          return parts;
+        }
       }
       at = end;
     }
-    return new Form.Malformed();
+    return null;
   }
 
-  private static boolean isField(String head, String field) {
+  /** Returns the name in a part's headers, or null if the part has no name or is a file. */
+  private static @Nullable String fieldName(String head) {
     Matcher name = NAME.matcher(head);
-    return name.find()
-        && field.equals(either(name))
-        && !head.toLowerCase(Locale.ROOT).contains("filename=");
+    return name.find() && !head.toLowerCase(Locale.ROOT).contains("filename=")
+        ? either(name)
+        : null;
   }
 
   /** Returns the quoted value of the match, or else the unquoted one. */

@@ -12,7 +12,8 @@ public final class Documents {
             .isPresent()
         || Share.parse(body)
             .filter(share -> Share.documentName(share.id()).equals(name))
-            .isPresent();
+            .isPresent()
+        || StoredSignatures.isWellFormed(name, body);
   }
 
   /** Returns whether a document grants access, and must be treated like an API key. */

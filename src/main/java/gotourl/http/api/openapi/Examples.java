@@ -37,7 +37,8 @@ final class Examples {
 
   private static final String KEY_DETAILS =
       """
-      "expiresAt": null, "createdAt": "2026-01-31T12:00:00.000Z", "lastUsedAt": null, "proxyUser": false\
+      "expiresAt": null, "createdAt": "2026-01-31T12:00:00.000Z", "lastUsedAt": null, "proxyUser": false,
+      "compatibilityOnly": false, "timeLimitedTokens": false\
       """;
 
   private static final String SHARE =

@@ -1,0 +1,12 @@
+/**
+ * What the Shlink and YOURLS adapters share. An adapter authenticates a request with {@link
+ * gotourl.http.api.compat.KeyAuthentication} and translates it to calls of the native API, in
+ * process. Scopes, ownership, quotas, validation and the audit log therefore apply without any rule
+ * in the adapter.
+ *
+ * <p>Requests run on the same threads as those of the native API, and may block.
+ */
+@NullMarked
+package gotourl.http.api.compat;
+
+import org.jspecify.annotations.NullMarked;

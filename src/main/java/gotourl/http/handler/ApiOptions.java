@@ -1,0 +1,24 @@
+package gotourl.http.handler;
+
+import java.util.Set;
+
+/**
+ * The ways in which other programs may call this server.
+ *
+ * @param shlink whether the API of Shlink is served
+ * @param yourls whether the API of YOURLS is served
+ * @param corsOrigins the origins whose pages may call the native API, in lower case, or {@link
+ *     #ANY_ORIGIN}
+ */
+public record ApiOptions(boolean shlink, boolean yourls, Set<String> corsOrigins) {
+  public static final String ANY_ORIGIN = "*";
+  public static final ApiOptions NATIVE_ONLY = new ApiOptions(false, false, Set.of());
+
+  public ApiOptions {
+    corsOrigins = Set.copyOf(corsOrigins);
+  }
+
+  public boolean hasCompatibleApi() {
+    return shlink || yourls;
+  }
+}
