@@ -1,6 +1,7 @@
 package gotourl.access;
 
 import gotourl.access.Secret.SecretHash;
+import gotourl.crypto.Hmac;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -70,7 +71,7 @@ record PasskeyChallenges(SignInTokens tokens, InstantSource clock, RandomGenerat
 
   private byte[] withMac(byte[] signed) {
     byte[] mac =
-        Hmac.sign(tokens.signingKey(), SIGN_IN.getBytes(StandardCharsets.US_ASCII), signed);
+        Hmac.sign(tokens.signingKey().bytes(), SIGN_IN.getBytes(StandardCharsets.US_ASCII), signed);
     return ByteBuffer.allocate(BYTES).put(signed).put(mac).array();
   }
 

@@ -3,6 +3,7 @@ package gotourl.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.access.SignOnException.Reason;
+import gotourl.crypto.Hmac;
 import gotourl.owner.Owner;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -114,7 +115,8 @@ public final class ProviderUsers {
     String claim = verified.number() + "-" + expires.getEpochSecond();
     String identity = verified.identity().map(ExternalIdentity::toString).orElse("");
     byte[] signature =
-        Hmac.sign(verified.sessionKey(), ("connect " + claim + " " + identity).getBytes(UTF_8));
+        Hmac.sign(
+            verified.sessionKey().bytes(), ("connect " + claim + " " + identity).getBytes(UTF_8));
     return claim + "-" + Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
   }
 

@@ -3,6 +3,7 @@ package gotourl.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.access.Secret.SecretHash;
+import gotourl.crypto.Hmac;
 import gotourl.visitor.UserAgent;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -163,6 +164,6 @@ public final class VisitPasses {
   }
 
   private static byte[] sign(SecretHash key, String session, int domain) {
-    return Hmac.sign(key, (session + " " + domain).getBytes(UTF_8));
+    return Hmac.sign(key.bytes(), (session + " " + domain).getBytes(UTF_8));
   }
 }

@@ -12,6 +12,7 @@ import gotourl.link.url.UrlPolicy;
 import gotourl.outbound.oidc.OidcOptions;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.maintenance.Retention;
+import gotourl.visitor.AddressBlock;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster that stores the links, or empty for the embedded store
  * @param geoip the GeoIP database, or {@code null}
  * @param outbound the settings for requests to other sites, or empty if those are off
+ * @param outboundAllowed the ranges that may be contacted although they are not public
  * @param cleanUp when links are moved to the trash and permanently deleted
  * @param blockList the file of blocked hosts
  * @param userScopes the file with the scopes of users who are authenticated by a proxy
@@ -59,6 +61,7 @@ public record Configuration(
     Optional<ClusterSettings> cluster,
     @Nullable Path geoip,
     Optional<OutboundSettings> outbound,
+    List<AddressBlock> outboundAllowed,
     TrashCleanup.Options cleanUp,
     boolean showsMembersOnlyOwnLinks,
     Optional<Path> userScopes,
@@ -162,6 +165,7 @@ public record Configuration(
         cluster,
         values.read(Setting.GEOIP, SettingParsers::optionalPath).orElse(null),
         OutboundSettings.of(values),
+        values.readAll(Setting.OUTBOUND_ALLOW, SettingParsers::range),
         new TrashCleanup.Options(
             Duration.ofDays(values.read(Setting.BIN_DAYS, SettingParsers::days)),
             Duration.ofDays(values.read(Setting.EXPIRED_DAYS, SettingParsers::days))),

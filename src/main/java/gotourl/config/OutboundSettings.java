@@ -1,25 +1,18 @@
 package gotourl.config;
 
 import gotourl.outbound.geoip.GeoIpSource;
-import gotourl.visitor.AddressBlock;
-import java.util.List;
 import java.util.Optional;
 
 /**
  * The settings for requests to other sites.
  *
- * @param allowed the ranges that may be contacted although they are not public
  * @param geoipSource where the GeoIP database is downloaded from
  */
 public record OutboundSettings(
-    List<AddressBlock> allowed,
-    boolean fetchesTitles,
-    boolean checksLinks,
-    Optional<GeoIpSource> geoipSource) {
+    boolean fetchesTitles, boolean checksLinks, Optional<GeoIpSource> geoipSource) {
 
   /** Parses the settings. Returns empty without {@code -outbound}. */
   static Optional<OutboundSettings> of(SettingValues values) {
-    List<AddressBlock> allowed = values.readAll(Setting.OUTBOUND_ALLOW, SettingParsers::range);
     boolean fetchesTitles = values.read(Setting.FETCH_TITLES, SettingParsers::onOrOff);
     boolean checksLinks = values.read(Setting.CHECK_LINKS, SettingParsers::onOrOff);
     Optional<GeoIpSource> geoipSource = values.read(Setting.GEOIP_URL, OutboundSettings::source);
@@ -27,17 +20,13 @@ public record OutboundSettings(
       values.addError(Setting.GEOIP_URL, "cannot be combined with -geoip; remove one of them");
     }
     if (values.read(Setting.OUTBOUND, SettingParsers::trueOrFalse)) {
-      return Optional.of(new OutboundSettings(allowed, fetchesTitles, checksLinks, geoipSource));
+      return Optional.of(new OutboundSettings(fetchesTitles, checksLinks, geoipSource));
     }
-    requireOutbound(values, Setting.OUTBOUND_ALLOW);
-    requireOutbound(values, Setting.GEOIP_URL);
+    if (values.isGiven(Setting.GEOIP_URL)) {
+      values.addError(
+          Setting.GEOIP_URL, "requires -outbound, which allows requests to other sites");
+    }
     return Optional.empty();
-  }
-
-  private static void requireOutbound(SettingValues values, Setting setting) {
-    if (values.isGiven(setting)) {
-      values.addError(setting, "requires -outbound, which allows requests to other sites");
-    }
   }
 
   private static Optional<GeoIpSource> source(String text) throws InvalidSettingException {

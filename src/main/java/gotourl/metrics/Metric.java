@@ -175,6 +175,36 @@ public enum Metric {
   CLUSTER_CACHED_KEYS(
       "goto_cluster_cached_keys", Kind.GAUGE, "Cluster only. Short codes in this server's cache."),
 
+  WEBHOOK_REQUESTS(
+      "goto_webhook_requests",
+      Kind.COUNTER,
+      "outcome",
+      "Webhook requests by outcome: succeeded (status 2xx), failed."),
+  WEBHOOK_FAILING(
+      "goto_webhook_failing",
+      Kind.GAUGE,
+      "webhook",
+      "1 if the webhook is failing, is paused after a restore, or was disabled by status 410."),
+  WEBHOOK_PENDING(
+      "goto_webhook_pending_events",
+      Kind.GAUGE,
+      "webhook",
+      "Events that are being sent or retried, up to about 1,000."),
+  WEBHOOK_BACKLOG(
+      "goto_webhook_backlog_bytes",
+      Kind.GAUGE,
+      "webhook",
+      "Size of the event log that waits behind the pending events."),
+  WEBHOOK_DROPPED(
+      "goto_webhook_dropped_events",
+      Kind.COUNTER,
+      "webhook",
+      "Events that expired before they could be delivered."),
+  WEBHOOK_CLICKS_DROPPED(
+      "goto_webhook_dropped_clicks",
+      Kind.COUNTER,
+      "Clicks left out of link.clicked events because too many links were waiting."),
+
   OUTBOUND_REQUESTS(
       "goto_outbound_requests",
       Kind.COUNTER,

@@ -3,9 +3,6 @@ package gotourl.outbound;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,20 +51,10 @@ final class HostPacer {
   /** Pauses the requests to a host for the time in a {@code Retry-After} header. */
   synchronized void pause(String name, String retryAfter) {
     Instant now = clock.instant();
-    Duration pause = Collections.min(List.of(parse(retryAfter, now), MAX_PAUSE));
+    Duration pause =
+        Collections.min(
+            List.of(RetryAfter.parse(retryAfter, now).orElse(DEFAULT_PAUSE), MAX_PAUSE));
     put(name, new Host(now, now.plus(pause)));
-  }
-
-  private static Duration parse(String retryAfter, Instant now) {
-    if (retryAfter.matches("[0-9]{1,18}")) {
-      return Duration.ofSeconds(Long.parseLong(retryAfter));
-    }
-    try {
-      return Duration.between(
-          now, ZonedDateTime.parse(retryAfter, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant());
-    } catch (DateTimeParseException invalid) {
-      return DEFAULT_PAUSE;
-    }
   }
 
   private void put(String name, Host host) {

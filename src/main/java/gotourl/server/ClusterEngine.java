@@ -20,9 +20,12 @@ import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.store.embedded.maintenance.Retention;
+import gotourl.store.webhook.WebhookFiles;
 import gotourl.transfer.Jobs;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
+import gotourl.webhook.WebhookStore;
+import gotourl.webhook.Webhooks;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -207,6 +210,14 @@ final class ClusterEngine implements StorageEngine {
   public ServerClicks clicks(Configuration configuration, VisitorFactory visitors) {
     return ClusterClickSetup.start(configuration, visitors, clicks, store, guard);
   }
+
+  @Override
+  public WebhookStore webhookStore() {
+    return WebhookFiles.in(configuration.store().directory());
+  }
+
+  @Override
+  public void prepare(Webhooks webhooks) {}
 
   @Override
   public LinkCheckStore linkChecks() {

@@ -20,8 +20,11 @@ import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.StoreStatus;
+import gotourl.store.webhook.WebhookFiles;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
+import gotourl.webhook.WebhookStore;
+import gotourl.webhook.Webhooks;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,6 +84,16 @@ record EmbeddedEngine(EmbeddedStore links, Path directory, AuditFiles auditFiles
     links.skipNumbersBefore(clicks.linksEnd());
     links.purgeClicksIn(clicks);
     return clicks;
+  }
+
+  @Override
+  public WebhookStore webhookStore() {
+    return WebhookFiles.in(directory);
+  }
+
+  @Override
+  public void prepare(Webhooks webhooks) {
+    webhooks.recover();
   }
 
   @Override

@@ -44,6 +44,8 @@ final class HealthMessages {
           finding("durability", check, sentence(detail), sentence(detail));
       case ClusterChecks.UPGRADE -> finding("upgrade", check, "", sentence(detail));
       case AuditSetup.CHECK -> finding("audit", check, "", sentence(detail));
+      case WebhookSetup.CHECK ->
+          finding("webhooks", check, "Webhooks are working normally.", sentence(detail));
       case ServerHealth.DISK -> disk(check);
       case CertificateReport.CHECK ->
           finding("certificates", check, "All certificates are valid.", sentence(detail));

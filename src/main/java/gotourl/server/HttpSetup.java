@@ -22,6 +22,7 @@ import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.store.embedded.OpenException;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
+import gotourl.webhook.Webhooks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -39,7 +40,8 @@ final class HttpSetup {
       Shortener shortener,
       UrlPolicy policy,
       RedirectServices redirects,
-      OutboundSetup outbound) {}
+      OutboundSetup outbound,
+      Webhooks webhooks) {}
 
   /** Starts the HTTP server. {@code rings} is {@code null} if clicks are not recorded. */
   static HttpServer start(
@@ -83,7 +85,11 @@ final class HttpSetup {
         secrets,
         secrets,
         links.shortener,
-        new LinkService(store, links.policy, links.outbound.titles(), links.outbound.brokenLinks()),
+        new LinkService(
+            links.webhooks.recordingStore(),
+            links.policy,
+            links.outbound.titles(),
+            links.outbound.brokenLinks()),
         links.clicks,
         new IdempotentCreation(store),
         new Explainer(links.redirects.redirector(), links.redirects.visitors()),

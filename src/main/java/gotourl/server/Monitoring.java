@@ -12,6 +12,7 @@ import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
 import gotourl.metrics.ProcessMetrics;
 import gotourl.store.clicks.ServerClicks;
+import gotourl.webhook.Webhooks;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -60,6 +61,7 @@ final class Monitoring {
       HttpServer http,
       Certificates certificates,
       OutboundSetup outbound,
+      Webhooks webhooks,
       @Nullable AccessLog accessLog)
       throws CommandException {
     InetSocketAddress listen = configuration.monitoring().admin();
@@ -73,6 +75,7 @@ final class Monitoring {
     http.measure(metrics);
     engine.measure(metrics);
     clicks.measure(metrics);
+    WebhookSetup.measure(webhooks, metrics);
     outbound.measure(metrics);
     disk.measure(metrics);
     ProcessMetrics.measure(metrics);
@@ -92,7 +95,13 @@ final class Monitoring {
       return http.serveAdmin(
           listen,
           metrics,
-          new ServerHealth(version, engine::checks, disk, report, copies, http::proxyWarning));
+          new ServerHealth(
+              version,
+              () -> WebhookSetup.checks(engine, webhooks),
+              disk,
+              report,
+              copies,
+              http::proxyWarning));
     } catch (UncheckedIOException e) {
       throw HttpSetup.cannotListen(e);
     }

@@ -17,6 +17,7 @@ import gotourl.outbound.geoip.GeoIpUpdater;
 import gotourl.outbound.page.IconService;
 import gotourl.outbound.page.TitleFetcher;
 import gotourl.visitor.CountryLookup;
+import gotourl.webhook.Webhooks;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
@@ -34,23 +35,21 @@ final class OutboundFeatures implements OutboundSetup {
       Configuration configuration,
       OutboundSettings settings,
       StorageEngine engine,
-      UrlPolicy policy)
+      UrlPolicy policy,
+      Webhooks webhooks)
       throws CommandException {
     InstantSource clock = InstantSource.system();
     Path directory = configuration.store().directory().resolve(DIRECTORY);
-    client =
-        new OutboundClient(
-            new AddressPolicy(settings.allowed()),
-            OutboundClient.Resolver.SYSTEM,
-            SystemTrustStore.ofSystem(),
-            userAgent());
+    client = client(configuration);
     SiteClient sites = new SiteClient(client, policy, clock);
     icons =
         settings.fetchesTitles() ? new IconService(sites, directory.resolve("icons"), clock) : null;
-    titles = icons == null ? null : new TitleFetcher(engine.links(), sites, icons::prefetch);
+    titles =
+        icons == null ? null : new TitleFetcher(webhooks.recordingStore(), sites, icons::prefetch);
     checker =
         settings.checksLinks() && !configuration.isRedirectOnly()
-            ? new LinkChecker(engine.links(), engine.linkChecks(), sites, clock)
+            ? new LinkChecker(
+                engine.links(), engine.linkChecks(), sites, clock, webhooks::linkBroken)
             : null;
     boolean withCities = configuration.clicks().recordsCities();
     geoip =
@@ -58,6 +57,15 @@ final class OutboundFeatures implements OutboundSetup {
             .geoipSource()
             .map(source -> new GeoIpUpdater(client, source, directory, withCities, clock))
             .orElse(null);
+  }
+
+  /** Creates a client that follows the configured address policy. */
+  static OutboundClient client(Configuration configuration) throws CommandException {
+    return new OutboundClient(
+        new AddressPolicy(configuration.outboundAllowed()),
+        OutboundClient.Resolver.SYSTEM,
+        SystemTrustStore.ofSystem(),
+        userAgent());
   }
 
   /** Includes the word "bot", so that other sites do not count the requests as visits. */

@@ -9,6 +9,7 @@ import gotourl.link.SiteIcons;
 import gotourl.link.url.UrlPolicy;
 import gotourl.metrics.Metrics;
 import gotourl.visitor.CountryLookup;
+import gotourl.webhook.Webhooks;
 import java.util.Optional;
 
 /**
@@ -21,11 +22,12 @@ interface OutboundSetup extends AutoCloseable {
   String DIRECTORY = "outbound";
 
   /** Creates the configured features. They send no requests until they are started or used. */
-  static OutboundSetup of(Configuration configuration, StorageEngine engine, UrlPolicy policy)
+  static OutboundSetup of(
+      Configuration configuration, StorageEngine engine, UrlPolicy policy, Webhooks webhooks)
       throws CommandException {
     Optional<OutboundSettings> settings = configuration.outbound();
     return settings.isPresent()
-        ? new OutboundFeatures(configuration, settings.get(), engine, policy)
+        ? new OutboundFeatures(configuration, settings.get(), engine, policy, webhooks)
         : new OutboundSetup() {};
   }
 

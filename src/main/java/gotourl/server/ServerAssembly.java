@@ -20,6 +20,7 @@ import gotourl.link.url.UrlPolicy;
 import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.transfer.Jobs;
+import gotourl.webhook.Webhooks;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -54,6 +55,7 @@ public final class ServerAssembly implements AutoCloseable {
   private final CleanupScheduler cleanupScheduler;
   private final Jobs jobs;
   private final OutboundSetup outbound;
+  private final Webhooks webhooks;
 
   private ServerAssembly(
       StorageEngine engine,
@@ -71,7 +73,8 @@ public final class ServerAssembly implements AutoCloseable {
       @Nullable InetSocketAddress adminAddress,
       CleanupScheduler cleanupScheduler,
       Jobs jobs,
-      OutboundSetup outbound) {
+      OutboundSetup outbound,
+      Webhooks webhooks) {
     this.engine = engine;
     this.secrets = secrets;
     this.shortener = shortener;
@@ -88,6 +91,7 @@ public final class ServerAssembly implements AutoCloseable {
     this.cleanupScheduler = cleanupScheduler;
     this.jobs = jobs;
     this.outbound = outbound;
+    this.webhooks = webhooks;
   }
 
   /**
@@ -98,6 +102,7 @@ public final class ServerAssembly implements AutoCloseable {
       throws CommandException {
     Thread.ofPlatform().daemon().name("goto-prepare").start(HttpServer::prepare);
     StorageEngine engine = StorageEngine.openForServer(configuration);
+    Webhooks webhooks = WebhookSetup.of(configuration, engine.links(), engine::webhookStore);
     OutboundSetup outbound = null;
     try {
       SecretService secrets = engine.secrets();
@@ -110,9 +115,10 @@ public final class ServerAssembly implements AutoCloseable {
       SingleSignOn signOn = OidcSetup.of(configuration, secrets);
       Passwords passwords = new Passwords(new SecureRandom());
       UrlPolicy policy = new UrlPolicy(configuration.policy());
-      LinkStore links = engine.links();
+      engine.prepare(webhooks);
+      LinkStore links = webhooks.recordingStore();
       policy.serve(host -> links.domains().current().hasHost(host));
-      outbound = OutboundSetup.of(configuration, engine, policy);
+      outbound = OutboundSetup.of(configuration, engine, policy, webhooks);
       VisitorSetup visitorSetup =
           VisitorSetup.of(configuration, engine.shareSalt(), outbound.countries());
       Redirector redirector = new Redirector(policy, InstantSource.system());
@@ -126,12 +132,15 @@ public final class ServerAssembly implements AutoCloseable {
         clicks = engine.clicks(configuration, visitorSetup.visitors());
         AccessLog accessLog = Monitoring.accessLog(configuration.monitoring());
         Jobs jobs = engine.jobs(configuration.store().directory().resolve("jobs"));
+        jobs.reportTo(webhooks);
+        webhooks.start(clicks::observe);
         Certificates certificates = engine.certificates(configuration);
-        ServerReporter reporter = new ServerReporter(configuration, engine, clicks);
+        ServerReporter reporter = new ServerReporter(configuration, engine, clicks, webhooks);
         HttpServer http =
             HttpSetup.start(
                 configuration,
-                new HttpSetup.Links(engine, clicks, shortener, policy, redirectServices, outbound),
+                new HttpSetup.Links(
+                    engine, clicks, shortener, policy, redirectServices, outbound, webhooks),
                 secrets,
                 signOn,
                 jobs,
@@ -143,7 +152,7 @@ public final class ServerAssembly implements AutoCloseable {
         try {
           InetSocketAddress admin =
               Monitoring.serve(
-                  configuration, engine, clicks, http, certificates, outbound, accessLog);
+                  configuration, engine, clicks, http, certificates, outbound, webhooks, accessLog);
           Monitoring.start(accessLog);
           settingsAudit.compareSettings(configuration.audit().values());
           CleanupScheduler cleanupScheduler =
@@ -173,7 +182,8 @@ public final class ServerAssembly implements AutoCloseable {
               admin,
               cleanupScheduler,
               jobs,
-              outbound);
+              outbound,
+              webhooks);
         } catch (Throwable t) {
           http.close();
           throw t;
@@ -189,6 +199,7 @@ public final class ServerAssembly implements AutoCloseable {
       if (outbound != null) {
         outbound.close();
       }
+      webhooks.close();
       engine.close();
       throw t;
     }
@@ -245,6 +256,7 @@ public final class ServerAssembly implements AutoCloseable {
   @Override
   public void close() {
     try (engine;
+        webhooks;
         secrets;
         shortener;
         passwords;

@@ -8,6 +8,7 @@ import gotourl.http.api.ServerReport.Finding;
 import gotourl.http.api.ServerReport.Flag;
 import gotourl.http.handler.Health.Check;
 import gotourl.store.clicks.ServerClicks;
+import gotourl.webhook.Webhooks;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +31,8 @@ final class ServerReporter implements Supplier<ServerReport> {
 
   private volatile Supplier<Optional<String>> proxyWarning = Optional::empty;
 
-  ServerReporter(Configuration configuration, StorageEngine engine, ServerClicks clicks) {
+  ServerReporter(
+      Configuration configuration, StorageEngine engine, ServerClicks clicks, Webhooks webhooks) {
     this.configuration = configuration;
     this.engine = engine;
     this.clicks = clicks;
@@ -41,7 +43,7 @@ final class ServerReporter implements Supplier<ServerReport> {
     this.health =
         new ServerHealth(
             version,
-            engine::checks,
+            () -> WebhookSetup.checks(engine, webhooks),
             new DiskUsage(directory),
             () -> certificates.get(),
             () -> new CopyReport(notes.all()),

@@ -15,6 +15,8 @@ import gotourl.store.clicks.ServerClicks;
 import gotourl.transfer.Jobs;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
+import gotourl.webhook.WebhookStore;
+import gotourl.webhook.Webhooks;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -67,6 +69,12 @@ public interface StorageEngine extends AutoCloseable {
 
   /** Opens the store for the results of link checks. Call it only once, and close the store. */
   LinkCheckStore linkChecks();
+
+  /** Opens the store for webhook events. Call it only once, and close the store. Never blocks. */
+  WebhookStore webhookStore();
+
+  /** Prepares the webhooks before the server accepts requests. May block. */
+  void prepare(Webhooks webhooks);
 
   /** Opens the registry of jobs, whose local files are in {@code directory}. Call it only once. */
   default Jobs jobs(Path directory) {

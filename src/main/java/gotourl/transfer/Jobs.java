@@ -8,6 +8,7 @@ import gotourl.transfer.export.ExportFormat.ExportOptions;
 import gotourl.transfer.export.ExportTask;
 import gotourl.transfer.row.Diagnostic.Code;
 import gotourl.transfer.row.Report;
+import gotourl.webhook.Webhooks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -59,6 +60,7 @@ public final class Jobs {
 
   private final JobStore store;
   private final InstantSource clock;
+  private volatile @Nullable Webhooks webhooks;
   private final Map<Long, Job> running = new ConcurrentHashMap<>();
 
   /**
@@ -86,6 +88,11 @@ public final class Jobs {
     ClusterJobs store = new ClusterJobs(new JobFiles(directory), tables, clock);
     store.start();
     return new Jobs(store, clock);
+  }
+
+  /** Makes each later import and undo an event for webhooks. */
+  public void reportTo(Webhooks receiver) {
+    webhooks = receiver;
   }
 
   /** Thrown when a job cannot start now, but may later. The message gives the reason. */
@@ -120,6 +127,7 @@ public final class Jobs {
     private final Instant begun;
     private final Work work;
     private volatile boolean isCancelled;
+    private volatile Webhooks.@Nullable RunningImport event;
 
     private Job(long id, Kind kind, String what, int author, Work work) {
       this.id = id;
@@ -183,6 +191,11 @@ public final class Jobs {
         store.end(summary);
       } finally {
         running.remove(id);
+        Webhooks.RunningImport announced = event;
+        event = null;
+        if (announced != null) {
+          announced.finish(ImportEvent.of(summary));
+        }
       }
       return summary;
     }
@@ -201,6 +214,15 @@ public final class Jobs {
     }
     Job job = store.add(id -> new Job(id, kind, what, author, work));
     running.put(job.id, job);
+    Webhooks receiver = webhooks;
+    if (receiver != null && (kind == Kind.IMPORT || kind == Kind.UNDO) && !work.isDryRun()) {
+      try {
+        job.event = receiver.beginImport(ImportEvent.of(job.summary().asInterrupted()));
+      } catch (IOException | RuntimeException e) {
+        var _ = job.fail(String.valueOf(e.getMessage()));
+        throw e;
+      }
+    }
     return job;
   }
 

@@ -13,6 +13,7 @@ import gotourl.link.document.Documents;
 import gotourl.transfer.row.Diagnostic;
 import gotourl.transfer.row.QuotedText;
 import gotourl.transfer.row.Row.RowPosition;
+import gotourl.webhook.Webhook;
 import java.util.Optional;
 
 /**
@@ -96,7 +97,8 @@ final class ServerStateImport {
       return;
     }
     String subject = "document " + QuotedText.of(name);
-    if (!DocumentStore.isValid(name, body) || !Documents.isWellFormed(name, body)) {
+    if (!DocumentStore.isValid(name, body)
+        || !(Documents.isWellFormed(name, body) || Webhook.isWellFormed(name, body))) {
       pipeline.refuse(place, subject + " is not a valid share, UTM template, webhook or signature");
     } else if (existing != null) {
       pipeline.warn(

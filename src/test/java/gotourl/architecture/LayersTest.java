@@ -52,7 +52,12 @@ class LayersTest {
         .layer("2 engines")
         .definedBy("gotourl.store..")
         .layer("1 domain and journal")
-        .definedBy("gotourl.journal..", "gotourl.link..", "gotourl.access..", "gotourl.audit..")
+        .definedBy(
+            "gotourl.journal..",
+            "gotourl.link..",
+            "gotourl.access..",
+            "gotourl.audit..",
+            "gotourl.webhook..")
         .layer("0 utilities")
         .definedBy(
             "gotourl.metrics..",
@@ -66,6 +71,7 @@ class LayersTest {
             "gotourl.io..",
             "gotourl.text..",
             "gotourl.owner..",
+            "gotourl.crypto..",
             "gotourl.console..",
             "gotourl.acme..",
             "gotourl.webauthn..",
@@ -187,6 +193,7 @@ class LayersTest {
           entry("outbound.check", Set.of("LinkCheckFiles", "LinkChecker")),
           entry("outbound.geoip", Set.of("GeoIpSource", "GeoIpUpdater")),
           entry("outbound.oidc", Set.of("OidcOptions", "SignInFlow", "SingleSignOn")),
+          entry("outbound.webhook", Set.of("OutboundWebhookSender")),
           entry("outbound.page", Set.of("IconService", "TitleFetcher")),
           entry("store.cassandra.access", Set.of("SharedAccess", "SharedChallenges")),
           entry("store.cassandra.click", Set.of("SharedClicks", "SharedSalts")),

@@ -29,23 +29,23 @@ class OutboundSettingsTest {
   @Test
   void oneSettingTurnsOnTitlesAndChecks() {
     assertThat(valid(Map.of(OUTBOUND, "true")).outbound())
-        .hasValue(new OutboundSettings(List.of(), true, true, Optional.empty()));
-    assertThat(
-            valid(Map.of(OUTBOUND, "true", CHECK_LINKS, "off", OUTBOUND_ALLOW, "10.0.0.0/8,::1"))
-                .outbound())
-        .hasValue(
-            new OutboundSettings(
-                List.of(AddressBlock.parse("10.0.0.0/8"), AddressBlock.parse("::1")),
-                true,
-                false,
-                Optional.empty()));
+        .hasValue(new OutboundSettings(true, true, Optional.empty()));
+    assertThat(valid(Map.of(OUTBOUND, "true", CHECK_LINKS, "off")).outbound())
+        .hasValue(new OutboundSettings(true, false, Optional.empty()));
   }
 
   @Test
-  void theOtherSettingsRequireOutbound() {
-    assertThat(errors(Map.of(GEOIP_URL, URL, OUTBOUND_ALLOW, "::1")))
-        .hasSize(2)
-        .allMatch(error -> error.contains(": requires -outbound"));
+  void privateRangesCanBeAllowedForWebhooksAlone() {
+    assertThat(valid(Map.of(OUTBOUND_ALLOW, "10.0.0.0/8,::1")).outboundAllowed())
+        .containsExactly(AddressBlock.parse("10.0.0.0/8"), AddressBlock.parse("::1"));
+  }
+
+  @Test
+  void aGeoIpDownloadRequiresOutbound() {
+    assertThat(errors(Map.of(GEOIP_URL, URL)))
+        .singleElement()
+        .asString()
+        .contains(": requires -outbound");
     assertThat(errors(Map.of(OUTBOUND, "true", GEOIP_URL, URL, GEOIP, "a.mmdb")))
         .containsExactly("-geoip-url: cannot be combined with -geoip; remove one of them");
   }

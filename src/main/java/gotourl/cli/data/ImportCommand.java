@@ -17,14 +17,18 @@ import gotourl.link.UnreachableException;
 import gotourl.link.url.UrlPolicy;
 import gotourl.server.ServerAssembly;
 import gotourl.server.SystemTrustStore;
+import gotourl.server.WebhookSetup;
+import gotourl.transfer.ImportEvent;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportTask;
+import gotourl.transfer.JobSummary;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.remote.RemoteInstance;
 import gotourl.transfer.remote.RemoteProduct;
 import gotourl.transfer.row.Report;
 import gotourl.transfer.row.RowReport;
 import gotourl.transfer.row.TransferException;
+import gotourl.webhook.Webhooks;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -100,7 +104,8 @@ public final class ImportCommand implements Command {
             : Optional.empty();
     try (InputStream in =
             foreign.isPresent() ? InputStream.nullInputStream() : open(name, terminal);
-        OfflineData data = OfflineData.open(configuration)) {
+        OfflineData data = OfflineData.open(configuration);
+        Webhooks webhooks = WebhookSetup.of(configuration, data.store(), data.webhookStore())) {
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       policy.serve(host -> data.store().domains().current().hasHost(host));
       var _ = ServerAssembly.blockList(configuration, policy);
@@ -109,16 +114,21 @@ public final class ImportCommand implements Command {
               .withClicks(data.clicks())
               .withAudit(data.audit());
       ImportTask importing = transfer.importing(name, options, row -> printRow(row, rows, rowsTo));
+      Webhooks.RunningImport event = options.dryRun() ? _ -> {} : announce(webhooks);
+      JobSummary.State state = JobSummary.State.FAILED;
       try (Progress progress = Progress.of(terminal, () -> importing.report().rows())) {
         Report report =
             foreign.isPresent()
                 ? importing.run(foreign.get())
                 : importing.run(progress.counting(in, size(name)));
+        state = JobSummary.State.DONE;
         progress.end();
         ImportResult.print(
             ResultPrinter.of(terminal, input), name, report, options.dryRun(), data.where());
       } catch (IOException e) {
         throw importing.failed(e);
+      } finally {
+        event.finish(ImportEvent.offline(state, importing.report()));
       }
       return ExitCode.DONE;
     } catch (UnreachableException e) {
@@ -185,5 +195,14 @@ public final class ImportCommand implements Command {
 
   static long size(String name) throws IOException {
     return name.equals(STANDARD_INPUT) ? Progress.UNKNOWN : Files.size(Path.of(name));
+  }
+
+  /** Records the webhook event of this import, which a server sends later. */
+  private static Webhooks.RunningImport announce(Webhooks webhooks) throws CommandException {
+    try {
+      return webhooks.beginImport(ImportEvent.offline(JobSummary.State.BROKEN_OFF, Report.NONE));
+    } catch (IOException e) {
+      throw new CommandException(e.getMessage() + ": " + e.getCause(), e);
+    }
   }
 }

@@ -14,7 +14,10 @@ import gotourl.server.DataDirectory;
 import gotourl.store.audit.AuditFiles;
 import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.embedded.EmbeddedStore;
+import gotourl.store.webhook.WebhookFiles;
+import gotourl.webhook.WebhookStore;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 
 /**
  * The stores for an import or export that runs without a server. They belong either to a locked
@@ -27,6 +30,7 @@ record OfflineData(
     CredentialStore credentials,
     ClickStore clicks,
     AuditTrail audit,
+    Supplier<WebhookStore> webhookStore,
     String where,
     Closeable resources)
     implements AutoCloseable {
@@ -74,6 +78,7 @@ record OfflineData(
         store.credentials(),
         clicks,
         trail(configuration, files),
+        () -> WebhookFiles.in(directory),
         DataDirectory.locationSuffix(directory),
         () -> {
           try (store;
@@ -96,6 +101,7 @@ record OfflineData(
           trail(
               configuration,
               connection.store().access().auditEvents(configuration.audit().retention())),
+          () -> WebhookFiles.in(temporary.path()),
           " (in " + cluster.address() + ")",
           () -> {
             try (temporary) {

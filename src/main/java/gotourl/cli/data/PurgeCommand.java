@@ -22,8 +22,11 @@ import gotourl.link.code.Key;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import gotourl.server.DataDirectory;
+import gotourl.server.WebhookSetup;
 import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.embedded.EmbeddedStore;
+import gotourl.store.webhook.WebhookFiles;
+import gotourl.webhook.Webhooks;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,13 +72,17 @@ public final class PurgeCommand implements Command {
       return ExitCode.DONE;
     }
     try (EmbeddedStore store = DataDirectory.openExisting(configuration);
-        EmbeddedClicks clicks = OfflineClicks.open(configuration.store().directory())) {
+        EmbeddedClicks clicks = OfflineClicks.open(configuration.store().directory());
+        Webhooks webhooks =
+            WebhookSetup.of(
+                configuration, store, () -> WebhookFiles.in(configuration.store().directory()))) {
       store.purgeClicksIn(clicks);
       LinkPath named =
           LinkResolver.resolve(store.domains().current(), configuration.base(), input.first());
       String code = named.code();
       LinkStore.Removed outcome =
-          store
+          webhooks
+              .recordingStore()
               .purge(
                   key(
                       domain(

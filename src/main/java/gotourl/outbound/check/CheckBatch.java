@@ -83,7 +83,7 @@ final class CheckBatch {
   }
 
   /** Runs the batch, and returns whether more links are due. */
-  boolean run() {
+  boolean run(LinkChecker.Listener listener) {
     Progress before = store.progress();
     boolean hasMoreFailures = recheck();
     Progress walked = walk(before);
@@ -93,7 +93,7 @@ final class CheckBatch {
     if (isStopping) {
       return false; // The next start repeats this batch.
     }
-    saveResults(isOnline);
+    saveResults(listener, isOnline);
     Progress after = new Progress(walked.roundStarted(), walked.next(), reachable);
     if (!after.equals(before)) {
       store.saveProgress(after);
@@ -190,15 +190,20 @@ final class CheckBatch {
         && request(number).filter(each -> each.result.hasResponse()).isPresent();
   }
 
-  private void saveResults(boolean isOnline) {
+  private void saveResults(LinkChecker.Listener listener, boolean isOnline) {
     List<FailingLink> failed = new ArrayList<>();
     for (Checked each : checked.values()) {
       CheckResult result =
           each.isUnreachable() && !isOnline ? new CheckResult.Inconclusive() : each.result;
       Optional<FailingLink> previous = table.find(each.link);
       switch (result) {
-        case CheckResult.Failed(Reason reason, int status) ->
-            failed.add(failure(each, previous, reason, status));
+        case CheckResult.Failed(Reason reason, int status) -> {
+          FailingLink failure = failure(each, previous, reason, status);
+          failed.add(failure);
+          if (FailureTable.isBroken(failure) && previous.filter(FailureTable::isBroken).isEmpty()) {
+            listener.broken(each.link, failure.details());
+          }
+        }
         case CheckResult.Inconclusive _ when previous.isPresent() ->
             failed.add(postponed(previous.get(), each.time));
         default -> cleared.add(each.link.number());

@@ -2,6 +2,7 @@ package gotourl.outbound.check;
 
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.link.BrokenLinks;
+import gotourl.link.Link;
 import gotourl.link.LinkCheckStore;
 import gotourl.link.LinkStore;
 import gotourl.metrics.Metric;
@@ -30,13 +31,25 @@ public final class LinkChecker implements AutoCloseable {
   private final LinkCheckStore store;
   private final SiteClient sites;
   private final InstantSource clock;
+  private final Listener listener;
   private final FailureTable table;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final BackgroundLoop loop = new BackgroundLoop();
   private boolean isFailing;
 
+  /** Learns that a link has become broken. If it throws, the link is checked and reported again. */
+  public interface Listener {
+    void broken(Link link, BrokenLinks.Broken details);
+  }
+
   /** Creates a checker that takes ownership of {@code store}. */
-  public LinkChecker(LinkStore links, LinkCheckStore store, SiteClient sites, InstantSource clock) {
+  public LinkChecker(
+      LinkStore links,
+      LinkCheckStore store,
+      SiteClient sites,
+      InstantSource clock,
+      Listener listener) {
+    this.listener = listener;
     this.links = links;
     this.store = store;
     this.sites = sites;
@@ -67,7 +80,7 @@ public final class LinkChecker implements AutoCloseable {
   boolean runBatch(CheckBatch.Sleeper sleeper) {
     boolean leads = store.tryLead();
     table.refresh();
-    return leads && new CheckBatch(links, store, table, sites, clock, sleeper).run();
+    return leads && new CheckBatch(links, store, table, sites, clock, sleeper).run(listener);
   }
 
   /** Runs a step, and logs only the first of several failures in a row. */

@@ -67,6 +67,7 @@ final class ClickIntake implements ClickRings.Reader {
   private int emptyPolls;
 
   private final OverflowCounts overflowCounts = new OverflowCounts();
+  private @Nullable Consumer<Click> observer;
   private boolean isFailing;
   private boolean detailsFailureLogged;
   private long retryNanos;
@@ -191,9 +192,20 @@ final class ClickIntake implements ClickRings.Reader {
     if (click.hasOptedOut()) {
       untracked.incrementAndGet();
     }
-    if (!add(details(click), click.groups()) && !click.hasOptedOut()) {
+    if (!addLive(details(click), click.groups()) && !click.hasOptedOut()) {
       overflowed.incrementAndGet();
     }
+  }
+
+  synchronized void observe(Consumer<Click> other) {
+    observer = other;
+  }
+
+  private boolean addLive(Click click, String groups) {
+    if (observer != null) {
+      observer.accept(click);
+    }
+    return add(click, groups);
   }
 
   /** Extracts a click's details. A parser bug must not stop click counting or flood the log. */
@@ -217,7 +229,7 @@ final class ClickIntake implements ClickRings.Reader {
       overflowed.addAndGet(count);
       Click click = Click.withoutDetails(link, time);
       for (int i = 0; i < count; i++) {
-        add(click, "");
+        addLive(click, "");
       }
     });
   }

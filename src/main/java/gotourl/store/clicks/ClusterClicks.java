@@ -49,6 +49,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -288,6 +289,11 @@ public final class ClusterClicks implements ServerClicks {
   /** Returns the intake, for tests that run without the background threads. */
   ClickIntake intake() {
     return intake;
+  }
+
+  @Override
+  public void observe(Consumer<Click> observer) {
+    intake.observe(observer);
   }
 
   @Override

@@ -239,6 +239,11 @@ public final class EmbeddedClicks implements ServerClicks {
   }
 
   @Override
+  public void observe(Consumer<Click> observer) {
+    intake.observe(observer);
+  }
+
+  @Override
   public ClickRings rings() {
     return rings;
   }

@@ -8,6 +8,7 @@ const CHECKS = {
   damage: ['Es wurden keine beschädigten Daten gefunden.', 'Ein Teil der Daten ist beschädigt.'],
   newer: ['Alle Daten sind lesbar.', 'Diese Version von Goto ist für die gespeicherten Daten zu alt.'],
   audit: ['Das Audit-Log wird geschrieben.', 'Das Audit-Log kann nicht geschrieben werden. Neue Ereignisse stehen nur im Server-Log.'],
+  webhooks: ['Die Webhooks funktionieren.', 'Mindestens ein Webhook wird nicht zugestellt. Details stehen unter „Webhooks“.'],
   clicks: ['Klicks werden erfasst.', 'Klicks können nicht gespeichert werden und würden bei einem Neustart verloren gehen.'],
   backup: ['Das Backup ist aktuell.', 'Es gibt kein aktuelles Backup.'],
   standby: ['Der Standby-Server ist auf dem aktuellen Stand.', 'Der Standby-Server ist nicht auf dem aktuellen Stand.'],

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the checks with a simulated clock, which their pauses advance. */
 class LinkCheckerTest {
+  private final List<String> reported = new ArrayList<>();
 
   @TempDir private Path directory;
   private volatile Instant now = Instant.parse("2026-03-01T12:00:00Z");
@@ -46,7 +47,13 @@ class LinkCheckerTest {
   @BeforeEach
   void restart() {
     SiteClient sites = new SiteClient(client, site.policy(), () -> now);
-    checker = new LinkChecker(store, new LinkCheckFiles(directory), sites, () -> now);
+    checker =
+        new LinkChecker(
+            store,
+            new LinkCheckFiles(directory),
+            sites,
+            () -> now,
+            (link, _) -> reported.add(link.key().code()));
   }
 
   @AfterEach

@@ -1,22 +1,21 @@
-package gotourl.access;
+package gotourl.crypto;
 
-import gotourl.access.Secret.SecretHash;
 import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Signs values that any server must be able to verify without storing them. */
-final class Hmac {
+/** Signs messages with a shared key. */
+public final class Hmac {
 
   private static final String ALGORITHM = "HmacSHA256";
 
   private Hmac() {}
 
   /** Returns the HMAC-SHA256 of the concatenated parts. */
-  static byte[] sign(SecretHash key, byte[]... parts) {
+  public static byte[] sign(byte[] key, byte[]... parts) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(key.bytes(), ALGORITHM));
+      mac.init(new SecretKeySpec(key, ALGORITHM));
       for (byte[] part : parts) {
         mac.update(part);
       }

@@ -1,0 +1,7 @@
+/**
+ * Message authentication, for cookies, tokens and webhooks. It uses only the algorithms of the JDK.
+ */
+@NullMarked
+package gotourl.crypto;
+
+import org.jspecify.annotations.NullMarked;

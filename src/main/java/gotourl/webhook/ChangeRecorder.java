@@ -1,0 +1,167 @@
+package gotourl.webhook;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.UnreachableException;
+import gotourl.link.code.Key;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Surrounds each write of a link with its two records in the {@link EventLog}. If the intent cannot
+ * be recorded, the link is not changed. Aliases and previous codes have no events, because the
+ * event of their link lists them. No method blocks.
+ */
+final class ChangeRecorder {
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+
+  /** The heap that a snapshot and its encoded intent need, as a multiple of the link's size. */
+  private static final int SNAPSHOT_FACTOR = 4;
+
+  private final LinkStore links;
+  private final EventLog log;
+  private final LinkEvents events;
+  private final InstantSource clock;
+
+  ChangeRecorder(LinkStore links, EventLog log, LinkEvents events, InstantSource clock) {
+    this.links = links;
+    this.log = log;
+    this.events = events;
+    this.clock = clock;
+  }
+
+  CompletionStage<LinkStore.Added> add(
+      Key key, LinkContent content, Supplier<CompletionStage<LinkStore.Added>> write) {
+    if (content.settings().movedTo().isPresent()) {
+      return write.get();
+    }
+    return record(
+        () -> new Intent.Creation(key, clock.instant()),
+        content.footprint(),
+        write,
+        (_, outcome) ->
+            outcome instanceof LinkStore.Saved(Link link) ? events.created(link) : Optional.empty(),
+        unsaved -> unsaved);
+  }
+
+  /** Records an edit, after which the link has the key {@code to}. */
+  <O> CompletionStage<O> change(
+      Key key,
+      Key to,
+      LinkContent content,
+      Supplier<CompletionStage<O>> write,
+      Function<Unsaved, O> refused) {
+    return withCurrent(
+        key,
+        write,
+        refused,
+        before ->
+            key.equals(to) && content.hasSameContentAs(before.content())
+                ? write.get()
+                : record(
+                    () -> new Intent.Change(to, events.snapshot(before)),
+                    SNAPSHOT_FACTOR * before.footprint() + content.footprint(),
+                    write,
+                    (intent, outcome) ->
+                        outcome instanceof LinkStore.Saved(Link link)
+                            ? events.changed(((Intent.Change) intent).before(), link)
+                            : Optional.empty(),
+                    refused));
+  }
+
+  CompletionStage<LinkStore.Removed> delete(
+      Key key, Supplier<CompletionStage<LinkStore.Removed>> write) {
+    return withCurrent(
+        key,
+        write,
+        unsaved -> unsaved,
+        before ->
+            record(
+                () -> new Intent.Deletion(key, events.snapshot(before), clock.instant()),
+                SNAPSHOT_FACTOR * before.footprint(),
+                write,
+                (intent, outcome) ->
+                    outcome instanceof LinkStore.Deleted(Link last)
+                        ? events.deleted(events.snapshot(last), ((Intent.Deletion) intent).time())
+                        : Optional.empty(),
+                unsaved -> unsaved));
+  }
+
+  /** Continues with the link that has this key, or runs the write unrecorded if there is none. */
+  private <O> CompletionStage<O> withCurrent(
+      Key key,
+      Supplier<CompletionStage<O>> write,
+      Function<Unsaved, O> refused,
+      Function<Link, CompletionStage<O>> next) {
+    return links
+        .findLatest(key)
+        .<CompletionStage<O>>handle((found, failure) ->
+            failure == null
+                ? found.filter(link -> link.successor().isEmpty()).map(next).orElseGet(write)
+                : completedFuture(refused.apply(unsaved(failure))))
+        .thenCompose(outcome -> outcome);
+  }
+
+  private <O> CompletionStage<O> record(
+      Supplier<Intent> intent,
+      int heldBytes,
+      Supplier<CompletionStage<O>> write,
+      BiFunction<Intent, O, Optional<WebhookEvent>> event,
+      Function<Unsaved, O> refused) {
+    return log.begin(intent, heldBytes)
+        .<CompletionStage<O>>handle((ticket, failure) ->
+            failure == null
+                ? save(ticket, write, event)
+                : completedFuture(refused.apply(unsaved(failure))))
+        .thenCompose(outcome -> outcome);
+  }
+
+  private <O> CompletionStage<O> save(
+      EventLog.Ticket ticket,
+      Supplier<CompletionStage<O>> write,
+      BiFunction<Intent, O, Optional<WebhookEvent>> event) {
+    return completedFuture(ticket)
+        .thenCompose(_ -> write.get())
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            log.finishLater(ticket, () -> events.resolve(ticket.intent()));
+          }
+        })
+        .thenCompose(outcome -> {
+          if (outcome instanceof Unsaved unsaved && unsaved.mayBeSaved()) {
+            log.finishLater(ticket, () -> settle(ticket, unsaved));
+            return completedFuture(outcome);
+          }
+          return log.finish(ticket, () -> event.apply(ticket.intent(), outcome))
+              .thenApply(_ -> outcome);
+        });
+  }
+
+  /** Finds the event of an unconfirmed write. Settling keeps the write from applying afterwards. */
+  private Optional<WebhookEvent> settle(EventLog.Ticket ticket, Unsaved unsaved) {
+    boolean mayBeApplied =
+        unsaved.write().map(write -> write.settle().toCompletableFuture().join()).orElse(true);
+    return mayBeApplied ? events.resolve(ticket.intent()) : Optional.empty();
+  }
+
+  private static Unsaved unsaved(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return switch (cause) {
+      case EventLog.FullException _ -> new Unsaved(Unsaved.Cause.QUEUE_FULL, RETRY_AFTER);
+      case IOException _ -> new Unsaved(Unsaved.Cause.DISK, RETRY_AFTER);
+      case UnreachableException e -> new Unsaved(Unsaved.Cause.UNREACHABLE, e.retryAfter());
+      case null, default -> throw new CompletionException(cause);
+    };
+  }
+}

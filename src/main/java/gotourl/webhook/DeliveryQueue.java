@@ -1,0 +1,255 @@
+package gotourl.webhook;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+
+/**
+ * One webhook's position in the event log, and the events before it that are not delivered yet. An
+ * event that fails does not hold up the others. Only the {@link Dispatcher}'s thread uses it.
+ */
+final class DeliveryQueue {
+  /** The number of pending events above which no more are read. Only their positions are held. */
+  static final int WINDOW = 1_000;
+
+  /** The limit on concurrent requests to one receiver. */
+  static final int MAX_IN_FLIGHT = 4;
+
+  private static final int CHUNK_BYTES = 64 << 10;
+
+  /** An event that is not delivered yet. */
+  static final class Pending {
+    private final EventPosition position;
+    private final long subject;
+    private int failures;
+    private Instant due = Instant.MIN;
+
+    private Pending(EventPosition position, long subject, int failures) {
+      this.position = position;
+      this.subject = subject;
+      this.failures = failures;
+    }
+
+    EventPosition position() {
+      return position;
+    }
+
+    int attempt() {
+      return failures + 1;
+    }
+  }
+
+  private final String webhook;
+
+  /** The offset up to which each segment has been read. */
+  private final Map<String, Long> offsets = new HashMap<>();
+
+  private final Set<Pending> pending = new LinkedHashSet<>();
+  private final List<Pending> inFlight = new ArrayList<>();
+  private final Deque<Delivery> deliveries;
+  private long backlogBytes;
+  private long dropped;
+  private int failures;
+  private Optional<Instant> failingSince;
+  private String lastError;
+  private Optional<Instant> lastSuccess;
+  private Instant pausedUntil = Instant.MIN;
+  private boolean isChanged;
+
+  DeliveryQueue(String webhook, StoredJson state) {
+    this.webhook = webhook;
+    state.objects("read").stream()
+        .map(EventPosition::parse)
+        .forEach(read -> offsets.put(read.segment(), read.offset()));
+    for (StoredJson event : state.objects("pending")) {
+      pending.add(
+          new Pending(
+              EventPosition.parse(event), event.number("subject"), (int) event.number("failures")));
+    }
+    deliveries = new ArrayDeque<>(Delivery.listIn(state));
+    WebhookStatus status = WebhookStatus.in(state);
+    dropped = status.dropped();
+    failures = status.failures();
+    failingSince = status.failingSince();
+    lastError = status.lastError();
+    lastSuccess = status.lastSuccess();
+  }
+
+  /** Reads further events from the log while there is room for them. */
+  void fill(WebhookStore store, List<WebhookStore.Segment> segments) throws IOException {
+    long unread = 0;
+    for (WebhookStore.Segment segment : segments) {
+      long offset = offsetIn(segment.id());
+      while (offset < segment.end() && pending.size() < WINDOW) {
+        WebhookStore.Chunk chunk = store.read(segment.id(), offset, CHUNK_BYTES);
+        if (chunk.next() <= offset) {
+          break;
+        }
+        for (WebhookStore.StoredRecord record : chunk.records()) {
+          eventIn(record.bytes())
+              .ifPresent(event ->
+                  pending.add(
+                      new Pending(
+                          new EventPosition(segment.id(), record.offset()), event.subject(), 0)));
+        }
+        offset = chunk.next();
+        offsets.put(segment.id(), offset);
+        isChanged = true;
+      }
+      unread += Math.max(0, segment.end() - offset);
+    }
+    isChanged |= unread != backlogBytes;
+    backlogBytes = unread;
+  }
+
+  private Optional<WebhookEvent> eventIn(byte[] record) {
+    return EventRecord.eventIn(record).filter(event -> event.recipients().contains(webhook));
+  }
+
+  private long offsetIn(String segment) {
+    return offsets.getOrDefault(segment, 0L);
+  }
+
+  /** Returns the next event to send, which must then be finished or released. */
+  Optional<Pending> take(Instant now) {
+    boolean isProbing = failures >= DeliveryBackoff.FAILURES_UNTIL_PROBING;
+    if (now.isBefore(pausedUntil) || inFlight.size() >= (isProbing ? 1 : MAX_IN_FLIGHT)) {
+      return Optional.empty();
+    }
+    Stream<Pending> due =
+        pending.stream().filter(event -> !now.isBefore(event.due) && !conflicts(event));
+    // The receiver may only be rejecting certain events, so a probe prefers one that is untried.
+    Optional<Pending> next =
+        isProbing ? due.min(Comparator.comparingInt(event -> event.failures)) : due.findFirst();
+    next.ifPresent(inFlight::add);
+    return next;
+  }
+
+  private boolean conflicts(Pending event) {
+    for (Pending other : inFlight) {
+      if (other == event
+          || (event.subject != WebhookEvent.NO_SUBJECT && other.subject == event.subject)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  void finish(Pending event, Courier.Attempt attempt, Instant now) {
+    inFlight.remove(event);
+    isChanged = true;
+    Delivery delivery = attempt.delivery();
+    deliveries.addFirst(delivery);
+    if (deliveries.size() > Delivery.MAX_KEPT) {
+      deliveries.removeLast();
+    }
+    if (delivery.isSuccess()) {
+      pending.remove(event);
+      if (failures >= DeliveryBackoff.FAILURES_UNTIL_PROBING) {
+        retryNow();
+      }
+      failures = 0;
+      failingSince = Optional.empty();
+      lastError = "";
+      lastSuccess = Optional.of(delivery.time());
+      return;
+    }
+    event.due = now.plus(DeliveryBackoff.forEvent(++event.failures));
+    failingSince = failingSince.or(() -> Optional.of(delivery.time()));
+    lastError = delivery.error();
+    Instant resumes = now.plus(DeliveryBackoff.forReceiver(++failures, attempt.retryAfter()));
+    pausedUntil = resumes.isAfter(pausedUntil) ? resumes : pausedUntil;
+  }
+
+  /** Returns an event to the queue after this server has failed to send it. */
+  void release(Pending event, Instant now) {
+    inFlight.remove(event);
+    event.due = now.plus(DeliveryBackoff.forEvent(1));
+  }
+
+  /** Gives up an event that is no longer in the log. */
+  void drop(Pending event) {
+    inFlight.remove(event);
+    if (pending.remove(event)) {
+      dropped++;
+      isChanged = true;
+    }
+  }
+
+  /** Ends all pauses, because the receiver has recovered or the webhook was changed. */
+  void retryNow() {
+    pausedUntil = Instant.MIN;
+    pending.forEach(event -> event.due = Instant.MIN);
+  }
+
+  /** Returns whether the segment may have events that are not delivered yet. */
+  boolean needs(WebhookStore.Segment segment) {
+    return offsetIn(segment.id()) < segment.end()
+        || pending.stream().anyMatch(event -> event.position.segment().equals(segment.id()));
+  }
+
+  /** Gives up the events of a segment that is about to be deleted, and returns their number. */
+  long expire(WebhookStore store, WebhookStore.Segment segment) throws IOException {
+    LongAdder lost = new LongAdder();
+    if (offsetIn(segment.id()) < segment.end()) {
+      RecordScan.forEach(
+          store,
+          segment.id(),
+          offsetIn(segment.id()),
+          record -> eventIn(record).ifPresent(_ -> lost.increment()));
+      offsets.put(segment.id(), segment.end());
+    }
+    int before = pending.size();
+    pending.removeIf(event -> event.position.segment().equals(segment.id()));
+    lost.add(before - pending.size());
+    dropped += lost.sum();
+    isChanged = true;
+    return lost.sum();
+  }
+
+  /** Forgets the positions in all segments except these. */
+  void retain(Set<String> segments) {
+    isChanged |= offsets.keySet().retainAll(segments);
+  }
+
+  WebhookStatus status() {
+    return new WebhookStatus(
+        pending.size(), backlogBytes, dropped, failures, failingSince, lastError, lastSuccess);
+  }
+
+  void saveIfChanged(DeliveryStates states) throws IOException {
+    if (!isChanged) {
+      return;
+    }
+    Map<String, Object> state = new LinkedHashMap<>();
+    state.put(
+        "read",
+        offsets.entrySet().stream()
+            .map(read -> new EventPosition(read.getKey(), read.getValue()).toJson())
+            .toList());
+    state.put("pending", pending.stream().map(DeliveryQueue::toJson).toList());
+    state.put("status", status().toJson());
+    state.put("deliveries", deliveries.stream().map(Delivery::toJson).toList());
+    states.saveQueue(webhook, state);
+    isChanged = false;
+  }
+
+  private static Map<String, Object> toJson(Pending event) {
+    Map<String, Object> json = new LinkedHashMap<>(event.position.toJson());
+    json.put("subject", event.subject);
+    json.put("failures", event.failures);
+    return json;
+  }
+}

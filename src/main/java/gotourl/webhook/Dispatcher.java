@@ -1,0 +1,224 @@
+package gotourl.webhook;
+
+import static java.util.Objects.requireNonNull;
+
+import gotourl.link.UnreachableException;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which events to send when. In a cluster, one server does this, and the others only load
+ * its results. One thread at a time may call {@link #step}, which never waits for a receiver.
+ */
+final class Dispatcher {
+  private static final Logger LOG = System.getLogger(Dispatcher.class.getName());
+
+  /** How often the positions are saved. After a crash, the deliveries of that time are repeated. */
+  static final Duration SAVE_INTERVAL = Duration.ofSeconds(1);
+
+  static final Duration CLEANUP_INTERVAL = Duration.ofSeconds(10);
+
+  /** How often a server that does not lead loads the status of the webhooks. */
+  private static final Duration FOLLOW_INTERVAL = Duration.ofSeconds(2);
+
+  private static final int GONE = 410;
+
+  /** What the dispatcher needs from its surroundings. */
+  interface Environment {
+    /** Runs a request in the background, and causes another step when it has ended. */
+    void execute(Runnable request);
+
+    /** Disables a webhook whose receiver says that it is gone. */
+    void disable(Webhook webhook);
+  }
+
+  private final WebhookStore store;
+  private final Subscriptions subscriptions;
+  private final DeliveryStates states;
+  private final Courier courier;
+  private final IntentRecovery recovery;
+  private final EventRetention retention;
+  private final Environment environment;
+  private final InstantSource clock;
+  private final Map<String, DeliveryQueue> queues = new HashMap<>();
+
+  /** The webhooks as of the last step, to notice changes. */
+  private final Map<String, Webhook> known = new HashMap<>();
+
+  /** The results of requests, which are applied on the dispatcher's thread. */
+  private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
+
+  private volatile Map<String, WebhookStatus> statuses = Map.of();
+  private @Nullable Instant leadingSince;
+  private Instant saved = Instant.EPOCH;
+  private Instant cleaned = Instant.EPOCH;
+
+  Dispatcher(
+      WebhookStore store,
+      Subscriptions subscriptions,
+      DeliveryStates states,
+      Courier courier,
+      IntentRecovery recovery,
+      EventRetention retention,
+      Environment environment,
+      InstantSource clock) {
+    this.store = store;
+    this.subscriptions = subscriptions;
+    this.states = states;
+    this.courier = courier;
+    this.recovery = recovery;
+    this.retention = retention;
+    this.environment = environment;
+    this.clock = clock;
+  }
+
+  /** Returns the last known status of a webhook. Thread-safe, and never blocks. */
+  WebhookStatus status(String webhook) {
+    return statuses.getOrDefault(webhook, WebhookStatus.NEW);
+  }
+
+  void step() throws IOException {
+    applyResults();
+    Instant now = clock.instant();
+    List<Webhook> webhooks = subscriptions.all();
+    if (!store.tryLead()) {
+      follow(webhooks, now);
+      return;
+    }
+    Instant since = leadingSince == null ? now : leadingSince;
+    leadingSince = since;
+    updateQueues(webhooks);
+    List<WebhookStore.Segment> segments = store.segments();
+    Map<String, WebhookStatus> current = new HashMap<>();
+    for (Webhook webhook : webhooks) {
+      DeliveryQueue queue = requireNonNull(queues.get(webhook.id()));
+      queue.fill(store, segments);
+      if (webhook.settings().isEnabled() && webhook.installation().equals(store.installation())) {
+        sendDue(webhook, queue, now);
+      }
+      current.put(webhook.id(), queue.status());
+    }
+    statuses = current;
+    // The cleanup comes first, because it makes room on a full disk.
+    if (hasPassed(CLEANUP_INTERVAL, cleaned, now)) {
+      cleaned = now;
+      retention.apply(store, queues, now, since);
+      states.deleteIf(id -> subscriptions.find(id).isEmpty());
+    }
+    if (hasPassed(SAVE_INTERVAL, saved, now)) {
+      saved = now;
+      save();
+      recovery.run();
+    }
+  }
+
+  /** A clock that was set back also counts, so that it cannot stop the periodic work. */
+  private static boolean hasPassed(Duration interval, Instant last, Instant now) {
+    return Duration.between(last, now).abs().compareTo(interval) >= 0;
+  }
+
+  /** Saves the positions, including the requests that have ended since the last step. */
+  void save() throws IOException {
+    applyResults();
+    for (DeliveryQueue queue : queues.values()) {
+      queue.saveIfChanged(states);
+    }
+  }
+
+  private void applyResults() {
+    for (Runnable result = results.poll(); result != null; result = results.poll()) {
+      result.run();
+    }
+  }
+
+  private void follow(List<Webhook> webhooks, Instant now) throws IOException {
+    leadingSince = null;
+    queues.clear();
+    known.clear();
+    if (hasPassed(FOLLOW_INTERVAL, saved, now)) {
+      saved = now;
+      Map<String, WebhookStatus> loaded = new HashMap<>();
+      for (Webhook webhook : webhooks) {
+        loaded.put(webhook.id(), WebhookStatus.in(states.loadQueue(webhook.id())));
+      }
+      statuses = loaded;
+    }
+  }
+
+  private void updateQueues(List<Webhook> webhooks) throws IOException {
+    Set<String> ids = webhooks.stream().map(Webhook::id).collect(Collectors.toSet());
+    queues.keySet().retainAll(ids);
+    known.keySet().retainAll(ids);
+    for (Webhook webhook : webhooks) {
+      DeliveryQueue queue = queues.get(webhook.id());
+      if (queue == null) {
+        queues.put(webhook.id(), new DeliveryQueue(webhook.id(), states.loadQueue(webhook.id())));
+      } else if (!webhook.equals(known.get(webhook.id()))) {
+        queue.retryNow();
+      }
+      known.put(webhook.id(), webhook);
+    }
+  }
+
+  private void sendDue(Webhook webhook, DeliveryQueue queue, Instant now) {
+    for (Optional<DeliveryQueue.Pending> next = queue.take(now);
+        next.isPresent();
+        next = queue.take(now)) {
+      DeliveryQueue.Pending event = next.get();
+      int attempt = event.attempt();
+      environment.execute(() -> results.add(send(webhook, queue, event, attempt)));
+    }
+  }
+
+  /** Sends an event on a background thread, and returns the step that applies the result. */
+  private Runnable send(
+      Webhook webhook, DeliveryQueue queue, DeliveryQueue.Pending pending, int attempt) {
+    try {
+      Optional<WebhookEvent> event = courier.read(pending.position());
+      if (event.isEmpty()) {
+        return () -> queue.drop(pending);
+      }
+      Courier.Attempt result =
+          courier.send(webhook, event.get(), Optional.of(pending.position()), attempt);
+      return () -> finish(webhook, queue, pending, result);
+    } catch (IOException | RuntimeException e) {
+      boolean isOutage = e instanceof UnreachableException;
+      LOG.log(
+          isOutage ? Level.DEBUG : Level.WARNING,
+          "webhook " + webhook.id() + ": cannot send an event",
+          e);
+      return () -> queue.release(pending, clock.instant());
+    }
+  }
+
+  private void finish(
+      Webhook webhook,
+      DeliveryQueue queue,
+      DeliveryQueue.Pending pending,
+      Courier.Attempt attempt) {
+    queue.finish(pending, attempt, clock.instant());
+    Delivery delivery = attempt.delivery();
+    if (queue.status().failures() == DeliveryBackoff.FAILURES_UNTIL_PROBING) {
+      LOG.log(
+          Level.WARNING,
+          "webhook %s: deliveries to %s keep failing: %s"
+              .formatted(webhook.id(), webhook.settings().origin(), delivery.error()));
+    }
+    if (delivery.status() == GONE) {
+      environment.disable(webhook);
+    }
+  }
+}

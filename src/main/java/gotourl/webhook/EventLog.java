@@ -1,0 +1,291 @@
+package gotourl.webhook;
+
+import gotourl.concurrent.BackgroundLoop;
+import gotourl.memory.Footprint;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes this server's part of the event log, in batches. Thread-safe. No method blocks, and stages
+ * complete on the log's thread, in the order of the calls.
+ *
+ * <p>A change takes two records. Its {@link Intent} is synced before the change is saved. Its
+ * outcome is written before the change is acknowledged, but needs no sync: if it is lost, {@link
+ * IntentRecovery} derives it from the intent and the stored link. A new segment repeats the open
+ * intents, so each segment can be recovered on its own.
+ */
+final class EventLog implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(EventLog.class.getName());
+
+  /** The size at which a segment ends. It limits what a start must read after a crash. */
+  static final int MAX_SEGMENT_BYTES = 4 << 20;
+
+  /** The age at which a segment ends. Only whole segments expire. */
+  static final Duration MAX_SEGMENT_AGE = Duration.ofHours(1);
+
+  private static final int MAX_BATCH_BYTES = 256 << 10;
+
+  /**
+   * The heap limit for the changes in progress, which is the same as for the store's save queue.
+   */
+  private static final int MAX_OPEN_BYTES = 16 << 20;
+
+  private static final int INTENT_FOOTPRINT = 8 * Footprint.OBJECT;
+  private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /** Thrown if too many changes are in progress. */
+  static final class FullException extends RuntimeException {
+    FullException() {
+      super("too many webhook events are waiting to be saved", null, false, false);
+    }
+  }
+
+  /** A change whose intent is in the log. */
+  record Ticket(long number, Intent intent, int footprint) {}
+
+  /** A record that is created on the log's thread, because that is too slow for the caller's. */
+  private record Entry(
+      Supplier<EventRecord> record, boolean sync, CompletableFuture<EventRecord> written) {}
+
+  @SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
+  private record Encoded(Entry entry, EventRecord record, byte[] bytes) {}
+
+  private record Unfinished(Ticket ticket, Supplier<Optional<WebhookEvent>> outcome) {}
+
+  private final WebhookStore store;
+  private final InstantSource clock;
+  private final Runnable onEvents;
+  private final Queue<Entry> queue = new ConcurrentLinkedQueue<>();
+  private final Queue<Unfinished> unfinished = new ConcurrentLinkedQueue<>();
+  private final Semaphore room = new Semaphore(MAX_OPEN_BYTES);
+  private final AtomicLong numbers = new AtomicLong(EventRecord.NO_INTENT);
+  private final BackgroundLoop loop = new BackgroundLoop();
+  private volatile boolean isClosing;
+  private volatile Optional<String> failure = Optional.empty();
+
+  // Only the log's thread uses these fields.
+  private final Map<Long, byte[]> openIntents = new LinkedHashMap<>();
+  private WebhookStore.@Nullable SegmentWriter segment;
+  private Instant segmentEnds = Instant.MIN;
+  private long segmentBytes;
+
+  /** Starts the log's thread, which calls {@code onEvents} after it has written events. */
+  EventLog(WebhookStore store, InstantSource clock, Runnable onEvents) {
+    this.store = store;
+    this.clock = clock;
+    this.onEvents = onEvents;
+    loop.start(Thread.ofPlatform().daemon().name("goto-webhook-log").unstarted(this::run));
+  }
+
+  /**
+   * Durably records an intent. Unless the stage fails, the caller must finish its ticket.
+   *
+   * @param heldBytes the heap that the change holds until it is finished
+   */
+  CompletionStage<Ticket> begin(Supplier<Intent> intent, int heldBytes) {
+    int footprint = Math.min(INTENT_FOOTPRINT + heldBytes, MAX_OPEN_BYTES);
+    if (!room.tryAcquire(footprint)) {
+      return CompletableFuture.failedFuture(new FullException());
+    }
+    long number = numbers.incrementAndGet();
+    return append(() -> new EventRecord.Begun(number, intent.get()), true)
+        .whenComplete((_, failed) -> {
+          if (failed != null) {
+            room.release(footprint);
+          }
+        })
+        .thenApply(record -> new Ticket(number, ((EventRecord.Begun) record).intent(), footprint));
+  }
+
+  /** Records the outcome of a change. The stage never fails, because a failure is retried later. */
+  CompletionStage<Void> finish(Ticket ticket, Supplier<Optional<WebhookEvent>> outcome) {
+    // An import's result cannot be derived from the stored links.
+    boolean sync = ticket.intent instanceof Intent.Fallback;
+    return append(() -> new EventRecord.Finished(ticket.number, outcome.get()), sync)
+        .<@Nullable Throwable>handle((_, failed) -> failed)
+        .thenAccept(failed -> {
+          if (failed == null) {
+            room.release(ticket.footprint);
+          } else {
+            finishLater(ticket, outcome);
+          }
+        });
+  }
+
+  /** Leaves a change to {@link #finishRemaining}. Its outcome may block. */
+  void finishLater(Ticket ticket, Supplier<Optional<WebhookEvent>> outcome) {
+    unfinished.add(new Unfinished(ticket, outcome));
+  }
+
+  /** Finishes the changes whose outcome was unknown or not written. Blocks, on one thread only. */
+  void finishRemaining() {
+    for (int left = unfinished.size(); left > 0; left--) {
+      Optional<WebhookEvent> event = unfinished.element().outcome.get();
+      var _ = finish(unfinished.remove().ticket, () -> event);
+    }
+  }
+
+  /** Durably records an event that has no intent. */
+  CompletionStage<?> publish(WebhookEvent event) {
+    return append(() -> new EventRecord.Finished(EventRecord.NO_INTENT, Optional.of(event)), true);
+  }
+
+  /** Returns why the last write failed, or empty if it succeeded. */
+  Optional<String> failure() {
+    return failure;
+  }
+
+  private CompletableFuture<EventRecord> append(Supplier<EventRecord> record, boolean sync) {
+    Entry entry = new Entry(record, sync, new CompletableFuture<>());
+    queue.add(entry);
+    if (isClosing && queue.remove(entry)) {
+      entry.written.completeExceptionally(new IOException("the server is shutting down"));
+    }
+    loop.wake();
+    return entry.written;
+  }
+
+  private void run() {
+    while (!isClosing || !queue.isEmpty()) {
+      List<Encoded> batch = nextBatch();
+      if (!batch.isEmpty()) {
+        write(batch);
+      } else if (!isClosing) {
+        if (openIntents.isEmpty() && !clock.instant().isBefore(segmentEnds)) {
+          endSegment();
+        }
+        LockSupport.parkNanos(IDLE_NANOS);
+      }
+    }
+    endSegment();
+  }
+
+  private List<Encoded> nextBatch() {
+    List<Encoded> batch = new ArrayList<>();
+    int bytes = 0;
+    while (bytes < MAX_BATCH_BYTES) {
+      Entry entry = queue.poll();
+      if (entry == null) {
+        break;
+      }
+      try {
+        EventRecord record = entry.record.get();
+        batch.add(new Encoded(entry, record, record.encode()));
+        bytes += batch.getLast().bytes.length;
+      } catch (RuntimeException e) {
+        report(e);
+        entry.written.completeExceptionally(e);
+      }
+    }
+    return batch;
+  }
+
+  private void write(List<Encoded> batch) {
+    try {
+      writableSegment()
+          .append(
+              batch.stream().map(Encoded::bytes).toList(),
+              batch.stream().anyMatch(each -> each.entry.sync));
+    } catch (IOException | RuntimeException e) {
+      abandonSegment();
+      report(e);
+      batch.forEach(each -> each.entry.written.completeExceptionally(e));
+      return;
+    }
+    failure = Optional.empty();
+    boolean hasEvents = false;
+    for (Encoded each : batch) {
+      segmentBytes += each.bytes.length;
+      switch (each.record) {
+        case EventRecord.Begun begun -> openIntents.put(begun.number(), each.bytes);
+        case EventRecord.Finished finished -> {
+          openIntents.remove(finished.number());
+          hasEvents |= finished.event().isPresent();
+        }
+      }
+      each.entry.written.complete(each.record);
+    }
+    if (hasEvents) {
+      onEvents.run();
+    }
+  }
+
+  private WebhookStore.SegmentWriter writableSegment() throws IOException {
+    WebhookStore.SegmentWriter previous = segment;
+    if (previous != null
+        && segmentBytes < MAX_SEGMENT_BYTES
+        && clock.instant().isBefore(segmentEnds)) {
+      return previous;
+    }
+    WebhookStore.SegmentWriter next = store.createSegment();
+    try {
+      if (!openIntents.isEmpty()) {
+        next.append(List.copyOf(openIntents.values()), true);
+      }
+      if (previous != null) {
+        previous.complete();
+      }
+    } catch (IOException | RuntimeException e) {
+      next.abandon();
+      throw e;
+    }
+    segment = next;
+    segmentBytes = 0;
+    segmentEnds = clock.instant().plus(MAX_SEGMENT_AGE);
+    return next;
+  }
+
+  /** Completes the segment, or leaves its open intents to the recovery. */
+  private void endSegment() {
+    try {
+      if (segment != null && openIntents.isEmpty()) {
+        segment.complete();
+        segment = null;
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.log(
+          Level.WARNING,
+          "cannot complete a segment of webhook events, which will be recovered: " + e);
+    }
+    abandonSegment();
+  }
+
+  private void abandonSegment() {
+    if (segment != null) {
+      segment.abandon();
+      segment = null;
+    }
+  }
+
+  private void report(Exception e) {
+    LOG.log(failure.isPresent() ? Level.DEBUG : Level.ERROR, "cannot save webhook events", e);
+    failure = Optional.of(Objects.requireNonNullElse(e.getMessage(), e.toString()));
+  }
+
+  /** Writes the waiting records, and stops the thread. */
+  @Override
+  public void close() {
+    isClosing = true;
+    loop.close();
+  }
+}

@@ -1,0 +1,105 @@
+package gotourl.webhook;
+
+import gotourl.json.JsonTree;
+import gotourl.json.Timestamp;
+import gotourl.link.Link;
+import gotourl.link.LinkState;
+import gotourl.link.TagName;
+import gotourl.link.code.DomainKey;
+import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkValues;
+import gotourl.link.field.ValueType;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One version of a link, as events show it.
+ *
+ * @param fields the link's fields as in the API, except for its rules and clicks
+ */
+record LinkSnapshot(long number, StoredJson fields) {
+  private static final List<LinkAttribute> SHOWN =
+      LinkAttribute.ALL.stream()
+          .filter(
+              field -> !field.access().isWriteOnly() && field.type().kind() != ValueType.Kind.JSON)
+          .toList();
+
+  /** The fields that differ between any two versions, or that change without a new version. */
+  private static final Set<String> INCIDENTAL =
+      Stream.of(
+              LinkAttribute.VERSION,
+              LinkAttribute.AUTHOR,
+              LinkAttribute.CHANGED_AT,
+              LinkAttribute.VISITS_COUNTED)
+          .map(LinkAttribute::label)
+          .collect(Collectors.toUnmodifiableSet());
+
+  static LinkSnapshot of(Link link, LinkValues values) {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    for (LinkAttribute field : SHOWN) {
+      Object value = values.get(field, link);
+      fields.put(field.label(), value instanceof Instant time ? Timestamp.of(time) : value);
+    }
+    return new LinkSnapshot(link.number(), new StoredJson(fields));
+  }
+
+  long version() {
+    return Long.parseLong(text(LinkAttribute.VERSION));
+  }
+
+  Instant changed() {
+    return fields.time(LinkAttribute.CHANGED_AT.label());
+  }
+
+  String code() {
+    return text(LinkAttribute.SHORT_CODE);
+  }
+
+  boolean isTrashed() {
+    return text(LinkAttribute.STATE).equals(LinkState.BINNED.label());
+  }
+
+  /** Returns a text that no other version of any link has, even on another server. */
+  String identity() {
+    return String.join(
+        " ",
+        text(LinkAttribute.SHORT_URL),
+        Long.toString(number),
+        text(LinkAttribute.VERSION),
+        text(LinkAttribute.CHANGED_AT));
+  }
+
+  boolean passes(WebhookSettings settings) {
+    String domain = text(LinkAttribute.DOMAIN);
+    return settings.matches(
+        domain.isEmpty() ? DomainKey.DEFAULT_NAME : domain,
+        fields.texts(LinkAttribute.TAGS.label()).stream().map(TagName::ofStored).toList());
+  }
+
+  /** Returns the fields of this version that a later one has changed. */
+  Map<String, @Nullable Object> changedBy(LinkSnapshot later) {
+    Map<String, @Nullable Object> changed = new LinkedHashMap<>();
+    fields
+        .members()
+        .forEach((name, value) -> {
+          // Comparing the JSON treats a number that was read from the log like any other.
+          if (!INCIDENTAL.contains(name)
+              && !Objects.equals(value, later.fields.members().get(name))
+              && !JsonTree.write(value).equals(JsonTree.write(later.fields.members().get(name)))) {
+            changed.put(name, value);
+          }
+        });
+    return changed;
+  }
+
+  private String text(LinkAttribute field) {
+    return fields.text(field.label());
+  }
+}

@@ -1,0 +1,112 @@
+package gotourl.webhook;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import gotourl.link.AddOptions;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkStore;
+import gotourl.link.UnreachableException;
+import gotourl.link.code.Key;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A link store whose changes become events. Without a webhook for them, it only passes calls on.
+ */
+final class RecordingLinkStore extends ForwardingLinkStore {
+  private final Subscriptions subscriptions;
+  private final Supplier<ChangeRecorder> recorder;
+
+  RecordingLinkStore(
+      LinkStore store, Subscriptions subscriptions, Supplier<ChangeRecorder> recorder) {
+    super(store);
+    this.subscriptions = subscriptions;
+    this.recorder = recorder;
+  }
+
+  @Override
+  public CompletionStage<Added> add(Key key, LinkContent content) {
+    return adding(key, content, () -> super.add(key, content));
+  }
+
+  @Override
+  public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
+    return adding(key, content, () -> super.add(key, content, options));
+  }
+
+  private CompletionStage<Added> adding(
+      Key key, LinkContent content, Supplier<CompletionStage<Added>> write) {
+    return run(
+        write,
+        () -> subscriptions.anyWants(WebhookEventType.LINK_CREATED),
+        recording -> recording.add(key, content, write),
+        unsaved -> unsaved);
+  }
+
+  @Override
+  public CompletionStage<Replaced> replace(Key key, int version, LinkContent content) {
+    return changing(
+        key, key, content, () -> super.replace(key, version, content), unsaved -> unsaved);
+  }
+
+  @Override
+  public CompletionStage<Moved> move(
+      Key key, int version, Key to, LinkContent content, boolean keepsAlias) {
+    return changing(
+        key,
+        to,
+        content,
+        () -> super.move(key, version, to, content, keepsAlias),
+        unsaved -> unsaved);
+  }
+
+  private <O> CompletionStage<O> changing(
+      Key key,
+      Key to,
+      LinkContent content,
+      Supplier<CompletionStage<O>> write,
+      Function<Unsaved, O> refused) {
+    return run(
+        write,
+        () ->
+            subscriptions.anyWants(WebhookEventType.LINK_UPDATED)
+                || (content.settings().trashed()
+                    && subscriptions.anyWants(WebhookEventType.LINK_DELETED)),
+        recording -> recording.change(key, to, content, write, refused),
+        refused);
+  }
+
+  @Override
+  public CompletionStage<Removed> remove(Key key, int version) {
+    return deleting(key, () -> super.remove(key, version));
+  }
+
+  @Override
+  public CompletionStage<Removed> purge(Key key, int version) {
+    return deleting(key, () -> super.purge(key, version));
+  }
+
+  private CompletionStage<Removed> deleting(Key key, Supplier<CompletionStage<Removed>> write) {
+    return run(
+        write,
+        () -> subscriptions.anyWants(WebhookEventType.LINK_DELETED),
+        recording -> recording.delete(key, write),
+        unsaved -> unsaved);
+  }
+
+  private <O> CompletionStage<O> run(
+      Supplier<CompletionStage<O>> write,
+      BooleanSupplier isWanted,
+      Function<ChangeRecorder, CompletionStage<O>> recorded,
+      Function<Unsaved, O> refused) {
+    boolean isRecorded;
+    try {
+      isRecorded = isWanted.getAsBoolean();
+    } catch (UnreachableException e) {
+      return completedFuture(refused.apply(new Unsaved(Unsaved.Cause.UNREACHABLE, e.retryAfter())));
+    }
+    return isRecorded ? recorded.apply(recorder.get()) : write.get();
+  }
+}
