@@ -105,6 +105,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: clicks have not been written to the cluster for {{ $value | humanizeDuration }}"
           description: These clicks are missing from statistics and exist only in this server's data directory.
+      - alert: GotoWebhookFailing
+        expr: goto_webhook_failing > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: webhook {{ $labels.webhook }} is not receiving events"
+          description: Its events are kept for three days. Run "goto webhooks" to see the reason.
       - alert: GotoAccessLogGaps
         expr: increase(goto_access_log_dropped_total[5m]) > 0
         labels: {severity: warning}

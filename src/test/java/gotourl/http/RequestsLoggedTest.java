@@ -55,6 +55,19 @@ class RequestsLoggedTest {
   }
 
   @Test
+  void theKeysOfShlinkAndYourlsClientsAreNotLoggedEvenAtAWrongPath() throws Exception {
+    assertThat(
+            logged(
+                "GET /yourls-api.php?action=stats&signature=KEY&%70assword=KEY HTTP/1.1\nHost: h\n\n",
+                "GET /old/YOURLS%2Dapi.php/?signature=KEY HTTP/1.1\nHost: h\n\n",
+                "GET /rest/v3/short-urls/shorten?apiKey=KEY&format=txt HTTP/1.1\nHost: h\n\n",
+                "GET //rest/v3/%ff?apiKey=KEY HTTP/1.1\nHost: h\n\n"))
+        .hasSize(4)
+        .noneMatch(line -> line.contains("KEY"))
+        .anyMatch(line -> line.contains("/yourls-api.php?action=stats&...&... "));
+  }
+
+  @Test
   void whatIsNoRequestIsALineWithoutOne() throws Exception {
     assertThat(logged("GET /go HTTP/1.1\n\n", "\u0000\u001b[31m\n\n"))
         .containsExactlyInAnyOrder("\"-\" 400 26 \"-\" \"-\"", "\"-\" 400 26 \"-\" \"-\"");

@@ -89,6 +89,19 @@ class LinkCheckerTest {
   }
 
   @Test
+  void theListenerHearsOnceThatALinkIsBroken() {
+    add("a", site.url("/a"));
+    runAfter(Duration.ZERO);
+    runAfter(CheckBatch.RECHECK_INTERVAL);
+    assertThat(reported).isEmpty();
+
+    runThreeTimes();
+    restart();
+    runAfter(CheckBatch.ROUND_INTERVAL);
+    assertThat(reported).containsExactly("a");
+  }
+
+  @Test
   void onlyMissingPagesServerErrorsAndUnreachableSitesFail() {
     List<Link> links = new ArrayList<>();
     for (int status : new int[] {200, 400, 401, 403, 404, 410, 429, 500, 503, 999}) {

@@ -1,0 +1,146 @@
+// Webhooks of a real server, verified with the reference library of Standard Webhooks.
+
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Webhook } from 'standardwebhooks';
+import { IS_CLUSTER, ROOT } from './support/cluster.js';
+import { CHROME, freePort, Goto } from './support/server.js';
+
+/** How often the server is killed. */
+const KILLS = Number(process.env['KILLS'] ?? 2);
+const WRITERS = 4;
+const ALLOW_LOOPBACK = ['-outbound-allow', '127.0.0.1'];
+
+/**
+ * Starts a receiver that keeps the events that it has accepted.
+ *
+ * @param {import('node:test').TestContext} context
+ * @param {() => boolean} [accepts]
+ */
+async function startReceiver(context, accepts = () => true) {
+  const secret = `whsec_${Buffer.from('a secret for this test only').toString('base64')}`;
+  /** @type {any[]} */
+  const events = [];
+  /** @type {unknown[]} */
+  const invalid = [];
+  const server = createServer((request, response) => {
+    const receive = (/** @type {string} */ body) => {
+      try {
+        const event = new Webhook(secret).verify(body, /** @type {Record<string, string>} */ (request.headers));
+        response.statusCode = accepts() && events.push(event) ? 204 : 500;
+      } catch (error) {
+        invalid.push(error);
+        response.statusCode = 400;
+      }
+      response.end();
+    };
+    text(request).then(receive, () => response.destroy()); // The sender may be killed in the middle of a request.
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  context.after(() => server.close());
+  const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
+  return { url: `http://127.0.0.1:${port}/hook`, secret, events, invalid };
+}
+
+/** Waits for up to five minutes until a condition holds. @param {() => boolean} condition */
+async function until(condition) {
+  for (let i = 0; i < 3_000 && !condition(); i++) {
+    await sleep(100);
+  }
+}
+
+test('changes, clicks and imports arrive with valid signatures', async (context) => {
+  const goto = await Goto.start(...ALLOW_LOOPBACK);
+  context.after(() => goto.stop());
+  const { url, secret, events, invalid } = await startReceiver(context);
+  const types = ['link.created', 'link.updated', 'link.deleted', 'link.clicked', 'import.finished'];
+  const { id } = await goto.ask('POST', 'webhooks', { url, secret, events: types });
+  // The receiver still has the old secret.
+  await goto.ask('POST', `webhooks/${id}/secret`);
+
+  await goto.ask('POST', 'links', { shortCode: 'grüße', longUrl: 'https://example.org/', title: '🔥' });
+  await goto.ask('PATCH', 'links/grüße', { longUrl: 'https://example.org/new' });
+  await goto.click('grüße', { Referer: 'https://news.example/', 'User-Agent': CHROME });
+  await goto.import('jsonl', ['a', 'b', 'c'].map((shortCode) => ({ shortCode, longUrl: 'https://example.org/' })));
+  await goto.ask('DELETE', 'links/grüße');
+  await until(() => events.length + invalid.length >= types.length);
+
+  assert.deepEqual(invalid, []);
+  assert.deepEqual(events.map((event) => event.type).sort(), types.toSorted());
+  const data = Object.fromEntries(events.map((event) => [event.type, event.data]));
+  assert.equal(data['link.created'].link.title, '🔥');
+  assert.deepEqual(data['link.updated'].previous, { longUrl: 'https://example.org/' });
+  assert.deepEqual([data['link.clicked'].clicks[0].referrer, data['link.clicked'].clicks[0].browser], ['news.example', 'chrome']);
+  assert.deepEqual([data['import.finished'].import.state, data['import.finished'].import.rows.new], ['done', 3]);
+});
+
+test('every acknowledged change is delivered through kills and failures', { skip: IS_CLUSTER }, async (context) => {
+  let requests = 0;
+  // The bits of a multiplicative hash reject half of the requests, in a fixed but irregular order.
+  const receiver = await startReceiver(context, () => Math.imul(++requests, 0x9e3779b1) >>> 31 === 0);
+  const directory = await mkdtemp(join(tmpdir(), 'goto-webhooks-'));
+  const goto = new Goto();
+  const port = await freePort();
+  goto.url = `http://127.0.0.1:${port}`;
+
+  async function serve() {
+    const flags = ['serve', '-file', directory, '-http', `127.0.0.1:${port}`, ...ALLOW_LOOPBACK];
+    const child = spawn(join(ROOT, 'goto'), flags, { stdio: ['ignore', 'pipe', 'ignore'] });
+    const ended = once(child, 'exit');
+    await Promise.race([once(child.stdout, 'data'), ended.then(([code]) => assert.fail(`goto has ended with ${code}`))]);
+    return () => (child.kill('SIGKILL'), ended);
+  }
+  let kill = await serve();
+  context.after(async () => {
+    await kill();
+    await rm(directory, { recursive: true, force: true });
+  });
+  goto.secret = (await readFile(join(directory, 'admin-secret'), 'utf8')).trim();
+  await goto.ask('POST', 'webhooks', { url: receiver.url, secret: receiver.secret });
+
+  /** @type {string[]} */
+  const acknowledged = [];
+  /** Changes links until the server is gone. @param {string} prefix */
+  async function write(prefix) {
+    try {
+      for (let i = 0; i < 100_000; i++) {
+        const shortCode = `${prefix}-${i}`;
+        await goto.ask('POST', 'links', { shortCode, longUrl: 'https://example.org/' });
+        acknowledged.push(`link.created ${shortCode}`);
+        await goto.ask('PATCH', `links/${shortCode}`, { title: 'Edited' });
+        acknowledged.push(`link.updated ${shortCode}`);
+        await goto.ask('DELETE', `links/${shortCode}${i % 2 === 0 ? '' : '?purge=true'}`);
+        acknowledged.push(`link.deleted ${shortCode}`);
+      }
+    } catch (error) {
+      // A lost connection is a TypeError, whereas an error status is not.
+      assert.ok(error instanceof TypeError, /** @type {Error} */ (error));
+    }
+  }
+  for (let round = 0; round < KILLS; round++) {
+    const goal = acknowledged.length + 100;
+    const writers = Array.from({ length: WRITERS }, (_, writer) => write(`r${round}w${writer}`));
+    await Promise.race([until(() => acknowledged.length >= goal), Promise.all(writers)]);
+    await kill();
+    await Promise.all(writers);
+    kill = await serve();
+  }
+
+  const missing = () => {
+    const delivered = new Set(receiver.events.map((event) => `${event.type} ${event.data.link.shortCode}`));
+    return acknowledged.filter((change) => !delivered.has(change));
+  };
+  await until(() => missing().length === 0);
+  context.diagnostic(`${acknowledged.length} changes, ${requests} requests, ${receiver.events.length} accepted`);
+  assert.ok(acknowledged.length >= 100 * KILLS);
+  assert.deepEqual(missing(), []);
+  assert.deepEqual(receiver.invalid, []);
+});

@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.outbound.webhook;
+
+import org.jspecify.annotations.NullMarked;

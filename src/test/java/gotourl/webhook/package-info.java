@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.webhook;
+
+import org.jspecify.annotations.NullMarked;
