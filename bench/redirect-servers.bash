@@ -5,7 +5,7 @@
 missing() {
   local tool
   case $1 in
-    goto | goto-without-clicks | goto-rules | goto-paths) return ;;
+    goto | goto-without-clicks | goto-rules | goto-paths | goto-integrations) return ;;
     goto-baseline)
       [[ -x ${BASELINE:-}/goto ]] || echo "BASELINE, the directory of another checkout"
       return
@@ -133,6 +133,7 @@ launch() {
       at=(-http "127.0.0.1:$port")
       [[ -z $tls ]] || at=(-https "127.0.0.1:$port" -tls-cert "$work/cert.pem" -tls-key "$work/key.pem")
       [[ $1 != goto-without-clicks ]] || at+=(-clicks off)
+      [[ $1 != goto-integrations ]] || at+=(-shlink-api on -yourls-api on -cors '*' -outbound-allow 127.0.0.1)
       free_port >"$data/admin-port"
       # shellcheck disable=SC2206 # the flags are split into words on purpose
       command=(env "GOTO_JAVA_OPTS=${JAVA_FLAGS:-}" "$checkout/goto" "${at[@]}" -host "localhost:$port"
@@ -155,6 +156,36 @@ launch() {
   esac
   taskset -c "$server_core" "${command[@]}" >"$data/out" 2>&1 &
   pid=$!
+}
+
+# Gives the running Goto a webhook for all events. Its receiver is an nginx on the core of the load generator.
+subscribe() {
+  local receiver
+  receiver=$(free_port)
+  cat >"$data/receiver.conf" <<END
+daemon off;
+master_process off;
+pid $data/receiver.pid;
+events {}
+http {
+  access_log off;
+  client_body_temp_path $data; proxy_temp_path $data; fastcgi_temp_path $data; uwsgi_temp_path $data; scgi_temp_path $data;
+  server { listen 127.0.0.1:$receiver; return 204; }
+}
+END
+  taskset -c "$load_core" nginx -e "$data/receiver.out" -c "$data/receiver.conf" &
+  paused[receiver]=$! # It keeps running, but is stopped with the servers.
+  request -f -o "$work/body" -H "Authorization: Bearer $(<"$data/links/admin-secret")" -H 'Content-Type: application/json' \
+    -d "{\"url\": \"http://127.0.0.1:$receiver/\", \"events\":
+      [\"link.created\", \"link.updated\", \"link.deleted\", \"link.broken\", \"link.clicked\", \"import.finished\"]}" \
+    "$url/-/api/v1/webhooks" || die "cannot create the webhook: $(tail -n 5 "$data/out")"
+}
+
+# Fails unless the metrics of the running Goto show that its webhook was sent all clicks.
+check_webhook() {
+  awk '/^goto_webhook_requests_total.*succeeded/ { sent = $2 }
+    /^goto_webhook_(requests_total.*failed|dropped_)/ { lost += $2 }
+    END { exit !(sent > 0 && lost == 0) }' "$data/metrics" || die "the webhook has failed: $(grep ^goto_webhook "$data/metrics")"
 }
 
 # links_of SERVER: prints the name of the set of links that it serves.
