@@ -20,7 +20,6 @@ import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.store.embedded.maintenance.Retention;
-import gotourl.store.webhook.WebhookFiles;
 import gotourl.transfer.Jobs;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
@@ -213,11 +212,13 @@ final class ClusterEngine implements StorageEngine {
 
   @Override
   public WebhookStore webhookStore() {
-    return WebhookFiles.in(configuration.store().directory());
+    return store.webhooks();
   }
 
   @Override
-  public void prepare(Webhooks webhooks) {}
+  public void prepare(Webhooks webhooks) {
+    store.watchDocuments(webhooks::refresh);
+  }
 
   @Override
   public LinkCheckStore linkChecks() {

@@ -14,7 +14,8 @@ import java.util.UUID;
 /**
  * Detects that the keyspace was restored from a snapshot, by comparing its state with the state
  * recorded in the data directory. A restored keyspace lacks the short codes that were published
- * after the snapshot, and those codes must not be reused for other links.
+ * after the snapshot, and those codes must not be reused for other links. It also has webhook
+ * events that were already delivered.
  */
 final class RestoreGuard {
 
@@ -41,16 +42,18 @@ final class RestoreGuard {
 
   /**
    * Checks whether the keyspace was restored from a snapshot, and if so, switches code generation
-   * to an unused range. Then records the keyspace's current state in the data directory. This
-   * method blocks until the cluster responds.
+   * to an unused range and pauses the webhooks. Then records the keyspace's current state in the
+   * data directory. This method blocks until the cluster responds.
    */
   void check() {
     if (last.filter(use::isOlderThan).isPresent()) {
       LOG.log(
           Level.WARNING,
           "the keyspace was restored from a snapshot; new short codes will be generated "
-              + "from an unused range, so that no published code is reused");
+              + "from an unused range, so that no published code is reused, and any webhooks "
+              + "are paused until an admin enables them");
       store.forkCodes();
+      store.pauseWebhooks();
     }
     Note now = use.recordUse(last.map(Note::server).orElseGet(UUID::randomUUID));
     last = Optional.of(now);

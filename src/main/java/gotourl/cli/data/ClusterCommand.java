@@ -71,7 +71,7 @@ public final class ClusterCommand implements Command {
       if (task.equals(INIT)) {
         ClusterInit.run(configuration, cluster, printer);
       } else {
-        Schema.forkCodes(address);
+        Schema.markRestored(address);
         printer.print(
             Map.of("keyspace", address.keyspace()),
             address + ": new short codes will be generated from an unused range");

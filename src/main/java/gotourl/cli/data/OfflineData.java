@@ -101,7 +101,7 @@ record OfflineData(
           trail(
               configuration,
               connection.store().access().auditEvents(configuration.audit().retention())),
-          () -> WebhookFiles.in(temporary.path()),
+          connection.store()::webhooks,
           " (in " + cluster.address() + ")",
           () -> {
             try (temporary) {

@@ -53,7 +53,9 @@ final class ServerStateCopy {
   private final Set<Integer> others = new HashSet<>();
 
   private final Set<TagName> tags = new HashSet<>();
-  private final Set<String> documents = new HashSet<>();
+
+  /** The documents as they were last copied. */
+  private final Map<String, String> documents = new HashMap<>();
 
   ServerStateCopy(CassandraStore store, CredentialStore credentials) {
     this.store = store;
@@ -81,13 +83,20 @@ final class ServerStateCopy {
     source.documents().all().forEach(this::takeDocument);
   }
 
+  /**
+   * Copies a document if it has changed in the source. A webhook arrives paused, because it names
+   * the source's installation. An admin can enable it in the cluster while the copy is still
+   * following.
+   */
   private void takeDocument(String name, String body) {
-    if (!body.equals(store.documents().all().get(name))
+    if (!body.equals(documents.get(name))
+        && !body.equals(store.documents().all().get(name))
         && ClusterRetry.save(() -> store.documents().put(name, body))
             instanceof DocumentStore.NoRoom) {
-      throw new TransferException("the cluster has no room for more shares and UTM templates");
+      throw new TransferException(
+          "the cluster has no room for more shares, UTM templates and webhooks");
     }
-    documents.add(name);
+    documents.put(name, body);
   }
 
   private void takeTag(TagName inSource) {
@@ -109,7 +118,7 @@ final class ServerStateCopy {
    * method only after the links in the cluster have stopped using them.
    */
   void removeOthers(EmbeddedStore source) {
-    for (String gone : List.copyOf(documents)) {
+    for (String gone : List.copyOf(documents.keySet())) {
       if (!source.documents().all().containsKey(gone)) {
         var _ = ClusterRetry.save(() -> store.documents().delete(gone));
         documents.remove(gone);

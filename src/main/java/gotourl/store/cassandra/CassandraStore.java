@@ -41,7 +41,10 @@ import gotourl.store.cassandra.session.ClusterException;
 import gotourl.store.cassandra.session.ClusterExecutor;
 import gotourl.store.cassandra.session.Lease;
 import gotourl.store.cassandra.session.SessionGate.Stage;
+import gotourl.store.cassandra.webhook.InstallationId;
+import gotourl.store.cassandra.webhook.SharedWebhooks;
 import gotourl.visitor.ShareSalt;
+import gotourl.webhook.WebhookStore;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -120,6 +123,7 @@ public final class CassandraStore implements LinkStore {
   private final DurabilityWatch durability;
   private final boolean isRedirectOnly;
   private volatile @Nullable Purges purges;
+  private volatile Runnable documentWatcher = () -> {};
   private boolean isClosed;
 
   private CassandraStore(
@@ -190,11 +194,26 @@ public final class CassandraStore implements LinkStore {
       parts.add(new Part("API keys", access::refreshCredentials));
       parts.add(new Part("users", access::refreshUsers));
       parts.add(new Part("API key usage", access::refreshUses));
-      parts.add(new Part("shares and templates", documents::refresh));
+      parts.add(new Part("shares and templates", this::refreshDocuments));
       parts.add(new Part("link counts", counters::refresh));
       parts.add(new Part("commit log settings", durability::refresh));
     }
     return parts;
+  }
+
+  private void refreshDocuments() {
+    documents.refresh();
+    if (hasJoined()) {
+      documentWatcher.run();
+    }
+  }
+
+  /**
+   * Runs a task after each poll of the documents, once this server has joined. The task must not
+   * block. A redirect-only server has no documents, and never runs it.
+   */
+  public void watchDocuments(Runnable watcher) {
+    documentWatcher = watcher;
   }
 
   /** Connects to a keyspace that was created by {@link Schema#init}. */
@@ -307,6 +326,16 @@ public final class CassandraStore implements LinkStore {
   /** Returns the results of the link checks, which all servers share. */
   public LinkCheckStore linkChecks() {
     return new SharedLinkChecks(session, System::nanoTime);
+  }
+
+  /** Returns the event log and the delivery state of webhooks, which all servers share. */
+  public WebhookStore webhooks() {
+    return new SharedWebhooks(session);
+  }
+
+  /** Pauses all webhooks until an admin enables them again. This method blocks. */
+  public void pauseWebhooks() {
+    InstallationId.replace(session);
   }
 
   /** Returns the tables through which all servers share their jobs. */

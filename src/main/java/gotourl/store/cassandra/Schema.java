@@ -9,6 +9,7 @@ import gotourl.store.cassandra.durability.DurabilityProbe;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
+import gotourl.store.cassandra.webhook.InstallationId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -100,14 +101,16 @@ public final class Schema {
   }
 
   /**
-   * Makes the code generator jump to a new position after a restore from a snapshot, so that it
-   * does not reissue codes that were handed out since the snapshot.
+   * Prepares a keyspace that was restored from a snapshot. The code generator jumps to a new
+   * position, so that it does not reissue codes that were handed out since, and webhooks are
+   * paused.
    */
-  public static void forkCodes(ClusterAddress address) throws ClusterException {
+  public static void markRestored(ClusterAddress address) throws ClusterException {
     try (CassandraSession session =
         CassandraSession.openForSchemaChanges(address, address.keyspace())) {
       check(session, address);
       new SharedSequences(session).forkAtNextClaim();
+      InstallationId.replace(session);
     }
   }
 

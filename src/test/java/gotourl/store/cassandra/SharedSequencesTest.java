@@ -52,8 +52,8 @@ class SharedSequencesTest {
   void aRestoredKeyspaceContinuesWhereNoCodeWasPublished() throws Exception {
     assertThat(first(sequences)).isZero();
     SharedSequences running = new SharedSequences(session);
-    Schema.forkCodes(address);
-    Schema.forkCodes(address);
+    Schema.markRestored(address);
+    Schema.markRestored(address);
     long next = first(running);
     assertThat(next).isBetween(CAPACITY / 16, CAPACITY);
     assertThat(first(sequences)).as("only once").isEqualTo(next + 10);

@@ -1,5 +1,6 @@
 package gotourl.store.cassandra.session;
 
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.store.cassandra.session.CassandraSession.Refusal;
 import java.time.Duration;
 import java.util.UUID;
@@ -37,7 +38,19 @@ public final class Lease {
   }
 
   public void extend() {
-    var _ = session.compareAndSet(extend.bind().setString("name", name).setUuid("holder", holder));
+    var _ = tryExtend();
+  }
+
+  /** Extends the lease, and returns false if it has expired. */
+  public boolean tryExtend() {
+    return session.compareAndSet(extend.bind().setString("name", name).setUuid("holder", holder))
+        == null;
+  }
+
+  /** Returns whether the lease seems to be free, with a read instead of a compare-and-set. */
+  public boolean isFree() {
+    String read = "SELECT holder FROM leases WHERE name = ?";
+    return session.run(SimpleStatement.newInstance(read, name)).one() == null;
   }
 
   public void release() {
