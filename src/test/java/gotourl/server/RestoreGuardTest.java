@@ -6,6 +6,8 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Range;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.session.ClusterAddress;
+import gotourl.store.cassandra.session.TestSessions;
+import gotourl.store.cassandra.webhook.SharedWebhooks;
 import gotourl.support.CassandraKeyspaces;
 import gotourl.support.LogLines;
 import java.nio.file.Path;
@@ -47,21 +49,28 @@ class RestoreGuardTest {
     }
   }
 
+  private static String installation(ClusterAddress address) throws Exception {
+    return new SharedWebhooks(TestSessions.open(address)).installation();
+  }
+
   private static LinkStore.Claimed join(LinkStore store, int sequence) {
     return store.claim(sequence, 0, 10).toCompletableFuture().join();
   }
 
   @Test
-  void codesContinueElsewhereIfTheKeyspaceIsOlderThanAServerKnowsIt() throws Exception {
+  void aRestoredKeyspaceGetsOtherCodesAndAnotherInstallation() throws Exception {
     ClusterAddress address = CassandraKeyspaces.empty(false);
     assertThat(firstNumberOfServer("one", address)).isZero();
+    String installation = installation(address);
     assertThat(firstNumberOfServer("other", address)).isEqualTo(10);
     assertThat(firstNumberOfServer("one", address)).isEqualTo(20);
     assertThat(log.lines()).isEmpty();
     CassandraKeyspaces.run(
         address, "UPDATE sequences SET used = {" + UUID.randomUUID() + ": 0} WHERE scope = 0");
     assertThat(firstNumberOfServer("new", address)).as("a new server cannot know").isEqualTo(30);
+    assertThat(installation(address)).isEqualTo(installation);
     long elsewhere = firstNumberOfServer("one", address);
+    assertThat(installation(address)).isNotEqualTo(installation);
     assertThat(elsewhere).isGreaterThan(1_000_000);
     assertThat(firstNumberOfServer("one", address)).as("once").isEqualTo(elsewhere + 10);
     assertThat(log.lines()).singleElement().asString().contains("restored from a snapshot");

@@ -39,7 +39,7 @@ public final class ClusterCommand implements Command {
             + "after the first run.",
         "restored: run this after restoring the keyspace from a snapshot, before starting"
             + " a server. It prevents short codes created after the snapshot from being reused "
-            + "for other links.",
+            + "for other links, and pauses all webhooks.",
         "Exit codes: 0 success, 1 failure, 2 invalid command line, 3 a node did not "
             + "respond in time.");
   }
@@ -74,7 +74,8 @@ public final class ClusterCommand implements Command {
         Schema.markRestored(address);
         printer.print(
             Map.of("keyspace", address.keyspace()),
-            address + ": new short codes will be generated from an unused range");
+            address
+                + ": new short codes will be generated from an unused range, and any webhooks are paused");
       }
       return ExitCode.DONE;
     } catch (ClusterException e) {

@@ -1,0 +1,135 @@
+package gotourl.store.cassandra.webhook;
+
+import static gotourl.support.Keys.key;
+import static gotourl.support.WebhookStoreContract.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.link.LinkContent;
+import gotourl.link.LinkStore;
+import gotourl.link.code.Key;
+import gotourl.link.url.BaseUrl;
+import gotourl.link.url.RequestUrl;
+import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.TestStores;
+import gotourl.store.cassandra.session.ClusterAddress;
+import gotourl.support.CassandraKeyspaces;
+import gotourl.support.ForwardingStore;
+import gotourl.webhook.WebhookEventType;
+import gotourl.webhook.WebhookSender;
+import gotourl.webhook.WebhookSettings;
+import gotourl.webhook.Webhooks;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Two servers that share a keyspace and its webhooks. */
+@Tag("cluster")
+class ClusterWebhooksTest {
+
+  private static final WebhookSettings SETTINGS =
+      new WebhookSettings(
+          "https://receiver.example/",
+          "",
+          Set.of(WebhookEventType.LINK_CREATED),
+          Set.of(),
+          Set.of(),
+          true);
+
+  private static final class Receiver implements WebhookSender {
+
+    private final Queue<String> bodies = new ConcurrentLinkedQueue<>();
+
+    @Override
+    public Result post(RequestUrl url, Map<String, String> headers, byte[] body) {
+      bodies.add(new String(body, UTF_8));
+      return new Responded(204, "", Duration.ZERO);
+    }
+
+    boolean has(String code) {
+      return bodies.stream().anyMatch(body -> body.contains("\"shortCode\":\"" + code + "\""));
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  /** Saves the code "interrupted" but never reports it, like a server that dies at that moment. */
+  private static final class DyingStore extends ForwardingStore {
+
+    DyingStore(LinkStore store) {
+      super(store);
+    }
+
+    @Override
+    public CompletionStage<Added> add(Key key, LinkContent content) {
+      CompletionStage<Added> added = super.add(key, content);
+      return key.code().equals("interrupted") ? new CompletableFuture<>() : added;
+    }
+  }
+
+  @AfterEach
+  void release() {
+    CassandraKeyspaces.release();
+  }
+
+  private static Webhooks start(CassandraStore store, Receiver receiver) {
+    Webhooks webhooks =
+        new Webhooks(
+            new DyingStore(store),
+            BaseUrl.parse("https://go.example"),
+            () -> new Webhooks.Resources(store.webhooks(), receiver),
+            InstantSource.system());
+    store.watchDocuments(webhooks::refresh);
+    webhooks.start(_ -> {});
+    return webhooks;
+  }
+
+  private static CompletableFuture<LinkStore.Added> add(Webhooks server, String code) {
+    return server
+        .recordingStore()
+        .add(key(code), LinkContent.to("https://example.org/"))
+        .toCompletableFuture();
+  }
+
+  @Test
+  void oneServerDeliversAllChangesAndAnotherTakesOver() throws Exception {
+    ClusterAddress address = CassandraKeyspaces.empty(false);
+    Receiver fromFirst = new Receiver();
+    Receiver fromSecond = new Receiver();
+    try (CassandraStore firstStore = TestStores.open(address);
+        CassandraStore secondStore = TestStores.open(address)) {
+      Webhooks second;
+      try (Webhooks first = start(firstStore, fromFirst)) {
+        var _ = first.administration().create(SETTINGS, Optional.empty());
+        add(first, "one").join();
+        await(() -> fromFirst.has("one"));
+
+        second = start(secondStore, fromSecond);
+        await(() -> second.report().isPresent());
+        add(second, "two").join();
+        await(() -> fromFirst.has("two"));
+        assertThat(fromSecond.bodies).isEmpty();
+
+        var _ = add(first, "interrupted");
+        await(() ->
+            secondStore.findLatest(key("interrupted")).toCompletableFuture().join().isPresent());
+      }
+      try (second) {
+        add(second, "three").join();
+        await(() -> fromSecond.has("three") && fromSecond.has("interrupted"));
+        assertThat(fromSecond.has("one")).as("repeated").isFalse();
+        assertThat(fromFirst.has("interrupted")).isFalse();
+      }
+    }
+  }
+}
