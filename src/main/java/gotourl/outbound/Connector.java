@@ -29,8 +29,12 @@ import javax.net.ssl.SSLSocketFactory;
  */
 final class Connector implements AutoCloseable {
 
-  /** The maximum number of concurrent lookups, including those that outlive their request. */
-  private static final int MAX_LOOKUPS = 16;
+  /**
+   * The maximum number of concurrent lookups, including those that outlive their request. It
+   * exceeds the concurrent requests of all webhooks, so that one hanging name server does not fail
+   * the rest.
+   */
+  private static final int MAX_LOOKUPS = 128;
 
   /** The maximum number of addresses to try for each of IPv4 and IPv6. */
   private static final int MAX_ADDRESSES = 2;

@@ -67,12 +67,8 @@ public final class WebhookSetup {
 
   /** A failing receiver is only a warning, because it does not affect this server. */
   static Check check(Webhooks.Report report) {
-    if (report.logFailure().isPresent()) {
-      return ServerHealth.check(
-          CHECK,
-          Verdict.WARN,
-          "links cannot be changed, because their webhook events cannot be saved: "
-              + report.logFailure().get());
+    if (report.failure().isPresent()) {
+      return ServerHealth.check(CHECK, Verdict.WARN, report.failure().get());
     }
     String problems =
         report.webhooks().stream()

@@ -26,9 +26,6 @@ import java.util.function.Supplier;
 final class ChangeRecorder {
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-  /** The heap that a snapshot and its encoded intent need, as a multiple of the link's size. */
-  private static final int SNAPSHOT_FACTOR = 4;
-
   private final LinkStore links;
   private final EventLog log;
   private final LinkEvents events;
@@ -71,7 +68,7 @@ final class ChangeRecorder {
                 ? write.get()
                 : record(
                     () -> new Intent.Change(to, events.snapshot(before)),
-                    SNAPSHOT_FACTOR * before.footprint() + content.footprint(),
+                    content.footprint(),
                     write,
                     (intent, outcome) ->
                         outcome instanceof LinkStore.Saved(Link link)
@@ -89,7 +86,7 @@ final class ChangeRecorder {
         before ->
             record(
                 () -> new Intent.Deletion(key, events.snapshot(before), clock.instant()),
-                SNAPSHOT_FACTOR * before.footprint(),
+                0,
                 write,
                 (intent, outcome) ->
                     outcome instanceof LinkStore.Deleted(Link last)

@@ -46,6 +46,9 @@ final class ClickBatcher {
   /** The clicks that were taken from the collector, and stay here until they are in the log. */
   private List<ClickCollector.Clicks> unsaved = List.of();
 
+  /** Identifies those clicks, so that a batch that is recorded again keeps its event ID. */
+  private UUID taken = UUID.randomUUID();
+
   private long flushes;
 
   ClickBatcher(
@@ -73,6 +76,7 @@ final class ClickBatcher {
   void flush(boolean isLast) {
     saveTaken();
     unsaved = collector.take(isLast || ++flushes % FLUSHES_PER_COUNT == 0);
+    taken = UUID.randomUUID();
     saveTaken();
   }
 
@@ -163,7 +167,7 @@ final class ClickBatcher {
             log.publish(
                 WebhookEvent.of(
                     WebhookEventType.LINK_CLICKED,
-                    UUID.randomUUID().toString(),
+                    taken + " " + unsaved.size() + " " + group.getFirst().id(),
                     clock.instant(),
                     WebhookEvent.NO_SUBJECT,
                     group.stream().map(Webhook::id).toList(),

@@ -1,6 +1,8 @@
 package gotourl.webhook;
 
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,13 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Stream;
 
 /**
  * One webhook's position in the event log, and the events before it that are not delivered yet. An
  * event that fails does not hold up the others. Only the {@link Dispatcher}'s thread uses it.
  */
 final class DeliveryQueue {
+  private static final Logger LOG = System.getLogger(DeliveryQueue.class.getName());
+
   /** The number of pending events above which no more are read. Only their positions are held. */
   static final int WINDOW = 1_000;
 
@@ -28,6 +31,9 @@ final class DeliveryQueue {
   static final int MAX_IN_FLIGHT = 4;
 
   private static final int CHUNK_BYTES = 64 << 10;
+
+  /** The most that one step reads, so that skipping other webhooks' events does not delay those. */
+  private static final int MAX_FILL_BYTES = 4 << 20;
 
   /** An event that is not delivered yet. */
   static final class Pending {
@@ -66,6 +72,7 @@ final class DeliveryQueue {
   private String lastError;
   private Optional<Instant> lastSuccess;
   private Instant pausedUntil = Instant.MIN;
+  private Instant retriesPausedUntil = Instant.MIN;
   private boolean isChanged;
 
   DeliveryQueue(String webhook, StoredJson state) {
@@ -87,31 +94,47 @@ final class DeliveryQueue {
     lastSuccess = status.lastSuccess();
   }
 
-  /** Reads further events from the log while there is room for them. */
+  /**
+   * Reads further events from the log while there is room for them.
+   *
+   * @throws IOException if a segment is unreadable, after the others have been read
+   */
   void fill(WebhookStore store, List<WebhookStore.Segment> segments) throws IOException {
+    IOException failure = null;
     long unread = 0;
+    long budget = MAX_FILL_BYTES;
     for (WebhookStore.Segment segment : segments) {
-      long offset = offsetIn(segment.id());
-      while (offset < segment.end() && pending.size() < WINDOW) {
-        WebhookStore.Chunk chunk = store.read(segment.id(), offset, CHUNK_BYTES);
-        if (chunk.next() <= offset) {
-          break;
-        }
-        for (WebhookStore.StoredRecord record : chunk.records()) {
-          eventIn(record.bytes())
-              .ifPresent(event ->
-                  pending.add(
-                      new Pending(
-                          new EventPosition(segment.id(), record.offset()), event.subject(), 0)));
-        }
-        offset = chunk.next();
-        offsets.put(segment.id(), offset);
-        isChanged = true;
+      long start = offsetIn(segment.id());
+      try {
+        read(store, segment.id(), Math.min(segment.end(), start + budget));
+      } catch (IOException e) {
+        failure = e;
       }
-      unread += Math.max(0, segment.end() - offset);
+      budget -= offsetIn(segment.id()) - start;
+      unread += Math.max(0, segment.end() - offsetIn(segment.id()));
     }
     isChanged |= unread != backlogBytes;
     backlogBytes = unread;
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  private void read(WebhookStore store, String segment, long end) throws IOException {
+    while (offsetIn(segment) < end && pending.size() < WINDOW) {
+      WebhookStore.Chunk chunk = store.read(segment, offsetIn(segment), CHUNK_BYTES);
+      if (chunk.next() <= offsetIn(segment)) {
+        return;
+      }
+      for (WebhookStore.StoredRecord record : chunk.records()) {
+        eventIn(record.bytes())
+            .ifPresent(event ->
+                pending.add(
+                    new Pending(new EventPosition(segment, record.offset()), event.subject(), 0)));
+      }
+      offsets.put(segment, chunk.next());
+      isChanged = true;
+    }
   }
 
   private Optional<WebhookEvent> eventIn(byte[] record) {
@@ -128,11 +151,13 @@ final class DeliveryQueue {
     if (now.isBefore(pausedUntil) || inFlight.size() >= (isProbing ? 1 : MAX_IN_FLIGHT)) {
       return Optional.empty();
     }
-    Stream<Pending> due =
-        pending.stream().filter(event -> !now.isBefore(event.due) && !conflicts(event));
-    // The receiver may only be rejecting certain events, so a probe prefers one that is untried.
+    boolean mayRetry = !now.isBefore(retriesPausedUntil);
+    // The receiver may only be rejecting certain events, so those must not go before the others.
     Optional<Pending> next =
-        isProbing ? due.min(Comparator.comparingInt(event -> event.failures)) : due.findFirst();
+        pending.stream()
+            .filter(event ->
+                (mayRetry || event.failures == 0) && !now.isBefore(event.due) && !conflicts(event))
+            .min(Comparator.comparingInt(event -> event.failures));
     next.ifPresent(inFlight::add);
     return next;
   }
@@ -170,7 +195,12 @@ final class DeliveryQueue {
     failingSince = failingSince.or(() -> Optional.of(delivery.time()));
     lastError = delivery.error();
     Instant resumes = now.plus(DeliveryBackoff.forReceiver(++failures, attempt.retryAfter()));
-    pausedUntil = resumes.isAfter(pausedUntil) ? resumes : pausedUntil;
+    // A failed retry says little about whether the receiver would accept a new event.
+    if (event.failures == 1 || attempt.retryAfter().isPositive()) {
+      pausedUntil = resumes.isAfter(pausedUntil) ? resumes : pausedUntil;
+    } else {
+      retriesPausedUntil = resumes;
+    }
   }
 
   /** Returns an event to the queue after this server has failed to send it. */
@@ -191,6 +221,7 @@ final class DeliveryQueue {
   /** Ends all pauses, because the receiver has recovered or the webhook was changed. */
   void retryNow() {
     pausedUntil = Instant.MIN;
+    retriesPausedUntil = Instant.MIN;
     pending.forEach(event -> event.due = Instant.MIN);
   }
 
@@ -204,11 +235,16 @@ final class DeliveryQueue {
   long expire(WebhookStore store, WebhookStore.Segment segment) throws IOException {
     LongAdder lost = new LongAdder();
     if (offsetIn(segment.id()) < segment.end()) {
-      RecordScan.forEach(
-          store,
-          segment.id(),
-          offsetIn(segment.id()),
-          record -> eventIn(record).ifPresent(_ -> lost.increment()));
+      try {
+        RecordScan.forEach(
+            store,
+            segment.id(),
+            offsetIn(segment.id()),
+            record -> eventIn(record).ifPresent(_ -> lost.increment()));
+      } catch (IOException e) {
+        LOG.log(
+            Level.WARNING, "webhook " + webhook + ": dropping events that cannot be read: " + e);
+      }
       offsets.put(segment.id(), segment.end());
     }
     int before = pending.size();

@@ -65,6 +65,7 @@ final class Dispatcher {
   private @Nullable Instant leadingSince;
   private Instant saved = Instant.EPOCH;
   private Instant cleaned = Instant.EPOCH;
+  private Set<String> complete = Set.of();
 
   Dispatcher(
       WebhookStore store,
@@ -103,9 +104,14 @@ final class Dispatcher {
     updateQueues(webhooks);
     List<WebhookStore.Segment> segments = store.segments();
     Map<String, WebhookStatus> current = new HashMap<>();
+    IOException unreadable = null;
     for (Webhook webhook : webhooks) {
       DeliveryQueue queue = requireNonNull(queues.get(webhook.id()));
-      queue.fill(store, segments);
+      try {
+        queue.fill(store, segments);
+      } catch (IOException e) {
+        unreadable = e;
+      }
       if (webhook.settings().isEnabled() && webhook.installation().equals(store.installation())) {
         sendDue(webhook, queue, now);
       }
@@ -115,13 +121,16 @@ final class Dispatcher {
     // The cleanup comes first, because it makes room on a full disk.
     if (hasPassed(CLEANUP_INTERVAL, cleaned, now)) {
       cleaned = now;
-      retention.apply(store, queues, now, since);
+      complete = retention.apply(store, queues, complete, now, since);
       states.deleteIf(id -> subscriptions.find(id).isEmpty());
     }
     if (hasPassed(SAVE_INTERVAL, saved, now)) {
       saved = now;
       save();
       recovery.run();
+    }
+    if (unreadable != null) {
+      throw unreadable;
     }
   }
 

@@ -15,8 +15,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes this server's part of the event log, in batches. Thread-safe. No method blocks, and stages
- * complete on the log's thread, in the order of the calls.
+ * complete on the log's thread. Changes begin in the order of the calls.
  *
  * <p>A change takes two records. Its {@link Intent} is synced before the change is saved. Its
  * outcome is written before the change is acknowledged, but needs no sync: if it is lost, {@link
@@ -50,7 +52,13 @@ final class EventLog implements AutoCloseable {
    */
   private static final int MAX_OPEN_BYTES = 16 << 20;
 
-  private static final int INTENT_FOOTPRINT = 8 * Footprint.OBJECT;
+  /**
+   * The size of the intents being saved at which further ones wait. An intent has a snapshot of its
+   * link, which takes several times its encoded size on the heap.
+   */
+  private static final int MAX_SAVING_BYTES = 1 << 20;
+
+  private static final int MIN_FOOTPRINT = 8 * Footprint.OBJECT;
   private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /** Thrown if too many changes are in progress. */
@@ -75,7 +83,14 @@ final class EventLog implements AutoCloseable {
   private final WebhookStore store;
   private final InstantSource clock;
   private final Runnable onEvents;
-  private final Queue<Entry> queue = new ConcurrentLinkedQueue<>();
+  private final String run = UUID.randomUUID().toString();
+  private final Queue<Entry> intents = new ConcurrentLinkedQueue<>();
+  private final Queue<Entry> outcomes = new ConcurrentLinkedQueue<>();
+
+  /** The encoded size of each intent whose change is being saved, and their sum. */
+  private final Map<Long, Integer> saving = new ConcurrentHashMap<>();
+
+  private final AtomicLong savingBytes = new AtomicLong();
   private final Queue<Unfinished> unfinished = new ConcurrentLinkedQueue<>();
   private final Semaphore room = new Semaphore(MAX_OPEN_BYTES);
   private final AtomicLong numbers = new AtomicLong(EventRecord.NO_INTENT);
@@ -94,7 +109,7 @@ final class EventLog implements AutoCloseable {
     this.store = store;
     this.clock = clock;
     this.onEvents = onEvents;
-    loop.start(Thread.ofPlatform().daemon().name("goto-webhook-log").unstarted(this::run));
+    loop.start(Thread.ofPlatform().daemon().name("goto-webhook-log").unstarted(this::writeAll));
   }
 
   /**
@@ -103,14 +118,15 @@ final class EventLog implements AutoCloseable {
    * @param heldBytes the heap that the change holds until it is finished
    */
   CompletionStage<Ticket> begin(Supplier<Intent> intent, int heldBytes) {
-    int footprint = Math.min(INTENT_FOOTPRINT + heldBytes, MAX_OPEN_BYTES);
+    int footprint = Math.clamp(heldBytes, MIN_FOOTPRINT, MAX_OPEN_BYTES);
     if (!room.tryAcquire(footprint)) {
       return CompletableFuture.failedFuture(new FullException());
     }
     long number = numbers.incrementAndGet();
-    return append(() -> new EventRecord.Begun(number, intent.get()), true)
+    return append(intents, () -> new EventRecord.Begun(number, intent.get()), true)
         .whenComplete((_, failed) -> {
           if (failed != null) {
+            stopSaving(number);
             room.release(footprint);
           }
         })
@@ -119,9 +135,10 @@ final class EventLog implements AutoCloseable {
 
   /** Records the outcome of a change. The stage never fails, because a failure is retried later. */
   CompletionStage<Void> finish(Ticket ticket, Supplier<Optional<WebhookEvent>> outcome) {
+    stopSaving(ticket.number);
     // An import's result cannot be derived from the stored links.
     boolean sync = ticket.intent instanceof Intent.Fallback;
-    return append(() -> new EventRecord.Finished(ticket.number, outcome.get()), sync)
+    return append(outcomes, () -> new EventRecord.Finished(ticket.number, outcome.get()), sync)
         .<@Nullable Throwable>handle((_, failed) -> failed)
         .thenAccept(failed -> {
           if (failed == null) {
@@ -134,7 +151,13 @@ final class EventLog implements AutoCloseable {
 
   /** Leaves a change to {@link #finishRemaining}. Its outcome may block. */
   void finishLater(Ticket ticket, Supplier<Optional<WebhookEvent>> outcome) {
+    stopSaving(ticket.number);
     unfinished.add(new Unfinished(ticket, outcome));
+    loop.wake();
+  }
+
+  private void stopSaving(long intent) {
+    savingBytes.addAndGet(-Objects.requireNonNullElse(saving.remove(intent), 0));
   }
 
   /** Finishes the changes whose outcome was unknown or not written. Blocks, on one thread only. */
@@ -147,7 +170,19 @@ final class EventLog implements AutoCloseable {
 
   /** Durably records an event that has no intent. */
   CompletionStage<?> publish(WebhookEvent event) {
-    return append(() -> new EventRecord.Finished(EventRecord.NO_INTENT, Optional.of(event)), true);
+    return append(
+        outcomes, () -> new EventRecord.Finished(EventRecord.NO_INTENT, Optional.of(event)), true);
+  }
+
+  /** Makes all earlier records and the open intents durable in the current segment. */
+  CompletionStage<?> sync() {
+    return append(
+        outcomes, () -> new EventRecord.Finished(EventRecord.NO_INTENT, Optional.empty()), true);
+  }
+
+  /** Returns an ID that the log of no other process has. */
+  String run() {
+    return run;
   }
 
   /** Returns why the last write failed, or empty if it succeeded. */
@@ -155,7 +190,8 @@ final class EventLog implements AutoCloseable {
     return failure;
   }
 
-  private CompletableFuture<EventRecord> append(Supplier<EventRecord> record, boolean sync) {
+  private CompletableFuture<EventRecord> append(
+      Queue<Entry> queue, Supplier<EventRecord> record, boolean sync) {
     Entry entry = new Entry(record, sync, new CompletableFuture<>());
     queue.add(entry);
     if (isClosing && queue.remove(entry)) {
@@ -165,8 +201,8 @@ final class EventLog implements AutoCloseable {
     return entry.written;
   }
 
-  private void run() {
-    while (!isClosing || !queue.isEmpty()) {
+  private void writeAll() {
+    while (!isClosing || !intents.isEmpty() || !outcomes.isEmpty()) {
       List<Encoded> batch = nextBatch();
       if (!batch.isEmpty()) {
         write(batch);
@@ -184,14 +220,22 @@ final class EventLog implements AutoCloseable {
     List<Encoded> batch = new ArrayList<>();
     int bytes = 0;
     while (bytes < MAX_BATCH_BYTES) {
-      Entry entry = queue.poll();
+      Entry entry = outcomes.poll();
+      if (entry == null && (isClosing || savingBytes.get() < MAX_SAVING_BYTES)) {
+        entry = intents.poll();
+      }
       if (entry == null) {
         break;
       }
       try {
         EventRecord record = entry.record.get();
-        batch.add(new Encoded(entry, record, record.encode()));
-        bytes += batch.getLast().bytes.length;
+        byte[] encoded = record.encode();
+        batch.add(new Encoded(entry, record, encoded));
+        bytes += encoded.length;
+        if (record instanceof EventRecord.Begun(long number, _)) {
+          saving.put(number, encoded.length);
+          savingBytes.addAndGet(encoded.length);
+        }
       } catch (RuntimeException e) {
         report(e);
         entry.written.completeExceptionally(e);
@@ -201,6 +245,7 @@ final class EventLog implements AutoCloseable {
   }
 
   private void write(List<Encoded> batch) {
+    boolean isSegmentOld = segment != null;
     try {
       writableSegment()
           .append(
@@ -208,6 +253,12 @@ final class EventLog implements AutoCloseable {
               batch.stream().anyMatch(each -> each.entry.sync));
     } catch (IOException | RuntimeException e) {
       abandonSegment();
+      if (isSegmentOld) {
+        // A cluster gives up a segment during an outage, which may have ended long ago.
+        LOG.log(Level.WARNING, "continuing the webhook events in a new segment: " + e);
+        write(batch);
+        return;
+      }
       report(e);
       batch.forEach(each -> each.entry.written.completeExceptionally(e));
       return;

@@ -50,8 +50,9 @@ sealed interface EventRecord {
       case Intent.Change(Key key, LinkSnapshot before) -> put(json, "change", key, before, null);
       case Intent.Deletion(Key key, LinkSnapshot last, Instant time) ->
           put(json, "delete", key, last, time);
-      case Intent.Fallback(WebhookEvent event) -> {
+      case Intent.Fallback(WebhookEvent event, String run) -> {
         json.put("action", "send");
+        json.put("run", run);
         put(json, event);
       }
     }
@@ -118,7 +119,7 @@ sealed interface EventRecord {
       case "create" -> Optional.of(new Intent.Creation(key.get(), json.time("time")));
       case "change" -> link.map(before -> new Intent.Change(key.get(), before));
       case "delete" -> link.map(last -> new Intent.Deletion(key.get(), last, json.time("time")));
-      case "send" -> event(json).map(Intent.Fallback::new);
+      case "send" -> event(json).map(event -> new Intent.Fallback(event, json.text("run")));
       default -> Optional.empty();
     };
   }

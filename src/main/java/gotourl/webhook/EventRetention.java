@@ -25,19 +25,23 @@ record EventRetention(Duration maxAge, long maxBytes, long maxDeliveredBytes, in
 
   private static final Logger LOG = System.getLogger(EventRetention.class.getName());
 
-  /** Protects a new segment whose webhook this server has not heard of yet. */
-  private static final Duration MIN_AGE = Duration.ofSeconds(10);
-
   /** The time that a server has to deliver old events after it was down. */
   static final Duration GRACE = Duration.ofHours(1);
 
   /**
    * Deletes segments, oldest first, and counts the events that webhooks lose.
    *
+   * @param candidates the result of the previous call. A segment that was completed since may have
+   *     events for a webhook that this server has not heard of yet.
    * @param leadingSince when this server began to deliver events
+   * @return the segments that are complete
    */
-  void apply(
-      WebhookStore store, Map<String, DeliveryQueue> queues, Instant now, Instant leadingSince)
+  Set<String> apply(
+      WebhookStore store,
+      Map<String, DeliveryQueue> queues,
+      Set<String> candidates,
+      Instant now,
+      Instant leadingSince)
       throws IOException {
     List<WebhookStore.Segment> segments = store.segments();
     Set<String> ids = segments.stream().map(WebhookStore.Segment::id).collect(Collectors.toSet());
@@ -45,8 +49,7 @@ record EventRetention(Duration maxAge, long maxBytes, long maxDeliveredBytes, in
     long bytes = segments.stream().mapToLong(WebhookStore.Segment::end).sum();
     int count = segments.size();
     for (WebhookStore.Segment segment : segments) {
-      if (segment.state() != WebhookStore.Segment.State.COMPLETE
-          || now.isBefore(segment.created().plus(MIN_AGE))) {
+      if (!candidates.contains(segment.id())) {
         continue;
       }
       boolean isOld = now.isAfter(segment.created().plus(EventLog.MAX_SEGMENT_AGE).plus(maxAge));
@@ -60,6 +63,10 @@ record EventRetention(Duration maxAge, long maxBytes, long maxDeliveredBytes, in
         count--;
       }
     }
+    return segments.stream()
+        .filter(segment -> segment.state() == WebhookStore.Segment.State.COMPLETE)
+        .map(WebhookStore.Segment::id)
+        .collect(Collectors.toSet());
   }
 
   private static void delete(

@@ -14,6 +14,10 @@ sealed interface Intent {
 
   record Deletion(Key key, LinkSnapshot last, Instant time) implements Intent {}
 
-  /** An operation that has this event if it is interrupted. */
-  record Fallback(WebhookEvent event) implements Intent {}
+  /**
+   * An operation that has this event if it is interrupted.
+   *
+   * @param run identifies the process that runs the operation
+   */
+  record Fallback(WebhookEvent event, String run) implements Intent {}
 }

@@ -51,7 +51,12 @@ final class IntentRecovery {
                 }));
     List<CompletionStage<?>> writes = new ArrayList<>();
     for (Intent intent : open.values()) {
-      events.resolve(intent).map(log::publish).ifPresent(writes::add);
+      if (intent instanceof Intent.Fallback(_, String run) && run.equals(log.run())) {
+        // Only a write has failed. The operation goes on, and needs its intent in a new segment.
+        writes.add(log.sync());
+      } else {
+        events.resolve(intent).map(log::publish).ifPresent(writes::add);
+      }
     }
     writes.forEach(write -> write.toCompletableFuture().join());
     store.markRecovered(segment);

@@ -111,7 +111,7 @@ final class LinkEvents {
                   .isPresent()
               ? Optional.empty()
               : deleted(last, time);
-      case Intent.Fallback(WebhookEvent event) -> Optional.of(event);
+      case Intent.Fallback(WebhookEvent event, _) -> Optional.of(event);
     };
   }
 
@@ -146,6 +146,7 @@ final class LinkEvents {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("link", link.fields().members());
     data.putAll(more);
-    return Optional.of(WebhookEvent.of(type, identity, time, link.number(), recipients, data));
+    long subject = link.created().toEpochMilli(); // Unlike the number, it survives a code change.
+    return Optional.of(WebhookEvent.of(type, identity, time, subject, recipients, data));
   }
 }

@@ -10,7 +10,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -23,6 +23,8 @@ final class WebhookRuntime implements Dispatcher.Environment, AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(250);
 
   private static final Duration CLICK_INTERVAL = Duration.ofSeconds(1);
+
+  private static final String DELIVER = "deliver webhook events";
 
   private interface Task {
     void run() throws IOException;
@@ -43,7 +45,10 @@ final class WebhookRuntime implements Dispatcher.Environment, AutoCloseable {
   private final Consumer<Webhook> disabling;
   private final BackgroundLoop dispatching = new BackgroundLoop();
   private final BackgroundLoop batching = new BackgroundLoop();
-  private final Set<String> failingTasks = ConcurrentHashMap.newKeySet();
+
+  /** The reason for the last failure of each task that is failing. */
+  private final Map<String, String> failingTasks = new ConcurrentHashMap<>();
+
   private volatile boolean isClosing;
   private volatile boolean wantsClicks;
   private volatile List<WebhookAdministration.View> views = List.of();
@@ -73,13 +78,12 @@ final class WebhookRuntime implements Dispatcher.Environment, AutoCloseable {
 
   /** Recovers the events that a crash has interrupted. Blocks, and leaves failures to a retry. */
   void recover() {
-    attempt("recover webhook events", recovery::run);
+    attempt(DELIVER, recovery::run);
   }
 
   void startDelivering() {
     webhooksChanged();
-    dispatching.start(
-        thread("goto-webhooks", POLL, () -> attempt("deliver webhook events", this::dispatch)));
+    dispatching.start(thread("goto-webhooks", POLL, () -> attempt(DELIVER, this::dispatch)));
     batching.start(
         thread(
             "goto-webhook-clicks",
@@ -92,19 +96,29 @@ final class WebhookRuntime implements Dispatcher.Environment, AutoCloseable {
 
   private void dispatch() throws IOException {
     wantsClicks = subscriptions.anyWants(WebhookEventType.LINK_CLICKED);
-    dispatcher.step();
-    String installation = store.installation();
-    views =
-        subscriptions.all().stream()
-            .map(webhook ->
-                WebhookAdministration.View.of(
-                    webhook, installation, dispatcher.status(webhook.id())))
-            .toList();
+    try {
+      dispatcher.step();
+    } finally {
+      String installation = store.installation();
+      views =
+          subscriptions.all().stream()
+              .map(webhook ->
+                  WebhookAdministration.View.of(
+                      webhook, installation, dispatcher.status(webhook.id())))
+              .toList();
+    }
   }
 
   Webhooks.Report report() {
     return new Webhooks.Report(
-        views, log.failure(), courier.succeeded(), courier.failed(), clicks.collector().dropped());
+        views,
+        log.failure()
+            .map(reason ->
+                "links cannot be changed, because their webhook events cannot be saved: " + reason)
+            .or(() -> failingTasks.values().stream().findAny()),
+        courier.succeeded(),
+        courier.failed(),
+        clicks.collector().dropped());
   }
 
   /** Applies a change to the webhooks at once, instead of at the next poll. */
@@ -139,7 +153,9 @@ final class WebhookRuntime implements Dispatcher.Environment, AutoCloseable {
       task.run();
       failingTasks.remove(action);
     } catch (IOException | RuntimeException e) {
-      LOG.log(failingTasks.add(action) ? Level.WARNING : Level.DEBUG, "cannot " + action, e);
+      boolean isFirst =
+          failingTasks.put(action, "cannot " + action + ": " + e.getMessage()) == null;
+      LOG.log(isFirst ? Level.WARNING : Level.DEBUG, "cannot " + action, e);
     }
   }
 

@@ -41,6 +41,7 @@ public final class Webhooks implements AutoCloseable {
   // Changed only while holding this object's lock.
   private volatile @Nullable WebhookRuntime runtime;
   private @Nullable WebhookAdministration administration;
+  private boolean isClosed;
   private @Nullable Consumer<Consumer<Click>> clickSource;
 
   public Webhooks(
@@ -89,8 +90,8 @@ public final class Webhooks implements AutoCloseable {
   }
 
   /** Notices a webhook that another server of the cluster has created. Never blocks. */
-  public void refresh() {
-    if (runtime == null && !subscriptions.all().isEmpty()) {
+  public synchronized void refresh() {
+    if (!isClosed && runtime == null && !subscriptions.all().isEmpty()) {
       var _ = runtime();
     }
   }
@@ -146,7 +147,7 @@ public final class Webhooks implements AutoCloseable {
     EventLog log = runtime().log;
     try {
       EventLog.Ticket ticket =
-          log.begin(() -> new Intent.Fallback(importEvent(ifInterrupted)), 0)
+          log.begin(() -> new Intent.Fallback(importEvent(ifInterrupted), log.run()), 0)
               .toCompletableFuture()
               .join();
       return result -> {
@@ -172,13 +173,13 @@ public final class Webhooks implements AutoCloseable {
   /**
    * The state of webhooks on this server.
    *
-   * @param logFailure why events cannot be saved, which also stops changes to links
+   * @param failure why this server cannot save or process events
    * @param succeeded the number of successful requests since this server started
    * @param droppedClicks the number of clicks that were left out of events for lack of memory
    */
   public record Report(
       List<WebhookAdministration.View> webhooks,
-      Optional<String> logFailure,
+      Optional<String> failure,
       long succeeded,
       long failed,
       long droppedClicks) {}
@@ -195,6 +196,7 @@ public final class Webhooks implements AutoCloseable {
   public void close() {
     WebhookRuntime running;
     synchronized (this) {
+      isClosed = true;
       clickSource = null;
       running = runtime;
     }

@@ -95,6 +95,9 @@ class RegisteredKeysTest {
     assertThat(shlink(SIGNATURE)).isEqualTo(200);
     assertThat(shlink(digest("SHA-256", SIGNATURE))).isEqualTo(401);
 
+    register("'valueSha256': '" + digest("SHA-256", "short") + "'");
+    assertThat(shlink("short")).isEqualTo(401);
+
     String generated = String.valueOf(register("'compatibilityOnly': true").field("secret"));
     assertThat(UUID.fromString(generated).version()).isEqualTo(4);
     assertThat(shlink(generated)).isEqualTo(200);

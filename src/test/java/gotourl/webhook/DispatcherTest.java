@@ -4,6 +4,7 @@ import static gotourl.support.Keys.key;
 import static gotourl.webhook.WebhookBench.join;
 import static gotourl.webhook.WebhookBench.settings;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.webhook.FakeReceiver.Request;
 import java.io.IOException;
@@ -104,10 +105,36 @@ class DispatcherTest {
     assertThat(bench.receiver.requests()).hasSizeBetween(25, 35);
 
     bench.add("good");
-    bench.deliverFor(DeliveryBackoff.MAX_PROBE_PAUSE, SECOND);
+    bench.deliver();
     assertThat(bench.receiver.accepted())
         .extracting(Request::summary)
         .containsExactly("link.created good");
+  }
+
+  @Test
+  void manyRejectedEventsDoNotSlowTheOthersDown() throws IOException {
+    bench.subscribe(settings("/"));
+    bench.receiver.respondWith(
+        request -> FakeReceiver.status(request.summary().contains("poison") ? 400 : 200));
+    IntStream.range(0, 50).forEach(i -> bench.add("poison" + i));
+    bench.deliverFor(Duration.ofHours(1), Duration.ofSeconds(10));
+
+    addLinks(300);
+    bench.deliver();
+    assertThat(bench.receiver.accepted()).hasSize(300);
+  }
+
+  @Test
+  void anUnreadableSegmentIsReportedAndStopsNeitherDeliveryNorCleanup() throws IOException {
+    bench.subscribe(settings("/"));
+    bench.add("lost");
+    bench.restart(same -> same, EventRetention.STANDARD);
+    bench.disk.refuse(bench.parts().files().segments().getFirst().id() + ".events");
+    bench.add("b");
+    assertThatThrownBy(bench::deliver).isInstanceOf(IOException.class);
+    bench.advance(Duration.ofDays(4));
+    assertThatThrownBy(bench::deliver).isInstanceOf(IOException.class);
+    assertThat(bench.deliver()).extracting(Request::summary).containsExactly("link.created b");
   }
 
   @Test

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -184,6 +185,41 @@ class EventDurabilityTest {
     bench.add("a");
     assertThat(bench.deliver()).extracting(Request::summary).containsExactly("link.created a");
     assertThat(bench.parts().log().failure()).isEmpty();
+  }
+
+  @Test
+  void anImportIsReportedAsInterruptedAfterACrashButNotAfterAFailedWrite() throws IOException {
+    Webhook webhook = bench.subscribe(settings("/"));
+    EventLog log = bench.parts().log();
+    WebhookEvent interrupted =
+        WebhookEvent.of(
+            WebhookEventType.IMPORT_FINISHED,
+            "",
+            Instant.EPOCH,
+            WebhookEvent.NO_SUBJECT,
+            List.of(webhook.id()),
+            Map.of());
+    join(log.begin(() -> new Intent.Fallback(interrupted, log.run()), 0));
+    bench.disk.faultAfter(0, SimDisk.Fault.ERROR);
+    bench.add("a");
+    bench.deliverFor(Duration.ofSeconds(3), Dispatcher.SAVE_INTERVAL);
+    assertThat(bench.receiver.requests()).extracting(Request::type).containsExactly("link.created");
+
+    bench.crash(SimDisk::crash);
+    assertThat(bench.deliver()).extracting(Request::type).containsExactly("import.finished");
+  }
+
+  @Test
+  void aBurstOfLargeEditsWaitsInsteadOfBeingRefused() throws IOException {
+    LinkContent large = LinkContent.to("https://example.org/" + "x".repeat(4_000));
+    List<Link> links = IntStream.range(0, 2_000).mapToObj(i -> bench.add("k" + i, large)).toList();
+    bench.subscribe(settings("/"));
+    List<CompletionStage<LinkStore.Replaced>> edits =
+        links.stream()
+            .map(link -> bench.links().replace(link.key(), 1, "https://example.org/"))
+            .toList();
+    assertThat(edits)
+        .allSatisfy(edit -> assertThat(join(edit)).isInstanceOf(LinkStore.Saved.class));
   }
 
   @Test

@@ -22,13 +22,16 @@ import gotourl.link.url.LinkReference;
 import gotourl.link.url.UrlPolicy;
 import gotourl.server.DataDirectory;
 import gotourl.server.ServerAssembly;
+import gotourl.server.WebhookSetup;
 import gotourl.store.audit.AuditFiles;
 import gotourl.store.embedded.EmbeddedStore;
+import gotourl.store.webhook.WebhookFiles;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.ImportTask;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.row.TransferException;
+import gotourl.webhook.Webhooks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -137,7 +140,10 @@ final class BackupRestore {
 
   private void intoDirectory(Path tempDirectory) throws CommandException {
     try (EmbeddedStore store = DataDirectory.open(configuration);
-        AuditFiles audit = AuditFiles.in(configuration.store().directory())) {
+        AuditFiles audit = AuditFiles.in(configuration.store().directory());
+        Webhooks webhooks =
+            WebhookSetup.of(
+                configuration, store, () -> WebhookFiles.in(configuration.store().directory()))) {
       Path links = tempDirectory.resolve("links.ndjson");
       selection.write(
           links,
@@ -157,7 +163,12 @@ final class BackupRestore {
                   row -> report.take(row.outcome().word(), row.message()));
       try (InputStream in = Files.newInputStream(links);
           Progress progress = Progress.of(terminal, () -> importing.report().rows())) {
-        var done = importing.run(progress.counting(in, Files.size(links)));
+        var done =
+            OfflineImport.run(
+                webhooks,
+                importing,
+                isDryRun,
+                () -> importing.run(progress.counting(in, Files.size(links))));
         progress.end();
         report.end(done, "");
       }

@@ -18,10 +18,8 @@ import gotourl.link.url.UrlPolicy;
 import gotourl.server.ServerAssembly;
 import gotourl.server.SystemTrustStore;
 import gotourl.server.WebhookSetup;
-import gotourl.transfer.ImportEvent;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportTask;
-import gotourl.transfer.JobSummary;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.remote.RemoteInstance;
 import gotourl.transfer.remote.RemoteProduct;
@@ -114,21 +112,21 @@ public final class ImportCommand implements Command {
               .withClicks(data.clicks())
               .withAudit(data.audit());
       ImportTask importing = transfer.importing(name, options, row -> printRow(row, rows, rowsTo));
-      Webhooks.RunningImport event = options.dryRun() ? _ -> {} : announce(webhooks);
-      JobSummary.State state = JobSummary.State.FAILED;
       try (Progress progress = Progress.of(terminal, () -> importing.report().rows())) {
         Report report =
-            foreign.isPresent()
-                ? importing.run(foreign.get())
-                : importing.run(progress.counting(in, size(name)));
-        state = JobSummary.State.DONE;
+            OfflineImport.run(
+                webhooks,
+                importing,
+                options.dryRun(),
+                () ->
+                    foreign.isPresent()
+                        ? importing.run(foreign.get())
+                        : importing.run(progress.counting(in, size(name))));
         progress.end();
         ImportResult.print(
             ResultPrinter.of(terminal, input), name, report, options.dryRun(), data.where());
       } catch (IOException e) {
         throw importing.failed(e);
-      } finally {
-        event.finish(ImportEvent.offline(state, importing.report()));
       }
       return ExitCode.DONE;
     } catch (UnreachableException e) {
@@ -195,14 +193,5 @@ public final class ImportCommand implements Command {
 
   static long size(String name) throws IOException {
     return name.equals(STANDARD_INPUT) ? Progress.UNKNOWN : Files.size(Path.of(name));
-  }
-
-  /** Records the webhook event of this import, which a server sends later. */
-  private static Webhooks.RunningImport announce(Webhooks webhooks) throws CommandException {
-    try {
-      return webhooks.beginImport(ImportEvent.offline(JobSummary.State.BROKEN_OFF, Report.NONE));
-    } catch (IOException e) {
-      throw new CommandException(e.getMessage() + ": " + e.getCause(), e);
-    }
   }
 }

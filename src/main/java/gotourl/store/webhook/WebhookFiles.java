@@ -212,7 +212,7 @@ public final class WebhookFiles implements WebhookStore {
     synchronized (names) {
       Optional<Segment> segment = find(id);
       if (segment.isPresent()) {
-        disk().delete(fileName(segment.get()));
+        deleteIfExists(fileName(segment.get()));
         synchronized (this) {
           segments.remove(id);
         }
@@ -240,8 +240,12 @@ public final class WebhookFiles implements WebhookStore {
 
   @Override
   public void deleteState(String name) throws IOException {
-    if (stateNames().contains(name)) {
-      disk().delete(name + STATE);
+    deleteIfExists(name + STATE);
+  }
+
+  private void deleteIfExists(String name) throws IOException {
+    if (disk().list().contains(name)) {
+      disk().delete(name);
     }
   }
 

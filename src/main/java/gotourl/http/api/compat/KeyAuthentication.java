@@ -1,6 +1,7 @@
 package gotourl.http.api.compat;
 
 import gotourl.access.Authenticator;
+import gotourl.access.CompatibilityKey;
 import gotourl.access.Credential;
 import gotourl.access.Secret.SecretHash;
 import gotourl.http.api.Api;
@@ -35,7 +36,8 @@ public final class KeyAuthentication {
     Optional<Credential> own = ownKeys.authenticate(key);
     return own.isPresent()
         ? client(request, own.get(), () -> ownKeys.find(hash))
-        : byRegisteredKey(request, () -> Optional.of(hash));
+        : byRegisteredKey(
+            request, () -> Optional.of(hash).filter(_ -> CompatibilityKey.isValid(key)));
   }
 
   /** Authenticates a request by a time-limited token of YOURLS. Throws like {@link #byKey}. */
