@@ -276,6 +276,13 @@ public final class LinkService {
     return store.find(number).thenCompose(this::visible);
   }
 
+  /** Returns the accessible links of {@link LinkStore#findReusable}. */
+  public CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
+    return store
+        .findReusable(domain, content)
+        .thenApply(found -> found.stream().filter(this::canAccess).toList());
+  }
+
   /** Runs a change on the latest version of a link, or refuses it if that cannot be read. */
   private <O> CompletionStage<O> withLatest(
       Key key, Function<Unsaved, O> refused, Function<Optional<Link>, CompletionStage<O>> change) {

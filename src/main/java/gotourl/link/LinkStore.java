@@ -159,6 +159,14 @@ public interface LinkStore extends AutoCloseable {
   /** Returns the state of the index that finds an identical existing link to reuse. */
   Reuse reuse();
 
+  /**
+   * Returns a few candidates from the {@link #reuse} index, oldest first. They include the links of
+   * this domain that differ from the content only in title and tags, unless there are many. An
+   * engine may add other links with the same target and owner. An index that is not ready can miss
+   * any link.
+   */
+  CompletionStage<List<Link>> findReusable(int domain, LinkContent content);
+
   /** Finds the link that was created with this idempotency key. */
   CompletionStage<Recalled> recall(IdempotencyKey idempotencyKey);
 

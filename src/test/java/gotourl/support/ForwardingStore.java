@@ -131,6 +131,11 @@ public class ForwardingStore implements LinkStore {
   }
 
   @Override
+  public CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
+    return store.findReusable(domain, content);
+  }
+
+  @Override
   public CompletionStage<Recalled> recall(IdempotencyKey retry) {
     return store.recall(retry);
   }

@@ -241,6 +241,15 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
+  public synchronized CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
+    return CompletableFuture.completedFuture(
+        byNumber.values().stream()
+            .filter(link -> link.key().domain() == domain && link.target().equals(content.target()))
+            .filter(link -> link.owner().equals(content.metadata().owner()))
+            .toList());
+  }
+
+  @Override
   public CompletionStage<Recalled> recall(IdempotencyKey retry) {
     return CompletableFuture.completedFuture(recallNow(retry));
   }

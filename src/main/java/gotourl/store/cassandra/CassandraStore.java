@@ -480,6 +480,16 @@ public final class CassandraStore implements LinkStore {
   }
 
   @Override
+  public CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
+    return readIfLoaded(() ->
+        reusable.candidates(ReuseTable.hash(domain, content)).stream()
+            .flatMap(number -> lists.find(number).stream())
+            .filter(link -> link.key().domain() == domain && link.target().equals(content.target()))
+            .filter(link -> link.owner().equals(content.metadata().owner()))
+            .toList());
+  }
+
+  @Override
   public CompletionStage<Recalled> recall(IdempotencyKey retry) {
     return calls.read(() -> retries.recall(retry));
   }

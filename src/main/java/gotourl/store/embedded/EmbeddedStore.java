@@ -286,6 +286,13 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
+  public CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
+    ReuseIndex reuse = tables.secondary().reuse();
+    return CompletableFuture.completedFuture(
+        reuse == null ? List.of() : reuse.candidates(domain, content));
+  }
+
+  @Override
   public CompletionStage<Recalled> recall(IdempotencyKey retry) {
     return CompletableFuture.completedFuture(recallNow(retry));
   }

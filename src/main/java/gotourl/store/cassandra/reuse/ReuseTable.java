@@ -38,7 +38,7 @@ public final class ReuseTable {
 
   /**
    * How many of the oldest and of the newest links are compared. Links with the same hash can
-   * differ in their tags.
+   * differ in their title and tags.
    */
   private static final int MAX_CANDIDATES = 16;
 
@@ -72,7 +72,8 @@ public final class ReuseTable {
 
   /**
    * Returns a hash that is equal for identical links. Hashes are stored, so these fields must not
-   * change. Tags are left out, because deleting a tag changes links without writing them.
+   * change. Tags are left out, because deleting a tag changes links without writing them. The title
+   * is left out so that a link can be found without knowing it.
    */
   public static UUID hash(int domain, LinkContent content) {
     LinkSettings settings = content.settings();
@@ -80,7 +81,6 @@ public final class ReuseTable {
         Stream.of(
                 domain,
                 content.target(),
-                content.metadata().title(),
                 content.metadata().note(),
                 content.metadata().importedVisits(),
                 settings.enabled(),

@@ -7,9 +7,13 @@ import gotourl.owner.Owner;
 import gotourl.store.embedded.index.KeyIndex;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * harmless.
  *
  * <p>It is filled in the background after the store opens, and finds nothing until then. The save
- * loop and the background task write to it under a lock, and only the save loop reads it.
+ * loop and the background task write to it under a lock, and only the save loop reads it without.
  */
 public final class ReuseIndex {
 
@@ -124,6 +128,25 @@ public final class ReuseIndex {
               return fits;
             });
     return position == KeyIndex.NONE ? null : found[0];
+  }
+
+  /** Returns the links in this domain with the content's target and owner. Thread-safe. */
+  public List<Link> candidates(int domain, LinkContent content) {
+    SortedSet<Long> numbers = new TreeSet<>();
+    writing.lock();
+    try {
+      long _ =
+          index.find(
+              hash(content),
+              position -> numbers.add(number(position)) && numbers.size() == MAX_CANDIDATES);
+    } finally {
+      writing.unlock();
+    }
+    return numbers.stream()
+        .flatMap(number -> Stream.ofNullable(links.apply(number)))
+        .filter(link -> link.key().domain() == domain && link.target().equals(content.target()))
+        .filter(link -> link.owner().equals(content.metadata().owner()))
+        .toList();
   }
 
   /** Includes the owner, so that any number of users can each reuse their link to one target. */
