@@ -102,6 +102,12 @@ final class CompatibleEndpoint implements ApiEndpoint {
     return api.isStreamed(call);
   }
 
+  /** Clients request several pages at once, which must not use up the slots of bulk requests. */
+  @Override
+  public boolean isLive(ApiCall call) {
+    return true;
+  }
+
   @Override
   public Response handle(ApiCall call) {
     try {
