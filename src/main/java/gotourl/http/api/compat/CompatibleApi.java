@@ -37,7 +37,8 @@ public interface CompatibleApi {
 
   /**
    * Streams the response to a request, and returns null. It may instead return a whole response, or
-   * throw like {@link #handle}, as long as it has not begun to stream.
+   * throw like {@link #handle}, as long as it has not begun to stream. Hundreds of calls can run at
+   * once, on virtual threads, so the implementation must limit their memory.
    */
   default @Nullable ApiResponse stream(StreamingApiRequest request)
       throws ApiException, IOException {

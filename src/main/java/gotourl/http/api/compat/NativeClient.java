@@ -15,6 +15,7 @@ import gotourl.json.JsonTree;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ public final class NativeClient {
   private final ApiRequest request;
   private final Credential credential;
   private final Supplier<Optional<Credential>> current;
+  private final StepCancellation steps;
 
   NativeClient(
       Api api, ApiRequest request, Credential credential, Supplier<Optional<Credential>> current) {
@@ -31,6 +33,7 @@ public final class NativeClient {
     this.request = request;
     this.credential = credential;
     this.current = current;
+    this.steps = new StepCancellation(request);
   }
 
   public Credential credential() {
@@ -54,6 +57,15 @@ public final class NativeClient {
     return api.servicesOf(credential);
   }
 
+  /**
+   * Returns the request to pass to one search or query. It keeps only the latest cancellation, so
+   * that a long series of them does not hold on to their results.
+   */
+  public ApiRequest step() {
+    return new InnerRequest(
+        request, steps::set, "GET", List.of(), List.of(), Map.of(), new byte[0]);
+  }
+
   public NativeReply get(List<String> path, List<Parameter> parameters) {
     return call("GET", path, parameters, Map.of(), null);
   }
@@ -75,7 +87,8 @@ public final class NativeClient {
         api.handleAs(
             credential,
             current,
-            new InnerRequest(request, method, path, parameters, headers, bytes)));
+            new InnerRequest(
+                request, request::whenGivenUp, method, path, parameters, headers, bytes)));
   }
 
   /**
@@ -84,6 +97,7 @@ public final class NativeClient {
   @SuppressWarnings("ArrayRecordComponent") // Requests are never compared.
   private record InnerRequest(
       ApiRequest outer,
+      Consumer<Runnable> cancellation,
       String method,
       List<String> segments,
       List<Parameter> parameters,
@@ -109,7 +123,7 @@ public final class NativeClient {
 
     @Override
     public void whenGivenUp(Runnable giveUp) {
-      outer.whenGivenUp(giveUp);
+      cancellation.accept(giveUp);
     }
   }
 }

@@ -1,0 +1,108 @@
+package gotourl.http.api.shlink;
+
+import gotourl.http.api.message.ApiException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps the walks that clients are likely to continue. Shlink numbers its pages and repeats the
+ * total on each one, so without this, reading all pages would take quadratic time.
+ *
+ * <p>The first page starts a new walk, and so does a page that is requested again. A client that
+ * reloads a list therefore sees its changes at once. Thread-safe.
+ */
+final class PageWalks {
+  /**
+   * A walk holds at most 200 kB of heap, apart from link selections, which have their own limit.
+   */
+  static final int MAX_WALKS = 32;
+
+  static final Duration IDLE_TIME = Duration.ofSeconds(30);
+
+  private record Entry(PageWalk walk, long usedNanos) {}
+
+  /** The least recently used walk comes first. */
+  private final SequencedMap<Object, Entry> walks = new LinkedHashMap<>();
+
+  private final LongSupplier nanos;
+  private final Executor afterIdleTime;
+  private boolean isSweepScheduled;
+
+  PageWalks(LongSupplier nanos, Executor afterIdleTime) {
+    this.nanos = nanos;
+    this.afterIdleTime = afterIdleTime;
+  }
+
+  /**
+   * Returns the walk that a page belongs to. The caller must close it.
+   *
+   * @param key identifies the caller's permissions and the query, including the page size
+   */
+  PageWalk open(Object key, Paging paging, Listing.Source source) throws ApiException {
+    Optional<PageWalk> resumed = resume(key, paging.page());
+    if (resumed.isPresent()) {
+      return resumed.get();
+    }
+    PageWalk walk = new PageWalk(source.open(), paging.size());
+    boolean _ = walk.tryServe(paging.page());
+    if (walk.listing().isResumable() && paging.count(walk.listing().total()) > 1) {
+      keep(key, walk);
+    }
+    return walk;
+  }
+
+  private synchronized Optional<PageWalk> resume(Object key, int page) {
+    dropIdle();
+    Entry entry = walks.remove(key);
+    if (entry == null) {
+      return Optional.empty();
+    }
+    if (page == 1 || !entry.walk().tryServe(page)) {
+      entry.walk().close();
+      return Optional.empty();
+    }
+    walks.putLast(key, new Entry(entry.walk(), nanos.getAsLong()));
+    return Optional.of(entry.walk().retain());
+  }
+
+  private synchronized void keep(Object key, PageWalk walk) {
+    Entry replaced = walks.putLast(key, new Entry(walk.retain(), nanos.getAsLong()));
+    if (replaced != null) {
+      replaced.walk().close();
+    }
+    if (walks.size() > MAX_WALKS) {
+      dropOldest();
+    }
+    scheduleSweep();
+  }
+
+  private void scheduleSweep() {
+    if (!isSweepScheduled && !walks.isEmpty()) {
+      isSweepScheduled = true;
+      afterIdleTime.execute(this::sweep);
+    }
+  }
+
+  /** Frees the files and memory of abandoned walks, even if no further request arrives. */
+  private synchronized void sweep() {
+    isSweepScheduled = false;
+    dropIdle();
+    scheduleSweep();
+  }
+
+  private void dropIdle() {
+    long now = nanos.getAsLong();
+    while (!walks.isEmpty()
+        && now - walks.firstEntry().getValue().usedNanos() >= IDLE_TIME.toNanos()) {
+      dropOldest();
+    }
+  }
+
+  private void dropOldest() {
+    walks.pollFirstEntry().getValue().walk().close();
+  }
+}

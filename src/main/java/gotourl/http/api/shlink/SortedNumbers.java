@@ -1,0 +1,50 @@
+package gotourl.http.api.shlink;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+
+/** The result of a {@link NumberSorter}, in memory or in a temporary file. Thread-safe. */
+sealed interface SortedNumbers extends AutoCloseable {
+  long size();
+
+  long[] read(long from, int count);
+
+  @Override
+  default void close() {}
+
+  @SuppressWarnings("ArrayRecordComponent") // Results are never compared.
+  record InMemory(long[] numbers) implements SortedNumbers {
+    @Override
+    public long size() {
+      return numbers.length;
+    }
+
+    @Override
+    public long[] read(long from, int count) {
+      return Arrays.copyOfRange(numbers, Math.toIntExact(from), Math.toIntExact(from + count));
+    }
+  }
+
+  record InFile(ScratchFile file, long size) implements SortedNumbers {
+    @Override
+    public long[] read(long from, int count) {
+      long[] numbers = new long[count];
+      try {
+        DataInputStream in = file.read(from * Long.BYTES);
+        for (int i = 0; i < count; i++) {
+          numbers[i] = in.readLong();
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot read a temporary file", e);
+      }
+      return numbers;
+    }
+
+    @Override
+    public void close() {
+      file.close();
+    }
+  }
+}
