@@ -44,12 +44,16 @@ record LinkSearch(LinkFilter filter, Predicate<Link> isKept, LinkFilter dropped)
   private static final List<String> MODES = List.of("any", "all");
   private static final Predicate<Link> IS_CURRENT_CODE = link -> link.successor().isEmpty();
 
+  /** The states that an alias or a previous code can have outside the trash. */
+  private static final Set<LinkState> OTHER_CODE_STATES =
+      Set.of(LinkState.MOVED, LinkState.DISABLED);
+
   /** Parses the filters of a request for short URLs. */
   static LinkSearch of(ShlinkCall call) throws ApiException {
     ShlinkQuery query = call.query();
     LinkStates states = call.services().links().states();
     Predicate<Link> isKept = IS_CURRENT_CODE;
-    Set<LinkState> droppedStates = EnumSet.of(LinkState.MOVED, LinkState.DISABLED);
+    Set<LinkState> droppedStates = EnumSet.copyOf(OTHER_CODE_STATES);
     if (query.flag("excludePastValidUntil")) {
       isKept =
           isKept.and(link -> link.settings().validUntil().map(states.at()::isBefore).orElse(true));
@@ -140,6 +144,12 @@ record LinkSearch(LinkFilter filter, Predicate<Link> isKept, LinkFilter dropped)
     return List.of(
         outsideTrash(earlier),
         outsideTrash(clicked, IS_CURRENT_CODE.and(link -> !earlier.passes(link))));
+  }
+
+  /** Returns the search for the aliases and previous codes that all other searches leave out. */
+  static LinkSearch otherCodes(ShlinkCall call) throws ApiException {
+    var states = new LinkFilter.InState(OTHER_CODE_STATES, call.services().links().states());
+    return outsideTrash(LinkFilter.of(states), IS_CURRENT_CODE.negate());
   }
 
   static LinkSearch outsideTrash(LinkFilter filter) {

@@ -42,7 +42,7 @@ final class NumberSorter implements AutoCloseable {
   private final int runBytes;
   private final List<Entry> entries = new ArrayList<>();
   private final List<Run> runs = new ArrayList<>();
-  private @Nullable ScratchFile file;
+  private @Nullable SortFile file;
   private int bytes;
 
   NumberSorter(boolean isDescending, int runBytes) {
@@ -66,7 +66,7 @@ final class NumberSorter implements AutoCloseable {
   }
 
   private void writeRun() throws IOException {
-    ScratchFile to = file == null ? new ScratchFile() : file;
+    SortFile to = file == null ? new SortFile() : file;
     file = to;
     runs.add(new Run(to.flush(), entries.size()));
     entries.sort(order);
@@ -86,7 +86,7 @@ final class NumberSorter implements AutoCloseable {
 
   /** Returns the sorted numbers, which the caller must close. */
   SortedNumbers finish() {
-    ScratchFile unmerged = file;
+    SortFile unmerged = file;
     if (unmerged == null) {
       return new SortedNumbers.InMemory(
           entries.stream().sorted(order).mapToLong(Entry::number).toArray());
@@ -96,7 +96,7 @@ final class NumberSorter implements AutoCloseable {
         writeRun();
       }
       long _ = unmerged.flush();
-      ScratchFile merged = new ScratchFile();
+      SortFile merged = new SortFile();
       try {
         merge(unmerged, merged.out());
         return new SortedNumbers.InFile(merged, merged.flush() / Long.BYTES);
@@ -109,7 +109,7 @@ final class NumberSorter implements AutoCloseable {
     }
   }
 
-  private void merge(ScratchFile from, DataOutputStream out) throws IOException {
+  private void merge(SortFile from, DataOutputStream out) throws IOException {
     Queue<Head> heads = new PriorityQueue<>(Comparator.comparing(Head::entry, order));
     for (Run run : runs) {
       heads.add(Head.read(from.read(run.offset()), run.size()));

@@ -55,7 +55,7 @@ record ShlinkTagsResource(ListResponses lists) {
 
   private static Listing statistics(ShlinkCall call, ShlinkQuery.Ordering order)
       throws ApiException {
-    List<Tag> tags = matching(call);
+    List<Tag> tags = withoutOtherCodes(call, matching(call));
     Function<Tag, Count> visits = tags.isEmpty() ? _ -> Count.NONE : visits(call);
     Comparator<Tag> ascending =
         switch (order.field()) {
@@ -96,6 +96,24 @@ record ShlinkTagsResource(ListResponses lists) {
             };
     String term = TextFilter.normalize(call.query().text("searchTerm").orElse(""));
     return tags.stream().filter(tag -> tag.name().folded().contains(term)).toList();
+  }
+
+  /** Subtracts aliases and previous codes, which the stored counts include. */
+  private static List<Tag> withoutOtherCodes(ShlinkCall call, List<Tag> tags) throws ApiException {
+    Map<TagName, Long> others = new HashMap<>();
+    if (!tags.isEmpty()) {
+      LinkSearch.otherCodes(call)
+          .forEachBatch(
+              call,
+              links ->
+                  links.stream()
+                      .flatMap(link -> link.metadata().tags().names().stream())
+                      .forEach(tag -> others.merge(tag, 1L, Long::sum)));
+    }
+    return tags.stream()
+        .map(tag ->
+            new Tag(tag.name(), Math.max(0, tag.links() - others.getOrDefault(tag.name(), 0L))))
+        .toList();
   }
 
   /** Returns each tag's visits: from a cluster's aggregates, or else from the visited links. */

@@ -27,7 +27,7 @@ sealed interface SortedNumbers extends AutoCloseable {
     }
   }
 
-  record InFile(ScratchFile file, long size) implements SortedNumbers {
+  record InFile(SortFile file, long size) implements SortedNumbers {
     @Override
     public long[] read(long from, int count) {
       long[] numbers = new long[count];

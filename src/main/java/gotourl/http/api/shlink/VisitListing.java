@@ -2,6 +2,7 @@ package gotourl.http.api.shlink;
 
 import gotourl.click.ClickCursor;
 import gotourl.click.ClickFilter;
+import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.ListedClick;
@@ -11,77 +12,123 @@ import gotourl.click.Periods;
 import gotourl.click.StatisticsQuery;
 import gotourl.http.api.Api.Services;
 import gotourl.http.api.message.ApiException;
-import gotourl.link.LinkSettings;
 import gotourl.memory.Footprint;
+import java.io.IOException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** Lists visits, newest first. */
+/**
+ * Lists and counts visits, newest first. The click store selects by whole minutes, so this class
+ * narrows a time range down to the second.
+ */
 final class VisitListing {
   /** The number of visits per query, which is the page size of Shlink's web client. */
   private static final int MAX_BATCH = 5_000;
+
+  /** The number of visits per query when many small pages are skipped. */
+  private static final int MIN_BATCH = 500;
 
   /** The heap for one visit with its cursor. Visits share most of their strings. */
   private static final int VISIT_BYTES = 5 * Footprint.OBJECT;
 
   /** The end of an open time range. Imported visits can be dated in the future. */
-  private static final Instant LATEST = LinkSettings.MAX_TIME;
+  private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
 
-  private VisitListing() {}
+  private final Instant from;
+  private final Instant until;
+
+  /** The filter, with its time range widened to whole minutes. */
+  private final ClickFilter minutes;
+
+  VisitListing(ClickFilter filter) {
+    this.from = clamp(filter.from());
+    this.until = clamp(filter.until());
+    this.minutes =
+        filter.between(
+            from.truncatedTo(ChronoUnit.MINUTES),
+            until.plusSeconds(59).truncatedTo(ChronoUnit.MINUTES));
+  }
+
+  private static Instant clamp(Instant time) {
+    return Instant.ofEpochSecond(Math.clamp(time.getEpochSecond(), 0, LATEST.getEpochSecond()));
+  }
 
   static int batchBytes(Paging paging) {
     return batchSize(paging) * VISIT_BYTES;
   }
 
-  /** Has a minimum, so that skipping many small pages takes few queries. */
   private static int batchSize(Paging paging) {
-    return Math.clamp(paging.size(), 500, MAX_BATCH);
+    return Math.clamp(paging.size(), MIN_BATCH, MAX_BATCH);
   }
 
-  static Listing open(ShlinkCall call, ClickFilter filter, Paging paging, Runnable release)
-      throws ApiException {
-    long total = count(call, filter);
-    Listing.Position first =
-        total == 0 ? Listing.Position.END : after(ClickCursor.START, filter, batchSize(paging));
-    return new Listing(total, first, true, release);
+  Listing open(ShlinkCall call, Paging paging, Runnable release) throws ApiException {
+    long total = count(call);
+    ClickCursor start = new ClickCursor(until.getEpochSecond(), Long.MIN_VALUE, 0);
+    return new Listing(
+        total, total == 0 ? Listing.Position.END : after(start, batchSize(paging)), true, release);
   }
 
-  private static Listing.Position after(ClickCursor cursor, ClickFilter filter, int batchSize) {
+  private Listing.Position after(ClickCursor cursor, int batchSize) {
     return (call, limit) -> {
       Services services = call.services();
       int wanted = Math.min(limit, batchSize);
       List<ListedClick> clicks =
-          call.compute(budget -> services.clicks().clicks().newest(filter, cursor, wanted, budget));
+          call
+              .compute(budget -> services.clicks().clicks().newest(minutes, cursor, wanted, budget))
+              .stream()
+              .takeWhile(listed -> !listed.click().time().isBefore(from))
+              .toList();
       return new Listing.Batch(
           clicks.size(),
           () -> VisitJson.of(clicks, services),
           clicks.size() < wanted
               ? Listing.Position.END
-              : after(clicks.getLast().cursor(), filter, batchSize));
+              : after(clicks.getLast().cursor(), batchSize));
     };
   }
 
-  static long count(ShlinkCall call, ClickFilter filter) throws ApiException {
+  long count(ShlinkCall call) throws ApiException {
     ClickStore clicks = call.services().clicks().clicks();
-    Instant from = filter.from().isAfter(Instant.EPOCH) ? filter.from() : Instant.EPOCH;
-    Instant until = filter.until().isBefore(LATEST) ? filter.until() : LATEST;
-    if (!from.isBefore(until)
-        || (filter.links() instanceof LinkNumbers numbers && numbers.size() == 0)) {
+    Links links = minutes.links();
+    if (!from.isBefore(until) || (links instanceof LinkNumbers numbers && numbers.size() == 0)) {
       return 0;
     }
-    boolean isAllTime = from.equals(Instant.EPOCH) && until.equals(LATEST);
-    boolean isOfOrphans =
-        filter.links() instanceof LinkNumbers numbers && Orphan.isOrphan(numbers.get(0));
-    if (isAllTime && !isOfOrphans) {
-      Count count = clicks.count(filter.links());
-      return switch (filter.audience()) {
+    boolean isOfOrphans = links instanceof LinkNumbers numbers && Orphan.isOrphan(numbers.get(0));
+    if (from.equals(Instant.EPOCH) && until.equals(LATEST) && !isOfOrphans) {
+      Count count = clicks.count(links);
+      return switch (minutes.audience()) {
         case ALL -> count.total();
         case PEOPLE -> count.people();
         case BOTS -> count.bots();
       };
     }
-    StatisticsQuery query = new StatisticsQuery(filter, Periods.one(from, until), Set.of(), 1);
-    return call.compute(budget -> clicks.statistics(query, budget).clicks());
+    var query =
+        new StatisticsQuery(minutes, Periods.one(minutes.from(), minutes.until()), Set.of(), 1);
+    return call.compute(budget -> {
+      // Counted first, so that a visit that arrives meanwhile cannot make the total too low.
+      long outside =
+          countWithinMinute(clicks, minutes.from(), from)
+              + countWithinMinute(clicks, until, minutes.until());
+      return Math.max(0, clicks.statistics(query, budget).clicks() - outside);
+    });
+  }
+
+  private long countWithinMinute(ClickStore clicks, Instant start, Instant end) throws IOException {
+    if (start.equals(end)) {
+      return 0;
+    }
+    Instant minute = start.truncatedTo(ChronoUnit.MINUTES);
+    AtomicLong count = new AtomicLong();
+    clicks.forEach(
+        minutes.between(minute, minute.plus(1, ChronoUnit.MINUTES)),
+        click -> {
+          if (!click.time().isBefore(start) && click.time().isBefore(end)) {
+            count.incrementAndGet();
+          }
+        });
+    return count.get();
   }
 }

@@ -113,7 +113,7 @@ record VisitsResource(ListResponses lists) {
                 ClickFilter.of(selection.select(memory))
                     .by(audience)
                     .between(range.from(), range.until());
-            return VisitListing.open(call, filter, paging, memory::close);
+            return new VisitListing(filter).open(call, paging, memory::close);
           } catch (ApiException | RuntimeException e) {
             memory.close();
             throw e;
@@ -166,8 +166,9 @@ record VisitsResource(ListResponses lists) {
           clicks.count(call.seesAllLinks() ? Links.All.ALL : select(call, LinkFilter.ALL, memory));
     }
     ClickFilter orphans = ClickFilter.of(orphanNumbers(call, LinkFilter.ALL, Optional.empty()));
-    long bots = VisitListing.count(call, orphans.by(Audience.BOTS));
-    Count ofOrphans = new Count(bots + VisitListing.count(call, orphans.by(Audience.PEOPLE)), bots);
+    long bots = new VisitListing(orphans.by(Audience.BOTS)).count(call);
+    Count ofOrphans =
+        new Count(bots + new VisitListing(orphans.by(Audience.PEOPLE)).count(call), bots);
     return ShlinkJson.ok(
         object(
             "visits",

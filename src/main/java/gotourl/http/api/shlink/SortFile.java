@@ -17,14 +17,14 @@ import java.nio.file.StandardOpenOption;
  * A temporary file that one thread appends to, and that any thread can then read at any offset. It
  * is unlinked as soon as it is opened, so even a crash leaves nothing behind.
  */
-final class ScratchFile implements AutoCloseable {
+final class SortFile implements AutoCloseable {
   /** Small, because a merge of ten million links reads at hundreds of offsets at once. */
   private static final int READ_BUFFER_BYTES = 2_048;
 
   private final FileChannel channel;
   private final DataOutputStream out;
 
-  ScratchFile() throws IOException {
+  SortFile() throws IOException {
     channel =
         FileChannel.open(
             Files.createTempFile("goto", null),

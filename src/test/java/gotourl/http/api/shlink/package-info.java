@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.http.api.shlink;
+
+import org.jspecify.annotations.NullMarked;
