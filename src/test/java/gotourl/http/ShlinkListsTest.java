@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,6 +144,39 @@ class ShlinkListsTest {
                 .get("short-urls/a/visits?startDate=2027-01-01&endDate=2026-01-01")
                 .at("visits.data"))
         .isEqualTo(List.of());
+  }
+
+  @Test
+  void aLongWalkThroughVisitsEqualsTheWholeList() throws IOException {
+    admin.create("a");
+    admin.create("b");
+    Random random = new Random(1);
+    for (int i = 0; i < 100; i++) {
+      long link = shlink.stored(random.nextBoolean() ? "a" : "b").number();
+      shlink.record(
+          Click.at(link, Instant.ofEpochSecond(random.nextInt(4)))
+              .bot(random.nextBoolean())
+              .referrer("site" + i + ".example")
+              .country("DE")
+              .region("Bavaria")
+              .city("Munich")
+              .browser("safari")
+              .system("ios")
+              .device("tablet")
+              .build());
+    }
+    String path = "visits/non-orphan?startDate=1970-01-01T00:00:01Z";
+    List<?> whole = (List<?>) Objects.requireNonNull(admin.get(path).at("visits.data"));
+
+    List<Object> walked = new ArrayList<>();
+    for (int page = 1; page <= Math.ceilDiv(whole.size(), 3); page++) {
+      walked.addAll(
+          (List<?>)
+              Objects.requireNonNull(
+                  admin.get(path + "&itemsPerPage=3&page=" + page).at("visits.data")));
+    }
+
+    assertThat(walked).hasSizeBetween(60, 90).isEqualTo(whole);
   }
 
   @Test

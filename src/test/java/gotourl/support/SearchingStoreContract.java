@@ -81,6 +81,21 @@ public abstract class SearchingStoreContract extends OwnerContract {
   }
 
   @Test
+  void aReusableLinkIsFoundWithoutItsTitleButOnlyForItsOwner() {
+    awaitReuse();
+    LinkContent wanted = ownedBy(ANNA).withTarget("https://example.org/titled");
+    Link titled =
+        added(store.add(key("b"), wanted.withMetadata(wanted.metadata().withTitle("Title"))));
+    added(store.add(key("c"), ownedBy(Owner.NONE).withTarget(wanted.target())));
+    int domain = titled.key().domain();
+
+    assertThat(join(store.findReusable(domain, wanted))).containsExactly(titled);
+    assertThat(join(store.findReusable(domain + 1, wanted))).isEmpty();
+    saved(store.replace(titled.key(), 1, wanted.withTarget("https://example.org/other")));
+    assertThat(join(store.findReusable(domain, wanted))).isEmpty();
+  }
+
+  @Test
   void aLinkThatLeadsElsewhereByNowOrIsGoneWillNotDo() {
     awaitReuse();
     Link moved = saved(store.replace(key("a"), 1, "http://b/"));

@@ -1,23 +1,18 @@
 package gotourl.http.api.shlink;
 
 import gotourl.click.ClickStore.Count;
-import gotourl.http.api.Api;
 import gotourl.http.api.Api.Services;
 import gotourl.http.api.message.ApiException;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
-import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest.Order;
-import gotourl.memory.Footprint;
-import gotourl.memory.MemoryBudget;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Lists short URLs. The default order comes from the store, so that the first pages are fast with
@@ -39,17 +34,8 @@ final class LinkListing {
   /** The number of links to read concurrently by their numbers. */
   private static final int MAX_READS = 32;
 
-  /** The heap for all running sorts, which is enough for two. Further sorts wait. */
-  private static final MemoryBudget SORTS =
-      new MemoryBudget(Footprint.scaled(2 * NumberSorter.MAX_BYTES));
-
   private final LinkSearch search;
-  private final ReentrantLock sorting = new ReentrantLock();
-
-  /** The sorted links from {@link #sortedFrom} on, once they are needed. */
-  private volatile @Nullable SortedNumbers sorted;
-
-  private long sortedFrom;
+  private final DeferredSort rest = new DeferredSort();
 
   private LinkListing(LinkSearch search) {
     this.search = search;
@@ -57,34 +43,34 @@ final class LinkListing {
 
   static Listing open(ShlinkCall call, LinkSearch search, ShlinkQuery.Ordering order)
       throws ApiException {
-    LinkListing links = new LinkListing(search);
     SortField field = SortField.named(order.field());
     if (order.equals(NEWEST_FIRST) && !call.isCluster()) {
-      return links.listing(search.count(call), links.fromStore(Cursor.start(Order.CREATED), 0));
+      return new LinkListing(search).fromStore(search.count(call), Order.CREATED);
     }
     if (field == SortField.DATE_CREATED && call.isCluster()) {
       long total = search.count(call);
       if (total > MAX_SORTED_BY_DATE_IN_CLUSTER) {
-        Order added = order.isDescending() ? Order.NEWEST : Order.OLDEST;
-        return links.listing(total, links.fromStore(Cursor.start(added), 0));
+        return new LinkListing(search)
+            .fromStore(total, order.isDescending() ? Order.NEWEST : Order.OLDEST);
       }
     }
-    SortedNumbers all = sort(call, search, field, order.isDescending());
-    links.sorted = all;
-    return links.listing(all.size(), links.fromSorted(all, 0));
+    return DeferredSort.withMemory(() -> sort(call, search, field, order.isDescending()));
   }
 
-  private Listing listing(long total, Listing.Position first) {
-    return new Listing(
-        total, first, true, () -> Optional.ofNullable(sorted).ifPresent(SortedNumbers::close));
+  private Listing fromStore(long total, Order order) {
+    return new Listing(total, at(Cursor.start(order), 0), true, rest::close);
   }
 
-  private Listing.Position fromStore(Cursor cursor, long index) {
+  private Listing.Position at(Cursor cursor, long index) {
     return (call, limit) -> {
       if (cursor.order() == Order.CREATED && index >= MAX_UNSORTED) {
-        SortedNumbers rest = sortRest(call, cursor, index);
-        if (index >= sortedFrom) {
-          return fromSorted(rest, index - sortedFrom).read(call, limit);
+        LinkSearch following =
+            search.keepingOnly(
+                link -> cursor.precedes(link.created().toEpochMilli(), link.number()));
+        Optional<Listing.Position> sorted =
+            rest.at(call, index, () -> sort(call, following, SortField.DATE_CREATED, true));
+        if (sorted.isPresent()) {
+          return sorted.get().read(call, limit);
         }
       }
       Services services = call.services();
@@ -93,59 +79,14 @@ final class LinkListing {
       return new Listing.Batch(
           size,
           () -> ShortUrlJson.of(page.links(), services),
-          page.next().map(next -> fromStore(next, index + size)).orElse(Listing.Position.END));
+          page.next().map(next -> at(next, index + size)).orElse(Listing.Position.END));
     };
   }
 
-  /** Sorts the links that follow a cursor, unless another page of the walk has done so. */
-  private SortedNumbers sortRest(ShlinkCall call, Cursor cursor, long index) throws ApiException {
-    sorting.lock();
-    try {
-      SortedNumbers rest = sorted;
-      if (rest == null) {
-        LinkSearch following =
-            search.keepingOnly(
-                link -> cursor.precedes(link.created().toEpochMilli(), link.number()));
-        rest = sort(call, following, SortField.DATE_CREATED, true);
-        sortedFrom = index;
-        sorted = rest;
-      }
-      return rest;
-    } finally {
-      sorting.unlock();
-    }
-  }
-
-  private Listing.Position fromSorted(SortedNumbers numbers, long index) {
-    if (index >= numbers.size()) {
-      return Listing.Position.END;
-    }
-    return (call, limit) -> {
-      Services services = call.services();
-      int size = Math.clamp(numbers.size() - index, 0, Math.min(limit, MAX_READS));
-      return new Listing.Batch(
-          size,
-          () -> ShortUrlJson.of(load(services.links(), numbers.read(index, size)), services),
-          fromSorted(numbers, index + size));
-    };
-  }
-
-  /** Reads the current version of each link, and leaves out those that no longer match. */
-  private List<Link> load(LinkService links, long[] numbers) {
-    List<CompletableFuture<Optional<Link>>> reads =
-        LongStream.of(numbers)
-            .mapToObj(number -> links.find(number).toCompletableFuture())
-            .toList();
-    return reads.stream().flatMap(read -> read.join().stream()).filter(search::matches).toList();
-  }
-
-  private static SortedNumbers sort(
+  private static Listing sort(
       ShlinkCall call, LinkSearch search, SortField field, boolean isDescending)
       throws ApiException {
     Services services = call.services();
-    if (!SORTS.tryReserve(NumberSorter.MAX_BYTES, ListResponses.MAX_WAIT)) {
-      throw new ApiException(Api.busy());
-    }
     try (NumberSorter sorter = new NumberSorter(isDescending, NumberSorter.RUN_BYTES)) {
       search.forEachBatch(
           call,
@@ -157,9 +98,22 @@ final class LinkListing {
                   field.key(link, visits.getOrDefault(link.number(), Count.NONE)), link.number());
             }
           });
-      return sorter.needsMerge() ? call.compute(_ -> sorter.finish()) : sorter.finish();
-    } finally {
-      SORTS.release(NumberSorter.MAX_BYTES);
+      SortedNumbers sorted =
+          sorter.needsMerge() ? call.compute(_ -> sorter.finish()) : sorter.finish();
+      Listing.Position first =
+          sorted.position(0, MAX_READS, (numbers, own) -> load(numbers, search, own));
+      return new Listing(sorted.size(), first, true, sorted::close);
     }
+  }
+
+  /** Reads the current version of each link, and leaves out those that no longer match. */
+  private static Stream<?> load(long[] numbers, LinkSearch search, Services services) {
+    List<CompletableFuture<Optional<Link>>> reads =
+        LongStream.of(numbers)
+            .mapToObj(number -> services.links().find(number).toCompletableFuture())
+            .toList();
+    return ShortUrlJson.of(
+        reads.stream().flatMap(read -> read.join().stream()).filter(search::matches).toList(),
+        services);
   }
 }

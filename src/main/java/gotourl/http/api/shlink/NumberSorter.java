@@ -14,7 +14,7 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts link numbers by a key, and then by number. What does not fit into memory is written to a
+ * Sorts numbers by a key, and then by number. What does not fit into memory is written to a
  * temporary file in sorted runs, which are merged at the end. Not thread-safe.
  */
 final class NumberSorter implements AutoCloseable {
@@ -23,6 +23,9 @@ final class NumberSorter implements AutoCloseable {
 
   /** The heap for a whole sort: one run, or the read buffers of a thousand. */
   static final int MAX_BYTES = 2 * RUN_BYTES;
+
+  /** Small, because a merge of ten million entries reads hundreds of runs at once. */
+  private static final int READ_BUFFER_BYTES = 2_048;
 
   @SuppressWarnings("ArrayRecordComponent") // Entries are compared only with the comparator.
   private record Entry(byte[] key, long number) {}
@@ -112,7 +115,7 @@ final class NumberSorter implements AutoCloseable {
   private void merge(SortFile from, DataOutputStream out) throws IOException {
     Queue<Head> heads = new PriorityQueue<>(Comparator.comparing(Head::entry, order));
     for (Run run : runs) {
-      heads.add(Head.read(from.read(run.offset()), run.size()));
+      heads.add(Head.read(from.read(run.offset(), READ_BUFFER_BYTES), run.size()));
     }
     for (Head head = heads.poll(); head != null; head = heads.poll()) {
       out.writeLong(head.entry().number());

@@ -53,8 +53,13 @@ enum SortField {
     };
   }
 
-  private static byte[] key(long number) {
-    return ByteBuffer.allocate(Long.BYTES).putLong(number ^ Long.MIN_VALUE).array();
+  /** Returns a key that sorts like these signed numbers, of which the first matters most. */
+  static byte[] key(long... numbers) {
+    ByteBuffer key = ByteBuffer.allocate(numbers.length * Long.BYTES);
+    for (long number : numbers) {
+      key.putLong(number ^ Long.MIN_VALUE);
+    }
+    return key.array();
   }
 
   private static byte[] key(String text) {

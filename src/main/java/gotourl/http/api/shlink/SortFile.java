@@ -18,9 +18,6 @@ import java.nio.file.StandardOpenOption;
  * is unlinked as soon as it is opened, so even a crash leaves nothing behind.
  */
 final class SortFile implements AutoCloseable {
-  /** Small, because a merge of ten million links reads at hundreds of offsets at once. */
-  private static final int READ_BUFFER_BYTES = 2_048;
-
   private final FileChannel channel;
   private final DataOutputStream out;
 
@@ -45,8 +42,8 @@ final class SortFile implements AutoCloseable {
   }
 
   /** Returns a stream that starts at an offset, and that need not be closed. */
-  DataInputStream read(long offset) {
-    return new DataInputStream(new BufferedInputStream(new Tail(offset), READ_BUFFER_BYTES));
+  DataInputStream read(long offset, int bufferBytes) {
+    return new DataInputStream(new BufferedInputStream(new Tail(offset), bufferBytes));
   }
 
   private final class Tail extends InputStream {

@@ -1,9 +1,12 @@
 package gotourl.http.api.shlink;
 
+import gotourl.http.api.Api.Services;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** The result of a {@link NumberSorter}, in memory or in a temporary file. Thread-safe. */
 sealed interface SortedNumbers extends AutoCloseable {
@@ -13,6 +16,22 @@ sealed interface SortedNumbers extends AutoCloseable {
 
   @Override
   default void close() {}
+
+  /** Returns the position at an index, in a listing of the items that the numbers stand for. */
+  default Listing.Position position(
+      long index, int batchSize, BiFunction<long[], Services, Stream<?>> toJson) {
+    if (index >= size()) {
+      return Listing.Position.END;
+    }
+    return (call, limit) -> {
+      Services services = call.services();
+      int count = Math.clamp(size() - index, 0, Math.min(limit, batchSize));
+      return new Listing.Batch(
+          count,
+          () -> toJson.apply(read(index, count), services),
+          position(index + count, batchSize, toJson));
+    };
+  }
 
   @SuppressWarnings("ArrayRecordComponent") // Results are never compared.
   record InMemory(long[] numbers) implements SortedNumbers {
@@ -32,7 +51,7 @@ sealed interface SortedNumbers extends AutoCloseable {
     public long[] read(long from, int count) {
       long[] numbers = new long[count];
       try {
-        DataInputStream in = file.read(from * Long.BYTES);
+        DataInputStream in = file.read(from * Long.BYTES, count * Long.BYTES);
         for (int i = 0; i < count; i++) {
           numbers[i] = in.readLong();
         }

@@ -3,7 +3,6 @@ package gotourl.http.api.shlink;
 import static gotourl.http.api.shlink.ShlinkJson.object;
 
 import gotourl.click.Click;
-import gotourl.click.ClickStore.ListedClick;
 import gotourl.click.Orphan;
 import gotourl.http.api.Api.Services;
 import gotourl.link.ShortUrls;
@@ -27,11 +26,10 @@ final class VisitJson {
   private VisitJson() {}
 
   /** Converts clicks, except those on links that the caller can no longer access. */
-  static Stream<Object> of(List<ListedClick> clicks, Services services) {
+  static Stream<Object> of(List<Click> clicks, Services services) {
     Map<Long, String> urls = shortUrls(clicks, services);
     boolean seesAll = services.links().restrictions().isEmpty();
     return clicks.stream()
-        .map(ListedClick::click)
         .filter(click -> seesAll || Orphan.isOrphan(click.link()) || urls.containsKey(click.link()))
         .map(click ->
             Orphan.isOrphan(click.link())
@@ -39,11 +37,11 @@ final class VisitJson {
                 : visit(click, urls.get(click.link())));
   }
 
-  private static Map<Long, String> shortUrls(List<ListedClick> clicks, Services services) {
+  private static Map<Long, String> shortUrls(List<Click> clicks, Services services) {
     LinkClicks totals = services.clicks();
     Map<Long, String> urls = new HashMap<>();
     clicks.stream()
-        .map(listed -> listed.click().link())
+        .map(Click::link)
         .filter(number -> !Orphan.isOrphan(number))
         .distinct()
         .map(number -> totals.links().find(number).toCompletableFuture())

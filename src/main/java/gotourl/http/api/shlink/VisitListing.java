@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -31,6 +32,12 @@ final class VisitListing {
   /** The number of visits per query when many small pages are skipped. */
   private static final int MIN_BATCH = 500;
 
+  /** A query scans up to a month of clicks, so a longer walk is faster if it sorts the rest. */
+  private static final int QUERIES_BEFORE_SORTING = 10;
+
+  /** The most visits to sort, which take half a minute and a gigabyte of temporary files. */
+  private static final long MAX_SORTED = 10_000_000;
+
   /** The heap for one visit with its cursor. Visits share most of their strings. */
   private static final int VISIT_BYTES = 5 * Footprint.OBJECT;
 
@@ -42,6 +49,8 @@ final class VisitListing {
 
   /** The filter, with its time range widened to whole minutes. */
   private final ClickFilter minutes;
+
+  private final DeferredSort rest = new DeferredSort();
 
   VisitListing(ClickFilter filter) {
     this.from = clamp(filter.from());
@@ -64,15 +73,30 @@ final class VisitListing {
     return Math.clamp(paging.size(), MIN_BATCH, MAX_BATCH);
   }
 
-  Listing open(ShlinkCall call, Paging paging, Runnable release) throws ApiException {
+  Listing open(ShlinkCall call, Paging paging, Runnable releaseLinks) throws ApiException {
     long total = count(call);
     ClickCursor start = new ClickCursor(until.getEpochSecond(), Long.MIN_VALUE, 0);
+    int queries = total > MAX_SORTED ? Integer.MAX_VALUE : QUERIES_BEFORE_SORTING;
     return new Listing(
-        total, total == 0 ? Listing.Position.END : after(start, batchSize(paging)), true, release);
+        total,
+        total == 0 ? Listing.Position.END : after(start, 0, queries, batchSize(paging)),
+        true,
+        () -> {
+          try (rest) {
+            releaseLinks.run();
+          }
+        });
   }
 
-  private Listing.Position after(ClickCursor cursor, int batchSize) {
+  private Listing.Position after(ClickCursor cursor, long index, int queriesLeft, int batchSize) {
     return (call, limit) -> {
+      Optional<Listing.Position> sorted =
+          queriesLeft > 0
+              ? Optional.empty()
+              : rest.at(call, index, () -> SortedVisits.sort(call, minutes, cursor, from));
+      if (sorted.isPresent()) {
+        return sorted.get().read(call, limit);
+      }
       Services services = call.services();
       int wanted = Math.min(limit, batchSize);
       List<ListedClick> clicks =
@@ -83,10 +107,10 @@ final class VisitListing {
               .toList();
       return new Listing.Batch(
           clicks.size(),
-          () -> VisitJson.of(clicks, services),
+          () -> VisitJson.of(clicks.stream().map(ListedClick::click).toList(), services),
           clicks.size() < wanted
               ? Listing.Position.END
-              : after(clicks.getLast().cursor(), batchSize));
+              : after(clicks.getLast().cursor(), index + wanted, queriesLeft - 1, batchSize));
     };
   }
 
