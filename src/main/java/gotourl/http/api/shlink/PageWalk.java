@@ -1,12 +1,14 @@
 package gotourl.http.api.shlink;
 
 import gotourl.http.api.message.ApiException;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 
 /**
  * One client's pass through the pages of a listing. It remembers where recent pages start, so that
@@ -18,6 +20,7 @@ final class PageWalk implements AutoCloseable {
 
   private final Listing listing;
   private final int pageSize;
+  private final LongSupplier nanos;
   private final NavigableMap<Long, Listing.Position> starts = new TreeMap<>();
   private final SequencedSet<Long> served = new LinkedHashSet<>();
 
@@ -27,8 +30,11 @@ final class PageWalk implements AutoCloseable {
   /** The number of requests and caches that use the listing. */
   private int holders = 1;
 
+  private long usedNanos;
+
   /** Starts a walk, which the caller must close. */
-  PageWalk(Listing listing, int pageSize) {
+  PageWalk(Listing listing, int pageSize, LongSupplier nanos) {
+    this.nanos = nanos;
     this.listing = listing;
     this.pageSize = pageSize;
   }
@@ -86,8 +92,14 @@ final class PageWalk implements AutoCloseable {
     return this;
   }
 
+  /** Returns whether the caller has been the only holder for this long. */
+  synchronized boolean isIdleFor(Duration time) {
+    return holders == 1 && nanos.getAsLong() - usedNanos >= time.toNanos();
+  }
+
   @Override
   public synchronized void close() {
+    usedNanos = nanos.getAsLong();
     if (--holders == 0) {
       listing.release().run();
     }

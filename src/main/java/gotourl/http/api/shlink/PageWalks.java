@@ -2,6 +2,7 @@ package gotourl.http.api.shlink;
 
 import gotourl.http.api.message.ApiException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -23,10 +24,8 @@ final class PageWalks {
 
   static final Duration IDLE_TIME = Duration.ofSeconds(30);
 
-  private record Entry(PageWalk walk, long usedNanos) {}
-
   /** The least recently used walk comes first. */
-  private final SequencedMap<Object, Entry> walks = new LinkedHashMap<>();
+  private final SequencedMap<Object, PageWalk> walks = new LinkedHashMap<>();
 
   private final LongSupplier nanos;
   private final Executor afterIdleTime;
@@ -47,7 +46,7 @@ final class PageWalks {
     if (resumed.isPresent()) {
       return resumed.get();
     }
-    PageWalk walk = new PageWalk(source.open(), paging.size());
+    PageWalk walk = new PageWalk(source.open(), paging.size(), nanos);
     boolean _ = walk.tryServe(paging.page());
     if (walk.listing().isResumable() && paging.count(walk.listing().total()) > 1) {
       keep(key, walk);
@@ -57,25 +56,25 @@ final class PageWalks {
 
   private synchronized Optional<PageWalk> resume(Object key, int page) {
     dropIdle();
-    Entry entry = walks.remove(key);
-    if (entry == null) {
+    PageWalk walk = walks.remove(key);
+    if (walk == null) {
       return Optional.empty();
     }
-    if (page == 1 || !entry.walk().tryServe(page)) {
-      entry.walk().close();
+    if (page == 1 || !walk.tryServe(page)) {
+      walk.close();
       return Optional.empty();
     }
-    walks.putLast(key, new Entry(entry.walk(), nanos.getAsLong()));
-    return Optional.of(entry.walk().retain());
+    walks.putLast(key, walk);
+    return Optional.of(walk.retain());
   }
 
   private synchronized void keep(Object key, PageWalk walk) {
-    Entry replaced = walks.putLast(key, new Entry(walk.retain(), nanos.getAsLong()));
+    PageWalk replaced = walks.putLast(key, walk.retain());
     if (replaced != null) {
-      replaced.walk().close();
+      replaced.close();
     }
     if (walks.size() > MAX_WALKS) {
-      dropOldest();
+      walks.pollFirstEntry().getValue().close();
     }
     scheduleSweep();
   }
@@ -95,14 +94,12 @@ final class PageWalks {
   }
 
   private void dropIdle() {
-    long now = nanos.getAsLong();
-    while (!walks.isEmpty()
-        && now - walks.firstEntry().getValue().usedNanos() >= IDLE_TIME.toNanos()) {
-      dropOldest();
+    for (Iterator<PageWalk> all = walks.values().iterator(); all.hasNext(); ) {
+      PageWalk walk = all.next();
+      if (walk.isIdleFor(IDLE_TIME)) {
+        all.remove();
+        walk.close();
+      }
     }
-  }
-
-  private void dropOldest() {
-    walks.pollFirstEntry().getValue().walk().close();
   }
 }

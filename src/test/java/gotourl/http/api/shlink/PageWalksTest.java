@@ -141,6 +141,17 @@ class PageWalksTest {
   }
 
   @Test
+  void aSlowPageDoesNotEndItsWalk() throws ApiException {
+    try (PageWalk _ = open("key", 1)) {
+      nanos += 2 * PageWalks.IDLE_TIME.toNanos();
+      timers.removeFirst().run();
+    }
+    read("key", 2);
+
+    assertThat(opened).isEqualTo(1);
+  }
+
+  @Test
   void anAbandonedWalkIsReleasedWithoutAnotherRequest() throws ApiException {
     read("key", 1);
     timers.removeFirst().run();
