@@ -66,7 +66,7 @@ test('a renamed tag is listed in sorted pages', async () => {
 
   const { data, pagination } = await shlink.listShortUrls({ tags: ['fruit'], orderBy: { field: 'shortCode', dir: 'ASC' }, itemsPerPage: 2, page: '2' });
 
-  assert.deepEqual([data.map((link) => link.shortCode), pagination.pagesCount, pagination.totalItems], [['quince'], 2, 3]);
+  assert.deepEqual([data.map((/** @type {{shortCode: string}} */ link) => link.shortCode), pagination.pagesCount, pagination.totalItems], [['quince'], 2, 3]);
 });
 
 test('a rule redirects the visitors that it matches', async () => {
@@ -95,5 +95,5 @@ test('a visit is listed with its referrer and browser, and counted for its tag',
     return (await shlink.getTagVisits('visited', { startDate: second, endDate: second })).pagination?.totalItems;
   };
   assert.deepEqual([await total(-1000), await total(0), await total(1000)], [0, 1, 0]);
-  assert.equal((await shlink.tagsStats()).data.find(({ tag }) => tag === 'visited')?.visitsSummary.total, 1);
+  assert.equal((await shlink.tagsStats()).data.find((/** @type {{tag: string}} */ row) => row.tag === 'visited')?.visitsSummary.total, 1);
 });
