@@ -128,6 +128,7 @@ class LayersTest {
               "link.click",
               Set.of(
                   "ClusterRanking",
+                  "ExpiringCache",
                   "LinkClicks",
                   "LinkGroups",
                   "LinkRanking",

@@ -7,7 +7,7 @@ import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 
 /** Keeps a few values for a fixed time. A full cache drops its oldest value. Thread-safe. */
-final class ExpiringCache<K, V> {
+public final class ExpiringCache<K, V> {
 
   private record Entry<V>(V value, long nanos) {}
 
@@ -16,19 +16,19 @@ final class ExpiringCache<K, V> {
   private final Duration ttl;
   private final LongSupplier nanos;
 
-  ExpiringCache(int maxSize, Duration ttl, LongSupplier nanos) {
+  public ExpiringCache(int maxSize, Duration ttl, LongSupplier nanos) {
     this.maxSize = maxSize;
     this.ttl = ttl;
     this.nanos = nanos;
   }
 
-  synchronized Optional<V> get(K key) {
+  public synchronized Optional<V> get(K key) {
     long now = nanos.getAsLong();
     entries.values().removeIf(entry -> now - entry.nanos() > ttl.toNanos());
     return Optional.ofNullable(entries.get(key)).map(Entry::value);
   }
 
-  synchronized void put(K key, V value) {
+  public synchronized void put(K key, V value) {
     entries.putLast(key, new Entry<>(value, nanos.getAsLong()));
     if (entries.size() > maxSize) {
       entries.pollFirstEntry();
