@@ -70,6 +70,10 @@ class YourlsLargeListTest {
             }));
     List<String> codes = importLinks(6_000);
 
+    assertThat(yourls.listed("filter=last&limit=2&start=5555"))
+        .isEqualTo(codes.subList(5_555, 5_557));
+    assertThat(yourls.listed("filter=last&limit=2&start=6000")).isEmpty();
+
     List<String> walked = new ArrayList<>();
     for (int start = 0; start <= codes.size(); start += 200) {
       walked.addAll(yourls.listed("filter=last&limit=200&start=" + start));

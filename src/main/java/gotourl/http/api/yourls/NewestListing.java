@@ -21,6 +21,12 @@ final class NewestListing implements YourlsListing {
   /** Skipping fewer links than this is cheap, so those pages always reflect the latest changes. */
   private static final int MIN_REMEMBERED_OFFSET = 1_000;
 
+  /**
+   * More links than this are skipped by ranking all links. If imports have shuffled the creation
+   * times, each page of the store costs a scan too, but skips far fewer links.
+   */
+  private static final int MAX_SKIPPED_BY_PAGES = 5_000;
+
   /** A position in the links that pass a client's restrictions. */
   record Offset(LinkFilter restrictions, long links) {}
 
@@ -44,6 +50,13 @@ final class NewestListing implements YourlsListing {
 
   @Override
   public List<YourlsLink> next(long wanted) throws ApiException {
+    if (start - offset > MAX_SKIPPED_BY_PAGES && !source.isCluster()) {
+      next =
+          new RankedListing(http, source, RankedListing.Score.NEWEST, start, RankedListing.WINDOW)
+              .seek()
+              .map(last -> new Cursor(Order.CREATED, last.link(), last.clicks()));
+      offset = start;
+    }
     while (offset < start && next.isPresent()) {
       // One query per page lets other queries take turns.
       var _ = source.query(http, _ -> read(Math.min(start - offset, ListRequest.MAX_LIMIT)));

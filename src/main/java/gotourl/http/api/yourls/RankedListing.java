@@ -32,6 +32,7 @@ final class RankedListing implements YourlsListing {
 
   interface Score {
     Score TOP = (_, clicks) -> clicks;
+    Score NEWEST = (link, _) -> link.created().toEpochMilli();
     Score BOTTOM = (_, clicks) -> -clicks;
 
     long of(Link link, long clicks);
@@ -81,6 +82,14 @@ final class RankedListing implements YourlsListing {
       }
     }
     return List.of();
+  }
+
+  /** Returns the rank of the last link before the start, or empty if no link follows it. */
+  Optional<Rank> seek() throws ApiException {
+    while (toSkip > 0 && toSkip < remaining) {
+      toSkip -= source.query(http, budget -> rank((int) Math.min(window, toSkip), budget)).length;
+    }
+    return toSkip < remaining ? Optional.of(last) : Optional.empty();
   }
 
   /** Finds the numbers of the next {@code size} links. */

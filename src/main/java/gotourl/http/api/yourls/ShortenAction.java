@@ -10,50 +10,35 @@ import gotourl.http.api.message.Problem;
 import gotourl.json.JsonTree;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
-import gotourl.link.LinkFilter;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkService;
-import gotourl.link.LinkStore;
-import gotourl.link.ListRequest;
-import gotourl.link.TextFilter;
 import gotourl.link.code.Key;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlPolicy;
+import gotourl.owner.Owner;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Runs {@code shorturl}. Clients expect the same link for the same URL, whatever its title is. The
- * native API reuses only identical links, which an imported one never is, so a key that can read
- * links searches for the URL first.
+ * native API reuses only identical links, so a key that can read links looks for the URL first.
  */
 record ShortenAction(YourlsRequest request, NativeClient client, NamedDomain domain) {
-  /** The number of links that contain the URL to compare. The reuse index covers the rest. */
-  private static final int MAX_CANDIDATES = 256;
-
   private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Cc}]+");
-
-  /**
-   * The result of looking for an existing link.
-   *
-   * @param isComplete whether all links that could match were compared
-   */
-  private record Lookup(Optional<Link> link, boolean isComplete) {
-    static final Lookup SKIPPED = new Lookup(Optional.empty(), false);
-  }
 
   ApiResponse run() throws ApiException {
     client.require(Scope.CREATE);
-    Lookup lookup = canRead() ? lookUp(client.services().links()) : Lookup.SKIPPED;
-    if (lookup.link().isPresent()) {
+    Optional<Link> known = canRead() ? findKnown(client.services().links()) : Optional.empty();
+    if (known.isPresent()) {
       return success(
-          new CountedLinks(client.services()).show(List.of(lookup.link().get())).getFirst(), false);
+          new CountedLinks(client.services()).show(List.of(known.get())).getFirst(), false);
     }
-    // The server fetches no title for a link that it may have to reuse.
-    boolean reuses = !lookup.isComplete() || !title().isEmpty();
+    // Reuse also covers simultaneous requests, but keeps the server from fetching a missing title.
+    boolean reuses = !canRead() || !title().isEmpty();
     NativeReply reply = create(reuses);
     // The reuse index is busy for a while after a start, and a second link is better than none.
     if (reuses && (reply.is(Problem.BUSY) || isHiddenLink(reply))) {
@@ -73,39 +58,36 @@ record ShortenAction(YourlsRequest request, NativeClient client, NamedDomain dom
         && JsonTree.count(reply.json(), "author") != client.credential().number();
   }
 
-  private Lookup lookUp(LinkService links) {
+  /** Returns empty for an invalid request too, so that the creation reports what is wrong. */
+  private Optional<Link> findKnown(LinkService links) {
     if (!(links.check(request.get("url")) instanceof UrlPolicy.Accepted(String target))) {
-      return Lookup.SKIPPED;
+      return Optional.empty();
     }
     String keyword = request.get("keyword");
     if (!keyword.isEmpty()) {
-      Optional<Link> holder =
-          Key.parse(domain.domain(), keyword) instanceof Key.Valid(Key key)
-              ? links.findUncached(key).toCompletableFuture().join()
-              : Optional.empty();
-      return new Lookup(holder.filter(link -> fits(link, target)), false);
+      return Key.parse(domain.domain(), keyword) instanceof Key.Valid(Key key)
+          ? links.findUncached(key).toCompletableFuture().join().filter(link -> fits(link, target))
+          : Optional.empty();
     }
-    if (!(TextFilter.parse(target) instanceof TextFilter.Valid(TextFilter text))) {
-      return Lookup.SKIPPED;
-    }
-    LinkFilter filter =
-        LinkFilter.of(text, new LinkFilter.OfDomain(domain.number()), new LinkFilter.NotInTrash());
-    ListRequest search =
-        ListRequest.first(ListRequest.Order.OLDEST, MAX_CANDIDATES).withFilter(filter);
-    return links.list(search).join() instanceof LinkStore.Page page
-        ? new Lookup(
-            page.links().stream().filter(link -> fits(link, target)).findFirst(),
-            page.next().isEmpty() && page.isSearchExact())
-        : Lookup.SKIPPED;
+    return owners().stream()
+        .map(owner -> LinkContent.to(target).withMetadata(LinkMetadata.EMPTY.withOwner(owner)))
+        .flatMap(content ->
+            links.findReusable(domain.number(), content).toCompletableFuture().join().stream())
+        .filter(link -> fits(link, target))
+        .findFirst();
+  }
+
+  /** Returns the owners whose links the client may be given. Anyone else could change the link. */
+  private List<Owner> owners() {
+    return Stream.of(client.credential().ownership().user(), Owner.NONE).distinct().toList();
   }
 
   /**
-   * Returns whether a link can stand in for a new one. It must have no settings, such as a password
-   * or an expiry, and must not belong to someone else, who could change it.
+   * Returns whether a link can stand in for a new one, which has no settings such as a password.
    */
   private boolean fits(Link link, String target) {
     return link.content().hasSameContentAs(LinkContent.to(target).withMetadata(link.metadata()))
-        && (link.owner().isNone() || link.owner().equals(client.credential().ownership().user()));
+        && owners().contains(link.owner());
   }
 
   private NativeReply create(boolean reuses) {
