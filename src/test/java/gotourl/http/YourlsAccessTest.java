@@ -123,10 +123,10 @@ class YourlsAccessTest {
   void aRestrictedMemberOwnsAndSeesOnlyTheirLinks() throws Exception {
     TestTeam team = new TestTeam(yourls.accounts, TestTeam.RESTRICTED);
     yourls.imported("docs", 9, "2020-01-01T00:00:00Z");
-    String key = "{'name': 'laptop', 'scopes': ['create', 'read'], 'currentPassword': '%s'}";
-    String login =
-        "signature="
-            + team.ada.post("account/keys", key.formatted(TestAccounts.PASSWORD)).field("secret");
+    String key =
+        "{'name': 'laptop', 'scopes': ['create', 'read'], 'currentPassword': '%s'}"
+            .formatted(TestAccounts.PASSWORD);
+    String login = "signature=" + team.ada.post("account/keys", key).field("secret");
 
     yourls.shorten(login + "&url=https://example.com/&keyword=mine");
     yourls.click("mine", 1, 0);
