@@ -31,6 +31,10 @@ public record AuditParty(String type, int number, String name) {
     return new AuditParty("domain", 0, name);
   }
 
+  public static AuditParty webhook(String id) {
+    return new AuditParty("webhook", 0, id);
+  }
+
   /** Returns a server by its host name, which may be empty. */
   public static AuditParty server(String name) {
     return new AuditParty("server", 0, name);

@@ -103,13 +103,16 @@ final class HttpSetup {
             .withClicks(links.clicks),
         jobs,
         links.engine.audit(),
+        links.webhooks,
         backup(configuration),
         reporter,
         new Features(
             configuration.clicks().isRecorded(),
             configuration.hasGeoIp() || !configuration.http().proxies().countryHeader().isEmpty(),
             links.outbound.icons(),
-            links.outbound.brokenLinks().isEnabled()),
+            links.outbound.brokenLinks().isEnabled(),
+            configuration.http().apis().shlink(),
+            configuration.http().apis().yourls()),
         signOn,
         configuration.base());
   }

@@ -43,6 +43,7 @@ import gotourl.transfer.Transfer;
 import gotourl.visitor.CountryLookup;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
+import gotourl.webhook.Webhooks;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;
@@ -84,6 +85,8 @@ public final class TestServer implements AutoCloseable {
   private final FakeOutbound outbound = new FakeOutbound();
   private final MemoryCredentials kept;
   final MemoryAuditEvents auditEvents = new MemoryAuditEvents();
+  final TestWebhooks receivers = new TestWebhooks();
+  private final Webhooks webhooks;
   private final SecretService made;
 
   /** Made by the first job only. */
@@ -328,7 +331,10 @@ public final class TestServer implements AutoCloseable {
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(BASE, Set.of()));
     policy.serve(host -> around.domains().current().hasHost(host));
     RedirectServices services = following(policy);
-    shortener = new Shortener(around, policy, new Shortener.Options(7, true));
+    webhooks = receivers.of(around, BASE);
+    webhooks.start(_ -> {});
+    LinkStore recording = webhooks.recordingStore();
+    shortener = new Shortener(recording, policy, new Shortener.Options(7, true));
     server =
         HttpServer.start(
             options(over, setup),
@@ -341,7 +347,7 @@ public final class TestServer implements AutoCloseable {
                     credentials,
                     made,
                     shortener,
-                    new LinkService(around, policy, AutoTitles.OFF, outbound),
+                    new LinkService(recording, policy, AutoTitles.OFF, outbound),
                     clicks,
                     new IdempotentCreation(around),
                     new Explainer(services.redirector(), services.visitors()),
@@ -349,9 +355,11 @@ public final class TestServer implements AutoCloseable {
                     new Transfer(around, kept, policy, BASE, setup.redirect()).withClicks(clicks),
                     new Jobs(jobs, InstantSource.system()),
                     auditEvents.log(clock),
+                    webhooks,
                     backup,
                     () -> REPORT,
-                    new Features(true, false, outbound, false),
+                    new Features(
+                        true, false, outbound, false, setup.apis().shlink(), setup.apis().yourls()),
                     signOn.apply(made),
                     BASE),
             setup.limits(),
@@ -503,6 +511,7 @@ public final class TestServer implements AutoCloseable {
     server.close();
     shortener.close();
     passwords.close();
+    webhooks.close();
     store.close();
   }
 

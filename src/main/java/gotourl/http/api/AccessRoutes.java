@@ -12,18 +12,12 @@ import gotourl.http.api.openapi.Operation.Content;
 import gotourl.http.api.user.AccountResource;
 import gotourl.http.api.user.UsersResource;
 import gotourl.http.api.user.VisitTokensResource;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The part of {@link ApiRoutes} for API keys, users and sessions. */
-final class AccessRoutes {
+final class AccessRoutes extends RouteGroup {
 
   private static final String USER = "/users/{number}";
-
-  private final List<ApiRoute> routes = new ArrayList<>();
-
-  /** The OpenAPI tag of the routes that are added next. */
-  private String tag = "";
 
   private AccessRoutes() {}
 
@@ -35,12 +29,6 @@ final class AccessRoutes {
     table.passkeys();
     table.sessions();
     return table.routes;
-  }
-
-  private ApiRoute route(String method, String path, String operationId, String summary) {
-    ApiRoute route = new ApiRoute(method, path, operationId, tag, summary);
-    routes.add(route);
-    return route;
   }
 
   private void secrets() {

@@ -32,6 +32,7 @@ import gotourl.http.api.user.PasskeysResource;
 import gotourl.http.api.user.UserProblems;
 import gotourl.http.api.user.UsersResource;
 import gotourl.http.api.user.VisitTokensResource;
+import gotourl.http.api.webhook.WebhooksResource;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.Passwords;
@@ -47,6 +48,7 @@ import gotourl.owner.OwnerDirectory;
 import gotourl.owner.OwnerRules;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
+import gotourl.webhook.Webhooks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
@@ -83,6 +85,7 @@ public final class Api {
   private final AccessScope access;
   private final Authenticator credentials;
   private final Services services;
+  private final Webhooks webhooks;
 
   // The resources that the handlers in ApiRoutes call.
   final SessionResource session;
@@ -135,6 +138,7 @@ public final class Api {
       Transfer transfer,
       Jobs jobs,
       AuditLog audit,
+      Webhooks webhooks,
       Optional<BackupResource.BackupTarget> backup,
       Supplier<ServerReport> server,
       Features features,
@@ -150,6 +154,7 @@ public final class Api {
     UserSessions sessions = secrets.sessions(credentials);
     secrets.setListener(new ExternalUserAudit(audit));
     this.base = base;
+    this.webhooks = webhooks;
     this.access = new AccessScope(links);
     this.credentials = credentials;
     this.services = new Services(links, totals, urls, queries);
@@ -206,6 +211,11 @@ public final class Api {
   /** Returns the audit log, for sign-ins outside the API. */
   public AuditLog audit() {
     return auditLog.audit();
+  }
+
+  /** Creates the resource on demand, so that a server without webhooks does not load it. */
+  WebhooksResource webhooks() {
+    return new WebhooksResource(webhooks.administration(), services.links);
   }
 
   /** Calls a GET route on behalf of another call. */

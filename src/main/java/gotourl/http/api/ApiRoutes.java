@@ -28,6 +28,8 @@ import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
 import gotourl.http.api.openapi.Operation.Content;
 import gotourl.http.api.owner.OwnersResource;
+import gotourl.http.api.parameter.QrParameter;
+import gotourl.http.api.parameter.RemoveParameter;
 import gotourl.http.api.route.RouteTable;
 import gotourl.transfer.export.ExportFormat;
 import java.util.ArrayList;
@@ -41,7 +43,7 @@ import java.util.stream.Stream;
  * OpenAPI document all come from it. The first API request builds it, so that it does not delay the
  * start of the server.
  */
-final class ApiRoutes {
+final class ApiRoutes extends RouteGroup {
 
   /**
    * The path of a link. Slashes in a short code need to be percent-encoded only if the code starts
@@ -79,11 +81,6 @@ final class ApiRoutes {
           .map(RequestField::label)
           .collect(Collectors.toUnmodifiableSet());
 
-  private final List<ApiRoute> routes = new ArrayList<>();
-
-  /** The OpenAPI tag of the routes that are added next. */
-  private String tag = "";
-
   private ApiRoutes() {}
 
   private RouteTable<ApiRoute> build() {
@@ -98,15 +95,10 @@ final class ApiRoutes {
     domains();
     transfer();
     jobs();
+    routes.addAll(WebhookRoutes.all());
     routes.addAll(AccessRoutes.all());
     server();
     return new RouteTable<>(routes);
-  }
-
-  private ApiRoute route(String method, String path, String operationId, String summary) {
-    ApiRoute route = new ApiRoute(method, path, operationId, tag, summary);
-    routes.add(route);
-    return route;
   }
 
   private void links() {

@@ -17,6 +17,8 @@ import gotourl.http.api.user.IdentityResource;
 import gotourl.http.api.user.PasskeyJson;
 import gotourl.http.api.user.UserJson;
 import gotourl.http.api.user.VisitTokensResource;
+import gotourl.http.api.webhook.WebhookField;
+import gotourl.http.api.webhook.WebhookJson;
 import gotourl.link.LinkStore;
 import gotourl.link.TagName;
 import gotourl.link.document.UtmTemplate;
@@ -52,6 +54,7 @@ final class ApiSchemas {
     all.schemas.putAll(OwnerJson.schemas());
     all.documents();
     all.domains();
+    all.webhooks();
     all.secrets();
     all.schemas.putAll(UserJson.schemas());
     all.schemas.putAll(PasskeyJson.schemas());
@@ -143,6 +146,17 @@ final class ApiSchemas {
     request("NewDomain", all, RequestField::isRequired);
     request("DomainChange", only(all, DomainJsonField::isChangeable), _ -> false);
     response("DomainList", List.of(new Spec("domains", arrayOf("Domain"))));
+  }
+
+  private void webhooks() {
+    response("Webhook", WebhookJson.WEBHOOK_FIELDS);
+    response("WebhookWithSecret", WebhookJson.WEBHOOK_FIELDS, WebhookField.SECRET.spec());
+    response("WebhookList", List.of(new Spec("webhooks", arrayOf("Webhook"))));
+    request("NewWebhook", List.of(WebhookField.values()), RequestField::isRequired);
+    request("WebhookChange", WebhookField.SETTINGS, _ -> false);
+    response("Delivery", WebhookJson.DELIVERY_FIELDS);
+    response("DeliveryDetails", WebhookJson.DELIVERY_FIELDS, WebhookJson.REQUEST);
+    response("DeliveryList", List.of(new Spec("deliveries", arrayOf("Delivery"))));
   }
 
   private void secrets() {

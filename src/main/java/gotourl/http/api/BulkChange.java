@@ -11,6 +11,7 @@ import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.StreamingApiRequest;
 import gotourl.http.api.owner.OwnerText;
+import gotourl.http.api.parameter.RemoveParameter;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Deleted;

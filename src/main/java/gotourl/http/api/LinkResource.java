@@ -10,6 +10,7 @@ import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.owner.OwnerText;
+import gotourl.http.api.parameter.RemoveParameter;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.LinkSettings;

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import gotourl.access.Credential;
-import gotourl.http.api.QrParameter.Options;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ContentTypes;
@@ -16,6 +15,8 @@ import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
+import gotourl.http.api.parameter.QrParameter;
+import gotourl.http.api.parameter.QrParameter.Options;
 import gotourl.link.LinkService;
 import gotourl.link.Passwords;
 import gotourl.link.ShortUrls;

@@ -3,6 +3,7 @@ package gotourl.http.api;
 import gotourl.access.Scope;
 import gotourl.access.SecretService;
 import gotourl.click.ClickStore;
+import gotourl.http.TestWebhooks;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.link.AutoTitles;
 import gotourl.link.IdempotentCreation;
@@ -79,9 +80,10 @@ final class TestApi {
             new Transfer(store, new MemoryCredentials(), policy, base),
             new Jobs(NO_DIRECTORY, InstantSource.system()),
             new MemoryAuditEvents().log(InstantSource.system()),
+            new TestWebhooks().of(store, base),
             Optional.empty(),
             () -> REPORT,
-            new Features(true, false, outbound, outbound.isEnabled()),
+            new Features(true, false, outbound, outbound.isEnabled(), false, false),
             null,
             base);
   }

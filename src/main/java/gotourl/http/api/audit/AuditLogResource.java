@@ -58,7 +58,7 @@ public record AuditLogResource(AuditLog audit) {
   private static final String PARTY =
       """
       "required": ["type", "number", "name"], "properties": {
-        "type": {"type": "string", "description": "One of user, key, domain, server, cli or anonymous."},
+        "type": {"type": "string", "description": "One of user, key, domain, webhook, server, cli or anonymous."},
         "number": {"type": ["integer", "null"], "description": "The number of the user or API key."},
         "name": {"type": "string", "description": "The name at the time of the event. It may be empty."}}\
       """;

@@ -16,14 +16,16 @@ public enum AuditSubject {
   /** The domain with the path's {@code name}, or the one in the response. */
   DOMAIN,
   /** The session with the path's {@code id}. */
-  SESSION;
+  SESSION,
+  /** The webhook with the path's {@code id}, or the one in the response. */
+  WEBHOOK;
 
   /** Returns the name of the path variable and response field that identify a resource. */
   String identifier() {
     return switch (this) {
       case USER, ACCOUNT, KEY -> "number";
       case DOMAIN -> "name";
-      case SESSION -> "id";
+      case SESSION, WEBHOOK -> "id";
     };
   }
 
@@ -35,6 +37,7 @@ public enum AuditSubject {
       case KEY -> findIn(call, "secrets", id);
       case DOMAIN -> call.reader().read("domains", id);
       case SESSION -> findIn(call, "sessions", id);
+      case WEBHOOK -> AuditedWebhook.settings(call.reader().read("webhooks", id));
     };
   }
 

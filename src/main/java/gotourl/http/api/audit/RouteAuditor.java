@@ -89,12 +89,22 @@ public final class RouteAuditor {
         details.put("incomplete", true); // The change is saved, so the request must succeed.
       }
     }
+    if (subject == AuditSubject.WEBHOOK
+        && after.isEmpty()
+        && !call.request().method().equals("DELETE")) {
+      details.put("incomplete", true); // It cannot be read while its delivery state is unavailable.
+      after = before;
+    }
     List<AuditChange> changes = AuditChange.between(before, after);
     boolean isCertain = isSuccess(response) && !details.containsKey("incomplete");
     if (changes.isEmpty() && isCertain && call.request().method().equals("PATCH")) {
       return;
     }
     Map<String, @Nullable Object> state = after.isEmpty() ? before : after;
+    if (subject == AuditSubject.WEBHOOK) {
+      changes = changes.stream().map(AuditedWebhook::redact).toList();
+      state = id.isEmpty() ? Map.of() : Map.of("id", id);
+    }
     AuditParty target = state.isEmpty() ? null : party(subject, state);
     var _ = trail(call).tryRecord(declared.action(), target, changes, details);
   }
@@ -106,6 +116,7 @@ public final class RouteAuditor {
       case USER, ACCOUNT -> AuditParty.user(number, name);
       case KEY -> AuditParty.key(number, name);
       case DOMAIN -> AuditParty.domain(name);
+      case WEBHOOK -> AuditParty.webhook(JsonTree.text(state, "id"));
       case SESSION ->
           users.get().packed(number).isPresent()
               ? AuditParty.user(number, name)

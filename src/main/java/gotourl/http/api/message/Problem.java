@@ -30,6 +30,7 @@ public enum Problem {
   USER_DISABLED(409, "The user is disabled"),
   TOO_MANY_USERS(409, "The user limit has been reached"),
   TOO_MANY_PASSKEYS(409, "The passkey limit has been reached"),
+  TOO_MANY_WEBHOOKS(409, "The webhook limit has been reached"),
   NO_PROVIDER(409, "No identity provider is configured"),
   RETRY_IN_HAND(409, "The same request is still in progress"),
   RETRY_GONE(410, "The link from the original request has been deleted"),

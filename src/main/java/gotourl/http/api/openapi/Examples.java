@@ -60,6 +60,19 @@ final class Examples {
        "invitationExpiresAt": null, "passkeys": [], "keys": []}\
       """;
 
+  private static final String WEBHOOK_FIELDS =
+      """
+      "id": "7d41c09be2a5", "url": "https://crm.example/hooks/goto", "description": "CRM", "events": ["link.created"],
+      "domains": [], "tags": ["sales"], "enabled": true, "createdAt": "2026-01-31T12:00:00.000Z", "state": "active", "gone": false,
+      "pendingEvents": 0, "backlogBytes": 0, "droppedEvents": 0, "failingSince": null, "lastError": null, "lastSuccessAt": null\
+      """;
+
+  private static final String DELIVERY_FIELDS =
+      """
+      "id": "b3a90c5e17f2d846", "eventId": "evt_5c1f0e7a92b4d038", "type": "link.created", "time": "2026-01-31T12:00:00.000Z",
+      "attempt": 1, "succeeded": true, "status": 200, "error": null, "response": "ok", "durationMillis": 84\
+      """;
+
   private Examples() {}
 
   static String json() {
@@ -108,6 +121,14 @@ final class Examples {
      "DomainList": {"value": {"domains": [%2$s]}},
      "NewDomain": {"value": {"name": "go.example", "caseSensitive": false, "baseUrlRedirect": "https://example.org/"}},
      "DomainChange": {"value": {"unknownRedirect": "https://example.org/not-found"}},
+     "Webhook": {"value": {%9$s}},
+     "WebhookWithSecret": {"value": {%9$s, "secret": "whsec_…"}},
+     "WebhookList": {"value": {"webhooks": [{%9$s}]}},
+     "NewWebhook": {"value": {"url": "https://crm.example/hooks/goto", "description": "CRM", "events": ["link.created"], "tags": ["sales"]}},
+     "WebhookChange": {"value": {"enabled": false}},
+     "Delivery": {"value": {%10$s}},
+     "DeliveryDetails": {"value": {%10$s, "request": "{\\"type\\":\\"link.created\\",…}"}},
+     "DeliveryList": {"value": {"deliveries": [{%10$s}]}},
      "Job": {"value": %3$s},
      "JobList": {"value": {"jobs": [%3$s]}},
      "JobRow": {"value": {"row": "line 14", "shortCode": "docs", "outcome": "taken", "words": "the code is already in use"}},
@@ -147,6 +168,16 @@ final class Examples {
      "Problem": {"value": {"type": "urn:goto:problem:refused", "title": "A field has an invalid value", "status": 422,
        "detail": "expiredStatus must be 404 or 410.", "errors": [{"field": "expiredStatus", "reason": "must be 404 or 410"}]}}}\
     """
-        .formatted(LINK, DOMAIN, JOB, IDENTITY, KEY_DETAILS, SHARE, UTM_TEMPLATE, USER);
+        .formatted(
+            LINK,
+            DOMAIN,
+            JOB,
+            IDENTITY,
+            KEY_DETAILS,
+            SHARE,
+            UTM_TEMPLATE,
+            USER,
+            WEBHOOK_FIELDS,
+            DELIVERY_FIELDS);
   }
 }

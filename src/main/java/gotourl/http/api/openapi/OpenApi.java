@@ -41,16 +41,22 @@ public final class OpenApi {
   /** The description, schema and example of each path variable, as a JSON fragment. */
   private static final Map<String, String> VARIABLES =
       Map.of(
-          "shortCode", variable("The short code of the link.", Schemas.TEXT, "\"docs\""),
+          "shortCode",
+          variable("The short code of the link.", Schemas.TEXT, "\"docs\""),
           "version",
-              variable("The version of the link.", Schemas.integer(1, Integer.MAX_VALUE), "2"),
-          "tag", variable("The name of the tag.", Schemas.TEXT, "\"manuals\""),
-          "host", variable("The host name in the target URLs.", Schemas.TEXT, "\"spam.example\""),
+          variable("The version of the link.", Schemas.integer(1, Integer.MAX_VALUE), "2"),
+          "tag",
+          variable("The name of the tag.", Schemas.TEXT, "\"manuals\""),
+          "host",
+          variable("The host name in the target URLs.", Schemas.TEXT, "\"spam.example\""),
           "name",
-              variable("The host name of the domain, or DEFAULT.", Schemas.TEXT, "\"go.example\""),
-          "id", variable("The ID of the job or session.", Schemas.TEXT, "\"7\""),
+          variable("The host name of the domain, or DEFAULT.", Schemas.TEXT, "\"go.example\""),
+          "id",
+          variable("The ID of the resource.", Schemas.TEXT, "\"7\""),
+          "delivery",
+          variable("The ID of the delivery.", Schemas.TEXT, "\"b3a90c5e17f2d846\""),
           "number",
-              variable("The number of the API key.", Schemas.integer(1, Integer.MAX_VALUE), "2"));
+          variable("The number of the API key.", Schemas.integer(1, Integer.MAX_VALUE), "2"));
 
   private final JsonGenerator out;
 

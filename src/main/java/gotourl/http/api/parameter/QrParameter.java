@@ -1,4 +1,4 @@
-package gotourl.http.api;
+package gotourl.http.api.parameter;
 
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
@@ -15,7 +15,7 @@ import java.util.Map;
  * and uses the same names.
  */
 @SuppressWarnings("ImmutableEnumChecker") // A Spec is immutable.
-enum QrParameter implements RequestField {
+public enum QrParameter implements RequestField {
   SIZE(
       "size",
       "The width and height in pixels, including the margin. A PNG needs at least one "
@@ -50,7 +50,7 @@ enum QrParameter implements RequestField {
       Schemas.FLAG);
 
   /** The values of all parameters. */
-  record Options(ImageStyle.Valid image, boolean isTracked) {}
+  public record Options(ImageStyle.Valid image, boolean isTracked) {}
 
   private final Spec spec;
 
@@ -63,13 +63,13 @@ enum QrParameter implements RequestField {
     return spec;
   }
 
-  static Options read(ApiRequest call) throws ApiException {
+  public static Options read(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     return parse(RequestField.<RequestField>texts(call, List.of(values()), faults), faults);
   }
 
   /** Parses these parameters, and throws their errors together with any earlier ones. */
-  static Options parse(Map<RequestField, String> requested, FieldErrors faults)
+  public static Options parse(Map<RequestField, String> requested, FieldErrors faults)
       throws ApiException {
     ImageStyle.Parsed parsed =
         ImageStyle.parse(

@@ -1,4 +1,4 @@
-package gotourl.http.api;
+package gotourl.http.api.parameter;
 
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
@@ -14,7 +14,7 @@ import java.util.Set;
  * The query parameters of DELETE that permanently delete a link instead of moving it to the trash.
  */
 @SuppressWarnings("ImmutableEnumChecker") // A Spec is immutable.
-enum RemoveParameter implements RequestField {
+public enum RemoveParameter implements RequestField {
   RELEASE(
       "release",
       "If true, the link is permanently deleted, and its short code can be reused immediately."),
@@ -31,7 +31,7 @@ enum RemoveParameter implements RequestField {
     return spec;
   }
 
-  static Set<RemoveParameter> read(ApiRequest call) throws ApiException {
+  public static Set<RemoveParameter> read(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<RemoveParameter, String> texts = RequestField.texts(call, List.of(values()), faults);
     Set<RemoveParameter> wanted = EnumSet.allOf(RemoveParameter.class);

@@ -1,0 +1,187 @@
+package gotourl.http.api.webhook;
+
+import gotourl.http.api.message.ApiException;
+import gotourl.http.api.message.ApiRequest;
+import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.FieldError;
+import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.WriteFailures;
+import gotourl.json.JsonTree;
+import gotourl.json.JsonWriter;
+import gotourl.link.LinkService;
+import gotourl.link.LinkStore;
+import gotourl.link.UnreachableException;
+import gotourl.webhook.Delivery;
+import gotourl.webhook.Webhook;
+import gotourl.webhook.WebhookAdministration;
+import gotourl.webhook.WebhookAdministration.Outcome;
+import gotourl.webhook.WebhookAdministration.View;
+import gotourl.webhook.WebhookSettings;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Serves {@code webhooks}. The routes check the admin scope. */
+public record WebhooksResource(WebhookAdministration webhooks, LinkService links) {
+
+  /** How long a client is asked to wait after the event log has failed. */
+  private static final int RETRY_SECONDS = 5;
+
+  private interface StoreCall<T> {
+    T run() throws IOException;
+  }
+
+  public ApiResponse list() throws ApiException {
+    List<Object> items = new ArrayList<>();
+    for (Webhook webhook : webhooks.all()) {
+      items.add(WebhookJson.of(fromStore(() -> webhooks.view(webhook))));
+    }
+    return json(200, Map.of("webhooks", items));
+  }
+
+  public ApiResponse show(String id) throws ApiException {
+    Webhook webhook = find(id);
+    return json(200, WebhookJson.of(fromStore(() -> webhooks.view(webhook))));
+  }
+
+  public ApiResponse create(ApiRequest call) throws ApiException {
+    WebhookInput input = WebhookInput.ofCreation(call, links);
+    Outcome outcome =
+        fromStore(() -> webhooks.create(input.applyTo(WebhookInput.DEFAULTS), input.secret()));
+    String advice = "If the webhook is in the list of webhooks, rotate its secret.";
+    return json(201, WebhookJson.withSecret(viewSaved(outcome, advice)));
+  }
+
+  public ApiResponse update(ApiRequest call, String id) throws ApiException {
+    WebhookInput input = WebhookInput.ofChange(call, links, find(id).settings());
+    Outcome outcome =
+        fromStore(() -> webhooks.update(id, input::applyTo, input.enablesExplicitly()));
+    return json(200, WebhookJson.of(viewSaved(outcome, "Repeat the request to make sure.")));
+  }
+
+  public ApiResponse rotateSecret(String id) throws ApiException {
+    String advice = "Rotate the secret again, and update the receiver at once.";
+    return json(200, WebhookJson.withSecret(viewSaved(webhooks.rotateSecret(id), advice)));
+  }
+
+  public ApiResponse delete(String id) throws ApiException {
+    var _ = requireSaved(webhooks.delete(id), "Delete the webhook again to make sure.");
+    return ApiResponse.empty(204).uncached();
+  }
+
+  public ApiResponse test(String id) throws ApiException {
+    Webhook webhook = find(id);
+    return json(200, WebhookJson.of(fromStore(() -> webhooks.test(webhook))));
+  }
+
+  public ApiResponse listDeliveries(String id) throws ApiException {
+    Webhook webhook = find(id);
+    List<Delivery> deliveries = fromStore(() -> webhooks.deliveries(webhook));
+    return json(200, Map.of("deliveries", deliveries.stream().map(WebhookJson::of).toList()));
+  }
+
+  public ApiResponse showDelivery(String id, String deliveryId) throws ApiException {
+    Delivery delivery = findDelivery(find(id), deliveryId);
+    Map<String, @Nullable Object> json = WebhookJson.of(delivery);
+    json.put(WebhookJson.REQUEST.name(), fromStore(() -> webhooks.body(delivery)).orElse(null));
+    return json(200, json);
+  }
+
+  public ApiResponse redeliver(String id, String deliveryId) throws ApiException {
+    Webhook webhook = find(id);
+    Delivery earlier = findDelivery(webhook, deliveryId);
+    return fromStore(() -> webhooks.redeliver(webhook, earlier))
+        .map(delivery -> json(200, WebhookJson.of(delivery)))
+        .orElseThrow(() ->
+            new ApiException(
+                Problem.NOT_FOUND, "The event has expired, so it cannot be sent again."));
+  }
+
+  private Webhook find(String id) throws ApiException {
+    return webhooks.find(id).orElseThrow(WebhooksResource::noSuchWebhook);
+  }
+
+  private Delivery findDelivery(Webhook webhook, String id) throws ApiException {
+    return fromStore(() -> webhooks.deliveries(webhook)).stream()
+        .filter(delivery -> delivery.id().equals(id))
+        .findFirst()
+        .orElseThrow(() ->
+            new ApiException(
+                Problem.NOT_FOUND,
+                "The webhook has no delivery with this ID among its last %d."
+                    .formatted(Delivery.MAX_KEPT)));
+  }
+
+  private static ApiException noSuchWebhook() {
+    return new ApiException(Problem.NOT_FOUND, "There is no webhook with this ID.");
+  }
+
+  /** Returns the webhook after a change. A failure from here on must not read as "not saved". */
+  private View viewSaved(Outcome outcome, String advice) throws ApiException {
+    Webhook saved = requireSaved(outcome, advice);
+    try {
+      return webhooks.view(saved);
+    } catch (IOException | UnreachableException e) {
+      throw storeFailure(Problem.OUTCOME_UNKNOWN, "The change may have been saved. " + advice, e);
+    }
+  }
+
+  private Webhook requireSaved(Outcome outcome, String advice) throws ApiException {
+    return switch (outcome) {
+      case WebhookAdministration.Done(Webhook webhook) -> webhook;
+      case WebhookAdministration.Missing _ -> throw noSuchWebhook();
+      case WebhookAdministration.Invalid(List<WebhookSettings.Fault> wrong) -> {
+        FieldErrors faults = new FieldErrors();
+        wrong.forEach(fault -> faults.add(FieldError.value(fault.field(), fault.reason())));
+        throw new ApiException(faults.response());
+      }
+      case WebhookAdministration.Full _ -> throw full();
+      case WebhookAdministration.Failed(LinkStore.Unsaved unsaved) -> {
+        String reason = unsaved.cause().message();
+        throw new ApiException(
+            unsaved.mayBeSaved()
+                ? WriteFailures.outcomeUnknown(reason, advice, unsaved.retryAfter())
+                : WriteFailures.notSaved(reason, unsaved.retryAfter()));
+      }
+    };
+  }
+
+  private ApiException full() {
+    return webhooks.all().size() >= WebhookAdministration.MAX_WEBHOOKS
+        ? new ApiException(
+            Problem.TOO_MANY_WEBHOOKS,
+            "The limit of %d webhooks has been reached. Delete a webhook first."
+                .formatted(WebhookAdministration.MAX_WEBHOOKS))
+        : new ApiException(
+            Problem.NO_ROOM,
+            "There is no room for the webhook. Delete a share or a UTM template first.");
+  }
+
+  private static <T> T fromStore(StoreCall<T> call) throws ApiException {
+    try {
+      return call.run();
+    } catch (IOException e) {
+      throw storeFailure(Problem.BUSY, "Try again in a moment.", e);
+    }
+  }
+
+  private static ApiException storeFailure(Problem problem, String advice, Exception cause) {
+    System.getLogger(WebhooksResource.class.getName())
+        .log(Level.WARNING, "cannot access the delivery state of webhooks", cause);
+    String reason = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    return new ApiException(
+        Problem.later(
+            problem,
+            "The delivery state of webhooks cannot be accessed (" + reason + "). " + advice,
+            RETRY_SECONDS));
+  }
+
+  private static ApiResponse json(int status, Map<String, ? extends @Nullable Object> body) {
+    return ApiResponse.json(status, JsonWriter.bytes(out -> JsonTree.write(out, body))).uncached();
+  }
+}

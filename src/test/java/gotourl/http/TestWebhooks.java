@@ -1,0 +1,61 @@
+package gotourl.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import gotourl.journal.FileDisk;
+import gotourl.link.LinkStore;
+import gotourl.link.url.BaseUrl;
+import gotourl.link.url.RequestUrl;
+import gotourl.store.webhook.WebhookFiles;
+import gotourl.webhook.WebhookSender;
+import gotourl.webhook.Webhooks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The webhooks of a test server. Their requests are recorded instead of being sent. */
+public final class TestWebhooks implements WebhookSender {
+
+  record Request(String url, Map<String, String> headers, String body) {}
+
+  /** The directory of the event log, which is created with the first webhook. */
+  final Path directory = Path.of("target", "test-webhooks", UUID.randomUUID().toString());
+
+  final List<Request> requests = new CopyOnWriteArrayList<>();
+
+  volatile Result result = new Responded(200, "ok", Duration.ZERO);
+
+  /** Whether opening the directory fails. */
+  volatile boolean isDiskBroken;
+
+  /** Creates webhooks that record events. They deliver them once they are started. */
+  public Webhooks of(LinkStore links, BaseUrl base) {
+    WebhookFiles.DiskSource disk =
+        () -> {
+          if (isDiskBroken) {
+            throw new IOException("Input/output error");
+          }
+          return FileDisk.open(Files.createDirectories(directory));
+        };
+    return new Webhooks(
+        links,
+        base,
+        () -> new Webhooks.Resources(new WebhookFiles(disk, InstantSource.system()), this),
+        InstantSource.system());
+  }
+
+  @Override
+  public Result post(RequestUrl url, Map<String, String> headers, byte[] body) {
+    requests.add(new Request(url.text(), headers, new String(body, UTF_8)));
+    return result;
+  }
+
+  @Override
+  public void close() {}
+}
