@@ -16,6 +16,7 @@ import gotourl.cli.client.StatsCommand;
 import gotourl.cli.client.TagsCommand;
 import gotourl.cli.client.UsersCommand;
 import gotourl.cli.client.UtmCommand;
+import gotourl.cli.client.WebhooksCommand;
 import gotourl.cli.command.Command;
 import gotourl.cli.command.CommandLineParser;
 import gotourl.cli.command.DecodingCheck;
@@ -58,6 +59,7 @@ public final class Main {
           new ExportCommand(),
           new PurgeCommand(),
           new SecretsCommand(),
+          new WebhooksCommand(),
           new ClusterCommand(),
           new UsersCommand(),
           new AuditCommand(),

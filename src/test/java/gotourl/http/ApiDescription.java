@@ -175,6 +175,11 @@ public final class ApiDescription {
           .replaceFirst("/passkeys/[^/]+$", "/passkeys/{id}")
           .replaceFirst("/keys/[^/]+$", "/keys/{id}");
     }
+    if (below.matches("/webhooks/.+")) {
+      return below
+          .replaceFirst("^/webhooks/[^/]+", "/webhooks/{id}")
+          .replaceFirst("/deliveries/[^/]+", "/deliveries/{delivery}");
+    }
     if (below.matches("/shares/[^/]+")) {
       return "/shares/{id}";
     }
@@ -258,6 +263,8 @@ public final class ApiDescription {
           "Tag",
           "DisabledLinks",
           "Job",
+          "WebhookWithSecret",
+          "DeliveryDetails",
           "JobList",
           "JobRow"
         }) {
@@ -265,6 +272,8 @@ public final class ApiDescription {
     }
     properties("NewLink").forEach(property -> named.add("makeLink " + property));
     properties("NewSecret").forEach(property -> named.add("makeSecret " + property));
+    properties("NewWebhook").forEach(property -> named.add("createWebhook " + property));
+    properties("WebhookChange").forEach(property -> named.add("editWebhook " + property));
     properties("NewUser").forEach(property -> named.add("createUser " + property));
     properties("UserChange").forEach(property -> named.add("editUser " + property));
     properties("PasswordChange").forEach(property -> named.add("changePassword " + property));

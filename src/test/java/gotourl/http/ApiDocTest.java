@@ -33,7 +33,13 @@ class ApiDocTest {
 
   /** Later pages use the links that the examples on earlier pages create. */
   private static final List<String> PAGES =
-      List.of("http.md", "api.md", "api-statistics.md", "api-admin.md", "ownership.md");
+      List.of(
+          "http.md",
+          "api.md",
+          "api-statistics.md",
+          "api-admin.md",
+          "ownership.md",
+          "api-webhooks.md");
 
   private static final Pattern BLOCK = Pattern.compile("```http\n(.*?)```", Pattern.DOTALL);
   private static final Pattern COMMANDS = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);

@@ -29,6 +29,7 @@ import gotourl.support.JsonSchema;
 import gotourl.support.KnownSecrets;
 import gotourl.support.MemoryStore;
 import gotourl.support.SoftwarePasskey;
+import gotourl.webhook.WebhookAdministration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -180,6 +181,7 @@ class OpenApiTest {
     useClicks(all, reader, writer, stranger);
     useDocuments(all, reader, stranger);
     useOutbound(file);
+    useWebhooks(file);
     BackupResource.BackupTarget place =
         new BackupResource.BackupTarget(Path.of("copy"), watch -> 0);
     try (TestServer copied = new TestServer(Setup.USUAL, secrets, Optional.of(place))) {
@@ -263,6 +265,55 @@ class OpenApiTest {
     }
     all.send("POST", shares, ofLink, json);
     all.send("PUT", templates + "/c", utm, json);
+  }
+
+  private void useWebhooks(ApiDescription file) throws IOException {
+    String webhooks = "/-/api/v1/webhooks";
+    String json = "Content-Type: application/json";
+    String settings =
+        """
+        {"url": "https://a.example/", "description": "A", "events": ["link.created"],
+         "domains": ["DEFAULT"], "tags": ["x"], "enabled": true}
+        """;
+    String withSecret = settings.replace("}", ", \"secret\": \"whsec_" + "A".repeat(32) + "\"}");
+    try (TestServer sending = new TestServer(Setup.USUAL, secrets)) {
+      ApiClient all = new ApiClient(sending, secrets.of(Scope.ADMIN), file);
+      String one = webhooks + "/" + all.send("POST", webhooks, withSecret, json).field("id");
+      String delivery = one + "/deliveries/" + all.send("POST", one + "/test", "").field("id");
+      String[][] requests = {
+        {"GET", webhooks, ""},
+        {"POST", webhooks, settings},
+        {"GET", one, ""},
+        {"PATCH", one, settings},
+        {"POST", one + "/secret", ""},
+        {"POST", one + "/test", ""},
+        {"GET", one + "/deliveries", ""},
+        {"GET", delivery, ""},
+        {"POST", delivery + "/redeliver", ""},
+        {"DELETE", one, ""}
+      };
+      for (String[] request : requests) {
+        for (String secret : List.of("", secrets.of(Scope.READ))) {
+          new ApiClient(sending, secret, file).send(request[0], request[1], request[2], json);
+        }
+        all.send(request[0], request[1] + "?x=1", request[2], json);
+        all.send(request[0], request[1], request[2], "Expect: x");
+        if (!request[2].isEmpty()) {
+          all.send(request[0], request[1], request[2], "Content-Type: text/plain");
+          all.send(request[0], request[1], " ".repeat(70_000), json);
+          all.send(request[0], request[1], "{\"url\": \"x\"}", json);
+        }
+        sending.receivers.isStoreBroken = true;
+        sending.store().refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(9)));
+        all.send(request[0], request[1], request[2], json);
+        sending.receivers.isStoreBroken = false;
+        sending.store().refuseWith(null);
+        all.send(request[0], request[1], request[2], json);
+      }
+      for (int i = 0; i < WebhookAdministration.MAX_WEBHOOKS; i++) {
+        all.send("POST", webhooks, settings, json);
+      }
+    }
   }
 
   private void useOutbound(ApiDescription file) throws IOException {
@@ -632,6 +683,12 @@ class OpenApiTest {
         """;
     String json = "Content-Type: application/json";
     all.send("POST", secrets, body, json);
+    for (String field :
+        List.of(
+            "\"value\": \"0123456789\", \"timeLimitedTokens\": true",
+            "\"valueSha256\": \"" + "a".repeat(64) + "\", \"compatibilityOnly\": true")) {
+      all.send("POST", secrets, body.replace("}", ", " + field + "}"), json);
+    }
     all.send("POST", secrets, "{", json);
     all.send("POST", secrets, body, "Content-Type: text/plain");
     all.send("POST", secrets, "{\"name\": \"\", \"scopes\": []}", json);

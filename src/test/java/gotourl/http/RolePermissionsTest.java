@@ -82,6 +82,16 @@ class RolePermissionsTest {
       DELETE /jobs/{id}                                  | admin
       GET /jobs/{id}/report                              | admin
       POST /jobs/{id}/undo                               | admin
+      GET /webhooks                                      | admin
+      POST /webhooks                                     | admin
+      GET /webhooks/{id}                                 | admin
+      PATCH /webhooks/{id}                               | admin
+      DELETE /webhooks/{id}                              | admin
+      POST /webhooks/{id}/secret                         | admin
+      POST /webhooks/{id}/test                           | admin
+      GET /webhooks/{id}/deliveries                      | admin
+      GET /webhooks/{id}/deliveries/{delivery}           | admin
+      POST /webhooks/{id}/deliveries/{delivery}/redeliver | admin
       GET /secrets                                       | admin
       POST /secrets                                      | admin
       DELETE /secrets/{number}                           | admin

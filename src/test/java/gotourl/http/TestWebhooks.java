@@ -8,8 +8,11 @@ import gotourl.link.url.BaseUrl;
 import gotourl.link.url.RequestUrl;
 import gotourl.store.webhook.WebhookFiles;
 import gotourl.webhook.WebhookSender;
+import gotourl.webhook.WebhookStore;
 import gotourl.webhook.Webhooks;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,23 +34,34 @@ public final class TestWebhooks implements WebhookSender {
 
   volatile Result result = new Responded(200, "ok", Duration.ZERO);
 
-  /** Whether opening the directory fails. */
-  volatile boolean isDiskBroken;
+  /** Whether all methods of the store that can throw an {@link IOException} do so. */
+  volatile boolean isStoreBroken;
 
   /** Creates webhooks that record events. They deliver them once they are started. */
   public Webhooks of(LinkStore links, BaseUrl base) {
-    WebhookFiles.DiskSource disk =
-        () -> {
-          if (isDiskBroken) {
-            throw new IOException("Input/output error");
-          }
-          return FileDisk.open(Files.createDirectories(directory));
-        };
     return new Webhooks(
-        links,
-        base,
-        () -> new Webhooks.Resources(new WebhookFiles(disk, InstantSource.system()), this),
-        InstantSource.system());
+        links, base, () -> new Webhooks.Resources(store(), this), InstantSource.system());
+  }
+
+  private WebhookStore store() {
+    WebhookStore files =
+        new WebhookFiles(
+            () -> FileDisk.open(Files.createDirectories(directory)), InstantSource.system());
+    return (WebhookStore)
+        Proxy.newProxyInstance(
+            WebhookStore.class.getClassLoader(),
+            new Class<?>[] {WebhookStore.class},
+            (_, method, arguments) -> {
+              if (isStoreBroken
+                  && List.of(method.getExceptionTypes()).contains(IOException.class)) {
+                throw new IOException("Input/output error");
+              }
+              try {
+                return method.invoke(files, arguments);
+              } catch (InvocationTargetException e) {
+                throw e.getCause();
+              }
+            });
   }
 
   @Override

@@ -48,6 +48,21 @@ public abstract class RemoteCommand implements Command {
   public abstract void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException;
 
+  /** Checks the command line against an action's syntax, such as {@code revoke USER KEY}. */
+  final void expect(CommandInput input, String syntax, CommandOption... allowed)
+      throws CommandException {
+    if (!input.isEmpty() && input.arguments().size() != syntax.split(" ", -1).length) {
+      throw CommandException.usageError(
+          "wrong number of arguments; use \"goto " + name() + " " + syntax + "\"");
+    }
+    for (CommandOption option : ownOptions()) {
+      if (input.last(option.name()).isPresent() && !List.of(allowed).contains(option)) {
+        throw CommandException.usageError(
+            "-" + option.name() + " does not apply to \"goto " + name() + " " + syntax + "\"");
+      }
+    }
+  }
+
   public static final CommandOption IF_VERSION =
       new CommandOption(
           "if-version", "COUNT", "proceed only if the link still has this version number");

@@ -91,21 +91,6 @@ public final class UsersCommand extends RemoteCommand {
     }
   }
 
-  /** Checks the command line against an action's syntax, such as {@code revoke USER KEY}. */
-  private void expect(CommandInput input, String syntax, CommandOption... allowed)
-      throws CommandException {
-    if (!input.isEmpty() && input.arguments().size() != syntax.split(" ", -1).length) {
-      throw CommandException.usageError(
-          "wrong number of arguments; use \"goto users " + syntax + "\"");
-    }
-    for (CommandOption option : ownOptions()) {
-      if (input.last(option.name()).isPresent() && !List.of(allowed).contains(option)) {
-        throw CommandException.usageError(
-            "-" + option.name() + " does not apply to \"goto users " + syntax + "\"");
-      }
-    }
-  }
-
   private void list(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     expect(input, "list", SEARCH, GROUP);

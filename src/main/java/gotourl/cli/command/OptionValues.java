@@ -8,6 +8,7 @@ import gotourl.link.click.TagClicks;
 import gotourl.transfer.ImportOptionsParser;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.remote.RemoteProduct;
+import gotourl.webhook.WebhookEventType;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -37,6 +38,9 @@ public final class OptionValues {
           Map.entry("tags-mode", List.of("any", "all")),
           Map.entry("error-correction", List.of("L", "M", "Q", "H")),
           Map.entry("role", Stream.of(Role.values()).map(Role::label).toList()),
+          Map.entry(
+              "events",
+              WebhookEventType.SUBSCRIBABLE.stream().map(WebhookEventType::label).toList()),
           Map.entry("scopes", List.of("create", "read", "write", "admin")),
           Map.entry("to", List.of(ExportFormat.names().split(", ", -1))),
           Map.entry(

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,8 +69,10 @@ public final class SecretsCommand extends RemoteCommand {
         "list (default): lists the API keys of a running server, without their values.",
         "new NAME -scopes LIST: creates an API key and prints its value, which is shown "
             + "only once.",
+        "new NAME -scopes LIST -register: registers an existing Shlink API key or YOURLS"
+            + " signature. It works only with those two APIs, and cannot have the admin scope.",
         "revoke NUMBER or revoke NAME: revokes an API key immediately. NAME must be unique.",
-        "These three require an API key with the admin scope in GOTO_SECRET_FILE or "
+        "These actions require an API key with the admin scope in GOTO_SECRET_FILE or "
             + "GOTO_SECRET.",
         "reset: replaces the admin secret and writes the new one to the file admin-secret"
             + " in the data directory. Stop the server first. Other API keys are not affected.",
@@ -85,13 +88,19 @@ public final class SecretsCommand extends RemoteCommand {
 
   @Override
   public List<CommandOption> ownOptions() {
-    return List.of(SCOPES, TAGS, QUOTA, EXPIRES, REVOKED);
+    return Stream.concat(
+            Stream.of(SCOPES, TAGS, QUOTA, EXPIRES, REVOKED), CompatibilityKeyOptions.ALL.stream())
+        .toList();
   }
 
   @Override
   public int run(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
-    switch (input.at(0) + (input.at(1).isEmpty() ? "" : " NAME")) {
+    String action = input.at(0) + (input.at(1).isEmpty() ? "" : " NAME");
+    if (!action.equals("new NAME")) {
+      CompatibilityKeyOptions.requireNone(input);
+    }
+    switch (action) {
       case "reset" -> reset(configuration, ResultPrinter.of(terminal, input));
       case "new" -> {
         String secret = Secret.random(new SecureRandom()).reveal();
@@ -183,13 +192,18 @@ public final class SecretsCommand extends RemoteCommand {
                   results.terminal()));
     }
     List<SecretNames.Named> others = SecretNames.of(api).active(input.at(1));
+    secret.putAll(CompatibilityKeyOptions.fields(input, results.terminal()));
     HttpReply reply = api.post("secrets", secret);
-    results.print(reply, made -> List.of(JsonTree.text(made.object(), "secret")));
+    boolean isRegistered = input.isOn(CompatibilityKeyOptions.REGISTER);
+    results.print(
+        reply, made -> isRegistered ? List.of() : List.of(JsonTree.text(made.object(), "secret")));
     if (!results.json()) {
       results
           .terminal()
           .printError(
-              "created API key %s (%s); it will not be shown again"
+              (isRegistered
+                      ? "registered API key %s (%s) for the Shlink and YOURLS APIs"
+                      : "created API key %s (%s); it will not be shown again")
                   .formatted(JsonTree.text(reply.object(), "number"), input.at(1)));
       if (!others.isEmpty()) {
         results
@@ -216,7 +230,16 @@ public final class SecretsCommand extends RemoteCommand {
 
   private static Columns table(List<Map<String, @Nullable Object>> secrets) {
     Columns columns = new Columns();
-    columns.add("number", "name", "scopes", "per hour", "created", "last used", "expires");
+    boolean hasCompatibilityKey = secrets.stream().anyMatch(secret -> !onlyFor(secret).isEmpty());
+    columns.add(
+        "number",
+        "name",
+        "scopes",
+        "per hour",
+        "created",
+        "last used",
+        "expires",
+        hasCompatibilityKey ? "only for" : "");
     for (Map<String, @Nullable Object> secret : secrets) {
       List<String> cells = new ArrayList<>();
       for (String field : new String[] {"number", "name", "scopes", "creationsPerHour"}) {
@@ -225,9 +248,18 @@ public final class SecretsCommand extends RemoteCommand {
       for (String time : new String[] {"createdAt", "lastUsedAt", "expiresAt"}) {
         cells.add(ResultPrinter.date(secret.get(time)));
       }
+      cells.add(onlyFor(secret));
       columns.add(cells.toArray(String[]::new));
     }
     return columns;
+  }
+
+  /** Returns the APIs that a key is limited to, or an empty string for an ordinary key. */
+  private static String onlyFor(Map<String, @Nullable Object> secret) {
+    if (Boolean.TRUE.equals(secret.get("timeLimitedTokens"))) {
+      return "Shlink, YOURLS (time-limited tokens)";
+    }
+    return Boolean.TRUE.equals(secret.get("compatibilityOnly")) ? "Shlink, YOURLS" : "";
   }
 
   private static void reset(Configuration configuration, ResultPrinter results)

@@ -1,0 +1,96 @@
+package gotourl.cli;
+
+import static gotourl.support.Eventually.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.cli.CliTestServer.Output;
+import gotourl.support.GotoProcess;
+import gotourl.support.JsonTree;
+import gotourl.support.LoopbackSite;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows a webhook and a stored signature through exports and a backup, with real servers. */
+@Tag("process")
+class WebhookCopiesTest {
+
+  private static final String SIGNATURE = "5ig4a7ure0";
+  private static final String SECRET = "whsec_" + "Z".repeat(32);
+  private static final String HOOK = "/T0KEN";
+
+  @TempDir Path directory;
+
+  @Test
+  void copiesKeepSecretsPrivateAndStartPaused() throws Exception {
+    try (LoopbackSite receiver = new LoopbackSite()) {
+      receiver.on(HOOK, LoopbackSite.status(204));
+      String id;
+      try (GotoProcess _ = serve("original")) {
+        String url = receiver.url("127.0.0.1", HOOK);
+        String added = run("original", SECRET, "webhooks", "add", url, "-read-secret", "-json");
+        id = String.valueOf(JsonTree.object(added).get("id"));
+        run(
+            "original",
+            SIGNATURE,
+            "secrets",
+            "new",
+            "blog",
+            "-scopes=create",
+            "-register",
+            "-time-limited-tokens");
+        run("original", "", "export", path("plain.ndjson"));
+        run("original", "", "export", path("sensitive.ndjson"), "-sensitive");
+        run("original", "", "backup", path("backup"));
+        assertThat(run("original", "", "dump"))
+            .contains("webhook/" + id)
+            .doesNotContain(SECRET, HOOK, SIGNATURE);
+      }
+      assertThat(directory.resolve("plain.ndjson"))
+          .content()
+          .doesNotContain(id, SECRET, HOOK, SIGNATURE);
+      assertThat(directory.resolve("sensitive.ndjson")).content().contains(SECRET, HOOK, SIGNATURE);
+
+      run("imported", "", "import", path("sensitive.ndjson"));
+      for (String copy : List.of("imported", "backup")) {
+        try (GotoProcess _ = serve(copy)) {
+          assertThat(run(copy, "", "secrets")).contains("time-limited tokens");
+          assertPausedUntilEnabled(copy, id, receiver);
+        }
+      }
+    }
+  }
+
+  private void assertPausedUntilEnabled(String copy, String id, LoopbackSite receiver)
+      throws Exception {
+    assertThat(run(copy, "", "webhooks", "show", id)).containsPattern("state +paused");
+    // The delivery to an active webhook shows that the server has had the chance to send.
+    receiver.on("/active", LoopbackSite.status(204));
+    run(copy, "", "webhooks", "add", receiver.url("127.0.0.1", "/active"));
+    run(copy, "", "add", "https://example.org/");
+    await(receiver::requests, requests -> !requests.isEmpty());
+    assertThat(receiver.takeTargets()).containsExactly("/active");
+
+    run(copy, "", "webhooks", "enable", id);
+    await(receiver::requests, requests -> !requests.isEmpty());
+    assertThat(receiver.takeTargets()).containsExactly(HOOK);
+  }
+
+  private GotoProcess serve(String data) throws Exception {
+    return GotoProcess.serve(directory, "-file", data, "-outbound-allow", "127.0.0.1");
+  }
+
+  /** Runs a command on a data directory, and returns its standard output. */
+  private String run(String data, String input, String... arguments) {
+    Output output = CliTestServer.run(input, Map.of("GOTO_FILE", path(data)), arguments);
+    assertThat(output.code()).as("%s", output).isZero();
+    return String.join("\n", output.out());
+  }
+
+  private String path(String name) {
+    return directory.resolve(name).toString();
+  }
+}
