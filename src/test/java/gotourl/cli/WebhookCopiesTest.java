@@ -7,6 +7,7 @@ import gotourl.cli.CliTestServer.Output;
 import gotourl.support.GotoProcess;
 import gotourl.support.JsonTree;
 import gotourl.support.LoopbackSite;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,9 @@ class WebhookCopiesTest {
       assertThat(directory.resolve("sensitive.ndjson")).content().contains(SECRET, HOOK, SIGNATURE);
 
       run("imported", "", "import", path("sensitive.ndjson"));
+      // A backup has no file with the admin secret, which stays valid.
+      Files.copy(
+          directory.resolve("original/admin-secret"), directory.resolve("backup/admin-secret"));
       for (String copy : List.of("imported", "backup")) {
         try (GotoProcess _ = serve(copy)) {
           assertThat(run(copy, "", "secrets")).contains("time-limited tokens");

@@ -962,13 +962,15 @@ class OpenApiTest {
             "NewShare",
             "NewUser",
             "NewVisitToken",
+            "NewWebhook",
             "PasskeyChange",
             "PasswordChange",
             "PasswordConfirmation",
             "SignIn",
             "TagChange",
             "UserChange",
-            "UtmParameters");
+            "UtmParameters",
+            "WebhookChange");
   }
 
   /** The methods of a path are those of its Allow header, HEAD beside GET, and OPTIONS. */

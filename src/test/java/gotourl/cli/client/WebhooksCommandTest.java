@@ -122,7 +122,8 @@ class WebhooksCommandTest {
   void mistakesAreExplained() {
     String id = add();
     assertFails(ExitCode.USAGE_ERROR, "expects list, add", "create", url);
-    assertFails(ExitCode.USAGE_ERROR, "use \"goto webhooks redeliver ID DELIVERY\"", "redeliver", id);
+    assertFails(
+        ExitCode.USAGE_ERROR, "use \"goto webhooks redeliver ID DELIVERY\"", "redeliver", id);
     assertFails(ExitCode.USAGE_ERROR, "-tags does not apply", "test", id, "-tags=a");
     assertFails(ExitCode.USAGE_ERROR, "requires -url", "edit", id);
     assertFails(ExitCode.USAGE_ERROR, "must not be empty", "show", "");

@@ -222,7 +222,7 @@ class CommandLineParserTest {
   @ValueSource(strings = {"help", "-h", "-help", "--help"})
   void theHelpNamesEveryCommandOnOneScreen(String word) {
     List<String> help = show(word).lines().toList();
-    assertThat(help).hasSizeBetween(24, 43).allMatch(line -> line.length() <= 80);
+    assertThat(help).hasSizeBetween(24, 44).allMatch(line -> line.length() <= 80);
     for (Command command : Main.COMMANDS) {
       assertThat(help)
           .as(command.name())

@@ -79,7 +79,8 @@ class CompatibilityKeyOptionsTest {
         ExitCode.USAGE_ERROR,
         "cannot be combined with -sha256",
         create(KEY, "-register", "-sha256", "-time-limited-tokens"));
-    assertFails(ExitCode.USAGE_ERROR, "applies only to", server.hand(KEY, "secrets", "new", "-register"));
+    assertFails(
+        ExitCode.USAGE_ERROR, "applies only to", server.hand(KEY, "secrets", "new", "-register"));
     assertThat(lastRow()).doesNotContain("phone");
   }
 
