@@ -84,7 +84,7 @@ class WebhookCopiesTest {
   }
 
   private GotoProcess serve(String data) throws Exception {
-    return GotoProcess.serve(directory, "-file", data, "-outbound-allow", "127.0.0.1");
+    return GotoProcess.serve(directory, "-file", path(data), "-outbound-allow", "127.0.0.1");
   }
 
   /** Runs a command on a data directory, and returns its standard output. */
