@@ -123,6 +123,16 @@ browserTest(
     await sees(page, 'Geben Sie einen Hostnamen ohne Port ein');
     await page.keyboard.press('Escape');
 
+    await open('Webhooks');
+    await page.getByRole('button', { name: 'Neuer Webhook' }).click();
+    await page.getByLabel('Endpunkt-URL').fill('kein-schema');
+    await page.keyboard.press('Enter');
+    await sees(page, 'Geben Sie eine http- oder https-URL');
+    await page.getByLabel('Endpunkt-URL').fill(new URL(page.url()).origin);
+    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'Test senden' }).click();
+    await sees(page, 'Der Empfänger hat eine private IP-Adresse');
+
     await open('Tags');
     await page.getByRole('button', { name: 'Aktionen für eins' }).click();
     await page.getByRole('menuitem', { name: 'Umbenennen' }).click();

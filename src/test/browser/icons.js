@@ -48,9 +48,11 @@ const ICONS = {
   path: 'route',
   private: 'shield',
   qr: 'qr-code',
+  refresh: 'refresh-cw',
   rising: 'trending-up',
   rules: 'split',
   search: 'search',
+  send: 'send',
   server: 'server',
   settings: 'settings',
   share: 'share-2',
@@ -63,6 +65,7 @@ const ICONS = {
   upload: 'upload',
   user: 'user',
   warning: 'triangle-alert',
+  webhook: 'webhook',
 };
 
 /** Returns the path data that draws one element of an icon. */

@@ -35,6 +35,8 @@ const browserTest = browserTests({
     await server.import('clicks', [unknown, ...[WORD, 'summer-sale'].map((shortCode) => ({ ...visit, shortCode }))]);
     await server.ask('PUT', `utm-templates/${WORD}`, { source: WORD });
     await server.ask('POST', 'shares', { shortCode: WORD, domain: DOMAIN });
+    const webhook = { url: `${server.url}/${WORD}`, description: WORD, events: ['import.finished'], domains: [DOMAIN], tags: [WORD], enabled: false };
+    await server.ask('POST', 'webhooks', webhook);
     sharedHash = new URL((await server.ask('POST', 'shares', { tag: WORD })).url).hash;
   },
 });
@@ -133,6 +135,9 @@ const VIEWS = [
   ['settings?part=tags', '.items li', (page) => click(page, '.items [aria-haspopup]'), (page) => click(page, '.items [role=menuitem]'), dialog],
   ['settings?part=utm', '.items li', (page) => click(page, '#add-item'), dialog],
   ['settings?part=shares', '.items li'],
+  ['settings?part=webhooks', '.items li', (page) => click(page, '.items a'), (page) => click(page, '#send-test'),
+    (page) => click(page, '.deliveries summary'), (page) => click(page, '.webhook-actions [aria-haspopup]'),
+    (page) => click(page, '.webhook-actions [role=menuitem]'), dialog],
   ['settings?part=server', '.items li'],
   ['settings?part=jobs', '.items li'],
 ];

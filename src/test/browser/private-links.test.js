@@ -66,3 +66,14 @@ browserTest(
   },
   { hosts },
 );
+
+browserTest('the statistics of a link on a private domain cannot be shared', async ({ page, server }) => {
+  await server.add({ longUrl: `${SITE}/news`, shortCode: 'news' });
+  const share = page.getByRole('button', { name: 'Share', exact: true });
+  await page.goto(`${server.url}/-/#/link?code=news`);
+  await share.waitFor();
+  await page.goto(`${server.url}/-/#/link?code=plans&domain=team.localhost`);
+  await page.getByRole('heading', { name: 'plans' }).waitFor();
+  await page.getByRole('region', { name: 'Statistics' }).waitFor();
+  await share.waitFor({ state: 'detached' });
+});

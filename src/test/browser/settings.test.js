@@ -101,6 +101,43 @@ browserTest('the value of a secret can be copied, and is shown only once', async
   assert.ok(!(await page.content()).includes(secret));
 });
 
+browserTest('keys for Shlink and YOURLS clients are registered or generated, without the admin scope', async ({ page, server }) => {
+  async function begin(/** @type {string} */ name, /** @type {string} */ type) {
+    await page.getByRole('button', { name: 'New API key' }).click();
+    await page.getByLabel('Name', { exact: true }).fill(name);
+    await page.getByLabel('Admin').check();
+    await page.getByText('For Shlink or YOURLS clients').click();
+    await page.getByRole('dialog').getByText('-shlink-api on').waitFor();
+    await page.getByLabel('Key type').selectOption(type);
+    await page.getByLabel('Admin').waitFor({ state: 'detached' });
+  }
+  await open(page, 'API keys');
+  await begin('WordPress', 'Register a Shlink or YOURLS key');
+  await page.getByLabel('Existing key').fill('short');
+  await page.getByLabel('Accept time-limited YOURLS tokens').check();
+  await dialogButton(page, 'Create API key').click();
+  await page.locator('#value-error').getByText('10 to 256').waitFor();
+  await page.getByLabel('Existing key').fill('1002a612b4');
+  await dialogButton(page, 'Create API key').click();
+  await page.getByRole('heading', { name: '“WordPress” registered' }).waitFor();
+  await row(page, 'WordPress').getByText('Stored in readable form').waitFor();
+
+  await begin('Phone', 'Generate a Shlink or YOURLS key');
+  await dialogButton(page, 'Create API key').click();
+  assert.match(await page.getByLabel('API key', { exact: true }).inputValue(), /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/);
+  await row(page, 'Phone').getByText('Shlink and YOURLS only').waitFor();
+  const { scopes, timeLimitedTokens } = (await server.ask('GET', 'secrets')).secrets.find((/** @type {any} */ key) => key.name === 'Phone');
+  assert.deepEqual([scopes, timeLimitedTokens], [['create', 'read'], false]);
+});
+
+browserTest('a webhook test names the setting that allows a private receiver', async ({ page, server }) => {
+  const { id } = await server.ask('POST', 'webhooks', { url: server.url, description: 'Local' });
+  await open(page, 'Webhooks');
+  await act(page, 'Local', 'Send test');
+  await page.getByRole('status').getByText('-outbound-allow 127.0.0.1').waitFor();
+  await server.ask('DELETE', `webhooks/${id}`);
+});
+
 browserTest('what the server refuses in a form is said beside the field, which gets the focus', async ({ page }) => {
   await page.goto('/-/#/settings?part=secrets&new=true');
   await page.getByLabel('Name', { exact: true }).fill('Yesterday');

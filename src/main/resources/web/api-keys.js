@@ -12,7 +12,13 @@ import { currentUser } from './session.js';
  * @property {number | null} [creationsPerHour]
  * @property {string | null} [expiresAt]
  *
- * @typedef {Permissions & {number: number, name: string, createdAt: string, lastUsedAt: string | null, proxyUser?: boolean}} ApiKey
+ * @typedef {object} Compatibility
+ * @property {boolean} [compatibilityOnly] whether the key works only with the Shlink and YOURLS APIs
+ * @property {boolean} [timeLimitedTokens] whether the server stores the key's value, to accept the tokens of YOURLS
+ *
+ * @typedef {Permissions & Compatibility & {number: number, name: string, createdAt: string, lastUsedAt: string | null, proxyUser?: boolean}} ApiKey
+ *
+ * @typedef {Compatibility & {name: string, secret: string}} CreatedApiKey the secret is empty if an existing key was registered
  *
  * @typedef {object} ApiKeys
  * @property {ApiKey[]} secrets

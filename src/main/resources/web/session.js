@@ -4,7 +4,7 @@ import { callJson, get, onSignedOut, Problem } from './api.js';
 import { redraw } from './redraw.js';
 
 /**
- * @typedef {'clicks' | 'countries' | 'siteIcons' | 'linkChecks'} Feature an optional feature of the server
+ * @typedef {'clicks' | 'countries' | 'siteIcons' | 'linkChecks' | 'shlinkApi' | 'yourlsApi'} Feature an optional feature of the server
  *
  * @typedef {{password: string, remember: boolean} & ({email: string} | {invitation: string})} PasswordCredentials
  * @typedef {{secret: string} | {token: string} | {passkey: object, remember: boolean} | PasswordCredentials} Credentials

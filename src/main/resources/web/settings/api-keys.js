@@ -24,7 +24,7 @@ import { lastUse, limitsOf, scopeBadges } from './permissions.js';
 /** The maximum number of revoked API keys to show, starting with the most recent. The server can store thousands. */
 const REVOKED_SHOWN = 50;
 
-/** @type {{name: string, secret: string} | null} the key that was just created, with its value */
+/** @type {import('../api-keys.js').CreatedApiKey | null} the key that was just created, with its value */
 let created = null;
 
 const isOwn = (/** @type {ApiKey} */ { number }) => number === currentUser()?.number;
@@ -63,8 +63,9 @@ function row(/** @type {ApiKey} */ key) {
   return item({
     picture: initial(key.name),
     title: html`<strong><bdi>${key.name}</bdi></strong>
-      ${isOwn(key) ? html`<span class="badge good">${texts.own}</span>` : nothing} ${scopeBadges(key)}`,
-    details: facts(lastUse(key), ...limitsOf(key)),
+      ${isOwn(key) ? html`<span class="badge good">${texts.own}</span>` : nothing}
+      ${key.compatibilityOnly ? html`<span class="badge compatible">${texts.compatible}</span>` : nothing} ${scopeBadges(key)}`,
+    details: facts(lastUse(key), ...limitsOf(key), key.timeLimitedTokens && texts.acceptsTokens),
     actions: html`<button type="button" class="quiet" aria-label=${texts.revokeOne(key.name)} @click=${() => revoke(key)}>${texts.revoke}</button>`,
   });
 }

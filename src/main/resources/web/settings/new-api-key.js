@@ -8,12 +8,16 @@ import { may } from '../session.js';
 import { tagField } from '../tag-field.js';
 import { t } from '../texts.js';
 import { checkbox, Form, textOf } from './form.js';
+import { hasCompatibleApi, keyTypeFields, keyTypeValues } from './key-type.js';
 
 const SCOPES = /** @type {const} */ (['create', 'read', 'write', 'admin']);
 const DEFAULT_SCOPES = ['create', 'read'];
 
 /** Whether the admin scope is selected. An admin key cannot be restricted. */
 let isAdmin = false;
+
+/** @type {import('./key-type.js').KeyType} */
+let keyType = 'standard';
 
 /** The tags that the key is restricted to. An empty list allows all links. @type {string[]} */
 let tags = [];
@@ -30,13 +34,14 @@ function commonFields(/** @type {FormData} */ data) {
   return { name: textOf(data, 'name'), scopes: data.getAll('scopes'), expiresAt: expires ? endOf(expires) : null };
 }
 
-/** @returns {Promise<{name: string, secret: string}>} */
+/** @returns {Promise<import('../api-keys.js').CreatedApiKey>} */
 function create(/** @type {FormData} */ data) {
   const chosen = data.getAll('domains');
   const quota = textOf(data, 'creationsPerHour');
   return callJson('POST', 'secrets', {
     body: {
       ...commonFields(data),
+      ...keyTypeValues(data, keyType),
       domains: chosen.length > 0 ? chosen : null,
       tags: isAdmin ? [] : tags,
       creationsPerHour: quota ? Number(quota) : null,
@@ -52,6 +57,15 @@ function chooseScope(/** @type {Event} */ event) {
   }
 }
 
+function chooseType(/** @type {import('./key-type.js').KeyType} */ type) {
+  keyType = type;
+  isAdmin &&= type === 'standard';
+  redraw();
+}
+
+/** A key for Shlink and YOURLS clients cannot have the admin scope. */
+const offeredScopes = () => SCOPES.filter((scope) => may(scope) && (scope !== 'admin' || keyType === 'standard'));
+
 function keepTags(/** @type {string[]} */ now) {
   tags = now;
   redraw();
@@ -60,7 +74,7 @@ function keepTags(/** @type {string[]} */ now) {
 const scopes = (/** @type {Form} */ form) => html`<fieldset aria-describedby="scopes-error" @change=${chooseScope}>
   <legend>${t.settings.newApiKey.scopes}</legend>
   <div class="field-grid">
-    ${SCOPES.filter(may).map((scope) =>
+    ${offeredScopes().map((scope) =>
       checkbox('scopes', t.settings.scopes[scope], {
         value: scope,
         hint: t.settings.scopeHints[scope],
@@ -91,10 +105,12 @@ export function askForApiKey() {
   const texts = t.settings.newApiKey;
   const tagsInput = tagField('tags');
   isAdmin = false;
+  keyType = 'standard';
   tags = [];
   allDomains.refresh();
   const fields = (/** @type {Form} */ form) => html`
     ${form.input('name', texts.name, { hint: texts.nameHint, isRequired: true, maxLength: 100 })}
+    ${hasCompatibleApi() ? keyTypeFields(form, keyType, chooseType) : nothing}
     ${scopes(form)}
     <fieldset class="settings-form" ?disabled=${isAdmin} ?hidden=${isAdmin}>
       ${domains(form)}
@@ -105,7 +121,10 @@ export function askForApiKey() {
       </div>
       ${form.input('creationsPerHour', texts.quota, { placeholder: texts.noQuota, type: 'number' })}
     </fieldset>
-    ${form.input('expiresAt', texts.expires, { hint: texts.expiresHint, type: 'date' })}`;
+    ${form.input('expiresAt', texts.expires, { hint: texts.expiresHint, type: 'date' })}
+    ${hasCompatibleApi()
+      ? nothing
+      : html`<details><summary>${t.settings.keyType.more}</summary><div class="settings-form">${keyTypeFields(form, keyType, chooseType)}</div></details>`}`;
   return Form.open({ title: t.settings.apiKeys.new, action: texts.create, fields, send: create });
 }
 
@@ -118,6 +137,7 @@ export function askForApiKey() {
 export function askForPersonalKey({ email, hasPassword }) {
   const texts = t.settings.newApiKey;
   isAdmin = false;
+  keyType = 'standard';
   // The hidden field tells password managers which entry to use.
   const password = (/** @type {Form} */ form) => html`<input hidden autocomplete="username" value=${email}>
     ${form.input('currentPassword', t.settings.account.currentPassword, { type: 'password', autocomplete: 'current-password', isRequired: true })}`;

@@ -25,9 +25,9 @@ const ORDER = ['error', 'warning', 'ok'];
 
 /**
  * Maps a health check to the settings page where the user can fix the problem that it reports.
- * @type {Record<string, 'jobs' | 'domains'>}
+ * @type {Record<string, 'jobs' | 'domains' | 'webhooks'>}
  */
-const HELP = { backup: 'jobs', certificates: 'domains' };
+const HELP = { backup: 'jobs', certificates: 'domains', webhooks: 'webhooks' };
 
 const subjectOf = (/** @type {Check} */ { what }) => SUBJECTS[what] ?? what;
 

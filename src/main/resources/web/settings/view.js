@@ -7,6 +7,7 @@ import { icon } from '../icons.js';
 import { afterDrawing } from '../redraw.js';
 import { may } from '../session.js';
 import { t } from '../texts.js';
+import { webhooksPart } from '../webhooks/list.js';
 import { accountPart } from './account.js';
 import { apiKeysPart } from './api-keys.js';
 import { auditLogPart } from './audit-log.js';
@@ -39,6 +40,7 @@ const PARTS = {
   shares: sharesPart,
   users: usersPart,
   secrets: apiKeysPart,
+  webhooks: webhooksPart,
   audit: auditLogPart,
   server: serverPart,
   jobs: jobsPart,

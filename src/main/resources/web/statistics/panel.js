@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { get, path, Problem } from '../api.js';
+import { allDomains } from '../domains.js';
 import { icon } from '../icons.js';
 import { SEPARATOR } from '../menu.js';
 import { redraw } from '../redraw.js';
@@ -58,6 +59,9 @@ function start(/** @type {Choice} */ scope) {
   isShown = true;
   link = code ? new Remote(() => get(path`links/${code}`, { domain })) : null;
   void link?.load();
+  if (code && !allDomains.value) {
+    allDomains.refresh(); // The Share button depends on whether the link's domain is private.
+  }
   if (!orphans) {
     follow(choice, listen);
   }

@@ -4,6 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { callJson, get, path } from '../api.js';
 import { copy } from '../copy.js';
 import { confirm, openDialog } from '../dialogs.js';
+import { allDomains, DEFAULT_DOMAIN } from '../domains.js';
 import { focusOn } from '../focus.js';
 import { day } from '../format.js';
 import { icon } from '../icons.js';
@@ -23,15 +24,18 @@ import { allTags, hasNoLinks } from './choices.js';
 
 const words = t.statistics.sharing;
 
+const isPrivate = (/** @type {import('../types.js').Link} */ shown) =>
+  shown.private || !!allDomains.value?.find(({ name }) => name === (shown.domain ?? DEFAULT_DOMAIN))?.private;
+
 /**
  * Renders the Share button, if the user may share statistics. Members can share only their own links, and nobody can
- * share a private link.
+ * share a private link or a link on a private domain.
  *
  * @param {Choice} choice
  * @param {import('../types.js').Link | null} shown the chosen link, once it has loaded
  */
 export function shareButton(choice, shown) {
-  const isAllowed = shown ? mayChange(shown) && !shown.private : mayChangeAll();
+  const isAllowed = shown ? mayChange(shown) && !isPrivate(shown) : mayChangeAll();
   const isShareable = choice.code || (choice.tag && !choice.domain);
   return isAllowed && !choice.orphans && (isShareable || !hasNoLinks())
     ? html`<button type="button" class="quiet" @click=${() => (isShareable ? openShareDialog(choice) : askForTag())}

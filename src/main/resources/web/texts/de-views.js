@@ -6,5 +6,6 @@ import { owners } from './de/owners.js';
 import { settings } from './de/settings.js';
 import { statistics } from './de/statistics.js';
 import { transfer } from './de/transfer.js';
+import { webhooks } from './de/webhooks.js';
 
-export const views = { ...audit, ...link, ...owners, ...settings, ...statistics, ...transfer };
+export const views = { ...audit, ...link, ...owners, ...settings, ...statistics, ...transfer, ...webhooks };

@@ -6,5 +6,6 @@ import { owners } from './en/owners.js';
 import { settings } from './en/settings.js';
 import { statistics } from './en/statistics.js';
 import { transfer } from './en/transfer.js';
+import { webhooks } from './en/webhooks.js';
 
-export const views = { ...audit, ...link, ...owners, ...settings, ...statistics, ...transfer };
+export const views = { ...audit, ...link, ...owners, ...settings, ...statistics, ...transfer, ...webhooks };

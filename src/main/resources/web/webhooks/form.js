@@ -1,0 +1,97 @@
+// The dialog that creates or edits a webhook. It never sends "enabled", which would resume a paused webhook.
+
+import { html, nothing } from '../lib/lit-html.js';
+import { callJson, path } from '../api.js';
+import { allDomains, domainName } from '../domains.js';
+import { redraw } from '../redraw.js';
+import { checkbox, Form, InvalidField, textOf } from '../settings/form.js';
+import { tagField } from '../tag-field.js';
+import { t } from '../texts.js';
+
+/**
+ * @typedef {import('./webhook.js').Webhook} Webhook
+ * @typedef {Pick<Webhook, 'url' | 'description' | 'events' | 'domains' | 'tags'>} Values
+ */
+
+const texts = t.webhooks.form;
+
+/** Clicks are not selected at first, because of their volume. @type {Values} */
+const DEFAULTS = { url: '', description: '', events: Object.keys(texts.eventHints).filter((type) => type !== 'link.clicked'), domains: [], tags: [] };
+
+const eventsField = (/** @type {Form} */ form, /** @type {string[]} */ chosen) => html`<fieldset aria-describedby="events-error">
+  <legend>${t.webhooks.events}</legend>
+  <div class="field-grid">
+    ${Object.entries(texts.eventHints).map(([type, hint]) =>
+      checkbox('events', type, { value: type, hint, isChecked: chosen.includes(type), isInvalid: 'events' in form.errors }),
+    )}
+  </div>
+  ${form.notes('events')}
+</fieldset>`;
+
+/** A selected domain is listed even if it no longer exists, so that saving cannot remove it unnoticed. */
+function domainsField(/** @type {Form} */ form, /** @type {string[]} */ chosen) {
+  const names = [...new Set([...chosen, ...(allDomains.value ?? []).map(({ name }) => name)])];
+  return names.length < 2 && chosen.length === 0
+    ? nothing
+    : html`<fieldset aria-describedby="domains-error domains-hint">
+        <legend>${texts.domains}</legend>
+        <div class="field-grid">
+          ${names.map((name) =>
+            checkbox('domains', domainName(name), { value: name, isChecked: chosen.includes(name), isInvalid: 'domains' in form.errors }),
+          )}
+        </div>
+        ${form.notes('domains', texts.domainsHint)}
+      </fieldset>`;
+}
+
+/**
+ * @template T
+ * @param {{title: string, action: string}} labels
+ * @param {Values} initial
+ * @param {(values: Values) => Promise<T>} save
+ */
+function open(labels, initial, save) {
+  const tagsInput = tagField('tags');
+  let { tags } = initial;
+  const keepTags = (/** @type {string[]} */ now) => {
+    tags = now;
+    redraw();
+  };
+  allDomains.refresh();
+  return Form.open({
+    ...labels,
+    fields: (form) => html`
+      ${form.input('url', texts.url, { hint: texts.urlHint, placeholder: 'https://example.com/webhooks', keyboard: 'url', value: initial.url, isRequired: true })}
+      ${form.input('description', texts.description, { hint: texts.descriptionHint, value: initial.description, maxLength: 200 })}
+      ${eventsField(form, initial.events)}
+      ${domainsField(form, initial.domains)}
+      <div class="field">
+        <label for="tags">${texts.tags}</label>
+        ${tagsInput(tags, keepTags, { describedBy: 'tags-error tags-hint', isInvalid: 'tags' in form.errors })}
+        ${form.notes('tags', texts.tagsHint)}
+      </div>`,
+    send(data) {
+      const events = data.getAll('events').map(String);
+      if (events.length === 0) {
+        throw new InvalidField('events', texts.noEvents);
+      }
+      return save({ url: textOf(data, 'url'), description: textOf(data, 'description'), events, domains: data.getAll('domains').map(String), tags });
+    },
+  });
+}
+
+/** @returns {Promise<(Webhook & {secret: string}) | null>} null if the user cancels */
+export const askForWebhook = () => open({ title: t.webhooks.new, action: texts.create }, DEFAULTS, (body) => callJson('POST', 'webhooks', { body }));
+
+/**
+ * Saves only the fields that the user has changed, so that another admin's changes to the others are kept.
+ *
+ * @returns {Promise<Webhook | null>} null if the user cancels
+ */
+export const editWebhook = (/** @type {Webhook} */ webhook) =>
+  open({ title: texts.editTitle, action: t.common.save }, webhook, (values) => {
+    const changed = Object.entries(values).filter(
+      ([field, value]) => JSON.stringify(value) !== JSON.stringify(webhook[/** @type {keyof Values} */ (field)]),
+    );
+    return callJson('PATCH', path`webhooks/${webhook.id}`, { body: Object.fromEntries(changed) });
+  });

@@ -1,0 +1,105 @@
+// The types of webhooks, and how their name, state and problems are shown.
+
+import { html, nothing } from '../lib/lit-html.js';
+import { translation } from '../api.js';
+import { copy } from '../copy.js';
+import { domainName } from '../domains.js';
+import { anyOf, moment } from '../format.js';
+import { icon } from '../icons.js';
+import { link } from '../route.js';
+import { technicalDetails } from '../states.js';
+import { t } from '../texts.js';
+
+/**
+ * @typedef {object} Webhook
+ * @property {string} id
+ * @property {string} url
+ * @property {string | null} description
+ * @property {string[]} events
+ * @property {string[]} domains empty for all domains
+ * @property {string[]} tags empty for all links
+ * @property {boolean} enabled
+ * @property {string} createdAt
+ * @property {'active' | 'failing' | 'paused' | 'disabled'} state a webhook is paused after a restore or an import
+ * @property {boolean} gone whether it is disabled because the receiver responded with status 410
+ * @property {number} pendingEvents
+ * @property {number} backlogBytes the size of the events that wait behind the pending ones
+ * @property {number} droppedEvents
+ * @property {string | null} failingSince
+ * @property {string | null} lastError
+ * @property {string | null} lastSuccessAt
+ *
+ * @typedef {object} Delivery
+ * @property {string} id
+ * @property {string} eventId
+ * @property {string} type
+ * @property {string} time
+ * @property {number | null} attempt null if an admin asked for it
+ * @property {boolean} succeeded
+ * @property {number | null} status null without a response
+ * @property {string | null} error why there was no response
+ * @property {string | null} response the start of the response body
+ * @property {number} durationMillis
+ */
+
+const texts = t.webhooks;
+
+const BADGES = { active: 'good', failing: 'bad', paused: 'warning', disabled: '', gone: 'bad' };
+
+/** Returns the URL without its path and query, which are often secret. */
+export const originOf = (/** @type {Webhook} */ { url }) => url.replace(/^([^/]*\/\/[^/?#]*).*/, '$1');
+
+export const nameOf = (/** @type {Webhook} */ webhook) => webhook.description || originOf(webhook);
+
+/** Returns the URL of a webhook's page, or of the list. */
+export const pageOf = (/** @type {string | null} */ id) => link('settings', { part: 'webhooks', webhook: id });
+
+export function stateBadge(/** @type {Webhook} */ webhook) {
+  const state = webhook.gone ? 'gone' : webhook.state;
+  return html`<span class="badge ${BADGES[state]}">${texts.states[state]}</span>`;
+}
+
+/** @returns {string[]} one text for each filter */
+export const filtersOf = (/** @type {Webhook} */ { domains, tags }) => [
+  ...(domains.length > 0 ? [t.settings.limits.onlyDomains(anyOf(domains.map(domainName)))] : []),
+  ...(tags.length > 0 ? [t.settings.limits.onlyTags(anyOf(tags))] : []),
+];
+
+/** Renders the flag that allows a receiver with a private IP address. */
+function allowAdvice(/** @type {Webhook} */ webhook) {
+  const host = URL.canParse(webhook.url) ? new URL(webhook.url).hostname : '';
+  const address = host === 'localhost' ? '127.0.0.1' : /^\[(.+)\]$|^([\d.]+)$/.exec(host)?.findLast((group) => group);
+  const flag = `-outbound-allow ${address ?? texts.ipAddress}`;
+  return html`<p>${texts.privateAddress}</p>
+    <p class="webhook-flag"><code>${flag}</code>${address
+      ? html`<button type="button" class="bare" aria-label=${texts.copyFlag} @click=${() => copy(flag)}>${icon('copy')}</button>`
+      : nothing}</p>`;
+}
+
+/** Renders the server's reason for a failure. The reason is in English, so other languages show it only on request. */
+export function failureReason(/** @type {Webhook} */ webhook, /** @type {string | null} */ reason) {
+  if (reason?.includes('-outbound-allow')) {
+    return allowAdvice(webhook);
+  }
+  return translation || !reason ? technicalDetails(reason) : html`<p>${texts.reason(reason)}</p>`;
+}
+
+/**
+ * @param {'good' | 'warning' | 'bad'} tone
+ * @param {unknown} content
+ */
+export const notice = (tone, content) =>
+  html`<div class="notice webhook-notice ${tone}">${icon(tone === 'good' ? 'check' : 'warning')}<div>${content}</div></div>`;
+
+/** Explains why a webhook needs attention, if it does. */
+export function problemOf(/** @type {Webhook} */ webhook) {
+  if (webhook.gone) {
+    return notice('bad', html`<p>${texts.goneText}</p>`);
+  }
+  if (webhook.state === 'paused') {
+    return notice('warning', html`<p>${texts.pausedText}</p>`);
+  }
+  return webhook.state === 'failing' && webhook.failingSince
+    ? notice('bad', html`<p>${texts.failingSince(moment(webhook.failingSince))}</p>${failureReason(webhook, webhook.lastError)}`)
+    : nothing;
+}
