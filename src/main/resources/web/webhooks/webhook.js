@@ -14,7 +14,7 @@ import { t } from '../texts.js';
  * @typedef {object} Webhook
  * @property {string} id
  * @property {string} url
- * @property {string | null} description
+ * @property {string} description
  * @property {string[]} events
  * @property {string[]} domains empty for all domains
  * @property {string[]} tags empty for all links

@@ -26,8 +26,9 @@ export const TYPES = {
   'too-many-users':
     'Es ist kein Platz für weitere Benutzer, Sitzungen oder persönliche API-Schlüssel. Ein Administrator muss nicht mehr benötigte Benutzer löschen.',
   'too-many-passkeys': 'Die Höchstzahl an Passkeys ist erreicht. Entfernen Sie zuerst einen Passkey.',
+  'too-many-webhooks': 'Die Höchstzahl an Webhooks ist erreicht. Löschen Sie zuerst einen Webhook.',
   'too-many-attempts': 'Es wurden zu viele falsche Passwörter eingegeben. Versuchen Sie es in einer Minute noch einmal.',
-  'no-room': 'Es ist kein Platz für weitere Freigaben und UTM-Vorlagen. Löschen Sie zuerst nicht mehr benötigte.',
+  'no-room': 'Es ist kein Platz für weitere Freigaben, UTM-Vorlagen und Webhooks. Löschen Sie zuerst nicht mehr benötigte.',
   'no-provider': 'Single Sign-on ist auf diesem Server nicht eingerichtet.',
   'provider-unavailable': 'Der Identitätsanbieter ist nicht erreichbar oder falsch eingerichtet. Einzelheiten stehen im Serverprotokoll.',
   'retry-in-hand': `Dieselbe Anfrage wird noch bearbeitet. ${RETRY}`,
