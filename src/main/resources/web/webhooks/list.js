@@ -3,7 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { get } from '../api.js';
 import { focusOn } from '../focus.js';
-import { moment, relative } from '../format.js';
+import { moment, relative, size } from '../format.js';
 import { iconTile } from '../labels.js';
 import { Remote } from '../remote.js';
 import { go } from '../route.js';
@@ -48,7 +48,7 @@ function row(/** @type {Webhook} */ webhook, /** @type {number} */ index) {
       ${facts(
         lastSuccessAt ? html`<span title=${moment(lastSuccessAt)}>${texts.delivered(relative(lastSuccessAt))}</span>` : texts.neverDelivered,
         pendingEvents > 0 && many(pendingEvents, texts.pendingCount),
-        backlogBytes > 0 && texts.moreWaiting,
+        backlogBytes > 0 && texts.backlogSize(size(backlogBytes)),
         droppedEvents > 0 && many(droppedEvents, texts.droppedCount),
       )}
       ${problemOf(webhook)}`,

@@ -231,9 +231,9 @@ export const settings = {
       label: 'Schlüsseltyp',
       types: {
         standard: 'Standardschlüssel',
-        existing: 'Shlink- oder YOURLS-Schlüssel registrieren',
-        hashed: 'Shlink-Schlüssel per Hash registrieren',
-        generated: 'Shlink- oder YOURLS-Schlüssel erzeugen',
+        existing: 'Shlink/YOURLS: registrieren',
+        hashed: 'Shlink: Hash registrieren',
+        generated: 'Shlink/YOURLS: neu erzeugen',
       },
       compatibleHint: 'Der Schlüssel gilt nur für die APIs von Shlink und YOURLS und kann keine Admin-Berechtigung haben.',
       off: 'Die APIs von Shlink und YOURLS sind ausgeschaltet. Schlüssel dafür funktionieren nach einem Neustart des Servers mit',

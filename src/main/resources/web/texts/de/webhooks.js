@@ -32,7 +32,7 @@ export const webhooks = {
     pending: 'Ausstehend',
     pendingCount: ['ausstehendes Ereignis', 'ausstehende Ereignisse'],
     backlog: (size) => `Dazu ein Rückstand von ${size}.`,
-    moreWaiting: 'Weitere warten',
+    backlogSize: (size) => `Rückstand: ${size}`,
     dropped: 'Verworfen',
     droppedCount: ['verworfenes Ereignis', 'verworfene Ereignisse'],
     droppedHint: 'Diese Ereignisse sind vor der Zustellung abgelaufen.',

@@ -30,7 +30,7 @@ export const webhooks = {
     pending: 'Pending events',
     pendingCount: ['pending event', 'pending events'],
     backlog: (/** @type {string} */ size) => `Plus a backlog of ${size}.`,
-    moreWaiting: 'More are waiting',
+    backlogSize: (/** @type {string} */ size) => `Backlog: ${size}`,
     dropped: 'Dropped events',
     droppedCount: ['dropped event', 'dropped events'],
     droppedHint: 'They expired before they could be delivered.',
@@ -64,7 +64,7 @@ export const webhooks = {
       editTitle: 'Edit webhook',
       create: 'Create webhook',
       url: 'Endpoint URL',
-      urlHint: 'Each event is sent to this URL as a POST request with a JSON body.',
+      urlHint: 'Each event is posted to this URL as JSON.',
       description: 'Description',
       descriptionHint: 'Optional. It is shown as the name of the webhook.',
       eventHints: {
