@@ -161,9 +161,9 @@ public interface LinkStore extends AutoCloseable {
 
   /**
    * Returns a few candidates from the {@link #reuse} index, oldest first. They include the links of
-   * this domain that differ from the content only in title and tags, unless there are many. An
-   * engine may add other links with the same target and owner. An index that is not ready can miss
-   * any link.
+   * this domain that differ from the content only in title, note, tags and imported visits, unless
+   * there are many. An engine may add other links with the same target and owner. An index that is
+   * not ready can miss any link.
    */
   CompletionStage<List<Link>> findReusable(int domain, LinkContent content);
 

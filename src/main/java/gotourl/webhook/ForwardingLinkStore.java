@@ -125,6 +125,11 @@ abstract class ForwardingLinkStore implements LinkStore {
   }
 
   @Override
+  public CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
+    return store.findReusable(domain, content);
+  }
+
+  @Override
   public CompletionStage<Recalled> recall(IdempotencyKey idempotencyKey) {
     return store.recall(idempotencyKey);
   }

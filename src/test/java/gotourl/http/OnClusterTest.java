@@ -105,6 +105,16 @@ class OnClusterTest {
     Tags() throws IOException {}
   }
 
+  @Nested
+  class Shlink extends ShlinkAccessTest {
+    Shlink() throws IOException {}
+  }
+
+  @Nested
+  class Yourls extends YourlsActionsTest {
+    Yourls() throws IOException {}
+  }
+
   /** Without the tests that send more rows than three nodes on a small machine save in a moment. */
   @Nested
   class BulkAdds extends BulkTest {

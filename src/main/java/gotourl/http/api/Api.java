@@ -308,13 +308,12 @@ public final class Api {
   }
 
   /** A step in handling a request. */
-  public interface Step<T extends @Nullable Object> {
+  public interface Step<T> {
     T run() throws ApiException, IOException;
   }
 
   /** Runs a step, and converts the expected failures of the services to an {@link ApiException}. */
-  public static <T extends @Nullable Object> T attempt(Step<T> step)
-      throws ApiException, IOException {
+  public static <T> T attempt(Step<T> step) throws ApiException, IOException {
     try {
       return step.run();
     } catch (UserSessions.NotEndedException e) {

@@ -122,7 +122,7 @@ final class CompatibleEndpoint implements ApiEndpoint {
   @Override
   public @Nullable ApiResponse handleStreamed(StreamedApiCall call) throws IOException {
     try {
-      return Api.<@Nullable ApiResponse>attempt(() -> api.stream(call));
+      return Api.attempt(() -> Optional.ofNullable(api.stream(call))).orElse(null);
     } catch (ApiException refused) {
       return translate(call, refused.response());
     }

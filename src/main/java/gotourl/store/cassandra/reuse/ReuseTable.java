@@ -38,7 +38,7 @@ public final class ReuseTable {
 
   /**
    * How many of the oldest and of the newest links are compared. Links with the same hash can
-   * differ in their title and tags.
+   * differ in their metadata.
    */
   private static final int MAX_CANDIDATES = 16;
 
@@ -72,8 +72,9 @@ public final class ReuseTable {
 
   /**
    * Returns a hash that is equal for identical links. Hashes are stored, so these fields must not
-   * change. Tags are left out, because deleting a tag changes links without writing them. The title
-   * is left out so that a link can be found without knowing it.
+   * change. Tags are left out, because deleting a tag changes links without writing them. The
+   * title, the note and the imported visits are left out, so that a link can be found without
+   * knowing them.
    */
   public static UUID hash(int domain, LinkContent content) {
     LinkSettings settings = content.settings();
@@ -81,8 +82,6 @@ public final class ReuseTable {
         Stream.of(
                 domain,
                 content.target(),
-                content.metadata().note(),
-                content.metadata().importedVisits(),
                 settings.enabled(),
                 settings.trashed(),
                 settings.validSince().map(Instant::toEpochMilli).orElse(-1L),
