@@ -105,11 +105,11 @@ browserTest('keys for Shlink and YOURLS clients are registered or generated, wit
   async function begin(/** @type {string} */ name, /** @type {string} */ type) {
     await page.getByRole('button', { name: 'New API key' }).click();
     await page.getByLabel('Name', { exact: true }).fill(name);
-    await page.getByLabel('Admin').check();
+    await page.getByRole('checkbox', { name: 'Admin' }).check();
     await page.getByText('For Shlink or YOURLS clients').click();
     await page.getByRole('dialog').getByText('-shlink-api on').waitFor();
     await page.getByLabel('Key type').selectOption(type);
-    await page.getByLabel('Admin').waitFor({ state: 'detached' });
+    await page.getByRole('checkbox', { name: 'Admin' }).waitFor({ state: 'detached' });
   }
   await open(page, 'API keys');
   await begin('WordPress', 'Register a Shlink or YOURLS key');
