@@ -160,7 +160,7 @@ class CompletionCommandTest {
         .allMatch(line ->
             line.matches(
                 "complete -c goto (-f|-n (\\w+|'[\\w ]+') -(a ([\\w-]+|'[\\w -]+')|o [\\w-]+ -l"
-                    + " [\\w-]+( -x( -a '[\\w -]+')?| -r -F)?) -d"
+                    + " [\\w-]+( -x( -a '[\\w. -]+')?| -r -F)?) -d"
                     + " '([^'\\\\]|\\\\['\\\\])+')"));
     for (Command command : Main.COMMANDS) {
       assertThat(script).contains(" -a " + command.name() + " -d ");
