@@ -26,7 +26,7 @@ public record Delivery(
     int status,
     String detail,
     Duration duration) {
-  /** The number of deliveries that are kept for each webhook. */
+  /** The number of automatic deliveries, and of manual ones, that are kept for each webhook. */
   public static final int MAX_KEPT = 50;
 
   public boolean isSuccess() {

@@ -2,7 +2,6 @@ package gotourl.outbound.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.zxing.Result;
 import gotourl.link.url.RequestUrl;
 import gotourl.outbound.OutboundClient;
 import gotourl.outbound.OutboundRequest;
