@@ -146,7 +146,6 @@ final class LinkEvents {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("link", link.fields().members());
     data.putAll(more);
-    long subject = link.created().toEpochMilli(); // Unlike the number, it survives a code change.
-    return Optional.of(WebhookEvent.of(type, identity, time, subject, recipients, data));
+    return Optional.of(WebhookEvent.of(type, identity, time, before.number(), recipients, data));
   }
 }

@@ -54,10 +54,6 @@ record LinkSnapshot(long number, StoredJson fields) {
     return Long.parseLong(text(LinkAttribute.VERSION));
   }
 
-  Instant created() {
-    return fields.time(LinkAttribute.CREATED_AT.label());
-  }
-
   Instant changed() {
     return fields.time(LinkAttribute.CHANGED_AT.label());
   }

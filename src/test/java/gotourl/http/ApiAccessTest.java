@@ -8,7 +8,7 @@ import gotourl.accesslog.AccessLog;
 import gotourl.accesslog.AccessLogFormat;
 import gotourl.http.ApiClient.Reply;
 import gotourl.http.TestServer.Setup;
-import gotourl.http.connection.RequestHandler;
+import gotourl.http.handler.ApiHandler;
 import gotourl.link.Link;
 import gotourl.link.code.Key;
 import gotourl.support.ForwardingStore;
@@ -202,7 +202,7 @@ class ApiAccessTest {
     Path file = dir.resolve("access.log");
     AccessLog log = new AccessLog(AccessLog.Target.file(file), AccessLogFormat.COMBINED);
     String secret = secrets.of(Scope.ADMIN);
-    try (LogLines words = LogLines.of(RequestHandler.class);
+    try (LogLines words = LogLines.of(ApiHandler.class);
         TestServer logged =
             new TestServer(
                 Setup.USUAL

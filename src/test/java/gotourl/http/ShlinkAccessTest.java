@@ -162,6 +162,16 @@ class ShlinkAccessTest {
   }
 
   @Test
+  void findIfExistsNeverReturnsALinkThatAnotherUserCanRetarget() throws Exception {
+    String request = FIND.formatted(", 'customSlug': 'promo'");
+    var owner = member("member");
+    owner.post(request).assertStatus(200);
+
+    owner.post(request).assertStatus(200);
+    admin.post(request).assertProblem(400, "non-unique-slug");
+  }
+
+  @Test
   void aWalkIsNotSharedBetweenKeys() throws IOException {
     admin.create("newer");
     assertThat(admin.codes("itemsPerPage=1")).containsExactly("newer");

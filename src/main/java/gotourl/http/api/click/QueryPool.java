@@ -95,10 +95,9 @@ public final class QueryPool {
 
   /** Runs a query that writes to its client. Waits while too many other downloads are running. */
   public void download(ApiRequest call, Download download) throws ApiException, IOException {
-    awaitDownloadPermit(call);
     try {
       var _ =
-          query(
+          longQuery(
               call,
               budget -> {
                 download.run(budget);
@@ -106,6 +105,14 @@ public final class QueryPool {
               });
     } catch (UncheckedIOException e) {
       throw e.getCause();
+    }
+  }
+
+  /** Runs a query that may take long. It counts as a download, so it leaves a thread for others. */
+  public <T> T longQuery(ApiRequest call, Query<T> query) throws ApiException {
+    awaitDownloadPermit(call);
+    try {
+      return query(call, query);
     } finally {
       downloads.release();
     }

@@ -38,11 +38,11 @@ final class ExistingLinks {
             instanceof UrlPolicy.Accepted(String target))) {
       return Optional.empty();
     }
+    Owner user = call.client().credential().ownership().user();
     List<Link> candidates = new ArrayList<>();
     if (slug.isPresent()) {
       slug.get().find(call, domain.get()).ifPresent(candidates::add);
     } else {
-      Owner user = call.client().credential().ownership().user();
       for (Owner owner : user.isNone() ? List.of(user) : List.of(user, Owner.NONE)) {
         var content =
             new LinkContent(
@@ -57,6 +57,7 @@ final class ExistingLinks {
             .collect(Collectors.toSet());
     String prefix = body.text("pathPrefix").map(ShortUrlFields::hyphenated).orElse("");
     return candidates.stream()
+        .filter(link -> link.owner().isNone() || link.owner().equals(user))
         .filter(link -> link.target().equals(target) && redirectsAsRequested(link, settings.get()))
         .filter(link -> tags.isEmpty() || tags.equals(Set.copyOf(link.metadata().tags().names())))
         .filter(link -> slug.isPresent() || link.key().code().startsWith(prefix))

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -32,6 +33,16 @@ final class ListResponses {
 
   /** How long a request waits for memory. Clients time out soon afterwards. */
   static final Duration MAX_WAIT = Duration.ofSeconds(20);
+
+  /**
+   * The number of lists that one key can write at a time, so that its slow downloads leave memory
+   * for other keys. Shlink's web client needs four.
+   */
+  private static final int LISTS_PER_KEY = 6;
+
+  /** The turns of the keys. Few keys are active at once, so they rarely share an element. */
+  private final List<MemoryBudget> turns =
+      Stream.generate(() -> new MemoryBudget(LISTS_PER_KEY)).limit(64).toList();
 
   private final MemoryBudget memory = new MemoryBudget(Footprint.scaled(MAX_BYTES));
   private final PageWalks walks =
@@ -53,6 +64,20 @@ final class ListResponses {
       ShlinkCall call, String name, Paging paging, int extraBytes, Listing.Source source)
       throws ApiException, IOException {
     call.client().require(Scope.READ);
+    MemoryBudget own = turns.get(call.client().credential().number() % turns.size());
+    if (!own.tryReserve(1, MAX_WAIT)) {
+      throw new ApiException(Api.busy());
+    }
+    try {
+      return sendWithMemory(call, name, paging, extraBytes, source);
+    } finally {
+      own.release(1);
+    }
+  }
+
+  private @Nullable ApiResponse sendWithMemory(
+      ShlinkCall call, String name, Paging paging, int extraBytes, Listing.Source source)
+      throws ApiException, IOException {
     WalkKey key =
         new WalkKey(
             call.client().credential(),

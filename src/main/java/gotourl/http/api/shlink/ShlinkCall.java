@@ -1,6 +1,7 @@
 package gotourl.http.api.shlink;
 
 import gotourl.access.Scope;
+import gotourl.http.api.Api;
 import gotourl.http.api.Api.Services;
 import gotourl.http.api.click.QueryPool;
 import gotourl.http.api.compat.NativeClient;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A routed request. Only the thread that handles the request may use it. */
@@ -89,17 +91,32 @@ final class ShlinkCall {
     return services().clicks().clicks().hasGroups();
   }
 
-  /** Cancels a search if the client disconnects before the next one starts. */
-  void watch(PendingPage search) {
+  /**
+   * Cancels a search if the client disconnects before the next one starts. A search that is already
+   * complete has run on this virtual thread, which then lets other requests use its carrier.
+   */
+  @SuppressWarnings("ThreadPriorityCheck") // Virtual threads are not preempted.
+  void watch(PendingPage search) throws ApiException {
+    AtomicBoolean isGivenUp = new AtomicBoolean();
     client()
         .step()
         .whenGivenUp(() -> {
+          isGivenUp.set(true);
           boolean _ = search.cancel(true);
         });
+    if (isGivenUp.get()) {
+      throw new ApiException(Api.busy());
+    }
+    Thread.yield();
   }
 
   /** Runs a CPU-bound task on the threads for click queries. */
   <T> T compute(QueryPool.Query<T> task) throws ApiException {
     return services().queries().query(client().step(), task);
+  }
+
+  /** Like {@link #compute}, for a task that may take many seconds. */
+  <T> T computeSlowly(QueryPool.Query<T> task) throws ApiException {
+    return services().queries().longQuery(client().step(), task);
   }
 }

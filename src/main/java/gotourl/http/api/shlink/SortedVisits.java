@@ -30,7 +30,7 @@ final class SortedVisits {
   static Listing sort(ShlinkCall call, ClickFilter filter, ClickCursor after, Instant from)
       throws ApiException {
     ClickStore clicks = call.services().clicks().clicks();
-    return call.compute(budget -> {
+    return call.computeSlowly(budget -> {
       SortFile visits = new SortFile();
       try (NumberSorter sorter = new NumberSorter(true, NumberSorter.RUN_BYTES)) {
         AtomicInteger atCursor = new AtomicInteger();

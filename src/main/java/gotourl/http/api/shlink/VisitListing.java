@@ -19,6 +19,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -36,7 +37,10 @@ final class VisitListing {
   private static final int QUERIES_BEFORE_SORTING = 10;
 
   /** The most visits to sort, which take half a minute and a gigabyte of temporary files. */
-  private static final long MAX_SORTED = 10_000_000;
+  private static final int MAX_SORTED = 10_000_000;
+
+  /** The room for sorted visits, which all walks share. A walk that finds none keeps querying. */
+  private static final Semaphore SORT_ROOM = new Semaphore(MAX_SORTED);
 
   /** The heap for one visit with its cursor. Visits share most of their strings. */
   private static final int VISIT_BYTES = 5 * Footprint.OBJECT;
@@ -51,6 +55,10 @@ final class VisitListing {
   private final ClickFilter minutes;
 
   private final DeferredSort rest = new DeferredSort();
+
+  // Guarded by this.
+  private long total;
+  private int reserved;
 
   VisitListing(ClickFilter filter) {
     this.from = clamp(filter.from());
@@ -74,24 +82,42 @@ final class VisitListing {
   }
 
   Listing open(ShlinkCall call, Paging paging, Runnable releaseLinks) throws ApiException {
-    long total = count(call);
+    long counted = count(call);
+    synchronized (this) {
+      total = counted;
+    }
     ClickCursor start = new ClickCursor(until.getEpochSecond(), Long.MIN_VALUE, 0);
-    int queries = total > MAX_SORTED ? Integer.MAX_VALUE : QUERIES_BEFORE_SORTING;
     return new Listing(
-        total,
-        total == 0 ? Listing.Position.END : after(start, 0, queries, batchSize(paging)),
+        counted,
+        counted == 0
+            ? Listing.Position.END
+            : after(start, 0, QUERIES_BEFORE_SORTING, batchSize(paging)),
         true,
         () -> {
           try (rest) {
             releaseLinks.run();
+          } finally {
+            releaseRoom();
           }
         });
+  }
+
+  private synchronized boolean tryReserveRoom() {
+    if (reserved == 0 && total <= MAX_SORTED && SORT_ROOM.tryAcquire((int) total)) {
+      reserved = (int) total;
+    }
+    return reserved > 0;
+  }
+
+  private synchronized void releaseRoom() {
+    SORT_ROOM.release(reserved);
+    reserved = 0;
   }
 
   private Listing.Position after(ClickCursor cursor, long index, int queriesLeft, int batchSize) {
     return (call, limit) -> {
       Optional<Listing.Position> sorted =
-          queriesLeft > 0
+          queriesLeft > 0 || !tryReserveRoom()
               ? Optional.empty()
               : rest.at(call, index, () -> SortedVisits.sort(call, minutes, cursor, from));
       if (sorted.isPresent()) {

@@ -14,6 +14,8 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists links by a score, highest first, for the filters {@code top}, {@code bottom} and {@code
@@ -44,6 +46,10 @@ final class RankedListing implements YourlsListing {
     }
   }
 
+  /** The result of one scan: the links from the index {@code start} on, and what follows them. */
+  @SuppressWarnings("ArrayRecordComponent") // Windows are never compared.
+  record Window(long start, long[] numbers, Rank last, long remaining) {}
+
   private final ApiRequest http;
   private final CountedLinks source;
   private final Score score;
@@ -59,6 +65,11 @@ final class RankedListing implements YourlsListing {
 
   private int position;
 
+  /** The index of the first link after {@link #numbers}. */
+  private long end;
+
+  private @Nullable Consumer<Window> keeper;
+
   RankedListing(ApiRequest http, CountedLinks source, Score score, long start, int window) {
     this.http = http;
     this.source = source;
@@ -67,12 +78,38 @@ final class RankedListing implements YourlsListing {
     this.window = window;
   }
 
+  /**
+   * Continues from an earlier request's scan, and hands full scans to {@code keeper} for later
+   * ones. A client that walks all pages then needs one scan per window instead of one per page.
+   */
+  RankedListing continuing(Optional<Window> earlier, Consumer<Window> keeper) {
+    this.keeper = keeper;
+    earlier
+        .filter(known -> known.start <= toSkip)
+        .ifPresent(known -> {
+          numbers = known.numbers;
+          last = known.last;
+          remaining = known.remaining;
+          end = known.start + numbers.length;
+          position = (int) Math.min(toSkip - known.start, numbers.length);
+          toSkip -= known.start + position;
+        });
+    return this;
+  }
+
   @Override
   public List<YourlsLink> next(long wanted) throws ApiException {
     while (position < numbers.length || toSkip < remaining) {
       if (position == numbers.length) {
-        int size = (int) Math.min(window, Math.min(toSkip, window) + Math.min(wanted, window));
+        int size =
+            keeper != null
+                ? window
+                : (int) Math.min(window, Math.min(toSkip, window) + Math.min(wanted, window));
         numbers = source.query(http, budget -> rank(size, budget));
+        if (keeper != null) {
+          keeper.accept(new Window(end, numbers, last, remaining));
+        }
+        end += numbers.length;
         position = (int) Math.min(toSkip, numbers.length);
         toSkip -= position;
       }

@@ -51,6 +51,12 @@ final class StatsActions {
   /** The number of totals and of cursors that are cached, which is one or two per active client. */
   private static final int MAX_CACHED = 256;
 
+  /** The number of rankings that are cached for their later pages. Each takes up to 800 kB. */
+  private static final int MAX_RANKINGS = 4;
+
+  private record Ranking(LinkFilter restrictions, Score score) {}
+
+  private final ExpiringCache<Ranking, RankedListing.Window> rankings;
   private final Semaphore streams = new Semaphore(MAX_STREAMS);
   private final MemoryBudget buffers = new MemoryBudget(Footprint.scaled(2 * MAX_BUFFERED_BYTES));
   private final ExpiringCache<LinkFilter, YourlsTotals> totals;
@@ -61,6 +67,7 @@ final class StatsActions {
   StatsActions(LongSupplier nanos) {
     this.nanos = nanos;
     this.totals = new ExpiringCache<>(MAX_CACHED, TOTALS_TTL, nanos);
+    this.rankings = new ExpiringCache<>(MAX_RANKINGS, CURSOR_TTL, nanos);
     this.cursors = new ExpiringCache<>(MAX_CACHED, CURSOR_TTL, nanos);
   }
 
@@ -160,14 +167,24 @@ final class StatsActions {
     }
     return switch (request.get("filter")) {
       case "last" -> new NewestListing(http, source, cursors, start);
-      case "bottom" -> new RankedListing(http, source, Score.BOTTOM, start, RankedListing.WINDOW);
+      case "bottom" -> ranked(http, source, Score.BOTTOM, start, all);
       case "rand", "random" ->
           new RankedListing(http, source, Score.random(), start, RankedListing.WINDOW);
       default ->
           all.isExact()
-              ? new RankedListing(http, source, Score.TOP, start, RankedListing.WINDOW)
+              ? ranked(http, source, Score.TOP, start, all)
               : new ClusterTopListing(client, start);
     };
+  }
+
+  /** The first page and the pages of a short list are always current. */
+  private YourlsListing ranked(
+      ApiRequest http, CountedLinks source, Score score, long start, YourlsTotals all) {
+    RankedListing listing = new RankedListing(http, source, score, start, RankedListing.WINDOW);
+    Ranking key = new Ranking(source.services().links().restrictions(), score);
+    return start == 0 || all.links() < MIN_CACHED_LINKS
+        ? listing
+        : listing.continuing(rankings.get(key), window -> rankings.put(key, window));
   }
 
   /**

@@ -71,6 +71,20 @@ class RankedListingTest {
   }
 
   @Test
+  void aWalkThroughAllPagesScansOncePerWindow() throws ApiException {
+    List<RankedListing.Window> scans = new ArrayList<>();
+    List<String> codes = new ArrayList<>();
+    for (int start = 0; start <= LINKS; start++) {
+      new RankedListing(new TestCall("GET", ""), source, Score.TOP, start, WINDOW)
+          .continuing(scans.reversed().stream().findFirst(), scans::add)
+          .next(1)
+          .forEach(link -> codes.add(link.keyword()));
+    }
+    assertThat(codes).isEqualTo(list(Score.TOP, 0));
+    assertThat(scans).hasSize(Math.ceilDiv(LINKS, WINDOW));
+  }
+
+  @Test
   void aRandomOrderHasEachLinkOnce() throws ApiException {
     assertThat(list(Score.random(), 0)).hasSize(LINKS).doesNotHaveDuplicates();
   }
