@@ -50,9 +50,9 @@ async function startReceiver(context, accepts = () => true) {
   return { url: `http://127.0.0.1:${port}/hook`, secret, events, invalid };
 }
 
-/** Waits for up to five minutes until a condition holds. @param {() => boolean} condition */
+/** Waits for up to five minutes until a condition holds. @param {() => boolean | Promise<boolean>} condition */
 async function until(condition) {
-  for (let i = 0; i < 3_000 && !condition(); i++) {
+  for (let i = 0; i < 3_000 && !(await condition()); i++) {
     await sleep(100);
   }
 }
@@ -80,6 +80,21 @@ test('changes, clicks and imports arrive with valid signatures', async (context)
   assert.deepEqual(data['link.updated'].previous, { longUrl: 'https://example.org/' });
   assert.deepEqual([data['link.clicked'].clicks[0].referrer, data['link.clicked'].clicks[0].browser], ['news.example', 'chrome']);
   assert.deepEqual([data['import.finished'].import.state, data['import.finished'].import.rows.new], ['done', 3]);
+});
+
+test('health and metrics show a webhook that keeps failing', async (context) => {
+  const admin = `127.0.0.1:${await freePort()}`;
+  const goto = await Goto.start(...ALLOW_LOOPBACK, '-admin', admin);
+  context.after(() => goto.stop());
+  const { url, secret } = await startReceiver(context, () => false);
+  const { id } = await goto.ask('POST', 'webhooks', { url, secret });
+  await goto.add(...['a', 'b', 'c'].map((shortCode) => ({ shortCode, longUrl: 'https://example.org/' })));
+
+  const get = async (/** @type {string} */ path) => (await fetch(`http://${admin}/-/${path}`)).text();
+  await until(async () => (await get('metrics')).includes(`goto_webhook_failing{webhook="${id}"} 1`));
+  assert.match(await get('metrics'), new RegExp(`goto_webhook_pending_events\\{webhook="${id}"\\} 3`));
+  const [check] = JSON.parse(await get('health')).checks['webhooks:delivery'];
+  assert.deepEqual([check.status, check.output], ['warn', `webhook ${id} is failing: the receiver responded with status 500`]);
 });
 
 test('every acknowledged change is delivered through kills and failures', { skip: IS_CLUSTER }, async (context) => {

@@ -58,13 +58,13 @@ public final class Metrics {
   }
 
   /**
-   * Registers a gauge whose label values change over time.
+   * Registers a gauge or counter whose label values change over time.
    *
    * @param now returns the current readings, keyed by label value. There must be only a few label
    *     values, and they must be chosen by the operator, never by a client
    */
   public synchronized void readEach(Metric metric, Supplier<Map<String, Double>> now) {
-    require(metric, !metric.label().isEmpty() && metric.kind() == Metric.Kind.GAUGE);
+    require(metric, !metric.label().isEmpty() && metric.kind() != Metric.Kind.HISTOGRAM);
     require(metric, !has(metric) && changing.put(metric, now) == null);
   }
 

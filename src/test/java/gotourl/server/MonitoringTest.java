@@ -56,6 +56,7 @@ class MonitoringTest {
               Stream.of(Metric.values())
                   .map(Metric::scrapedName)
                   .filter(name -> !name.matches("goto_(cluster|outbound)_.*"))
+                  .filter(name -> !name.matches("goto_webhook_(failing|backlog_bytes|.*_events.*)"))
                   .sorted()
                   .toList());
       assertThat(scrape.value("goto_data_bytes")).isPositive();

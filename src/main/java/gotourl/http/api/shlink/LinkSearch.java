@@ -211,6 +211,7 @@ record LinkSearch(LinkFilter filter, Predicate<Link> isKept, LinkFilter dropped)
   private static LinkStore.Page list(ShlinkCall call, ListRequest request) throws ApiException {
     PendingPage pending = call.services().links().list(request);
     call.watch(pending);
+    call.pause();
     return switch (pending.join()) {
       case LinkStore.Page page -> page;
       case LinkStore.Unlisted why -> throw failure(why);

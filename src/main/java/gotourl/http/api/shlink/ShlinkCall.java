@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A routed request. Only the thread that handles the request may use it. */
@@ -24,6 +23,7 @@ final class ShlinkCall {
   private final Map<String, String> variables;
   private final @Nullable NativeClient client;
   private @Nullable Services services;
+  private volatile boolean isGivenUp;
 
   ShlinkCall(
       ApiRequest request,
@@ -91,20 +91,23 @@ final class ShlinkCall {
     return services().clicks().clicks().hasGroups();
   }
 
-  /**
-   * Cancels a search if the client disconnects before the next one starts. A search that is already
-   * complete has run on this virtual thread, which then lets other requests use its carrier.
-   */
-  @SuppressWarnings("ThreadPriorityCheck") // Virtual threads are not preempted.
-  void watch(PendingPage search) throws ApiException {
-    AtomicBoolean isGivenUp = new AtomicBoolean();
+  /** Cancels a search if the client disconnects before the next one starts. */
+  void watch(PendingPage search) {
     client()
         .step()
         .whenGivenUp(() -> {
-          isGivenUp.set(true);
+          isGivenUp = true;
           boolean _ = search.cancel(true);
         });
-    if (isGivenUp.get()) {
+  }
+
+  /**
+   * Lets other requests run, and ends this one if a {@linkplain #watch watched} client has left. A
+   * store runs a simple search on the caller's thread, where it neither blocks nor can be canceled.
+   */
+  @SuppressWarnings("ThreadPriorityCheck") // Virtual threads are not preempted.
+  void pause() throws ApiException {
+    if (isGivenUp) {
       throw new ApiException(Api.busy());
     }
     Thread.yield();
