@@ -193,6 +193,17 @@ public final class JsonReader {
     }
   }
 
+  /** Parses a JSON object. Returns empty for any other text, valid JSON or not. */
+  public static Optional<Map<String, @Nullable Object>> object(String json) {
+    try {
+      return read(json) instanceof Map<?, ?> object
+          ? Optional.of(JsonTree.members(object))
+          : Optional.empty();
+    } catch (JacksonException invalid) {
+      return Optional.empty();
+    }
+  }
+
   /** Returns the string members of a JSON object. Any other text, valid JSON or not, has none. */
   public static Map<String, String> stringMembers(String json) {
     Map<String, String> strings = new LinkedHashMap<>();

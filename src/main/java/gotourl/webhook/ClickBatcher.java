@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * may call {@link #flush}, which blocks.
  */
 final class ClickBatcher {
-  /** The number of flushes for which clicks without details are added up. */
-  static final int FLUSHES_PER_COUNT = 10;
-
   /** The size at which a batch ends, which keeps it below the 100 KB that Express accepts. */
   static final int MAX_BATCH_CHARS = 48_000;
 
@@ -48,8 +45,6 @@ final class ClickBatcher {
 
   /** Identifies those clicks, so that a batch that is recorded again keeps its event ID. */
   private UUID taken = UUID.randomUUID();
-
-  private long flushes;
 
   ClickBatcher(
       LinkStore links,
@@ -75,7 +70,7 @@ final class ClickBatcher {
    */
   void flush(boolean isLast) {
     saveTaken();
-    unsaved = collector.take(isLast || ++flushes % FLUSHES_PER_COUNT == 0);
+    unsaved = collector.take(isLast);
     taken = UUID.randomUUID();
     saveTaken();
   }
@@ -88,7 +83,7 @@ final class ClickBatcher {
       List<CompletionStage<Optional<Link>>> lookups = new ArrayList<>();
       for (; end < unsaved.size() && chars < MAX_BATCH_CHARS; end++) {
         while (lookups.size() < Math.min(unsaved.size(), end + LOOKUPS)) {
-          lookups.add(links.find(unsaved.get(lookups.size()).click().link()));
+          lookups.add(links.find(unsaved.get(lookups.size()).link()));
         }
         // The clicks of a link that was permanently deleted in the meantime are left out.
         Optional<Link> link = lookups.get(end).toCompletableFuture().join();
@@ -109,18 +104,17 @@ final class ClickBatcher {
     boolean isDefault = urls.isInDefaultDomain(link.key());
     String domain = isDefault ? DomainKey.DEFAULT_NAME : urls.domainName(link.key());
     String shortUrl = urls.shortUrl(link.key());
-    Click click = clicks.click();
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     json.put("shortUrl", shortUrl);
     json.put("shortCode", link.key().code());
     json.put("domain", isDefault ? null : domain);
     json.put("longUrl", link.target());
     json.put("count", clicks.count());
-    json.put("time", click.time());
-    json.put("bot", click.isBot());
+    json.put("time", clicks.time());
+    json.put("bots", clicks.bots());
     int chars = ENTRY_CHARS + 2 * shortUrl.length() + link.target().length();
-    if (clicks.hasDetails()) {
-      chars += DETAILS_CHARS + putDetails(json, click);
+    if (clicks.details() != null) {
+      chars += DETAILS_CHARS + putDetails(json, clicks.details());
     }
     return new Entry(domain, link.metadata().tags().names(), json, chars);
   }

@@ -4,94 +4,93 @@ import gotourl.click.Click;
 import gotourl.click.Orphan;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Collects clicks between two batches. Thread-safe. Above a steady rate, clicks lose their details
- * and are only counted by link, so that a webhook adds next to nothing to the cost of a redirect.
+ * Collects clicks between two batches. Thread-safe. During a flood, clicks lose their details and
+ * are only counted by link, so that a webhook adds next to nothing to the cost of a redirect.
  */
 final class ClickCollector {
-  /** The number of clicks per second that keep their details. */
-  static final int DETAILS_PER_SECOND = 200;
+  /** The number of clicks per second that can keep their details indefinitely. */
+  static final int DETAILS_PER_SECOND = 500;
 
-  /** The number of clicks in a burst that keep their details. They take about 1 MB. */
+  /** The number of further clicks that keep their details before a flood begins. They take 1 MB. */
   static final int MAX_DETAILS = 5_000;
 
-  /** The limit on links with counted clicks, which take about 4 MB. */
-  static final int MAX_COUNTED_LINKS = 50_000;
+  /** The number of seconds for which the clicks of a flood are added up. */
+  static final int SECONDS_PER_TALLY = 30;
 
-  /** Some clicks on one link. If there are several, {@code click} is the first of them. */
-  record Clicks(Click click, long count, boolean hasDetails) {}
-
-  private static final class Count {
-    private final long firstSecond;
-    private long count;
-
-    Count(long firstSecond) {
-      this.firstSecond = firstSecond;
-    }
-  }
+  /**
+   * Some clicks on one link.
+   *
+   * @param time when the click happened, or when the counting began
+   * @param details the click, or null if the clicks were only counted
+   */
+  record Clicks(long link, Instant time, long count, long bots, @Nullable Click details) {}
 
   private List<Click> detailed = new ArrayList<>();
-
-  /** The counts by twice the link number, plus one for bots. */
-  private Map<Long, Count> counted = new HashMap<>();
-
+  private ClickTally tally = new ClickTally();
+  private Instant tallyBegan = Instant.EPOCH;
+  private int tallySeconds;
   private int allowance = MAX_DETAILS;
+
+  /** The number of clicks since the last {@link #take} that were only counted. */
+  private long counted;
+
   private long dropped;
 
   synchronized void add(Click click) {
     if (Orphan.isOrphan(click.link())) {
       return;
     }
-    if (allowance > 0 && detailed.size() < MAX_DETAILS) {
+    if (allowance > 0) {
       allowance--;
       detailed.add(click);
       return;
     }
-    Long key = 2 * click.link() + (click.isBot() ? 1 : 0);
-    Count count = counted.get(key);
-    if (count == null) {
-      if (counted.size() >= MAX_COUNTED_LINKS) {
-        dropped++;
-        return;
-      }
-      count = new Count(click.time().getEpochSecond());
-      counted.put(key, count);
+    if (tally.size() == 0) {
+      tallyBegan = click.time();
     }
-    count.count++;
+    counted++;
+    if (!tally.tryAdd(click.link(), click.isBot())) {
+      dropped++;
+    }
   }
 
   /**
-   * Takes the clicks of the last second.
+   * Takes the clicks that are due. Call it once a second.
    *
-   * @param withCounts whether to take the counted clicks even if there is room for more
+   * @param all whether to take the counted clicks even in the middle of a flood
    */
-  List<Clicks> take(boolean withCounts) {
+  List<Clicks> take(boolean all) {
     List<Click> details;
-    Map<Long, Count> counts = Map.of();
+    ClickTally counts = null;
+    Instant began;
     synchronized (this) {
-      allowance = Math.min(MAX_DETAILS, allowance + DETAILS_PER_SECOND);
+      boolean isFlood = counted > DETAILS_PER_SECOND;
+      counted = 0;
+      allowance = isFlood ? 0 : Math.min(MAX_DETAILS, allowance + DETAILS_PER_SECOND);
       details = detailed;
       detailed = new ArrayList<>();
-      if (withCounts || counted.size() > MAX_COUNTED_LINKS / 2) {
-        counts = counted;
-        counted = new HashMap<>();
+      began = tallyBegan;
+      if (all
+          || !isFlood
+          || ++tallySeconds >= SECONDS_PER_TALLY
+          || tally.size() > ClickTally.MAX_LINKS / 2) {
+        counts = tally;
+        tally = new ClickTally();
+        tallySeconds = 0;
       }
     }
-    List<Clicks> all = new ArrayList<>();
-    details.forEach(click -> all.add(new Clicks(click, 1, true)));
-    counts.forEach((key, count) ->
-        all.add(
-            new Clicks(
-                Click.at(key / 2, Instant.ofEpochSecond(count.firstSecond))
-                    .bot(key % 2 == 1)
-                    .build(),
-                count.count,
-                false)));
-    return all;
+    List<Clicks> taken = new ArrayList<>();
+    details.forEach(click ->
+        taken.add(new Clicks(click.link(), click.time(), 1, click.isBot() ? 1 : 0, click)));
+    if (counts != null) {
+      counts.forEach(
+          (link, clicks, bots) -> taken.add(new Clicks(link, began, clicks, bots, null)));
+    }
+    return taken;
   }
 
   /** Returns the number of clicks for which there was no room. */

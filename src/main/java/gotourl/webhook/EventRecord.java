@@ -8,6 +8,7 @@ import gotourl.link.code.Key;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 sealed interface EventRecord {
   /** The intent number of an event that has no intent. */
   long NO_INTENT = 0;
+
+  /** The member that holds the request body while a record is encoded or decoded. */
+  String BODY = "body";
 
   /** An intent, whose number is unique within its segment. */
   record Begun(long number, Intent intent) implements EventRecord {}
@@ -41,7 +45,8 @@ sealed interface EventRecord {
             yield event.isPresent() ? 'E' : 'N';
           }
         };
-    return (kind + JsonTree.write(json)).getBytes(UTF_8);
+    Object body = Objects.requireNonNullElse(json.remove(BODY), "");
+    return (kind + JsonTree.write(json) + "\n" + body).getBytes(UTF_8);
   }
 
   private static void put(Map<String, @Nullable Object> json, Intent intent) {
@@ -79,7 +84,7 @@ sealed interface EventRecord {
     json.put("type", event.type().label());
     json.put("subject", event.subject());
     json.put("webhooks", event.recipients());
-    json.put("body", event.body());
+    json.put(BODY, event.body());
   }
 
   /** Returns the event in a record, without parsing records of other kinds. */
@@ -107,7 +112,11 @@ sealed interface EventRecord {
   }
 
   private static StoredJson json(byte[] bytes) {
-    return StoredJson.parse(new String(bytes, 1, bytes.length - 1, UTF_8));
+    String text = new String(bytes, UTF_8);
+    int lineEnd = text.indexOf('\n');
+    StoredJson json = StoredJson.parse(text.substring(1, lineEnd));
+    json.members().put(BODY, text.substring(lineEnd + 1));
+    return json;
   }
 
   private static Optional<Intent> intent(StoredJson json, IntFunction<DomainKey> domains) {
@@ -132,6 +141,6 @@ sealed interface EventRecord {
                 type,
                 json.number("subject"),
                 json.texts("webhooks"),
-                json.text("body")));
+                json.text(BODY)));
   }
 }

@@ -15,11 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 record StoredJson(Map<String, @Nullable Object> members) {
   static StoredJson parse(String text) {
-    if (JsonReader.syntaxError(text).isPresent()
-        || !(JsonReader.read(text) instanceof Map<?, ?> object)) {
-      throw new IllegalArgumentException("the text is not a JSON object");
-    }
-    return new StoredJson(JsonTree.members(object));
+    return JsonReader.object(text)
+        .map(StoredJson::new)
+        .orElseThrow(() -> new IllegalArgumentException("the text is not a JSON object"));
   }
 
   String text(String name) {

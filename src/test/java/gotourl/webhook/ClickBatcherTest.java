@@ -13,6 +13,7 @@ import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.webhook.FakeReceiver.Request;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,18 +72,52 @@ class ClickBatcherTest {
   void aFloodIsCountedExactlyInSmallBatches() throws IOException {
     bench.subscribe(settings("/", WebhookEventType.LINK_CLICKED));
     List<Link> links = IntStream.range(0, 1_000).mapToObj(i -> bench.add("k" + i)).toList();
-    for (int second = 0; second < ClickBatcher.FLUSHES_PER_COUNT; second++) {
+    for (int second = 0; second < ClickCollector.SECONDS_PER_TALLY; second++) {
       links.forEach(link -> click(link, 20));
       bench.parts().clicks().flush(false);
     }
 
     List<Request> requests = bench.deliver();
-    assertThat(count(requests)).isEqualTo(200_000);
+    assertThat(count(requests)).isEqualTo(600_000);
     assertThat(entries(requests))
         .filteredOn(entry -> entry.containsKey("country"))
-        .hasSize(ClickCollector.MAX_DETAILS + 9 * ClickCollector.DETAILS_PER_SECOND);
+        .hasSize(ClickCollector.MAX_DETAILS);
     assertThat(requests)
         .allSatisfy(request -> assertThat(request.body().length()).isLessThan(100_000));
+  }
+
+  @Test
+  void whenAFloodEndsItsCountsAreSentAndDetailsReturn() throws IOException {
+    bench.subscribe(settings("/", WebhookEventType.LINK_CLICKED));
+    Link link = bench.add("a");
+    click(link, 10_000);
+    bench.parts().clicks().flush(false);
+    assertThat(count(bench.deliver())).isEqualTo(ClickCollector.MAX_DETAILS);
+
+    bench.parts().clicks().flush(false);
+    assertThat(count(bench.deliver())).isEqualTo(10_000 - ClickCollector.MAX_DETAILS);
+
+    click(link, 1);
+    bench.parts().clicks().flush(false);
+    assertThat(entries(bench.deliver()))
+        .singleElement()
+        .matches(entry -> "DE".equals(entry.get("country")));
+  }
+
+  @Test
+  void theTallyCountsKnownLinksEvenWhenItIsFull() {
+    ClickTally tally = new ClickTally();
+    assertThat(IntStream.range(0, ClickTally.MAX_LINKS).allMatch(link -> tally.tryAdd(link, false)))
+        .isTrue();
+    assertThat(tally.tryAdd(ClickTally.MAX_LINKS, false)).isFalse();
+    assertThat(tally.tryAdd(0, true)).isTrue();
+
+    Map<Long, List<Long>> counts = new HashMap<>();
+    tally.forEach((link, clicks, bots) -> counts.put(link, List.of(clicks, bots)));
+    assertThat(counts)
+        .hasSize(ClickTally.MAX_LINKS)
+        .containsEntry(0L, List.of(2L, 1L))
+        .containsEntry(7L, List.of(1L, 0L));
   }
 
   @Test
