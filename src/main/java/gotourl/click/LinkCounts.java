@@ -20,9 +20,7 @@ public final class LinkCounts {
     void visit(long link, int clicks);
   }
 
-  LinkCounts() {}
-
-  void add(long link, long now) {
+  public void add(long link, long now) {
     if (size == 0) {
       millis = now;
     }
@@ -56,6 +54,15 @@ public final class LinkCounts {
     forEach(larger::add);
     links = larger.links;
     counts = larger.counts;
+  }
+
+  public int count(long link) {
+    return counts[slot(link)];
+  }
+
+  /** Returns the number of links. */
+  public int size() {
+    return size;
   }
 
   boolean isEmpty() {

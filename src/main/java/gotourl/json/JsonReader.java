@@ -207,18 +207,14 @@ public final class JsonReader {
   /** Returns the string members of a JSON object. Any other text, valid JSON or not, has none. */
   public static Map<String, String> stringMembers(String json) {
     Map<String, String> strings = new LinkedHashMap<>();
-    try {
-      if (read(json) instanceof Map<?, ?> members) {
-        members.forEach((name, value) -> {
+    object(json)
+        .orElse(Map.of())
+        .forEach((name, value) -> {
           if (value instanceof String text) {
-            strings.put(String.valueOf(name), text);
+            strings.put(name, text);
           }
         });
-      }
-      return strings;
-    } catch (JacksonException notJson) {
-      return Map.of();
-    }
+    return strings;
   }
 
   private static @Nullable Object read(JsonParser parser) {

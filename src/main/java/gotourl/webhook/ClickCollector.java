@@ -1,6 +1,7 @@
 package gotourl.webhook;
 
 import gotourl.click.Click;
+import gotourl.click.LinkCounts;
 import gotourl.click.Orphan;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +19,9 @@ final class ClickCollector {
   /** The number of further clicks that keep their details before a flood begins. They take 1 MB. */
   static final int MAX_DETAILS = 5_000;
 
+  /** The limit on links whose clicks are counted, at which they take up to 3 MiB. */
+  static final int MAX_LINKS = 1 << 16;
+
   /** The number of seconds for which the clicks of a flood are added up. */
   static final int SECONDS_PER_TALLY = 30;
 
@@ -29,9 +33,14 @@ final class ClickCollector {
    */
   record Clicks(long link, Instant time, long count, long bots, @Nullable Click details) {}
 
+  private record Tally(LinkCounts all, LinkCounts bots) {
+    Tally() {
+      this(new LinkCounts(), new LinkCounts());
+    }
+  }
+
   private List<Click> detailed = new ArrayList<>();
-  private ClickTally tally = new ClickTally();
-  private Instant tallyBegan = Instant.EPOCH;
+  private Tally tally = new Tally();
   private int tallySeconds;
   private int allowance = MAX_DETAILS;
 
@@ -49,12 +58,15 @@ final class ClickCollector {
       detailed.add(click);
       return;
     }
-    if (tally.size() == 0) {
-      tallyBegan = click.time();
-    }
     counted++;
-    if (!tally.tryAdd(click.link(), click.isBot())) {
+    if (tally.all.size() == MAX_LINKS && tally.all.count(click.link()) == 0) {
       dropped++;
+      return;
+    }
+    long millis = click.time().toEpochMilli();
+    tally.all.add(click.link(), millis);
+    if (click.isBot()) {
+      tally.bots.add(click.link(), millis);
     }
   }
 
@@ -65,30 +77,30 @@ final class ClickCollector {
    */
   List<Clicks> take(boolean all) {
     List<Click> details;
-    ClickTally counts = null;
-    Instant began;
+    Tally due = null;
     synchronized (this) {
       boolean isFlood = counted > DETAILS_PER_SECOND;
       counted = 0;
       allowance = isFlood ? 0 : Math.min(MAX_DETAILS, allowance + DETAILS_PER_SECOND);
       details = detailed;
       detailed = new ArrayList<>();
-      began = tallyBegan;
       if (all
           || !isFlood
           || ++tallySeconds >= SECONDS_PER_TALLY
-          || tally.size() > ClickTally.MAX_LINKS / 2) {
-        counts = tally;
-        tally = new ClickTally();
+          || tally.all.size() > MAX_LINKS / 2) {
+        due = tally;
+        tally = new Tally();
         tallySeconds = 0;
       }
     }
     List<Clicks> taken = new ArrayList<>();
     details.forEach(click ->
         taken.add(new Clicks(click.link(), click.time(), 1, click.isBot() ? 1 : 0, click)));
-    if (counts != null) {
-      counts.forEach(
-          (link, clicks, bots) -> taken.add(new Clicks(link, began, clicks, bots, null)));
+    if (due != null) {
+      Instant began = Instant.ofEpochMilli(due.all.millis());
+      LinkCounts bots = due.bots;
+      due.all.forEach(
+          (link, count) -> taken.add(new Clicks(link, began, count, bots.count(link), null)));
     }
     return taken;
   }

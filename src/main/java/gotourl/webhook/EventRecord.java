@@ -15,7 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record of the event log. It is stored as one letter for its kind, followed by a JSON object.
+ * A record of the event log. It is stored as one letter for its kind, a JSON object, a line feed,
+ * and the request body if it has an event. The body is last so that readers need not parse it.
  */
 sealed interface EventRecord {
   /** The intent number of an event that has no intent. */

@@ -13,7 +13,6 @@ import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.webhook.FakeReceiver.Request;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -105,19 +104,18 @@ class ClickBatcherTest {
   }
 
   @Test
-  void theTallyCountsKnownLinksEvenWhenItIsFull() {
-    ClickTally tally = new ClickTally();
-    assertThat(IntStream.range(0, ClickTally.MAX_LINKS).allMatch(link -> tally.tryAdd(link, false)))
-        .isTrue();
-    assertThat(tally.tryAdd(ClickTally.MAX_LINKS, false)).isFalse();
-    assertThat(tally.tryAdd(0, true)).isTrue();
+  void aFullCollectorStillCountsTheLinksThatItHas() {
+    ClickCollector collector = new ClickCollector();
+    IntStream.range(0, ClickCollector.MAX_DETAILS)
+        .forEach(_ -> collector.add(Click.withoutDetails(0, bench.now())));
+    IntStream.rangeClosed(0, ClickCollector.MAX_LINKS)
+        .forEach(link -> collector.add(Click.withoutDetails(link, bench.now())));
+    collector.add(Click.at(7, bench.now()).bot(true).build());
 
-    Map<Long, List<Long>> counts = new HashMap<>();
-    tally.forEach((link, clicks, bots) -> counts.put(link, List.of(clicks, bots)));
-    assertThat(counts)
-        .hasSize(ClickTally.MAX_LINKS)
-        .containsEntry(0L, List.of(2L, 1L))
-        .containsEntry(7L, List.of(1L, 0L));
+    assertThat(collector.dropped()).isEqualTo(1);
+    assertThat(collector.take(false))
+        .hasSize(ClickCollector.MAX_DETAILS + ClickCollector.MAX_LINKS)
+        .contains(new ClickCollector.Clicks(7, bench.now(), 2, 1, null));
   }
 
   @Test
