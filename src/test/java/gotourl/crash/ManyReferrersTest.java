@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server with the default heap imports, merges, counts and exports two million referrers. */
 @Tag("process")
-@Tag("slow")
+@Tag("long")
 class ManyReferrersTest {
 
   private static final String SECRET = Secret.random(new SecureRandom()).reveal();
