@@ -129,7 +129,7 @@ final class LinkEvents {
         : link.metadata().otherCodes().contains(before.code());
   }
 
-  /** A webhook also learns about the change that makes a link fail its filters. */
+  /** A webhook gets the event if the link passes its filters before or after the change. */
   private Optional<WebhookEvent> event(
       WebhookEventType type,
       String identity,

@@ -4,7 +4,7 @@
  * process. Scopes, ownership, quotas, validation and the audit log therefore apply without any rule
  * in the adapter.
  *
- * <p>Requests run on the same threads as those of the native API, and may block.
+ * <p>Requests run on the native API's threads, and may block.
  */
 @NullMarked
 package gotourl.http.api.compat;

@@ -1,6 +1,7 @@
 package gotourl.http.api.shlink;
 
 import gotourl.click.ClickStore;
+import gotourl.http.api.compat.ListResults;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.Problem;
 import gotourl.link.Cursor;
@@ -212,17 +213,6 @@ record LinkSearch(LinkFilter filter, Predicate<Link> isKept, LinkFilter dropped)
     PendingPage pending = call.services().links().list(request);
     call.watch(pending);
     call.pause();
-    return switch (pending.join()) {
-      case LinkStore.Page page -> page;
-      case LinkStore.Unlisted why -> throw failure(why);
-    };
-  }
-
-  static ApiException failure(LinkStore.Unlisted why) {
-    return new ApiException(
-        Problem.later(
-            Problem.BUSY,
-            "The links cannot be listed: " + why.reason().message() + ".",
-            why.retryAfter().toSeconds()));
+    return ListResults.orThrow(pending.join());
   }
 }

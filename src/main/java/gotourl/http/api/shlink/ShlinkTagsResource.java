@@ -8,6 +8,7 @@ import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.LinkGroup;
 import gotourl.http.api.Api.Services;
+import gotourl.http.api.compat.ListResults;
 import gotourl.http.api.compat.NativeReply;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
@@ -92,7 +93,7 @@ record ShlinkTagsResource(ListResponses lists) {
             ? links.tags().all()
             : switch (AccessibleTags.count(links, call::watch)) {
               case AccessibleTags.Counted(List<Tag> counted) -> counted;
-              case AccessibleTags.SearchFailed(var why) -> throw LinkSearch.failure(why);
+              case AccessibleTags.SearchFailed(var why) -> throw ListResults.failure(why);
             };
     String term = TextFilter.normalize(call.query().text("searchTerm").orElse(""));
     return tags.stream().filter(tag -> tag.name().folded().contains(term)).toList();

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the editable fields of a short URL to those of the native API. */
+/** Converts the editable fields of a short URL to the native API's link fields. */
 final class ShortUrlFields {
   private static final Pattern SPACES = Pattern.compile("\\s+");
 

@@ -13,6 +13,7 @@ import gotourl.click.Orphan;
 import gotourl.http.api.Api.Services;
 import gotourl.http.api.click.QueryMemory.Reservation;
 import gotourl.http.api.click.QueryPool;
+import gotourl.http.api.compat.ListResults;
 import gotourl.http.api.compat.NativeReply;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest.Parameter;
@@ -130,7 +131,7 @@ record VisitsResource(ListResponses lists) {
     LinkFilter listed = LinkSearch.outsideTrash(filter).filter();
     return switch (call.isCluster() ? selection.few(listed) : selection.clicked(listed)) {
       case LinkSelection.Selected(LinkNumbers numbers) -> numbers;
-      case LinkSelection.SearchFailed(var why) -> throw LinkSearch.failure(why);
+      case LinkSelection.SearchFailed(var why) -> throw ListResults.failure(why);
       case LinkSelection.NoMemory _ -> throw QueryPool.busy();
     };
   }

@@ -2,15 +2,13 @@ package gotourl.http.api.yourls;
 
 import gotourl.click.QueryBudget;
 import gotourl.http.api.Api;
+import gotourl.http.api.compat.ListResults;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
-import gotourl.http.api.message.Problem;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Page;
-import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest;
 import gotourl.link.click.LinkClicks;
 import java.util.List;
@@ -87,19 +85,7 @@ record CountedLinks(Api.Services services) {
   }
 
   Page page(ListRequest request) throws ApiException {
-    return orThrow(services.links().list(request).join());
-  }
-
-  static Page orThrow(LinkStore.Listed listed) throws ApiException {
-    return switch (listed) {
-      case Page page -> page;
-      case Unlisted why ->
-          throw new ApiException(
-              Problem.later(
-                  Problem.BUSY,
-                  "The links cannot be listed: " + why.reason().message() + ".",
-                  why.retryAfter().toSeconds()));
-    };
+    return ListResults.orThrow(services.links().list(request).join());
   }
 
   static List<Link> withoutAliases(Page page) {

@@ -1,5 +1,6 @@
 package gotourl.http.api.yourls;
 
+import gotourl.http.api.compat.ListResults;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.link.Cursor;
@@ -81,7 +82,7 @@ final class NewestListing implements YourlsListing {
                 && listed instanceof Unlisted why
                 && why.reason() == Unlisted.Reason.TOO_MANY_TO_SORT
             ? source.page(request.from(Cursor.start(Order.NEWEST)))
-            : CountedLinks.orThrow(listed);
+            : ListResults.orThrow(listed);
     List<Link> links = CountedLinks.withoutAliases(page);
     offset += links.size();
     next = page.next();

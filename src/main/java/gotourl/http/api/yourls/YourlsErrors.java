@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the errors of the native API to those of YOURLS. */
+/** Converts the native API's errors to YOURLS's format. */
 final class YourlsErrors {
   /** The YOURLS parameter for each field of a new link that a client can get wrong. */
   private static final Map<String, String> PARAMETERS =

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A link as YOURLS shows it.
  *
  * @param title the title, or the target if there is none, because clients require a title
- * @param clicks the recorded clicks, including those of bots, plus the imported visits
+ * @param clicks the recorded clicks, including bot clicks, plus the imported visits
  */
 record YourlsLink(
     String keyword, String shortUrl, String target, String title, Instant created, long clicks) {

@@ -12,7 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.HexFormat;
 
 /**
- * Writes a response as XML, JSON or JSONP, one field at a time. The bytes match those of YOURLS,
+ * Writes a response as XML, JSON or JSONP, one field at a time. The bytes match YOURLS's output,
  * because shell scripts and some clients read them with regular expressions.
  */
 final class YourlsWriter {
