@@ -25,6 +25,12 @@ final class PurgeTracker {
   private final SaveLoop saveLoop;
   private final SegmentUsage usage;
 
+  /**
+   * The purges that are being completed. Later ones wait for the next pass, because each would
+   * restart the search at the newest segment, and the oldest segments might never be reached.
+   */
+  private final Set<Long> pass = new HashSet<>();
+
   PurgeTracker(LinkTable table, Journal journal, SaveLoop saveLoop, SegmentUsage usage) {
     this.table = table;
     this.journal = journal;
@@ -38,10 +44,23 @@ final class PurgeTracker {
 
   /** Returns the next segment to compact, or null if no segment can or needs to be compacted. */
   @Nullable SealedSegment next(List<SealedSegment> all) throws IOException {
-    Set<Long> purging = Set.copyOf(table.purging());
+    pass.retainAll(table.purging());
+    if (pass.isEmpty()) {
+      pass.addAll(table.purging());
+    }
+    Set<Long> purging = Set.copyOf(pass);
     if (purging.isEmpty() || tryRoll(all, purging)) {
       return null;
     }
+    SealedSegment next = select(all, purging);
+    if (next == null) {
+      pass.clear(); // The rest waits for a repair or for its clicks, and must not block others.
+    }
+    return next;
+  }
+
+  private @Nullable SealedSegment select(List<SealedSegment> all, Set<Long> purging)
+      throws IOException {
     long lowest = purging.stream().mapToLong(Long::longValue).min().orElseThrow();
     boolean isSeen = true;
     for (int i = all.size() - 1; i >= 0; i--) {

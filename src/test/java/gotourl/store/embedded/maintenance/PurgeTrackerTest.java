@@ -68,6 +68,25 @@ class PurgeTrackerTest {
     assertThat(bytesOnDisk()).isLessThan(before / 2);
   }
 
+  @Test
+  void finishesAPurgeWhileFurtherPurgesKeepArriving() throws Exception {
+    EmbeddedStore store = open();
+    add(store, "wicked", "http://a/");
+    for (int i = 0; i < 1_000; i++) {
+      add(store, "k" + i, "http://t/" + "x".repeat(60));
+    }
+    save(store, store.purge(key("wicked")));
+    for (int i = 0; i < 200; i++) {
+      add(store, "later" + i, "http://b/");
+      save(store, store.purge(key("later" + i)));
+      turns(store, 1);
+    }
+    assertThat(contains("wicked")).isFalse();
+    turns(store, 2_000);
+    assertThat(store.isPurging()).isFalse();
+    assertThat(contains("later")).isFalse();
+  }
+
   private boolean contains(String text) throws Exception {
     for (String name : disk.list()) {
       if (new String(disk.bytes(name), ISO_8859_1).contains(text)) {
