@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,8 +41,8 @@ class StoreKillTest {
   private static final int KEYS_PER_WRITER = 40;
   private static final int MAX_LIFE_MILLIS = 600;
 
-  /** One life of so many goes on until a checkpoint was written: most are too short for one. */
-  private static final int LIVES_A_CHECKPOINT = 8;
+  /** Most rounds are too short for a checkpoint or a compaction, so every nth waits for them. */
+  private static final int ROUNDS_PER_MAINTENANCE = 8;
 
   /** Only a store that hangs takes longer, however busy the machine is. */
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -97,19 +99,15 @@ class StoreKillTest {
   void everyKeyIsAsAcknowledgedOrAsTheRequestInFlightWouldLeaveIt() throws Exception {
     int rounds = Seed.rounds(12, 1_000);
     for (int round = 0; round < rounds; round++) {
-      live(round % LIVES_A_CHECKPOINT == 0, 50 + random.nextInt(MAX_LIFE_MILLIS));
+      live(round % ROUNDS_PER_MAINTENANCE == 0, 50 + random.nextInt(MAX_LIFE_MILLIS));
       assertThat(wrong).isEmpty();
     }
-    // No life has ended in order: what is there was made while writers were at work.
-    assertThat(dir.resolve("data").toFile().list())
-        .contains("checkpoint")
-        .anyMatch(name -> name.matches("\\w{16}\\.\\w{8}\\.seg"));
     endInOrder();
     System.out.println("StoreKillTest: " + rounds + " kills, " + answers + " answers");
     assertThat(answers).isGreaterThan(rounds * WRITERS);
   }
 
-  private void live(boolean untilCheckpoint, int millis) throws Exception {
+  private void live(boolean untilMaintenance, int millis) throws Exception {
     Process store = start();
     try {
       // Neither is closed: that would still write what a killed store has not read.
@@ -123,8 +121,8 @@ class StoreKillTest {
         Random own = new Random(random.nextLong());
         threads.add(Thread.ofPlatform().start(() -> write(store, in, prefix, own)));
       }
-      if (untilCheckpoint) {
-        awaitCheckpoint(store);
+      if (untilMaintenance) {
+        awaitMaintenance(store);
       }
       Thread.sleep(millis);
       store.destroyForcibly();
@@ -137,13 +135,24 @@ class StoreKillTest {
     assertThat(store.exitValue()).as("ended by the kill, not by itself").isEqualTo(KILLED);
   }
 
-  /** Until another one is there than before. */
-  private void awaitCheckpoint(Process store) throws InterruptedException {
+  /** Waits for a new checkpoint, and until at least one segment has been compacted. */
+  private void awaitMaintenance(Process store) throws InterruptedException {
     File checkpoint = dir.resolve("data/checkpoint").toFile();
     long before = checkpoint.lastModified();
+    await(store, "no checkpoint is written", () -> checkpoint.lastModified() != before);
+    await(store, "no segment is compacted", this::hasCompactedSegment);
+  }
+
+  private boolean hasCompactedSegment() {
+    return Arrays.stream(dir.resolve("data").toFile().list())
+        .anyMatch(name -> name.matches("\\w{16}\\.\\w{8}\\.seg"));
+  }
+
+  private static void await(Process store, String failure, BooleanSupplier condition)
+      throws InterruptedException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (checkpoint.lastModified() == before && store.isAlive()) {
-      assertThat(System.nanoTime()).as("no checkpoint is written").isLessThan(deadline);
+    while (!condition.getAsBoolean() && store.isAlive()) {
+      assertThat(System.nanoTime()).as(failure).isLessThan(deadline);
       Thread.sleep(LOOK_MILLIS);
     }
   }
