@@ -49,7 +49,13 @@ final class ClickCollector {
 
   private long dropped;
 
-  synchronized void add(Click click) {
+  synchronized void addAll(List<Click> clicks) {
+    for (Click click : clicks) {
+      add(click);
+    }
+  }
+
+  private void add(Click click) {
     if (Orphan.isOrphan(click.link())) {
       return;
     }

@@ -127,9 +127,9 @@ final class WebhookRuntime implements Dispatcher.Environment, AutoCloseable {
     dispatching.wake();
   }
 
-  void clicked(Click click) {
+  void clicked(List<Click> batch) {
     if (wantsClicks) {
-      clicks.collector().add(click);
+      clicks.collector().addAll(batch);
     }
   }
 

@@ -42,7 +42,7 @@ public final class Webhooks implements AutoCloseable {
   private volatile @Nullable WebhookRuntime runtime;
   private @Nullable WebhookAdministration administration;
   private boolean isClosed;
-  private @Nullable Consumer<Consumer<Click>> clickSource;
+  private @Nullable Consumer<Consumer<List<Click>>> clickSource;
 
   public Webhooks(
       LinkStore links, BaseUrl base, Supplier<Resources> resources, InstantSource clock) {
@@ -71,7 +71,7 @@ public final class Webhooks implements AutoCloseable {
    *
    * @param clickSource registers an observer of this server's clicks
    */
-  public synchronized void start(Consumer<Consumer<Click>> clickSource) {
+  public synchronized void start(Consumer<Consumer<List<Click>>> clickSource) {
     this.clickSource = clickSource;
     WebhookRuntime running = runtime;
     if (running != null) {
@@ -120,7 +120,7 @@ public final class Webhooks implements AutoCloseable {
     return running;
   }
 
-  private static void deliver(WebhookRuntime running, Consumer<Consumer<Click>> clickSource) {
+  private static void deliver(WebhookRuntime running, Consumer<Consumer<List<Click>>> clickSource) {
     clickSource.accept(running::clicked);
     running.startDelivering();
   }

@@ -35,7 +35,8 @@ class ClickBatcherTest {
           .parts()
           .clicks()
           .collector()
-          .add(Click.at(link.number(), bench.now()).country("DE").visitor(4711).build());
+          .addAll(
+              List.of(Click.at(link.number(), bench.now()).country("DE").visitor(4711).build()));
     }
   }
 
@@ -107,10 +108,10 @@ class ClickBatcherTest {
   void aFullCollectorStillCountsTheLinksThatItHas() {
     ClickCollector collector = new ClickCollector();
     IntStream.range(0, ClickCollector.MAX_DETAILS)
-        .forEach(_ -> collector.add(Click.withoutDetails(0, bench.now())));
+        .forEach(_ -> collector.addAll(List.of(Click.withoutDetails(0, bench.now()))));
     IntStream.rangeClosed(0, ClickCollector.MAX_LINKS)
-        .forEach(link -> collector.add(Click.withoutDetails(link, bench.now())));
-    collector.add(Click.at(7, bench.now()).bot(true).build());
+        .forEach(link -> collector.addAll(List.of(Click.withoutDetails(link, bench.now()))));
+    collector.addAll(List.of(Click.at(7, bench.now()).bot(true).build()));
 
     assertThat(collector.dropped()).isEqualTo(1);
     assertThat(collector.take(false))

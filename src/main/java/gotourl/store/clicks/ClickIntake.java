@@ -14,8 +14,10 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -38,6 +40,9 @@ final class ClickIntake implements ClickRings.Reader {
 
   /** The maximum number of clicks read from a ring buffer between writes. */
   private static final int MAX_READ = 8_192;
+
+  /** The maximum number of clicks that the observer gets at once. */
+  private static final int MAX_OBSERVED = 1_024;
 
   /** The number of empty polls, about three seconds, after which the spare block is released. */
   private static final int IDLE_POLLS = 600;
@@ -67,7 +72,11 @@ final class ClickIntake implements ClickRings.Reader {
   private int emptyPolls;
 
   private final OverflowCounts overflowCounts = new OverflowCounts();
-  private @Nullable Consumer<Click> observer;
+  private @Nullable Consumer<List<Click>> observer;
+
+  /** The clicks that the observer has yet to get. A call for each would slow down redirects. */
+  private List<Click> unobserved = new ArrayList<>();
+
   private boolean isFailing;
   private boolean detailsFailureLogged;
   private long retryNanos;
@@ -197,15 +206,26 @@ final class ClickIntake implements ClickRings.Reader {
     }
   }
 
-  synchronized void observe(Consumer<Click> other) {
+  synchronized void observe(Consumer<List<Click>> other) {
     observer = other;
   }
 
   private boolean addLive(Click click, String groups) {
     if (observer != null) {
-      observer.accept(click);
+      unobserved.add(click);
+      if (unobserved.size() == MAX_OBSERVED) {
+        notifyObserver();
+      }
     }
     return add(click, groups);
+  }
+
+  private void notifyObserver() {
+    if (observer != null && !unobserved.isEmpty()) {
+      List<Click> clicks = unobserved;
+      unobserved = new ArrayList<>();
+      observer.accept(clicks);
+    }
   }
 
   /** Extracts a click's details. A parser bug must not stop click counting or flood the log. */
@@ -325,6 +345,7 @@ final class ClickIntake implements ClickRings.Reader {
 
   private void write() {
     listener.flush();
+    notifyObserver();
     writeIfDue();
     countUnsaved();
   }

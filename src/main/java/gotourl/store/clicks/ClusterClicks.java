@@ -292,7 +292,7 @@ public final class ClusterClicks implements ServerClicks {
   }
 
   @Override
-  public void observe(Consumer<Click> observer) {
+  public void observe(Consumer<List<Click>> observer) {
     intake.observe(observer);
   }
 

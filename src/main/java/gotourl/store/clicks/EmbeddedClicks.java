@@ -239,7 +239,7 @@ public final class EmbeddedClicks implements ServerClicks {
   }
 
   @Override
-  public void observe(Consumer<Click> observer) {
+  public void observe(Consumer<List<Click>> observer) {
     intake.observe(observer);
   }
 

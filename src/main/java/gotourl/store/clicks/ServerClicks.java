@@ -4,6 +4,7 @@ import gotourl.click.Click;
 import gotourl.click.ClickRings;
 import gotourl.click.ClickStore;
 import gotourl.metrics.Metrics;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** A click store that also records the clicks of this server. */
@@ -12,8 +13,8 @@ public sealed interface ServerClicks extends ClickStore, AutoCloseable
 
   ClickRings rings();
 
-  /** Passes each new visit to an observer, which must be quick. Imported clicks are left out. */
-  void observe(Consumer<Click> observer);
+  /** Passes new visits to an observer in batches. It must be quick, and gets no imported clicks. */
+  void observe(Consumer<List<Click>> observer);
 
   /**
    * Returns the number of clicks held only in memory because the disk is unwritable. Thread-safe.

@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -61,6 +63,32 @@ class ClickIntakeTest {
     disks.crash();
     try (EmbeddedClicks again = oracle.open(disks.disks())) {
       oracle.check(again);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 1_024, 3_000})
+  void anObserverGetsEachNewClickOnceAndNoImportedOnes(int count) throws IOException {
+    try (EmbeddedClicks clicks =
+        EmbeddedClicks.open(
+            disks.disks(),
+            400,
+            entry -> Click.withoutDetails(entry.link(), NOW),
+            InstantSource.fixed(NOW))) {
+      List<Click> observed = new ArrayList<>();
+      clicks.observe(observed::addAll);
+      clicks.intake().addAll(List.of(Click.withoutDetails(count, NOW)));
+      ClickRing ring = clicks.rings().newRing();
+      for (int link = 0; link < count; link++) {
+        assertThat(ring.begin(link, 0, NOW.toEpochMilli())).isTrue();
+        ring.field("");
+        ring.field("");
+        ring.field("");
+        ring.end(new byte[0]);
+      }
+      clicks.intake().recordOnce();
+      assertThat(observed.stream().map(Click::link))
+          .containsExactlyElementsOf(LongStream.range(0, count).boxed().toList());
     }
   }
 
