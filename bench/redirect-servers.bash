@@ -59,8 +59,8 @@ store_links_with_templates() {
     for (i = 0; i < n; i++) printf "{\"longUrl\":\"%s\",\"template\":\"%s{1}\"}\n", t, t
   }' >"$work/rows"
   store_rows goto-paths
-  awk '{ print $0 "/" NR - 1 }' "$work/keys.goto-paths" >"$work/paths"
-  mv "$work/paths" "$work/keys.goto-paths"
+  awk '{ print $0 "/" NR - 1 }' "$work/keys.goto-paths" >"$work/requested"
+  mv "$work/requested" "$work/keys.goto-paths"
 }
 
 store_original_links() {
