@@ -3,6 +3,7 @@ package gotourl.store.clicks;
 import gotourl.click.Click;
 import gotourl.click.Orphan;
 import gotourl.store.clicks.query.ClickTotals;
+import java.lang.foreign.Arena;
 import java.time.Instant;
 import java.util.function.Consumer;
 
@@ -12,10 +13,11 @@ import java.util.function.Consumer;
  */
 final class OverflowCounts {
 
-  private ClickTotals links = new ClickTotals();
+  private Arena arena = newArena();
+  private ClickTotals links = new ClickTotals(arena);
 
   /** The counts of orphan visits, indexed by the absolute value of their link number. */
-  private ClickTotals orphans = new ClickTotals();
+  private ClickTotals orphans = new ClickTotals(arena);
 
   private long size;
 
@@ -52,9 +54,16 @@ final class OverflowCounts {
                   }
                 });
     if (size == 0) {
-      links = new ClickTotals(); // Releases the off-heap pages.
-      orphans = new ClickTotals();
+      arena.close();
+      arena = newArena();
+      links = new ClickTotals(arena);
+      orphans = new ClickTotals(arena);
     }
+  }
+
+  @SuppressWarnings("MustBeClosedChecker") // It is closed when the last click has been drained.
+  private static Arena newArena() {
+    return Arena.ofShared();
   }
 
   private Click click(long link, boolean isBot) {

@@ -7,6 +7,7 @@ import gotourl.click.ClickStore.Rank;
 import gotourl.concurrent.TimeSlices;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SegmentAllocator;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public final class ClickTotals {
   private static final Comparator<Rank> ORDER =
       comparingLong(Rank::clicks).thenComparingLong(Rank::link);
 
-  private final Arena arena;
+  private final SegmentAllocator memory;
 
   private volatile @Nullable MemorySegment[] pages = new MemorySegment[16];
 
@@ -62,11 +63,24 @@ public final class ClickTotals {
 
   /** Creates totals whose pages are freed by the garbage collector. */
   public ClickTotals() {
-    this(Arena.ofAuto());
+    this(garbageCollectedMemory());
   }
 
-  ClickTotals(Arena arena) {
-    this.arena = arena;
+  /** Creates totals whose pages come from {@code memory}, which must return them zeroed. */
+  public ClickTotals(SegmentAllocator memory) {
+    this.memory = memory;
+  }
+
+  /**
+   * Returns an allocator that works like {@link Arena#ofAuto}, but does not count as direct memory.
+   * Direct memory is limited to the size of the heap, which would be used up by 16 million links.
+   */
+  @SuppressWarnings({"restricted", "MustBeClosedChecker"}) // The cleanup action closes the arena.
+  private static SegmentAllocator garbageCollectedMemory() {
+    Arena owner = Arena.ofShared();
+    Arena lifetime = Arena.ofAuto();
+    var _ = MemorySegment.NULL.reinterpret(lifetime, _ -> owner.close());
+    return (bytes, alignment) -> owner.allocate(bytes, alignment).reinterpret(lifetime, null);
   }
 
   /**
@@ -137,7 +151,7 @@ public final class ClickTotals {
     }
     @Nullable MemorySegment[] more =
         Arrays.copyOf(now, Math.max(now.length, Integer.highestOneBit(at) * 2));
-    MemorySegment page = arena.allocate(PAGE_BYTES, Long.BYTES);
+    MemorySegment page = memory.allocate(PAGE_BYTES, Long.BYTES);
     more[at] = page;
     pages = more;
     return page;

@@ -1,17 +1,14 @@
 package gotourl.store.embedded.index;
 
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.lang.invoke.VarHandle;
-import java.util.concurrent.atomic.AtomicLong;
+import java.lang.ref.Reference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntConsumer;
 
 /**
  * An off-heap hash table from the hash of a folded code to the {@link LetterCase}s in which it
- * exists. A slot takes 4 bytes and 82% to 90% of the slots are used, so an entry takes less than
- * five bytes.
+ * exists. A slot takes 4 bytes and up to 90% of the slots are used, so an entry of a large table
+ * takes about five bytes.
  *
  * <pre>
  * hash    shard, 10 bits | tag, 20 bits | not used
@@ -33,64 +30,94 @@ public final class LetterCaseIndex {
   /** Marks a deleted slot. The value is unambiguous because no entry has the letter case 0. */
   private static final int REMOVED = 1 << LetterCase.BITS;
 
-  private static final VarHandle SLOT = ValueLayout.JAVA_INT.varHandle();
-
+  private final SlabAllocator slabs = new SlabAllocator(this, SystemMemory.ofThisSystem());
+  private final SlotPages pages = new SlotPages(slabs);
   private final AtomicReferenceArray<Shard> shards = new AtomicReferenceArray<>(SHARDS);
-  private final AtomicLong bytes = new AtomicLong();
 
   public LetterCaseIndex() {
-    Shard none = new Shard(0);
+    Shard none = new Shard(new long[0]);
     for (int i = 0; i < SHARDS; i++) {
       shards.setPlain(i, none);
     }
     VarHandle.releaseFence();
   }
 
-  /** Visits each letter case that may belong to this hash. Thread-safe and non-blocking. */
+  /**
+   * Visits each letter case that may belong to this hash, possibly more than once. Thread-safe and
+   * non-blocking.
+   */
   public void find(long hash, IntConsumer found) {
-    Shard shard = shards.getAcquire(shardOf(hash));
-    int tag = tag(hash);
+    try {
+      boolean isComplete;
+      do {
+        isComplete = tryFind(shardOf(hash), tag(hash), found);
+      } while (!isComplete);
+    } finally {
+      Reference.reachabilityFence(this);
+    }
+  }
+
+  /** Returns false if the shard was replaced meanwhile, so that its pages may have been reused. */
+  private boolean tryFind(int at, int tag, IntConsumer found) {
+    Shard shard = shards.getAcquire(at);
     for (int i = 0, slot = shard.home(tag); i < shard.capacity; i++, slot = shard.next(slot)) {
       int entry = shard.get(slot);
       if (entry == EMPTY) {
-        return;
+        break;
       }
       if (entry >>> LetterCase.BITS == tag && entry != REMOVED) {
+        if (shards.getAcquire(at) != shard) {
+          return false;
+        }
         found.accept(entry & LetterCase.MASK);
       }
     }
+    return shards.getAcquire(at) == shard;
   }
 
   /** Adds an entry unless it already exists. Only the writer may call this. */
   public void add(long hash, int letterCase) {
     int at = shardOf(hash);
     int entry = tag(hash) << LetterCase.BITS | letterCase;
-    Shard shard = shards.getPlain(at);
-    if (shard.slotOf(entry) >= 0) {
-      return;
+    try {
+      Shard shard = shards.getPlain(at);
+      if (shard.slotOf(entry) < 0) {
+        (shard.used == shard.maxUsed ? rebuild(at) : shard).add(entry);
+      }
+    } finally {
+      Reference.reachabilityFence(this);
     }
-    if (shard.used == shard.maxUsed) {
-      Shard grown = shard.grown();
-      shards.setRelease(at, grown);
-      bytes.addAndGet((long) (grown.capacity - shard.capacity) * Integer.BYTES);
-      shard = grown;
-    }
-    shard.add(entry);
+  }
+
+  /** Replaces a shard with a copy that has no tombstones, and space for 10% more entries. */
+  private Shard rebuild(int at) {
+    Shard old = shards.getPlain(at);
+    int slots = old.live * 10 / 9 * 11 / 10 + 2;
+    Shard grown = new Shard(pages.allocate(Math.ceilDiv(slots, Shard.PAGE_SLOTS)));
+    grown.addAll(old);
+    shards.setRelease(at, grown);
+    VarHandle.fullFence(); // Readers must see the new shard before any old page is reused.
+    pages.release(old.pages);
+    return grown;
   }
 
   /** Removes an entry if it exists. Only the writer may call this. */
   public void remove(long hash, int letterCase) {
-    Shard shard = shards.getPlain(shardOf(hash));
-    int slot = shard.slotOf(tag(hash) << LetterCase.BITS | letterCase);
-    if (slot >= 0) {
-      shard.set(slot, REMOVED);
-      shard.live--;
+    try {
+      Shard shard = shards.getPlain(shardOf(hash));
+      int slot = shard.slotOf(tag(hash) << LetterCase.BITS | letterCase);
+      if (slot >= 0) {
+        shard.set(slot, REMOVED);
+        shard.live--;
+      }
+    } finally {
+      Reference.reachabilityFence(this);
     }
   }
 
   /** Returns the off-heap memory in use. Thread-safe. */
   public long bytes() {
-    return bytes.get();
+    return slabs.bytes();
   }
 
   private static int shardOf(long hash) {
@@ -101,16 +128,12 @@ public final class LetterCaseIndex {
     return (int) (hash >>> TAG_SHIFT) & ((1 << TAG_BITS) - 1);
   }
 
-  /**
-   * A fixed-capacity part of the table, using open addressing with linear probing. A full shard is
-   * replaced by a larger copy. Lookups in progress continue to use the old shard, which is garbage
-   * collected afterwards.
-   */
+  /** A fixed-capacity part of the table, using open addressing with linear probing. */
   private static final class Shard {
 
-    private static final int MIN_CAPACITY = 8;
+    static final int PAGE_SLOTS = SlotPages.PAGE_BYTES / Integer.BYTES;
 
-    private final MemorySegment slots;
+    private final long[] pages;
     private final int capacity;
     private final int maxUsed;
 
@@ -119,10 +142,10 @@ public final class LetterCaseIndex {
     private int used;
     private int live;
 
-    Shard(int capacity) {
-      this.capacity = capacity;
+    Shard(long[] pages) {
+      this.pages = pages;
+      this.capacity = pages.length * PAGE_SLOTS;
       this.maxUsed = capacity * 9 / 10;
-      this.slots = Arena.ofAuto().allocate(ValueLayout.JAVA_INT, capacity);
     }
 
     int home(int tag) {
@@ -134,11 +157,15 @@ public final class LetterCaseIndex {
     }
 
     int get(int slot) {
-      return (int) SLOT.getAcquire(slots, (long) slot * Integer.BYTES);
+      return OffHeap.intAcquire(address(slot));
     }
 
     void set(int slot, int entry) {
-      SLOT.setRelease(slots, (long) slot * Integer.BYTES, entry);
+      OffHeap.setIntRelease(address(slot), entry);
+    }
+
+    private long address(int slot) {
+      return pages[slot / PAGE_SLOTS] + (long) (slot % PAGE_SLOTS) * Integer.BYTES;
     }
 
     int slotOf(int wanted) {
@@ -167,16 +194,13 @@ public final class LetterCaseIndex {
       used += existing == EMPTY ? 1 : 0;
     }
 
-    /** Returns a copy without tombstones and with space for 10% more entries. */
-    Shard grown() {
-      Shard copy = new Shard(Math.max(MIN_CAPACITY, live * 10 / 9 * 11 / 10 + 2));
-      for (int slot = 0; slot < capacity; slot++) {
-        int entry = get(slot);
+    void addAll(Shard other) {
+      for (int slot = 0; slot < other.capacity; slot++) {
+        int entry = other.get(slot);
         if (entry != EMPTY && entry != REMOVED) {
-          copy.add(entry);
+          add(entry);
         }
       }
-      return copy;
     }
   }
 }

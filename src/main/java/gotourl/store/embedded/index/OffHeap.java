@@ -12,8 +12,8 @@ import java.util.List;
  * <p>It uses one memory segment that covers all addresses and is held in a constant. So the
  * compiler knows its bounds and that it never closes, and an access is a single instruction, as
  * with an array. Separate segments would first have to be loaded from the heap, which is one more
- * cache miss in every find. The price is that addresses are not checked: only {@link KeyIndex} and
- * {@link NumberIndex} may use this class, and they never release memory that is still reachable.
+ * cache miss in every find. The price is that addresses are not checked: only the indexes of this
+ * package may use this class, and they never release memory that is still reachable.
  */
 final class OffHeap {
 
@@ -27,6 +27,7 @@ final class OffHeap {
   private static final List<MemorySegment> LOADED;
 
   private static final VarHandle WORD = ValueLayout.JAVA_LONG.varHandle();
+  private static final VarHandle INT = ValueLayout.JAVA_INT.varHandle();
 
   static {
     // Load the heap and mapped MemorySegment classes now. Loading them later would deoptimize all
@@ -54,6 +55,14 @@ final class OffHeap {
 
   static void setRelease(long address, long word) {
     WORD.setRelease(EVERYTHING, address, word);
+  }
+
+  static int intAcquire(long address) {
+    return (int) INT.getAcquire(EVERYTHING, address);
+  }
+
+  static void setIntRelease(long address, int value) {
+    INT.setRelease(EVERYTHING, address, value);
   }
 
   static void clear(long address, long bytes) {

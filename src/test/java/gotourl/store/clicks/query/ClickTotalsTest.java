@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.Rank;
+import gotourl.support.DirectMemory;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,17 @@ class ClickTotalsTest {
     assertThat(totals.count(7)).isEqualTo(Count.NONE);
     assertThat(totals.count(8)).isEqualTo(new Count(3, 0));
     assertThat(totals.count()).isEqualTo(new Count(3, 0));
+  }
+
+  @Test
+  void theTotalsOfManyLinksDoNotCountAsDirectMemory() {
+    long links = 8_000_000;
+    long direct = DirectMemory.usedBytes();
+    for (long link = 0; link < links; link += 1000) {
+      totals.add(link, 1, 0);
+    }
+    assertThat(DirectMemory.usedBytes() - direct).isLessThan(links * Long.BYTES / 2);
+    assertThat(totals.count()).isEqualTo(new Count(links / 1000, 0));
   }
 
   @Test

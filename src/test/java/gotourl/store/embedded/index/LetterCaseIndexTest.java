@@ -2,11 +2,15 @@ package gotourl.store.embedded.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.support.DirectMemory;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -53,11 +57,38 @@ class LetterCaseIndexTest {
 
   @Test
   @Tag("slow")
-  void anEntryTakesLessThanFiveBytes() {
-    int entries = 1_000_000;
+  void anEntryTakesAboutFiveBytesThatDoNotCountAsDirectMemory() {
+    int entries = 10_000_000;
+    long direct = DirectMemory.usedBytes();
     for (int i = 0; i < entries; i++) {
       index.add(random.nextLong(), 1);
     }
-    assertThat((double) index.bytes() / entries).isBetween(4.0, 5.0);
+    assertThat((double) index.bytes() / entries).isBetween(4.0, 5.5);
+    assertThat(DirectMemory.usedBytes() - direct).isLessThan(index.bytes() / 2);
+  }
+
+  @Test
+  void aReaderFindsEveryEntryWhileShardsGrow() {
+    // Two shards grow in turns, so each one reuses the pages of the other.
+    IntToLongFunction hashOf = key -> (key & 1L) << 63 | hash(key >> 1) >>> 10;
+    int keys = 400_000;
+    AtomicInteger added = new AtomicInteger();
+    CompletableFuture<Void> writer =
+        CompletableFuture.runAsync(() -> {
+          for (int key = 0; key < keys; key++) {
+            index.add(hashOf.applyAsLong(key), 1 + key % 7);
+            added.set(key + 1);
+          }
+        });
+    do {
+      int known = added.get();
+      if (known > 0) {
+        int key = random.nextInt(known);
+        Set<Integer> found = new HashSet<>();
+        index.find(hashOf.applyAsLong(key), found::add);
+        assertThat(found).isEqualTo(Set.of(1 + key % 7));
+      }
+    } while (!writer.isDone());
+    writer.join();
   }
 }
