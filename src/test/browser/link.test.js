@@ -227,6 +227,30 @@ browserTest('the UTM builder changes only its own parameters of the target', asy
   await eventually(() => target.inputValue(), 'https://example.org/?q=a+b%20c&x&utm_medium=email#part');
 });
 
+browserTest('fields that are filled within one frame, as by autofill, all keep their values', async ({ page, server }) => {
+  /** Fills the inputs with these IDs without letting the page render in between. */
+  const autofill = (/** @type {Record<string, string>} */ values) =>
+    page.evaluate((entries) => {
+      for (const [id, value] of entries) {
+        const input = /** @type {HTMLInputElement} */ (document.getElementById(id));
+        input.value = value;
+        input.dispatchEvent(new InputEvent('input', { bubbles: true }));
+      }
+    }, Object.entries(values));
+  await server.add({ shortCode: 'autofill', longUrl: 'https://example.org/?utm_source=old' });
+  await open(page, 'autofill');
+  const target = field(page, 'Destination URL');
+  const id = (await target.getAttribute('id')) ?? '';
+  await autofill({ [id]: 'https://example.org/new?utm_term=kept', 'utm-source': 'news', 'utm-medium': 'email' });
+  await eventually(() => target.inputValue(), 'https://example.org/new?utm_term=kept&utm_source=news&utm_medium=email');
+
+  await page.goto('/-/');
+  await page.getByRole('button', { name: 'Create link' }).first().click();
+  await page.locator('#new-utm-source').waitFor({ state: 'attached' });
+  await autofill({ 'new-longUrl': 'https://example.org/?utm_term=kept', 'new-utm-source': 'news', 'new-utm-medium': 'email' });
+  await eventually(() => page.locator('.final-url').textContent(), 'https://example.org/?utm_term=kept&utm_source=news&utm_medium=email');
+});
+
 browserTest('a password is set, and removed, and never shown', async ({ page, server }) => {
   await server.add({ shortCode: 'secret', longUrl: 'https://example.org/' });
   await open(page, 'secret');

@@ -75,7 +75,8 @@ function saveTemplate(/** @type {UtmValues} */ values) {
  *
  * @param {string} id the prefix of the inputs' IDs
  * @param {UtmValues} values
- * @param {(values: UtmValues) => void} change
+ * @param {(changes: Partial<UtmValues>) => void} change receives only the changed parameters, because `values` is
+ *   outdated if another field changed since the last render
  */
 export function utmBuilder(id, values, change) {
   const templates = utmTemplates.value?.templates ?? [];
@@ -85,7 +86,7 @@ export function utmBuilder(id, values, change) {
   const valueOf = (/** @type {Event} */ event) => /** @type {HTMLInputElement} */ (event.target).value;
   const apply = (/** @type {Event} */ event) => {
     const chosen = templates.find((each) => each.name === valueOf(event));
-    change(/** @type {UtmValues} */ (Object.fromEntries(UTM_NAMES.map((name) => [name, chosen?.[name] ?? null]))));
+    change(Object.fromEntries(UTM_NAMES.map((name) => [name, chosen?.[name] ?? null])));
   };
   const canSave = mayEditTemplates() && !exact && UTM_NAMES.some((name) => values[name]);
   return html`<div class="field-grid utm-builder">
@@ -102,7 +103,7 @@ export function utmBuilder(id, values, change) {
       (name) => html`<div class="field">
         <label for="${id}-${name}">${t.utm[name]}</label>
         <input id="${id}-${name}" autocomplete="off" autocapitalize="off" placeholder=${t.utm.examples[name]}
-          .value=${live(values[name] ?? '')} @input=${(/** @type {Event} */ event) => change({ ...values, [name]: valueOf(event) || null })}>
+          .value=${live(values[name] ?? '')} @input=${(/** @type {Event} */ event) => change({ [name]: valueOf(event) || null })}>
       </div>`,
     )}
     ${canSave

@@ -8,6 +8,10 @@ import { utmBuilder, utmOf, withUtm } from '../utm-builder.js';
 export function campaign(draft) {
   const target = draft.value('longUrl') ?? '';
   const values = utmOf(target);
-  return html`${utmBuilder('utm', values, (now) => draft.set('longUrl', withUtm(target, now)))}
+  const change = (/** @type {Partial<import('../utm-builder.js').UtmValues>} */ changes) => {
+    const latest = draft.value('longUrl') ?? '';
+    draft.set('longUrl', withUtm(latest, { ...utmOf(latest), ...changes }));
+  };
+  return html`${utmBuilder('utm', values, change)}
     ${Object.values(values).some(Boolean) ? html`<p class="full-url"><span class="soft">${t.link.fullUrl}</span> ${target}</p>` : nothing}`;
 }

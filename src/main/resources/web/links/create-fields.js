@@ -77,7 +77,7 @@ export const fields = (/** @type {Form} */ form) => html`<div class="create-colu
     ${pathForwarding(forwardingOf(form))}
     <fieldset>
       <legend>${icon('campaign')} ${texts.utm}</legend>
-      ${utmBuilder('new-utm', form.draft.utm, (values) => form.set('utm', values))}
+      ${utmBuilder('new-utm', form.draft.utm, (changes) => form.set('utm', { ...form.draft.utm, ...changes }))}
       ${finalUrl(form)}
     </fieldset>
   </div>
