@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  * Reads all segments of a directory, each way as often as asked for: mapped, as the scan did at
  * first, and copied piece by piece, as {@code journal.Stretch} does.
  *
- * <p>Arguments: directory, rounds. On the machine of docs/benchmarks.md, 740 MB in the page cache,
- * milliseconds: one word of each mapped page 6 in some processes and 530-700 in others; all words
- * mapped 30 and 520-920; copied and read 230-330 in all of them.
+ * <p>Arguments: directory, rounds. On a virtual AMD EPYC with 740 MB in the page cache, reading one
+ * word of each mapped page took 6 ms in some processes and 530-700 ms in others. Reading all words
+ * took 30 ms and 520-920 ms. Copying and reading took 230-330 ms in all of them.
  */
 public final class MappedOrCopied {
 
