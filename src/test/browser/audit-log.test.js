@@ -1,7 +1,6 @@
 // The audit log in the settings.
 
-import assert from 'node:assert/strict';
-import { browserTests, eventually } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 const browserTest = browserTests();
 
@@ -14,12 +13,12 @@ browserTest('the audit log describes events, and can be filtered and paged', asy
   const rows = page.locator('.items > li');
 
   await page.goto('/-/#/settings?part=audit');
-  assert.match(await rows.first().innerText(), /API key admin updated the user Ada\.\s+Role: Editor → Admin.*127\.0\.0\.1/s);
-  assert.equal(await rows.count(), 50);
+  await eventuallyMatches(() => rows.first().innerText(), /API key admin updated the user Ada\.\s+Role: Editor → Admin.*127\.0\.0\.1/s);
+  await eventually(() => rows.count(), 50);
   await page.getByRole('button', { name: 'Older' }).click();
   await rows.filter({ hasText: 'invited Ada' }).getByRole('link', { name: 'Ada' }).click();
   await eventually(() => rows.count(), 2);
-  assert.equal(await page.getByLabel('Target').inputValue(), String(ada.number));
+  await eventually(() => page.getByLabel('Target').inputValue(), String(ada.number));
 
   await page.getByLabel('To', { exact: true }).fill('2020-01-01');
   await page.getByText('No events found').waitFor();

@@ -129,7 +129,7 @@ browserTest('tabs without data are hidden, and empty cards say how to fill them'
   await open(page, 'code=plain');
   const titles = page.locator('.breakdowns').getByRole('heading');
   await eventually(() => titles.allTextContents(), ['Sources', 'Campaigns', 'Countries', 'Devices', 'Browsers']);
-  assert.deepEqual(await list(page, 'Sources').locator('.tabs button').allTextContents(), ['Sources', 'Channels']);
+  await eventually(() => list(page, 'Sources').locator('.tabs button').allTextContents(), ['Sources', 'Channels']);
   await list(page, 'Campaigns').getByText('Add a UTM campaign').waitFor();
   await list(page, 'Countries').getByText(/^goto -outbound -geoip-url 'https:/).waitFor();
   assert.deepEqual(await page.evaluate(() => performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('/world.js'))), []);
@@ -259,7 +259,7 @@ browserTest('in a cluster, the lists of several links are shown without filters'
   await tab(page, 'Channels').click();
   await hasRows(page, 'Channels', ['Social 2', 'Email 1', 'QR code 1']);
   assert.equal(await row(page, 'Channels', 'Social').count(), 0);
-  assert.equal(await page.getByRole('link', { name: 'Choose a link' }).getAttribute('href'), '#/links?tag=shop&order=clicks');
+  await eventually(() => page.getByRole('link', { name: 'Choose a link' }).getAttribute('href'), '#/links?tag=shop&order=clicks');
   await open(page, 'code=sale');
   await row(page, 'Sources', 'Facebook').click();
   await page.getByRole('button', { name: 'Remove filter Source: Facebook' }).waitFor();

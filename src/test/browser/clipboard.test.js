@@ -37,7 +37,7 @@ browserTest('copy buttons work on plain HTTP, and keep the focus', async ({ page
   assert.equal(await page.evaluate(() => isSecureContext), false);
   await page.getByRole('button', { name: /^Copy .*docs$/ }).click();
   await page.getByText('Copied:').waitFor();
-  assert.equal(await page.getByRole('button', { name: /^Copy .*docs$/ }).and(page.locator(':focus')).count(), 1);
+  await eventually(() => page.getByRole('button', { name: /^Copy .*docs$/ }).and(page.locator(':focus')).count(), 1);
   assert.match(await clipboard(page), /^http:.*\/docs$/);
 
   await page.getByRole('button', { name: 'More' }).click();
@@ -81,7 +81,7 @@ for (const [name, separator] of Object.entries({ lines: '\r\n', spaces: ' ', tab
       `https://b.example/${name}%202.pdf`,
       `https://c.example/${name}_(3)`,
     ]);
-    assert.equal((await page.evaluate(() => navigator.clipboard.readText())).split('\n').length, 3);
+    await eventually(async () => (await page.evaluate(() => navigator.clipboard.readText())).split('\n').length, 3);
     await page.getByRole('button', { name: 'Undo' }).click();
     await eventually(() => targets(server, name), []);
   }, CLIPBOARD);
@@ -93,7 +93,7 @@ browserTest('text around pasted URLs is named, and a refused URL stays in the fi
   await page.getByText('Skipped, because it is not a URL: My list · is good').waitFor();
   await page.getByRole('searchbox').press('Enter');
   await page.getByText(/ftp:\/\/b.example\/mixed: .*start with ftp: are not allowed/).waitFor();
-  assert.equal(await page.getByRole('searchbox').inputValue(), 'ftp://b.example/mixed');
+  await eventually(() => page.getByRole('searchbox').inputValue(), 'ftp://b.example/mixed');
   assert.deepEqual(await targets(server, 'mixed'), ['https://a.example/mixed']);
 }, CLIPBOARD);
 
@@ -133,7 +133,7 @@ browserTest('a pasted tab ends the URL that is already in the field', async ({ p
   await page.getByRole('searchbox').fill('https://a.example/1');
   await paste(page, '\tPrices.pdf');
   await page.getByText('Skipped, because it is not a URL: Prices.pdf').waitFor();
-  assert.equal(await page.getByRole('searchbox').inputValue(), 'https://a.example/1');
+  await eventually(() => page.getByRole('searchbox').inputValue(), 'https://a.example/1');
 }, CLIPBOARD);
 
 browserTest('several URLs can be typed, dropped or shared, and get the same tags', async ({ page, server }) => {
@@ -160,7 +160,7 @@ browserTest('fields for one URL refuse several', async ({ page, server }) => {
   await destination.focus();
   await paste(page, 'https://a.example/\nsecond line');
   await page.getByText('Nothing was pasted').waitFor();
-  assert.equal(await destination.inputValue(), 'https://example.org/docs');
+  await eventually(() => destination.inputValue(), 'https://example.org/docs');
 
   await destination.fill('https://a.example/ https://b.example/');
   await page.getByRole('link', { name: 'Redirect rules' }).click();

@@ -1,7 +1,7 @@
 // The comparison of up to five links.
 
 import assert from 'node:assert/strict';
-import { browserTests, eventually } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -47,7 +47,7 @@ browserTest('links are added by search and removed by their chips, and the perio
   assert.equal(await page.getByRole('option', { name: 'Poster' }).count(), 0);
   await search.press('Enter');
   await hasRows(page, ['Poster HOST/sale 1 1 – Facebook', 'Newsletter shop.example/sale 1 1 – X']);
-  assert.match(page.url(), /compare=code%3Dsale&compare=code%3Dsale%26domain%3Dshop.example/);
+  await eventuallyMatches(() => page.url(), /compare=code%3Dsale&compare=code%3Dsale%26domain%3Dshop.example/);
 
   await page.getByRole('button', { name: 'Remove filter Country: France' }).click();
   await hasRows(page, ['Poster HOST/sale 2 2 +100% Facebook', 'Newsletter shop.example/sale 1 1 – X']);

@@ -122,7 +122,7 @@ browserTest('every field is saved, and the preview is the QR code of the link', 
     [link.longUrl, link.title, link.tags, link.validUntil, link.hasPassword],
     ['https://example.org/all?utm_source=news&utm_term=kept&utm_medium=email#top', 'Everything', ['one', 'two'], '2099-01-31T11:00:00.000Z', true],
   );
-  assert.equal(await page.getByRole('combobox', { name: 'New links on' }).inputValue(), 'go.example');
+  await eventually(() => page.getByRole('combobox', { name: 'New links on' }).inputValue(), 'go.example');
   const image = await page.request.get(`/-/api/v1/links/${code}/qr.svg?domain=go.example&color=0b5fff`);
   const thumbnail = await page.request.get((await result(page).locator('img').getAttribute('src')) ?? '');
   assert.deepEqual([await preview.text(), await thumbnail.text()], [await image.text(), await image.text()]);
@@ -165,7 +165,7 @@ browserTest('errors appear at their fields, and no input is lost', async ({ page
   await dialog(page).getByRole('button', { name: 'Use mein-link' }).click();
 
   await page.mouse.click(5, 5);
-  assert.ok(await dialog(page).isVisible());
+  await eventually(() => dialog(page).isVisible(), true);
   await page.keyboard.press('Escape');
   await dialog(page).waitFor({ state: 'detached' });
   await openDialog(page);
@@ -176,7 +176,7 @@ browserTest('errors appear at their fields, and no input is lost', async ({ page
   assert.equal(await checklist(page).count(), 0, 'this browser never saw the server empty');
 
   await openDialog(page);
-  assert.equal(await input(page, 'Title').inputValue(), '');
+  await eventually(() => input(page, 'Title').inputValue(), '');
 });
 
 browserTest('input for a pasted URL is restored, a slow request is sent once, and its link appears even if the dialog was closed', async ({ page, server }) => {
@@ -189,7 +189,7 @@ browserTest('input for a pasted URL is restored, a slow request is sent once, an
   await page.keyboard.press('Escape');
   await dialog(page).waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Customize' }).click();
-  assert.equal(await input(page, 'Title').inputValue(), 'Restored');
+  await eventually(() => input(page, 'Title').inputValue(), 'Restored');
   await input(page, 'Destination URL').press('Enter');
   await input(page, 'Destination URL').press('Enter');
   await page.keyboard.press('Escape');
@@ -207,7 +207,7 @@ browserTest('several lines create several links, and only a rejected one stays i
   await input(page, 'Destination URL').fill('a.example/lines?utm_term=own\nftp://b.example/lines\n<https://c.example/lines>');
   await submit(page);
   await expectError(page, 'Destination URL', /1 link could not be created/);
-  assert.equal(await input(page, 'Destination URL').inputValue(), 'ftp://b.example/lines');
+  await eventually(() => input(page, 'Destination URL').inputValue(), 'ftp://b.example/lines');
   await input(page, 'Destination URL').fill('b.example/lines');
   await submit(page);
   await result(page).getByText('3 short links created').waitFor();
@@ -233,7 +233,7 @@ browserTest('closing the dialog stops a batch and keeps the remaining URLs', asy
   assert.deepEqual(await targets(server, 'example/stop'), ['https://a.example/stop']);
 
   await openDialog(page);
-  assert.equal(await input(page, 'Destination URL').inputValue(), 'https://b.example/stop\nhttps://c.example/stop');
+  await eventually(() => input(page, 'Destination URL').inputValue(), 'https://b.example/stop\nhttps://c.example/stop');
   await submit(page);
   await eventually(() => result(page).getByRole('listitem').locator('bdi').allTextContents(), ['c.example/stop', 'b.example/stop']);
   await page.getByRole('searchbox').fill('stop');
@@ -256,13 +256,13 @@ browserTest('a duplicate has the settings of its original, except the password',
   assert.deepEqual(copy, { ...copy, ...settings, longUrl: 'https://example.org/?utm_source=b', hasPassword: false });
 
   await page.goto('/-/#/links?duplicate=original&from=go.example');
-  assert.equal(await input(page, 'Title').inputValue(), 'Original');
+  await eventually(() => input(page, 'Title').inputValue(), 'Original');
 });
 
 browserTest('other views and the bookmarklet open the dialog with values', async ({ page, server }) => {
   await page.goto('/-/#/links?new=true&code=wintr&domain=go.example');
-  assert.deepEqual([await input(page, 'Domain').inputValue(), await input(page, 'Short code').inputValue()], ['go.example', 'wintr']);
-  assert.equal(new URL(page.url()).hash, '#/');
+  await eventually(async () => [await input(page, 'Domain').inputValue(), await input(page, 'Short code').inputValue()], ['go.example', 'wintr']);
+  await eventually(() => new URL(page.url()).hash, '#/');
   await dialog(page).getByRole('button', { name: 'Cancel' }).click();
 
   await page.getByRole('button', { name: 'More' }).click();

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { browserTests } from './support/browser.js';
+import { browserTests, eventuallyMatches } from './support/browser.js';
 import { IS_CLUSTER } from './support/cluster.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -64,7 +64,7 @@ browserTest(
     await page.goto('/-/#/moving?job=999');
     await sees(page, 'Der Eintrag existiert nicht');
     await page.getByText('Technische Details').click();
-    assert.match(await page.locator('main [lang=en]').innerText(), ENGLISH);
+    await eventuallyMatches(() => page.locator('main [lang=en]').innerText(), ENGLISH);
   },
   GERMAN,
 );

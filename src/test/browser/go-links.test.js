@@ -35,7 +35,7 @@ browserTest(
   'an anonymous visitor keeps the ordinary page',
   async ({ page }) => {
     await Promise.all([page.waitForResponse(/\/-\/missing\/jora$/), page.goto('/jora')]);
-    assert.equal(await page.getByRole('heading').textContent(), 'This link has expired or does not exist');
+    await eventually(() => page.getByRole('heading').textContent(), 'This link has expired or does not exist');
     assert.equal(await page.getByRole('link').count(), 0);
   },
   { signedIn: false },

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { browserTests } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 // A cluster drops versions beyond the limit at once, and a single server only when it compacts.
 const browserTest = browserTests({ flags: ['-history-versions', '50'] });
@@ -30,7 +30,7 @@ browserTest('the history says who changed what, newest first, with old values st
   await newest?.getByText('Disabled').waitFor();
   await newest?.getByText('<img src=x onerror=alert(1)>').waitFor();
   await newest?.getByText('by admin').waitFor();
-  assert.match((await middle?.locator('del').textContent()) ?? '', /example\.org\/first$/);
+  await eventuallyMatches(async () => (await middle?.locator('del').textContent()) ?? '', /example\.org\/first$/);
   await middle?.getByRole('insertion').filter({ hasText: 'https://example.org/second' }).waitFor();
   await oldest?.getByText('Created').waitFor();
 });
@@ -41,7 +41,7 @@ browserTest('a history that the server has truncated says so', async (fixture) =
   );
   await open(fixture, 'large', { title: 'Second' });
   await fixture.page.getByText('The history is too large to show in full.').waitFor();
-  assert.equal(await versions(fixture.page).count(), 2);
+  await eventually(() => versions(fixture.page).count(), 2);
 });
 
 browserTest('an earlier version can be restored, and that undone', async (fixture) => {
@@ -70,7 +70,7 @@ browserTest('a long history begins with its newest versions, and shows all when 
   const { page } = fixture;
   await open(fixture, 'long', ...Array.from({ length: 21 }, (_, index) => ({ title: `Title ${index}` })));
   await page.getByRole('button', { name: 'Show all 22 versions' }).click({ trial: true });
-  assert.equal(await versions(page).count(), 20);
+  await eventually(() => versions(page).count(), 20);
   await page.getByRole('button', { name: 'Show all 22 versions' }).click();
   await versions(page).nth(21).getByText('Created').waitFor();
 });

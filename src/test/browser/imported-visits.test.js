@@ -1,7 +1,7 @@
 // Click counts that came with an import are shown together with the recorded clicks.
 
 import assert from 'node:assert/strict';
-import { browserTests, eventually } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 const browserTest = browserTests({
   async prepare(server) {
@@ -23,11 +23,11 @@ browserTest('the list and its order include imported visits', async ({ page }) =
 browserTest("a link's total includes imported visits, also without any recorded click", async ({ page }) => {
   const total = page.getByRole('definition').filter({ hasText: 'before the import' });
   await page.goto('/-/#/link?code=popular');
-  assert.match(await total.innerText(), /^6,941\s.*6,941 before the import$/s);
+  await eventuallyMatches(() => total.innerText(), /^6,941\s.*6,941 before the import$/s);
   await page.getByText('No clicks since the import').waitFor();
   await page.goto('/-/#/statistics?code=both');
   await total.getByText('2 before the import').waitFor();
-  assert.match(await total.innerText(), /^4\s/);
+  await eventuallyMatches(() => total.innerText(), /^4\s/);
   await page.goto('/-/#/link?code=unused');
   await page.getByText('No clicks yet').waitFor();
   assert.equal(await total.count(), 0);

@@ -1,7 +1,7 @@
 // The dashboard as an app of its own.
 
 import assert from 'node:assert/strict';
-import { browserTests } from './support/browser.js';
+import { browserTests, eventually } from './support/browser.js';
 
 const browserTest = browserTests({ flags: ['-name', 'Ours & "Co"'] });
 
@@ -20,6 +20,6 @@ browserTest('a browser can install the page, under the name of the site', async 
 
 browserTest('a URL that another app shares opens the create dialog', async ({ page }) => {
   await page.goto('/-/?title=Hi+you&text=See+https%3A%2F%2Fexample.org%2F%3Fa%26b&url=');
-  assert.equal(await page.getByRole('dialog').getByLabel('Destination URL').inputValue(), 'https://example.org/?a&b');
-  assert.equal(new URL(page.url()).search, '');
+  await eventually(() => page.getByRole('dialog').getByLabel('Destination URL').inputValue(), 'https://example.org/?a&b');
+  await eventually(() => new URL(page.url()).search, '');
 });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { browserTests, eventually } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -29,11 +29,11 @@ browserTest('the page says where a link leads, and copies its short URL', async 
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await open(page, 'docs');
   await page.waitForFunction(() => document.title.startsWith('The manual'));
-  assert.equal(await page.getByRole('link', { name: 'example.org/docs' }).getAttribute('rel'), 'noreferrer noopener');
+  await eventually(() => page.getByRole('link', { name: 'example.org/docs' }).getAttribute('rel'), 'noreferrer noopener');
   await page.getByText('Active', { exact: true }).waitFor();
   await page.locator('.link-head').getByRole('button', { name: 'Copy' }).click();
   await page.getByText('Copied:').waitFor();
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), `${server.url}/docs`);
+  await eventually(() => page.evaluate(() => navigator.clipboard.readText()), `${server.url}/docs`);
 });
 
 browserTest('changed fields are saved together, and nothing else is sent', async ({ page, server }) => {
@@ -61,8 +61,8 @@ browserTest('changed fields are saved together, and nothing else is sent', async
   await page.getByText('unsaved change').waitFor({ state: 'hidden' });
   assert.equal((await server.ask('GET', 'links/fields')).longUrl, 'https://example.com/new');
   await page.reload();
-  assert.equal(await field(page, 'Redirect type').inputValue(), '307');
-  assert.ok(await field(page, 'Forward query parameters').isChecked());
+  await eventually(() => field(page, 'Redirect type').inputValue(), '307');
+  await eventually(() => field(page, 'Forward query parameters').isChecked(), true);
 });
 
 browserTest('clearing a field removes its value', async ({ page, server }) => {
@@ -104,8 +104,8 @@ browserTest('what the server refuses stands beside its field, which gets the foc
   await save(page);
   await page.getByText('URLs that start with javascript: are not allowed').waitFor();
   await page.waitForFunction(() => document.activeElement?.id === 'link-longUrl');
-  assert.equal(await target.getAttribute('aria-invalid'), 'true');
-  assert.equal(await field(page, 'Title').inputValue(), 'Fine');
+  await eventually(() => target.getAttribute('aria-invalid'), 'true');
+  await eventually(() => field(page, 'Title').inputValue(), 'Fine');
 });
 
 browserTest('of two editors the slower one sees what the other has changed, and keeps the own changes', async ({ page, server }) => {
@@ -162,7 +162,7 @@ browserTest('a link with a new code is found by the old one, and its page has th
   await open(page, 'meun');
   await field(page, 'Short code').fill('menu');
   await page.getByText('“meun” may already have been shared').waitFor();
-  assert.ok(await field(page, 'Keep redirecting the previous code').isChecked());
+  await eventually(() => field(page, 'Keep redirecting the previous code').isChecked(), true);
   await save(page);
   await saved(page);
   await page.waitForURL(/code=menu/);
@@ -208,7 +208,7 @@ browserTest('times are those of the viewer', async ({ page, server }) => {
   await server.add({ shortCode: 'times', longUrl: 'https://example.org/', validUntil: '2031-07-01T10:00:00Z' });
   await open(page, 'times');
   await page.getByText('Europe/Berlin').waitFor();
-  assert.equal(await field(page, 'Expires').inputValue(), '2031-07-01T12:00');
+  await eventually(() => field(page, 'Expires').inputValue(), '2031-07-01T12:00');
   await field(page, 'Starts').fill('2031-01-01T08:30');
   await save(page);
   await page.getByText('Scheduled for 1 Jan 2031, 08:30').waitFor();
@@ -218,7 +218,7 @@ browserTest('times are those of the viewer', async ({ page, server }) => {
 browserTest('the UTM builder changes only its own parameters of the target', async ({ page, server }) => {
   await server.add({ shortCode: 'utm', longUrl: 'https://example.org/?q=a+b%20c&utm_source=old&x#part' });
   await open(page, 'utm');
-  assert.equal(await field(page, 'Source').inputValue(), 'old');
+  await eventually(() => field(page, 'Source').inputValue(), 'old');
   await field(page, 'Source').fill('news & more');
   await field(page, 'Medium').fill('email');
   const target = field(page, 'Destination URL');
@@ -258,7 +258,7 @@ browserTest('a password is set, and removed, and never shown', async ({ page, se
   await field(page, 'Password').fill('open sesame');
   await save(page);
   await page.getByText('A password is set').waitFor();
-  assert.equal(await field(page, 'Password').inputValue(), '');
+  await eventually(() => field(page, 'Password').inputValue(), '');
   assert.equal((await server.ask('GET', 'links/secret')).hasPassword, true);
   await page.getByRole('button', { name: 'Remove password' }).click();
   await page.getByText('The password will be removed when you save').waitFor();
@@ -282,7 +282,7 @@ browserTest('a deleted link comes back from the bin, or is deleted for good afte
   await open(page, 'gone');
   await chooseAction(page, 'Delete');
   await page.getByText('This link is in the trash.').waitFor();
-  assert.ok(await field(page, 'Title').isDisabled());
+  await eventually(() => field(page, 'Title').isDisabled(), true);
   await page.getByRole('button', { name: 'Restore' }).click();
   await page.getByText('Active', { exact: true }).waitFor();
   await chooseAction(page, 'Delete');
@@ -303,7 +303,7 @@ browserTest('leaving with unsaved changes asks, and leads back to them', async (
   const dialog = page.getByRole('dialog', { name: 'Save your changes to leave?' });
   await dialog.getByRole('button', { name: 'Keep editing' }).click();
   await page.waitForURL(/code=leave/);
-  assert.equal(await field(page, 'Title').inputValue(), 'Unsaved');
+  await eventually(() => field(page, 'Title').inputValue(), 'Unsaved');
   await page.getByRole('link', { name: 'All links' }).click();
   await dialog.getByRole('button', { name: 'Save' }).click();
   await saved(page);
@@ -320,7 +320,7 @@ browserTest('a link is changed by the keyboard alone, and the focus stays where 
   await page.keyboard.press('Enter');
   await saved(page);
   assert.equal((await server.ask('GET', 'links/keys')).title, 'A and B');
-  assert.ok(await title.evaluate((element) => element === document.activeElement));
+  await eventually(() => title.evaluate((element) => element === document.activeElement), true);
   await page.keyboard.type('!');
   const button = page.getByRole('button', { name: 'Save', exact: true });
   await button.focus();
@@ -369,7 +369,7 @@ browserTest('who may only read sees everything, and no button that fails', async
   await page.reload();
   await open(page, 'look');
   await page.getByText('You have read-only access').waitFor();
-  assert.ok(await field(page, 'Title').isDisabled());
+  await eventually(() => field(page, 'Title').isDisabled(), true);
   assert.equal(await page.getByRole('button', { name: 'Save' }).count(), 0);
   await page.getByRole('button', { name: 'Link actions' }).click();
   await eventually(() => page.getByRole('menuitem').allInnerTexts(), ['Open']);
@@ -414,7 +414,7 @@ browserTest('a newer version that changed other fields is merged without a quest
   await server.ask('PATCH', 'links/merge', { title: 'Fetched title' });
   await save(page);
   await saved(page);
-  assert.equal(await field(page, 'Title').inputValue(), 'Fetched title');
+  await eventually(() => field(page, 'Title').inputValue(), 'Fetched title');
   const { title, note } = await server.ask('GET', 'links/merge');
   assert.deepEqual([title, note], ['Fetched title', 'Mine']);
 });
@@ -432,7 +432,7 @@ browserTest('the social preview is shown as a card without loading its image, an
   await field(page, 'Preview image URL').fill('https://cdn.example.org/sale.png');
   const mock = page.getByRole('figure', { name: 'Example of the preview' });
   await mock.getByText('Image from cdn.example.org').waitFor();
-  assert.match(await mock.innerText(), /Winter sale\s+Up to 40% off/);
+  await eventuallyMatches(() => mock.innerText(), /Winter sale\s+Up to 40% off/);
   await save(page);
   await saved(page);
   await tab(page, 'History').click();
@@ -451,7 +451,7 @@ browserTest('a broken link says why, and a protected link does not request its s
   await page.goto('/-/#/link?code=broken&tab=history');
   await page.reload();
   await page.getByText('It responds with HTTP status 404. Checks have failed since 5 Jan 2026').waitFor();
-  assert.equal(await page.locator('.link-head img[src$="icons/public.example"]').count(), 1);
+  await eventually(() => page.locator('.link-head img[src$="icons/public.example"]').count(), 1);
   await page.getByRole('link', { name: 'Change destination' }).click();
   await field(page, 'Destination URL').waitFor();
   await open(page, 'once');

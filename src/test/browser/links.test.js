@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { browserTests, eventually } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 import { IS_CLUSTER } from './support/cluster.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -71,10 +71,10 @@ browserTest('Enter creates a link, copies it, and shows it on a card with Undo',
   await card.getByText('Short link created and copied.').waitFor();
   const { shortCode, shortUrl, longUrl } = (await server.ask('GET', 'links?search=example.org/enter')).links[0];
   assert.equal(longUrl, 'https://example.org/enter');
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), shortUrl);
+  await eventually(() => page.evaluate(() => navigator.clipboard.readText()), shortUrl);
   await card.getByText(shortUrl).waitFor();
-  assert.equal(await card.getByRole('link', { name: 'Edit' }).getAttribute('href'), `#/link?code=${shortCode}&tab=edit`);
-  assert.match(await page.getByRole('listitem').first().innerText(), /example\.org\/enter/);
+  await eventually(() => card.getByRole('link', { name: 'Edit' }).getAttribute('href'), `#/link?code=${shortCode}&tab=edit`);
+  await eventuallyMatches(() => page.getByRole('listitem').first().innerText(), /example\.org\/enter/);
   await count(page, '3,001 links').waitFor();
   await card.getByRole('button', { name: 'QR code' }).click();
   await page.getByRole('dialog').getByRole('img', { name: `QR code for ${shortUrl}` }).waitFor();
@@ -174,7 +174,7 @@ browserTest('the list is sorted by date, or by arrival while the server cannot d
   await page.goto('/-/#/links?search=dated');
   await page.reload();
   await eventually(codes, ['ancient', 'recent']);
-  assert.equal(await page.getByLabel('Sort by').inputValue(), 'newest');
+  await eventually(() => page.getByLabel('Sort by').inputValue(), 'newest');
 });
 
 browserTest('rows do not wait for the total, and a short list does not ask for it', async ({ page }) => {
@@ -198,7 +198,7 @@ browserTest('the server says beside the field why it refuses an address', async 
   await field(page).fill('ftp://example.org/');
   await field(page).press('Enter');
   await page.getByText('URLs that start with ftp: are not allowed').waitFor();
-  assert.equal(await field(page).getAttribute('aria-invalid'), 'true');
+  await eventually(() => field(page).getAttribute('aria-invalid'), 'true');
 });
 
 browserTest('other text is searched for while it is typed, and the search can be bookmarked', async ({ page }) => {
@@ -207,7 +207,7 @@ browserTest('other text is searched for while it is typed, and the search can be
   assert.equal(await page.getByRole('button', { name: 'Shorten' }).count(), 0);
   await page.reload();
   await page.getByRole('status').getByText('11 links', { exact: true }).waitFor();
-  assert.equal(await field(page).inputValue(), 'page-299');
+  await eventually(() => field(page).inputValue(), 'page-299');
   await search(page, 'nothing like this', '0 links');
   await page.getByRole('button', { name: 'Show all links' }).click();
   await count(page, /^3,\d+ links$/).waitFor();
@@ -238,7 +238,7 @@ browserTest('all links can be scrolled through, and few of them are in the docum
   });
   const rows = page.getByRole('listitem');
   assert.ok((await rows.count()) < 100);
-  assert.equal(await rows.last().getAttribute('aria-posinset'), String(COUNT));
+  await eventually(() => rows.last().getAttribute('aria-posinset'), String(COUNT));
 });
 
 browserTest('the list is at the same place again after a look at a link', async ({ page }) => {
@@ -265,9 +265,9 @@ browserTest('filters stand in the address, and each has a chip that removes it',
   await page.getByRole('button', { name: 'Filter', exact: true }).click();
   await page.getByLabel('Status').selectOption('Disabled');
   await page.getByRole('status').getByText('1 link', { exact: true }).waitFor();
-  assert.match(page.url(), /#\/links\?tag=round&state=disabled$/);
+  await eventuallyMatches(() => page.url(), /#\/links\?tag=round&state=disabled$/);
   await page.keyboard.press('Escape');
-  assert.equal(await page.getByRole('link', { name: 'Statistics for round' }).getAttribute('href'), '#/statistics?tag=round');
+  await eventually(() => page.getByRole('link', { name: 'Statistics for round' }).getAttribute('href'), '#/statistics?tag=round');
   await row(page, 'off').getByRole('link', { name: 'off' }).click();
   await page.getByRole('link', { name: 'All links' }).click();
   await page.getByRole('button', { name: 'Remove filter round' }).click();
@@ -406,7 +406,7 @@ browserTest('a reader can compare two to five links, but cannot create or change
   await page.getByText('1 link selected').waitFor();
   assert.equal(await compare.count(), 0);
   await select(page, 'page-2998').check();
-  assert.equal(await compare.getAttribute('href'), '#/statistics?compare=code%3Dpage-2999&compare=code%3Dpage-2998');
+  await eventually(() => compare.getAttribute('href'), '#/statistics?compare=code%3Dpage-2999&compare=code%3Dpage-2998');
   await select(page, 'page-2994').click({ modifiers: ['Shift'] });
   await compare.waitFor({ state: 'detached' });
   assert.equal(await page.getByRole('button', { name: /^(Shorten|Create link|Delete|Disable|Tags)$/ }).count(), 0);
@@ -426,7 +426,7 @@ browserTest('on a phone the list has no need to scroll sideways', async ({ page 
   await row(page, 'page-2999').waitFor();
   await page.getByRole('checkbox', { name: /^Select / }).nth(1).check();
   await page.getByRole('button', { name: 'Delete' }).waitFor();
-  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+  await eventually(() => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), true);
 }, { viewport: { width: 390, height: 780 } });
 
 browserTest('the domain of a new link is visible and remembered, and filters the list', async ({ page, server }) => {
@@ -437,11 +437,11 @@ browserTest('the domain of a new link is visible and remembered, and filters the
   await field(page).fill('example.org/elsewhere');
   await field(page).press('Enter');
   await page.getByRole('link', { name: /^go\.example\// }).waitFor();
-  assert.equal(await page.getByRole('combobox', { name: 'New links on' }).inputValue(), 'go.example');
+  await eventually(() => page.getByRole('combobox', { name: 'New links on' }).inputValue(), 'go.example');
   await page.getByRole('button', { name: 'Filter', exact: true }).click();
   await page.getByRole('combobox', { name: 'Domain' }).selectOption('go.example');
   await count(page, '1 link').waitFor();
-  assert.match(page.url(), /domain=go\.example/);
+  await eventuallyMatches(() => page.url(), /domain=go\.example/);
 }, CLIPBOARD);
 
 browserTest('without a connection the list says so, and can be tried again', async ({ page }) => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { deflateRawSync } from 'node:zlib';
-import { browserTests } from './support/browser.js';
+import { browserTests, eventually } from './support/browser.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -136,7 +136,7 @@ browserTest('refused rows are listed with the reason, and saved for a spreadshee
   await bringIn(page);
   await page.getByRole('button', { name: '1 rejected' }).click();
   await page.getByRole('row', { name: /mail.*The destination “mailto:a@example.org” is not a valid URL.*rejected/ }).waitFor();
-  assert.equal(await page.getByRole('row').count(), 2);
+  await eventually(() => page.getByRole('row').count(), 2);
   const [saved] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Download report' }).click(),

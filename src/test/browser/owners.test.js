@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { faults } from './support/axe.js';
-import { browserTests, eventually } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 /**
  * @typedef {import('./support/browser.js').Page} Page
@@ -67,7 +67,7 @@ browserTest(
     await page.goto('/-/');
     await button(page, 'My links').click();
     await eventually(() => codes(page), ['mias']);
-    assert.match(page.url(), /owner=mine/);
+    await eventuallyMatches(() => page.url(), /owner=mine/);
     await button(page, 'Filter').click();
     await pick(page, 'Owner', 'bob');
     await eventually(() => codes(page), ['bobs']);
@@ -86,7 +86,7 @@ browserTest(
 
     await page.goto('/-/#/link?code=bobs&tab=edit');
     await page.getByText('This link belongs to Bob.').waitFor();
-    assert.ok(await page.getByLabel('Destination URL').isDisabled());
+    await eventually(() => page.getByLabel('Destination URL').isDisabled(), true);
     assert.deepEqual(await faults(page), []);
   },
   SIGNED_OUT,

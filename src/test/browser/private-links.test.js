@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
 import { after } from 'node:test';
-import { browserTests } from './support/browser.js';
+import { browserTests, eventually } from './support/browser.js';
 
 /** Another site, which is both the link's target and the page that links to it. */
 const site = createServer((_, response) => response.setHeader('Content-Type', 'text/html').end(`<a href="${shortUrl}">Plans</a>`));
@@ -62,7 +62,7 @@ browserTest(
     });
     await page.goto(shortUrl, { waitUntil: 'commit' });
     await page.getByRole('alert').getByText('allows cookies').waitFor();
-    assert.equal(new URL(page.url()).hash, '');
+    await eventually(() => new URL(page.url()).hash, '');
   },
   { hosts },
 );

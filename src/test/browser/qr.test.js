@@ -65,7 +65,7 @@ browserTest('the image can be copied', async ({ page }) => {
   await open(page);
   await page.getByRole('button', { name: 'Copy image' }).click();
   await page.getByText('QR code copied.').waitFor();
-  assert.deepEqual(await page.evaluate(async () => (await navigator.clipboard.read())[0]?.types), ['image/png']);
+  await eventually(() => page.evaluate(async () => (await navigator.clipboard.read())[0]?.types), ['image/png']);
 }, { permissions: ['clipboard-read', 'clipboard-write'] });
 
 browserTest('weak contrast gets a warning, and unreadable colours cannot be downloaded', async ({ page }) => {
@@ -76,7 +76,7 @@ browserTest('weak contrast gets a warning, and unreadable colours cannot be down
   await eventually(() => colourAt(page, 0), '102,102,102');
   await background.fill('#101010');
   await page.getByRole('alert').filter({ hasText: 'The contrast is too low' }).waitFor();
-  assert.ok(await page.getByRole('button', { name: 'Download PNG' }).isDisabled());
+  await eventually(() => page.getByRole('button', { name: 'Download PNG' }).isDisabled(), true);
   await background.fill('#ffffee');
   await eventually(() => colourAt(page, 0), '255,255,238');
   assert.equal(await page.getByText('The contrast is').count(), 0);
@@ -92,7 +92,7 @@ browserTest("the server's logo or any image becomes the logo, and is remembered"
   await eventually(() => colourAt(page, 0.5), '255,0,0');
   await page.reload();
   await eventually(() => colourAt(page, 0.5), '255,0,0');
-  assert.ok(await page.getByLabel('Error correction').isDisabled());
+  await eventually(() => page.getByLabel('Error correction').isDisabled(), true);
 
   // Noise does not compress, so this photo only fits into a request after it has been scaled down.
   const photo = await page.evaluate(() => {

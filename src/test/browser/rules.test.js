@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { browserTests } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 const browserTest = browserTests();
 
@@ -51,7 +51,7 @@ browserTest('a rule that is half written stays on the page, says so, and is not 
   await half.getByText('is incomplete and will not be saved').waitFor();
   await page.getByRole('group', { name: 'Rule 1' }).getByLabel('redirect to').fill('https://example.org/new');
   assert.deepEqual(await save(fixture, 'half'), [RULE('new', IOS)]);
-  assert.equal(await half.getByLabel('redirect to').inputValue(), 'https://');
+  await eventually(() => half.getByLabel('redirect to').inputValue(), 'https://');
 });
 
 browserTest('a rule that is being changed stays as it was until the change is complete', async (fixture) => {
@@ -96,9 +96,9 @@ browserTest('each kind of condition has its fields, and keeps what others have w
   await page.getByRole('button', { name: 'the browser is Firefox' }).waitFor();
   await page.getByRole('button', { name: 'German (Switzerland)' }).waitFor();
   await page.getByRole('button', { name: 'Germany or Austria' }).waitFor();
-  assert.equal(await page.getByLabel('the IP address is in', { exact: true }).inputValue(), '10.0.0.0/8,2001:db8::/32');
-  assert.equal(await page.getByLabel('from', { exact: true }).inputValue(), '2026-01-31T13:00');
-  assert.equal(await page.getByLabel('Percentage of visitors').inputValue(), '33.33');
+  await eventually(() => page.getByLabel('the IP address is in', { exact: true }).inputValue(), '10.0.0.0/8,2001:db8::/32');
+  await eventually(() => page.getByLabel('from', { exact: true }).inputValue(), '2026-01-31T13:00');
+  await eventually(() => page.getByLabel('Percentage of visitors').inputValue(), '33.33');
   await page.getByLabel('Parameter value').fill('mail');
   const changed = conditions.map((each) => (each.type === 'query' ? { ...each, value: 'mail' } : each));
   assert.deepEqual(await save(fixture, 'kinds'), [RULE('all', ...changed)]);
@@ -114,7 +114,7 @@ browserTest('"Test rules" says where a visitor would get, and which conditions h
   await answer.getByText('the browser does not accept this language').waitFor();
   await page.getByRole('combobox', { name: 'Language' }).selectOption('German');
   await answer.getByText('Rule 1 applies').waitFor();
-  assert.equal(await answer.getByText('https://example.org/app').first().isVisible(), true);
+  await eventually(() => answer.getByText('https://example.org/app').first().isVisible(), true);
 });
 
 browserTest('a language rule can be changed to the preferred language, which the tester ranks', async (fixture) => {
@@ -137,7 +137,7 @@ browserTest('a country is found by the beginning of its name, and is marked if t
   const { page } = fixture;
   await open(fixture, 'country', [RULE('local', { type: 'country', value: 'FR' })]);
   const warning = page.getByText('This condition never matches');
-  assert.match(await warning.innerText(), /-geoip-url, -geoip, -country-header/);
+  await eventuallyMatches(() => warning.innerText(), /-geoip-url, -geoip, -country-header/);
   await page.getByRole('button', { name: 'the country is' }).click();
   for (const typed of ['ger', 'at', 'zea']) {
     await page.getByRole('searchbox').fill(typed);

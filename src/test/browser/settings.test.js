@@ -4,7 +4,7 @@ import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after } from 'node:test';
-import { browserTests } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 import { IS_CLUSTER, notInCluster } from './support/cluster.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -72,7 +72,7 @@ browserTest('a new secret signs in at another browser, with only what it may do'
   await other.goto('/-/#/settings');
   await other.getByText('You are signed in as Anna').waitFor();
   await other.getByText('Only links tagged shop or spring').waitFor();
-  assert.deepEqual(await other.getByRole('main').getByText(/^\w+ links$/).allTextContents(), ['Create links', 'View links']);
+  await eventually(() => other.getByRole('main').getByText(/^\w+ links$/).allTextContents(), ['Create links', 'View links']);
   assert.equal(await other.getByRole('navigation', { name: 'Settings' }).count(), 0);
   const refused = await other.request.post('/-/api/v1/secrets', {
     headers: { Origin: server.url },
@@ -92,7 +92,7 @@ browserTest('the value of a secret can be copied, and is shown only once', async
   const secret = await page.getByLabel('API key', { exact: true }).inputValue();
   await page.getByRole('button', { name: 'Copy' }).click();
   await page.getByText('Copied').waitFor();
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), secret);
+  await eventually(() => page.evaluate(() => navigator.clipboard.readText()), secret);
   await page.getByRole('button', { name: 'Done' }).click();
   await row(page, 'The shop').getByText('Never used').waitFor();
   await page.getByLabel('API key', { exact: true }).waitFor({ state: 'detached' });
@@ -124,7 +124,7 @@ browserTest('keys for Shlink and YOURLS clients are registered or generated, wit
 
   await begin('Phone', 'Generate a Shlink or YOURLS key');
   await dialogButton(page, 'Create API key').click();
-  assert.match(await page.getByLabel('API key', { exact: true }).inputValue(), /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/);
+  await eventuallyMatches(() => page.getByLabel('API key', { exact: true }).inputValue(), /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/);
   await row(page, 'Phone').getByText('Shlink and YOURLS only').waitFor();
   const { scopes, timeLimitedTokens } = (await server.ask('GET', 'secrets')).secrets.find((/** @type {any} */ key) => key.name === 'Phone');
   assert.deepEqual([scopes, timeLimitedTokens], [['create', 'read'], false]);
@@ -147,8 +147,8 @@ browserTest('what the server refuses in a form is said beside the field, which g
   const fault = page.getByText('Must be in the future');
   await fault.waitFor();
   assert.ok((await last.getAttribute('aria-describedby'))?.split(' ').includes((await fault.getAttribute('id')) ?? '-'));
-  assert.ok(await last.evaluate((field) => field === document.activeElement));
-  assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), 'Yesterday');
+  await eventually(() => last.evaluate((field) => field === document.activeElement), true);
+  await eventually(() => page.getByLabel('Name', { exact: true }).inputValue(), 'Yesterday');
 
   await last.fill('');
   for (const scope of ['Create links', 'View links']) {
@@ -240,8 +240,8 @@ browserTest('a tag gets another name, but not that of another tag, and is delete
   );
   await open(page, 'Tags');
   await row(page, 'shpo').getByText('2 links').waitFor();
-  assert.equal(await page.getByRole('link', { name: 'shpo', exact: true }).getAttribute('href'), '#/links?tag=shpo');
-  assert.equal(await page.getByRole('link', { name: 'Statistics for shpo' }).getAttribute('href'), '#/statistics?tag=shpo');
+  await eventually(() => page.getByRole('link', { name: 'shpo', exact: true }).getAttribute('href'), '#/links?tag=shpo');
+  await eventually(() => page.getByRole('link', { name: 'Statistics for shpo' }).getAttribute('href'), '#/statistics?tag=shpo');
   await act(page, 'shpo', 'Rename');
   const name = page.getByLabel('New name');
   await name.fill('sale');
@@ -310,8 +310,8 @@ browserTest(
     await page.goto('/-/#/settings?part=shares');
     await page.getByRole('button', { name: 'Copy the shared URL for partner' }).click();
     await page.getByText('Shared URL copied.').waitFor();
-    assert.equal(await page.evaluate(() => navigator.clipboard.readText()), url);
-    assert.deepEqual(await page.getByRole('navigation', { name: 'Settings' }).getByRole('link').allInnerTexts(), [
+    await eventually(() => page.evaluate(() => navigator.clipboard.readText()), url);
+    await eventually(() => page.getByRole('navigation', { name: 'Settings' }).getByRole('link').allInnerTexts(), [
       'Account',
       'UTM templates',
       'Shared statistics',
@@ -430,7 +430,7 @@ browserTest('a secret is made with the keyboard alone', async ({ page }) => {
   await focused(page.getByRole('heading', { name: 'API key for “Keys”' }));
   await keyboard.press('Tab');
   await focused(page.getByLabel('API key', { exact: true }));
-  assert.match(await page.evaluate(() => String(getSelection())), /^goto_/);
+  await eventuallyMatches(() => page.evaluate(() => String(getSelection())), /^goto_/);
   await keyboard.press('Tab');
   await keyboard.press('Tab');
   await focused(page.getByRole('button', { name: 'Done' }));

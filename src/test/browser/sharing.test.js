@@ -1,7 +1,7 @@
 // Read-only URLs for the statistics of a link or a tag.
 
 import assert from 'node:assert/strict';
-import { browserTests } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -32,7 +32,7 @@ browserTest("a link's totals can be read without a session until the URL is revo
   const url = await createUrl(page);
   await page.getByRole('dialog').getByRole('button', { name: 'Copy' }).click();
   await page.getByRole('dialog').getByText('URL copied').waitFor();
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), url);
+  await eventually(() => page.evaluate(() => navigator.clipboard.readText()), url);
 
   const session = await page.context().cookies();
   await page.context().clearCookies();
@@ -66,7 +66,7 @@ browserTest('a shared tag lists only its own links', async ({ page, server }) =>
   await page.getByRole('heading', { name: 'Links tagged “food”' }).waitFor();
   const links = page.getByRole('region', { name: 'Top links' });
   await links.getByText(`Lunch menu ${new URL(server.url).host}/menu`).waitFor();
-  assert.equal(await links.getByRole('listitem').count(), 1);
+  await eventually(() => links.getByRole('listitem').count(), 1);
   assert.equal(await page.getByRole('link').count(), 0);
   await page.getByRole('button', { name: 'Channels' }).click();
   await page.getByText('Social').waitFor();
@@ -82,7 +82,7 @@ browserTest(
     await page.clock.setFixedTime(now);
     await page.goto((await server.ask('POST', 'shares', { shortCode: 'secret', zone })).url);
     await page.getByLabel('Period').selectOption('Today');
-    assert.match(page.url(), new RegExp(`from=${today}&to=${today}`));
+    await eventuallyMatches(() => page.url(), new RegExp(`from=${today}&to=${today}`));
   },
   { signedIn: false, timezoneId: 'Pacific/Pago_Pago' },
 );

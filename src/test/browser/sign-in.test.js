@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { browserTests } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 const browserTest = browserTests({ flags: ['-trust-proxy', '127.0.0.1', '-trust-user-header', 'Remote-User'] });
 
@@ -10,7 +10,7 @@ browserTest(
     await page.getByLabel('API key').fill(server.secret);
     await page.getByRole('button', { name: 'Sign in' }).click();
     await page.getByRole('heading', { name: 'Links' }).waitFor();
-    assert.match(await page.title(), /^Links · Goto$/);
+    await eventuallyMatches(() => page.title(), /^Links · Goto$/);
     await page.getByRole('button', { name: 'Account' }).click();
     await page.getByRole('menuitem', { name: 'Sign out' }).click();
     await page.getByLabel('API key').waitFor();
@@ -40,7 +40,7 @@ browserTest(
     const { url } = await server.ask('POST', 'sign-in-links');
     await page.goto(url);
     await page.getByRole('heading', { name: 'Links' }).waitFor();
-    assert.equal(page.url(), `${server.url}/-/#/`);
+    await eventually(() => page.url(), `${server.url}/-/#/`);
   },
   { signedIn: false },
 );

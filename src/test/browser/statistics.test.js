@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
 import { readFile } from 'node:fs/promises';
-import { browserTests, eventually } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 import { NO_FILTERS, notInCluster } from './support/cluster.js';
 
 const PHONE = {
@@ -82,7 +82,7 @@ browserTest('a click on a row filters everything, and a click on the filter remo
   await list(page, 'Browsers').getByRole('button', { name: 'Firefox' }).click();
   await figure(page, 'Clicks', '1');
   await list(page, 'Devices').getByRole('button', { name: 'Desktop 1 100%' }).waitFor();
-  assert.match(page.url(), /[?&]browser=firefox/);
+  await eventuallyMatches(() => page.url(), /[?&]browser=firefox/);
   assert.equal(await page.getByText('All-time clicks').count(), 0);
   await page.getByRole('button', { name: 'Remove filter Browser: Firefox' }).click();
   await figure(page, 'Clicks', '3');
@@ -95,7 +95,7 @@ browserTest('rows work by keyboard, and keep the focus', async ({ page }) => {
   const row = list(page, 'Operating systems').getByRole('button', { name: 'Linux' });
   await row.press('Enter');
   await figure(page, 'Clicks', '1');
-  assert.ok(await row.evaluate((element) => element === document.activeElement));
+  await eventually(() => row.evaluate((element) => element === document.activeElement), true);
   await row.press('Enter');
   await figure(page, 'Clicks', '3');
 });
@@ -132,8 +132,8 @@ browserTest('the chart is drawn, says what it shows, and has a table of the same
   await page.getByRole('group', { name: /^Chart: Clicks, .* Peak: .*, 3\./ }).waitFor();
   await page.getByText('View as table').click();
   const rows = page.getByRole('table').getByRole('row');
-  assert.equal(await rows.count(), 31);
-  assert.match((await rows.last().textContent()) ?? '', /\s3\s+2\s*$/);
+  await eventually(() => rows.count(), 31);
+  await eventuallyMatches(async () => (await rows.last().textContent()) ?? '', /\s3\s+2\s*$/);
 });
 
 browserTest('trends and the tooltip compare with the previous period, for the mouse and the keyboard', async ({ page }) => {
@@ -164,12 +164,12 @@ browserTest('the period and filters follow to a link and back, until they are re
   await section('Links');
   await section('Statistics');
   await list(page, 'Top links').waitFor();
-  assert.equal(await page.getByLabel('Period').inputValue(), 'week');
+  await eventually(() => page.getByLabel('Period').inputValue(), 'week');
   await chip.click();
   await page.goto('/-/#/link?code=menu');
   await list(page, 'Top links').waitFor({ state: 'detached' });
   await figure(page, 'Clicks', '3');
-  assert.equal(await page.getByLabel('Period').inputValue(), 'week');
+  await eventually(() => page.getByLabel('Period').inputValue(), 'week');
 }, { skip: notInCluster(NO_FILTERS) });
 
 browserTest(
@@ -178,7 +178,7 @@ browserTest(
     await open(page, '');
     const area = page.locator('line-chart .u-over');
     const width = await area.evaluate((element) => element.clientWidth);
-    assert.ok(await area.evaluate((element) => element.getBoundingClientRect().bottom <= innerHeight / 2));
+    await eventually(() => area.evaluate((element) => element.getBoundingClientRect().bottom <= innerHeight / 2), true);
     await area.tap({ position: { x: width - 2, y: 50 } });
     await page.locator('line-chart').getByText(/\(so far\)\s+\d+$/).waitFor();
   },
@@ -198,10 +198,10 @@ browserTest('a time is chosen from a list, and stands in the address', async ({ 
   await open(page);
   await page.getByLabel('Period').selectOption('Today');
   await page.getByLabel('Interval').getByRole('option', { name: 'Hour', selected: true }).waitFor({ state: 'attached' });
-  assert.match(page.url(), /from=(\d{4}-\d\d-\d\d)&to=\1/);
+  await eventuallyMatches(() => page.url(), /from=(\d{4}-\d\d-\d\d)&to=\1/);
   await page.reload();
   await figure(page, 'Clicks', '3');
-  assert.equal(await page.getByLabel('Period').inputValue(), 'today');
+  await eventually(() => page.getByLabel('Period').inputValue(), 'today');
 });
 
 browserTest('all time starts when the link was created, or with its older imported clicks', async ({ page, server }) => {
@@ -213,7 +213,7 @@ browserTest('all time starts when the link was created, or with its older import
     await page.getByLabel('Period').selectOption('All time');
     await page.waitForURL(new RegExp(`from=${from}&`));
     await figure(page, 'Clicks', clicks);
-    assert.equal(await page.getByLabel('Period').inputValue(), 'all');
+    await eventually(() => page.getByLabel('Period').inputValue(), 'all');
   }
 });
 
@@ -222,11 +222,11 @@ browserTest("the top bar keeps the list's tag, and the filters stay in view", as
   await page.getByRole('banner').locator('[href*="tag=food"]').click();
   await list(page, 'Devices').getByRole('button', { name: 'Mobile' }).click();
   await figure(page, 'Clicks', '2');
-  assert.equal(await page.getByLabel('Clicks on').inputValue(), 'tag=food');
+  await eventually(() => page.getByLabel('Clicks on').inputValue(), 'tag=food');
   for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 600 });
     await page.locator('#single-clicks').scrollIntoViewIfNeeded();
-    assert.ok(await page.locator('.chip').evaluate((chip) => scrollY > 300 && chip.getBoundingClientRect().top >= 0));
+    await eventually(() => page.locator('.chip').evaluate((chip) => scrollY > 300 && chip.getBoundingClientRect().top >= 0), true);
   }
 }, { skip: notInCluster(NO_FILTERS) });
 
@@ -237,7 +237,7 @@ browserTest('a range has two days, and says if they are in the wrong order', asy
   await page.getByRole('alert').getByText('The start date must not be after the end date.').waitFor();
   await page.getByLabel('End date').fill('2026-02-03');
   await page.getByText('The start date must not be after the end date.').waitFor({ state: 'detached' });
-  assert.match(page.url(), /from=2026-02-01&to=2026-02-03/);
+  await eventuallyMatches(() => page.url(), /from=2026-02-01&to=2026-02-03/);
 });
 
 browserTest('bots count only if somebody wants them to', async ({ page }) => {
@@ -344,5 +344,5 @@ browserTest('a time without clicks leads to a longer one, and the focus stays in
   await open(page, 'code=menu&from=2025-01-05&to=2025-01-20');
   await page.getByRole('button', { name: 'Show all time' }).press('Enter');
   await figure(page, 'Clicks', '3');
-  assert.equal(await page.evaluate(() => document.activeElement?.id), 'statistics');
+  await eventually(() => page.evaluate(() => document.activeElement?.id), 'statistics');
 });

@@ -1,7 +1,7 @@
 // User accounts: invitations, passwords, personal API keys and the administration of users.
 
 import assert from 'node:assert/strict';
-import { browserTests, eventually } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 /**
  * @typedef {import('./support/browser.js').Page} Page
@@ -78,8 +78,8 @@ browserTest('an invitation link is shown once, and works once while someone else
 
   await page.goto(url);
   await page.getByText('Setting the password signs you in').waitFor();
-  assert.equal(page.url(), `${server.url}/-/#/`);
-  assert.equal(await page.getByLabel('Email').inputValue(), 'ada+go@example.org');
+  await eventually(() => page.url(), `${server.url}/-/#/`);
+  await eventually(() => page.getByLabel('Email').inputValue(), 'ada+go@example.org');
   await setPassword(page, 'x'.repeat(257));
   await page.getByText('Must be 12 to 256 characters long').waitFor();
   await setPassword(page, PASSWORD);
@@ -135,7 +135,7 @@ browserTest(
 
     await button(page, 'New API key').click();
     await page.getByLabel('Name').fill('Script');
-    assert.equal(await page.getByRole('checkbox').count(), 1);
+    await eventually(() => page.getByRole('checkbox').count(), 1);
     await page.getByLabel('Current password').fill('another long password');
     await button(page, 'Create API key').click();
     const headers = { Authorization: `Bearer ${await page.getByLabel('API key', { exact: true }).inputValue()}` };
@@ -182,7 +182,7 @@ browserTest(
     await act(page, 'Linus', 'Reset password');
     await page.getByLabel('Revoke them now').check();
     await button(page, 'Create link').click();
-    assert.match(await page.getByLabel('Password reset link').inputValue(), /#invitation=/);
+    await eventuallyMatches(() => page.getByLabel('Password reset link').inputValue(), /#invitation=/);
     assert.equal((await server.ask('GET', `users/${number}`)).hasPassword, false);
     await act(page, 'Linus', 'Disable');
     await dialogButton(page, 'Disable').click();

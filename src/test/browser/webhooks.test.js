@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { after } from 'node:test';
 import { faults } from './support/axe.js';
-import { browserTests, eventually } from './support/browser.js';
+import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -89,8 +89,8 @@ browserTest('a failing webhook shows its deliveries, which can be sent again', a
   await page.getByText('1 pending event').waitFor();
   await page.getByRole('link', { name: 'Chat' }).click();
   await page.getByText('Attempt 1', { exact: true }).click();
-  assert.match(await page.getByRole('group', { name: 'Request' }).innerText(), /^ {6}"shortCode": "menu",$/m);
-  assert.equal(await page.getByRole('group', { name: 'Response' }).innerText(), MARKUP);
+  await eventuallyMatches(() => page.getByRole('group', { name: 'Request' }).innerText(), /^ {6}"shortCode": "menu",$/m);
+  await eventually(() => page.getByRole('group', { name: 'Response' }).innerText(), MARKUP);
   assert.deepEqual(await faults(page), []);
 
   await act(page, 'Chat', 'Disable');

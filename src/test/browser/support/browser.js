@@ -23,6 +23,9 @@ import { Goto } from './server.js';
 
 const PATIENCE_MILLIS = IS_CLUSTER ? 30_000 : 15_000;
 
+/** Delays each frame as a busy machine would, which exposes tests that read the page before it is drawn. */
+const FRAME_DELAY_MILLIS = Number(process.env['FRAME_DELAY_MILLIS'] ?? 0);
+
 const PICTURES = fileURLToPath(new URL('../../../../target/browser/', import.meta.url));
 
 /** Chromium asks no other host for anything of its own. */
@@ -82,6 +85,9 @@ export function browserTests({ flags = [], servers = 1, basePath = '', provider,
       const home = insecure ? server.url.replace('localhost', INSECURE_HOST) : server.url;
       const context = await browser.newContext({ locale: 'en-GB', timezoneId: 'Europe/Berlin', baseURL: home, ...options });
       context.setDefaultTimeout(PATIENCE_MILLIS);
+      if (FRAME_DELAY_MILLIS > 0) {
+        await context.addInitScript(delayFrames, FRAME_DELAY_MILLIS);
+      }
       const page = await context.newPage();
       const wrongs = watch(page, provider ? [home, provider] : [home], hosts);
       try {
@@ -107,15 +113,46 @@ export function browserTests({ flags = [], servers = 1, basePath = '', provider,
  * Waits until something is as expected: the page draws changes before its next frame, and may ask the server before.
  *
  * @template T
- * @param {() => Promise<T>} read
+ * @param {() => Promise<T> | T} read
  * @param {T} expected
+ * @param {string} [message]
  */
-export async function eventually(read, expected) {
+export async function eventually(read, expected, message) {
+  assert.deepEqual(await poll(read, (value) => isDeepStrictEqual(value, expected)), expected, message);
+}
+
+/** Waits until a text matches. */
+export async function eventuallyMatches(/** @type {() => Promise<string> | string} */ read, /** @type {RegExp} */ pattern) {
+  assert.match(await poll(read, (text) => pattern.test(text)), pattern);
+}
+
+/**
+ * @template T
+ * @param {() => Promise<T> | T} read
+ * @param {(value: T) => boolean} isExpected
+ * @returns the first expected value, or the last one read before the deadline
+ */
+async function poll(read, isExpected) {
   const deadline = Date.now() + PATIENCE_MILLIS;
-  while (!isDeepStrictEqual(await read(), expected) && Date.now() < deadline) {
+  let value = await read();
+  while (!isExpected(value) && Date.now() < deadline) {
     await new Promise((resolve) => setTimeout(resolve, 20));
+    value = await read();
   }
-  assert.deepEqual(await read(), expected);
+  return value;
+}
+
+/** Runs in the page. Callbacks that were requested for one frame still run together and in order. */
+function delayFrames(/** @type {number} */ millis) {
+  const request = window.requestAnimationFrame.bind(window);
+  /** @type {FrameRequestCallback[]} */
+  const waiting = [];
+  window.requestAnimationFrame = (callback) => {
+    if (waiting.push(callback) === 1) {
+      setTimeout(() => waiting.splice(0).forEach((each) => request(each)), millis);
+    }
+    return 0;
+  };
 }
 
 /** Signs in by the API, as the page does, and opens the dashboard. */
