@@ -195,6 +195,7 @@ browserTest('an import can be stopped, and keeps what has come in', async ({ pag
   });
   await bringIn(page);
   await page.getByText(/^[\d,]+ of 20,000$/).waitFor();
+  await eventually(async () => (await server.ask('GET', 'jobs')).jobs[0].state, 'running');
   await page.getByRole('button', { name: 'Stop' }).click();
   await page.getByText('Stopped.', { exact: true }).waitFor();
   const { jobs } = await server.ask('GET', 'jobs');

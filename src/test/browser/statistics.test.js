@@ -261,16 +261,21 @@ browserTest('the links with a tag, and visits that found no link, have statistic
 browserTest('an answer to an older question is not shown', async ({ page }) => {
   const events = new EventEmitter();
   await page.route(/stats\?.*browser=firefox/, async (route) => {
+    const released = once(events, 'release');
+    events.emit('requested');
     const response = await route.fetch();
-    await once(events, 'release');
+    await released;
     await route.fulfill({ response }).catch(() => {});
     events.emit('answered');
   });
   await open(page);
-  await list(page, 'Browsers').getByRole('button', { name: 'Firefox' }).click();
+  await Promise.all([
+    once(events, 'requested', { signal: AbortSignal.timeout(30_000) }),
+    list(page, 'Browsers').getByRole('button', { name: 'Firefox' }).click(),
+  ]);
   await page.getByRole('button', { name: 'Remove filter Browser: Firefox' }).click();
   await list(page, 'Browsers').getByRole('button', { name: 'Safari 2 67%' }).waitFor();
-  const answered = once(events, 'answered');
+  const answered = once(events, 'answered', { signal: AbortSignal.timeout(30_000) });
   events.emit('release');
   await answered;
   await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));

@@ -23,8 +23,9 @@ import { Goto } from './server.js';
 
 const PATIENCE_MILLIS = IS_CLUSTER ? 30_000 : 15_000;
 
-/** Delays each frame as a busy machine would, which exposes tests that read the page before it is drawn. */
+/** Delay each frame or request as a busy machine would, which exposes tests that check a result too early. */
 const FRAME_DELAY_MILLIS = Number(process.env['FRAME_DELAY_MILLIS'] ?? 0);
+const REQUEST_DELAY_MILLIS = Number(process.env['REQUEST_DELAY_MILLIS'] ?? 0);
 
 const PICTURES = fileURLToPath(new URL('../../../../target/browser/', import.meta.url));
 
@@ -87,6 +88,9 @@ export function browserTests({ flags = [], servers = 1, basePath = '', provider,
       context.setDefaultTimeout(PATIENCE_MILLIS);
       if (FRAME_DELAY_MILLIS > 0) {
         await context.addInitScript(delayFrames, FRAME_DELAY_MILLIS);
+      }
+      if (REQUEST_DELAY_MILLIS > 0) {
+        await context.addInitScript(delayRequests, REQUEST_DELAY_MILLIS);
       }
       const page = await context.newPage();
       const wrongs = watch(page, provider ? [home, provider] : [home], hosts);
@@ -152,6 +156,17 @@ function delayFrames(/** @type {number} */ millis) {
       setTimeout(() => waiting.splice(0).forEach((each) => request(each)), millis);
     }
     return 0;
+  };
+}
+
+/** Runs in the page. Each request gets its own delay, so responses can also arrive out of order. */
+function delayRequests(/** @type {number} */ maxMillis) {
+  const send = window.fetch.bind(window);
+  let count = 0;
+  window.fetch = async (resource, options) => {
+    const millis = (maxMillis * (3 - (count++ % 3))) / 3;
+    await new Promise((resolve) => setTimeout(resolve, millis));
+    return send(resource, options);
   };
 }
 
