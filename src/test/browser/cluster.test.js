@@ -69,7 +69,7 @@ describe('two servers behind a load balancer', { skip: !IS_CLUSTER && 'needs the
       const onBoth = [await server.ask('GET', 'links/sale'), await server.ask('GET', 'links/sale')];
       assert.deepEqual(onBoth.map((link) => link.title), [text, text]);
       await page.reload();
-      await eventually(() => title.inputValue(), text);
+      assert.equal(await title.inputValue(), text);
     }
   });
 

@@ -53,8 +53,8 @@ browserTest('a reload keeps the scroll position, the loaded pages, the selection
   await server.ask('PATCH', 'links/page-290', { title: 'Changed elsewhere' });
   await returnToTab(page);
   await row(page, 'page-290').getByText('Changed elsewhere').waitFor();
-  await eventually(() => page.evaluate(() => scrollY), scrolled);
-  await eventually(() => checkbox.isChecked(), true);
+  assert.equal(await page.evaluate(() => scrollY), scrolled);
+  assert.ok(await checkbox.isChecked());
   await eventually(() => row(page, 'page-290').locator(':focus').count(), 1);
 });
 
@@ -123,7 +123,7 @@ browserTest("a link's page follows changes from elsewhere, but keeps unsaved edi
   await Promise.all([page.waitForResponse(/\/links\/page-1(\?|$)/), returnToTab(page)]);
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   await page.getByRole('dialog').getByText('Theirs again').waitFor();
-  await eventually(() => title.inputValue(), 'Mine');
+  assert.equal(await title.inputValue(), 'Mine');
 });
 
 browserTest('statistics, filters and settings show new tags and domains', async ({ page, server }) => {

@@ -105,7 +105,7 @@ browserTest('what the server refuses stands beside its field, which gets the foc
   await page.getByText('URLs that start with javascript: are not allowed').waitFor();
   await page.waitForFunction(() => document.activeElement?.id === 'link-longUrl');
   await eventually(() => target.getAttribute('aria-invalid'), 'true');
-  await eventually(() => field(page, 'Title').inputValue(), 'Fine');
+  assert.equal(await field(page, 'Title').inputValue(), 'Fine');
 });
 
 browserTest('of two editors the slower one sees what the other has changed, and keeps the own changes', async ({ page, server }) => {
@@ -303,7 +303,7 @@ browserTest('leaving with unsaved changes asks, and leads back to them', async (
   const dialog = page.getByRole('dialog', { name: 'Save your changes to leave?' });
   await dialog.getByRole('button', { name: 'Keep editing' }).click();
   await page.waitForURL(/code=leave/);
-  await eventually(() => field(page, 'Title').inputValue(), 'Unsaved');
+  assert.equal(await field(page, 'Title').inputValue(), 'Unsaved');
   await page.getByRole('link', { name: 'All links' }).click();
   await dialog.getByRole('button', { name: 'Save' }).click();
   await saved(page);

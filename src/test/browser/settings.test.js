@@ -148,7 +148,7 @@ browserTest('what the server refuses in a form is said beside the field, which g
   await fault.waitFor();
   assert.ok((await last.getAttribute('aria-describedby'))?.split(' ').includes((await fault.getAttribute('id')) ?? '-'));
   await eventually(() => last.evaluate((field) => field === document.activeElement), true);
-  await eventually(() => page.getByLabel('Name', { exact: true }).inputValue(), 'Yesterday');
+  assert.equal(await page.getByLabel('Name', { exact: true }).inputValue(), 'Yesterday');
 
   await last.fill('');
   for (const scope of ['Create links', 'View links']) {
