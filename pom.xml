@@ -6,7 +6,7 @@
 
   <groupId>io.gotourl</groupId>
   <artifactId>goto</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>jar</packaging>
   <name>goto</name>
   <description>A self-hosted link shortener.</description>
