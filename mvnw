@@ -21,6 +21,8 @@
 # ----------------------------------------------------------------------------
 # Apache Maven Wrapper startup batch script, version 3.3.4
 #
+# Modified for Goto in two places, which are marked "Goto:". Keep both when you upgrade the wrapper.
+#
 # Optional ENV vars
 # -----------------
 #   JAVA_HOME - location of a JDK home dir, required when download maven via java source
@@ -108,6 +110,10 @@ trim() {
 scriptDir="$(dirname "$0")"
 scriptName="$(basename "$0")"
 
+# Goto: Maven runs on the JDK that ./goto uses. If there is none, ./goto explains how to install it.
+JAVA_HOME="$(bash "$scriptDir/goto" java-home)"
+export JAVA_HOME
+
 # parse distributionUrl and optional distributionSha256Sum, requires .mvn/wrapper/maven-wrapper.properties
 while IFS="=" read -r key value; do
   case "${key-}" in
@@ -175,15 +181,9 @@ verbose "Couldn't find MAVEN_HOME, downloading and installing it ..."
 verbose "Downloading from: $distributionUrl"
 verbose "Downloading to: $TMP_DOWNLOAD_DIR/$distributionUrlName"
 
-# select .zip or .tar.gz
-if ! command -v unzip >/dev/null; then
-  distributionUrl="${distributionUrl%.zip}.tar.gz"
-  distributionUrlName="${distributionUrl##*/}"
-fi
-
 # verbose opt
-__MVNW_QUIET_WGET=--quiet __MVNW_QUIET_CURL=--silent __MVNW_QUIET_UNZIP=-q __MVNW_QUIET_TAR=''
-[ "${MVNW_VERBOSE-}" != true ] || __MVNW_QUIET_WGET='' __MVNW_QUIET_CURL='' __MVNW_QUIET_UNZIP='' __MVNW_QUIET_TAR=v
+__MVNW_QUIET_WGET=--quiet __MVNW_QUIET_CURL=--silent
+[ "${MVNW_VERBOSE-}" != true ] || __MVNW_QUIET_WGET='' __MVNW_QUIET_CURL=''
 
 # normalize http auth
 case "${MVNW_PASSWORD:+has-password}" in
@@ -249,12 +249,10 @@ if [ -n "${distributionSha256Sum-}" ]; then
   fi
 fi
 
-# unzip and move
-if command -v unzip >/dev/null; then
-  unzip ${__MVNW_QUIET_UNZIP:+"$__MVNW_QUIET_UNZIP"} "$TMP_DOWNLOAD_DIR/$distributionUrlName" -d "$TMP_DOWNLOAD_DIR" || die "failed to unzip"
-else
-  tar xzf${__MVNW_QUIET_TAR:+"$__MVNW_QUIET_TAR"} "$TMP_DOWNLOAD_DIR/$distributionUrlName" -C "$TMP_DOWNLOAD_DIR" || die "failed to untar"
-fi
+# Goto: the JDK's jar tool unpacks the archive. Without unzip, the original script downloads a .tar.gz instead, and
+# then compares it with the checksum of the .zip. The jar tool does not restore permissions.
+(cd -- "$TMP_DOWNLOAD_DIR" && "$JAVA_HOME/bin/jar" xf "$distributionUrlName") || die "failed to unpack $distributionUrlName"
+find "$TMP_DOWNLOAD_DIR" -type f -path '*/bin/mvn*' ! -name '*.cmd' -exec chmod +x {} +
 
 # Find the actual extracted directory name (handles snapshots where filename != directory name)
 actualDistributionDir=""

@@ -81,6 +81,24 @@ class LaunchScriptTest {
   }
 
   @Test
+  void skipsARuntimeWithoutACompiler() throws Exception {
+    Path runtime = jdk("runtime", "25");
+    Files.delete(runtime.resolve("bin/javac"));
+    assertThat(run(runtime, jdk("right", "25")).out().all().getFirst()).startsWith("right ");
+  }
+
+  @Test
+  void javaHomePrintsTheJdkWithoutBuilding() throws Exception {
+    Files.delete(house.resolve("target/goto.jar"));
+    Path jdk = jdk("right", "25");
+    try (GotoProcess launch = launch(List.of(), jdk("old", "17.0.9"), jdk, "java-home")) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all()).containsExactly(jdk.toRealPath().toString());
+    }
+    assertThat(house.resolve("mvnw.log")).doesNotExist();
+  }
+
+  @Test
   void argumentsOptionsAndTheWorkingDirectoryAreHandedOn() throws Exception {
     assertThat(run(jdk("right", "25.0.3"), dir).out().all().getFirst())
         .contains(" -Xmx77m ")
@@ -199,6 +217,16 @@ class LaunchScriptTest {
           .contains("the build failed", "target/launch.log");
     }
     assertThat(house.resolve("target/launch.log")).content().contains("no such thing");
+  }
+
+  @Test
+  void printsTheCauseOfAFailureOutsideMaven() throws Exception {
+    Files.delete(house.resolve("target/goto.jar"));
+    builder("echo 'curl: Failed to fetch Maven' >&2; exit 1");
+    try (GotoProcess launch = launch(jdk("right", "25"), dir)) {
+      assertThat(launch.exitCode()).isEqualTo(1);
+      assertThat(launch.err().all()).contains("goto: curl: Failed to fetch Maven");
+    }
   }
 
   @Test
@@ -602,6 +630,7 @@ class LaunchScriptTest {
     Files.writeString(
         home.resolve("release"),
         "JAVA_VERSION=\"" + version + "\"\nJAVA_RUNTIME_VERSION=\"25-T\"\n");
+    script(home.resolve("bin/javac"), "");
     script(
         home.resolve("bin/java"),
         """
