@@ -353,6 +353,15 @@ class LaunchScriptTest {
         .endsWith("/data commands\n");
   }
 
+  /** An image's cache is created on one CPU and used on another. */
+  @Test
+  void keepsMachineCodeOutOfTheCache() throws Exception {
+    Files.delete(house.resolve("target").resolve(CACHE));
+    String[] options = {"-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"};
+    assertThat(run(jdk("right", "25"), dir).out().all().getFirst()).containsSubsequence(options);
+    assertThat(house.resolve("target").resolve(CACHE)).content().containsSubsequence(options);
+  }
+
   @Test
   void theCacheIsMadeAgainForANewerJar() throws Exception {
     age(house.resolve("target").resolve(CACHE), 60);
