@@ -7,6 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -82,8 +85,28 @@ public final class DirectoryLock implements Closeable {
     }
   }
 
+  /** Returns whether the directory has a lock file and is on a read-only file system. */
   private static boolean isReadOnly(Path directory) throws IOException {
-    return Files.getFileStore(directory).isReadOnly() && Files.exists(directory.resolve(NAME));
+    Path file = directory.resolve(NAME);
+    if (!Files.exists(file)) {
+      return false;
+    }
+    try {
+      return Files.getFileStore(directory).isReadOnly();
+    } catch (IOException unknownMount) {
+      // In a chroot, the mount table is missing or does not list the directory's file system.
+      return rejectsWrites(file);
+    }
+  }
+
+  /** Returns whether a file is unwritable for a reason other than its permissions. */
+  private static boolean rejectsWrites(Path file) throws IOException {
+    try {
+      file.getFileSystem().provider().checkAccess(file, AccessMode.WRITE);
+      return false;
+    } catch (FileSystemException e) {
+      return !(e instanceof AccessDeniedException);
+    }
   }
 
   /**
@@ -125,7 +148,7 @@ public final class DirectoryLock implements Closeable {
         FileChannel.open(
             file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
     try {
-      if (Files.getFileStore(file).supportsFileAttributeView("posix")) {
+      if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
       }
       FileOwner.inherit(file);

@@ -2,6 +2,7 @@ package gotourl.server;
 
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,11 +26,11 @@ final class DiskUsage {
 
   /** Returns the disk space available to this process, or empty if it is unknown. */
   OptionalLong freeBytes() {
-    try {
-      return OptionalLong.of(Files.getFileStore(directory).getUsableSpace());
-    } catch (IOException e) {
-      return OptionalLong.empty();
-    }
+    // Unlike FileStore, File needs no mount table, which a chroot lacks. It returns 0 on failure.
+    File file = directory.toFile();
+    return file.getTotalSpace() == 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(file.getUsableSpace());
   }
 
   private OptionalLong bytes() {
