@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.support.GotoProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The package, built from the jar, with nothing of the machine's own Java in reach. */
+/**
+ * Checks the archive's size, contents, startup cache and reproducibility. {@code .ci/packages}
+ * checks that it serves links.
+ */
 @Tag("process")
 @Tag("package")
 class PackageTest {
@@ -84,29 +83,6 @@ class PackageTest {
   }
 
   @Test
-  void itServesAddsAndStopsAndItsCommandsWork() throws Exception {
-    unpack();
-    try (GotoProcess server = start("serve", "-http", "127.0.0.1:0", "-file", "d")) {
-      String address = server.address();
-      // The name of the host needs the tables that the jar has kept.
-      String made = add(address, "https://b%C3%BCcher.example/");
-      String key = made.substring(made.lastIndexOf('/') + 1);
-      assertThat(run(dir, goTo(), "get", key, "-host", address))
-          .containsExactly("https://xn--bcher-kva.example/");
-      assertThat(Files.readString(Path.of("/proc/" + server.pid() + "/maps")))
-          .contains(home().toRealPath().resolve("lib/libnetty_transport_native_epoll").toString());
-      String port = address.substring(address.lastIndexOf(':') + 1);
-      Path answers = home().resolve("bin/goto-answers");
-      assertThat(exitCode(answers.toString(), port)).isZero();
-      assertThat(server.terminate().exitCode()).isZero();
-      assertThat(exitCode(answers.toString(), port)).isEqualTo(1);
-      assertThat(server.err().all()).noneMatch(line -> line.contains("WARN"));
-    }
-    assertThat(run(dir, goTo(), "verify", "-file", "d").getLast()).contains("1 links");
-    assertThat(run(dir, goTo(), "help").getFirst()).startsWith("Usage: goto ");
-  }
-
-  @Test
   void itsCacheIsMadeOnceAndTaken() throws Exception {
     unpack();
     assertThat(run(dir, goTo(), "prepare")).isEmpty();
@@ -144,10 +120,6 @@ class PackageTest {
     return home().resolve("bin/goto").toString();
   }
 
-  private GotoProcess start(String... words) throws IOException {
-    return start(List.of(), words);
-  }
-
   private GotoProcess start(List<String> environment, String... words) throws IOException {
     List<String> command = new ArrayList<>(List.of("env", "-u", "JAVA_HOME"));
     command.addAll(environment);
@@ -156,27 +128,11 @@ class PackageTest {
     return GotoProcess.of(new ProcessBuilder(command).directory(dir.toFile()));
   }
 
-  private static String add(String address, String target) throws Exception {
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      HttpRequest request =
-          HttpRequest.newBuilder(URI.create("http://" + address + "/add?url=" + target))
-              .header("Accept", "text/plain")
-              .build();
-      return client.send(request, HttpResponse.BodyHandlers.ofString()).body().strip();
-    }
-  }
-
   /** What it says on standard output; it must end with 0. */
   private static List<String> run(Path directory, String... command) throws Exception {
     try (GotoProcess process = process(directory, command)) {
       assertThat(process.exitCode()).as(String.join("\n", process.err().all())).isZero();
       return process.out().all();
-    }
-  }
-
-  private int exitCode(String... command) throws Exception {
-    try (GotoProcess process = process(dir, command)) {
-      return process.exitCode();
     }
   }
 
