@@ -1,6 +1,7 @@
 package gotourl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gotourl.support.GotoProcess;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,12 +28,16 @@ class BuildVersionTest {
   void sources() throws IOException {
     sources = dir.resolve("sources");
     Files.createDirectories(sources.resolve("packaging"));
-    for (String file : List.of("packaging/version", "packaging/commit", ".gitattributes")) {
+    for (String file : List.of("packaging/version", ".gitattributes")) {
       Files.copy(Path.of(file), sources.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
     }
+    // The real file cannot be copied, because it names a commit if these tests run in a Git
+    // archive.
+    Files.writeString(sources.resolve("packaging/commit"), "$Format:%ct %H$\n");
   }
 
   private void commit() throws Exception {
+    assumeTrue(hasGit(), "git is not installed");
     run("git", "init", "-q", ".");
     run("git", "add", ".");
     run("git", "-c", "user.name=a", "-c", "user.email=a@a.example", "commit", "-qm", "first");
@@ -76,6 +82,11 @@ class BuildVersionTest {
     assertThat(version()).isEqualTo("0.1.0");
   }
 
+  private static boolean hasGit() {
+    return Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
+        .anyMatch(directory -> Files.isExecutable(Path.of(directory, "git")));
+  }
+
   private String version() throws Exception {
     return run("packaging/version", "0.1.0");
   }
@@ -84,6 +95,7 @@ class BuildVersionTest {
   private String run(String... command) throws Exception {
     ProcessBuilder builder = new ProcessBuilder(command).directory(sources.toFile());
     builder.environment().put("GIT_COMMITTER_DATE", "2026-12-18T07:28:02+01:00");
+    builder.environment().remove("BUILD_COMMIT");
     builder.environment().put("GIT_CONFIG_GLOBAL", "/dev/null");
     try (GotoProcess process = GotoProcess.of(builder)) {
       assertThat(process.exitCode()).as(String.join("\n", process.err().all())).isZero();

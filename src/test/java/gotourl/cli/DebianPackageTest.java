@@ -55,6 +55,7 @@ class DebianPackageTest {
 
   @BeforeAll
   static void build() throws Exception {
+    assumeThat(System.getProperty("user.name")).as("only root can install it").isEqualTo("root");
     assumeThat(Path.of("/run/systemd/system"))
         .as("a running systemd, which would start the service for real")
         .doesNotExist();

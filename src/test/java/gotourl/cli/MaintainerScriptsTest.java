@@ -1,6 +1,7 @@
 package gotourl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gotourl.support.GotoProcess;
 import java.nio.file.Path;
@@ -68,6 +69,7 @@ class MaintainerScriptsTest {
 
   /** Each line must succeed. */
   private void run(String script) throws Exception {
+    assumeThat(System.getProperty("user.name")).as("only root can mount").isEqualTo("root");
     ProcessBuilder shell =
         new ProcessBuilder("unshare", "--mount", "sh", "-c", COPIES + script, "sh", dir.toString());
     try (GotoProcess process = GotoProcess.of(shell)) {

@@ -28,8 +28,23 @@ class MavenWrapperTest {
   /** The programs that the wrapper may use. A system has at least one of the last two. */
   private static final List<String> PROGRAMS =
       List.of(
-          "sh bash basename cat chmod dirname find mkdir mktemp mv readlink rm sed tr uname sha256sum shasum"
-              .split(" ", -1));
+          "sh",
+          "bash",
+          "basename",
+          "cat",
+          "chmod",
+          "dirname",
+          "find",
+          "mkdir",
+          "mktemp",
+          "mv",
+          "readlink",
+          "rm",
+          "sed",
+          "tr",
+          "uname",
+          "sha256sum",
+          "shasum");
 
   @TempDir Path dir;
   private Path archive;
