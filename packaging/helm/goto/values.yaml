@@ -1,6 +1,6 @@
 # See docs/kubernetes.md for examples.
 
-# No image is published. Build it from packaging/Dockerfile, and push it to your own registry.
+# No image has been published yet. Build it from packaging/Dockerfile, and push it to your own registry.
 image:
   repository: goto
   # Defaults to the chart's appVersion.
@@ -27,6 +27,12 @@ adminSecret:
   value: ""
   existingSecret: ""
   key: admin-secret
+
+# The client secret for single sign-on. Put oidc-issuer and oidc-client-id under "settings".
+oidcClientSecret:
+  value: ""
+  existingSecret: ""
+  key: oidc-client-secret
 
 cassandra:
   # The nodes to contact first, as host or host:port. If the list is empty, a single server stores links on its volume.
@@ -81,6 +87,7 @@ service:
 ingress:
   enabled: false
   className: ""
+  # An nginx ingress rejects imports above 1 MB, unless you set nginx.ingress.kubernetes.io/proxy-body-size: "0".
   annotations: {}
   # Your custom domains. The host name from "host" is always included.
   extraHosts: []

@@ -266,6 +266,35 @@ class ClusterTest(unittest.TestCase):
             dict.fromkeys(hosts, {"name": "goto", "port": {"name": "http"}}))
 
 
+def documented_values(text):
+    """Returns the example in docs/kubernetes.md that contains this text."""
+    examples = re.findall(r"^```yaml\n(.*?)^```", Path("docs/kubernetes.md").read_text(), re.MULTILINE | re.DOTALL)
+    [example] = [example for example in examples if text in example]
+    return yaml.safe_load(example)
+
+
+class SingleSignOnTest(unittest.TestCase):
+    def client_secret(self, resources):
+        server = resources["StatefulSet/goto"]
+        return secret_files(server)[environment(server)["GOTO_OIDC_CLIENT_SECRET_FILE"]]
+
+    def test_documented_example_mounts_an_existing_secret(self):
+        resources = render(documented_values("oidcClientSecret"))
+        self.assertEqual(self.client_secret(resources), ("goto-oidc", "oidc-client-secret"))
+
+    def test_value_appears_only_in_a_secret(self):
+        resources = render({"oidcClientSecret": {"value": "hunter2"}})
+        name, key = self.client_secret(resources)
+        self.assertEqual(base64.b64decode(resources[f"Secret/{name}"]["data"][key]), b"hunter2")
+        self.assertNotIn("hunter2", json.dumps(resources))
+
+
+class NginxIngressTest(unittest.TestCase):
+    def test_documented_example_removes_the_body_limit(self):
+        ingress = render({"host": "https://go.example"} | documented_values("proxy-body-size"))["Ingress/goto"]
+        self.assertEqual(ingress["metadata"]["annotations"]["nginx.ingress.kubernetes.io/proxy-body-size"], "0")
+
+
 class InvalidValuesTest(unittest.TestCase):
     def test_error_names_the_problem(self):
         def cassandra(**values):
@@ -280,6 +309,8 @@ class InvalidValuesTest(unittest.TestCase):
             (cassandra(trustStore={"existingSecret": "s"}), "Set cassandra.tls to true"),
             ({"adminSecret": {"value": ADMIN_SECRET, "existingSecret": "s"}}, "but not both"),
             ({"settings": {"store": "cassandra://c1/goto"}}, "settings.store is managed by the chart"),
+            ({"settings": {"oidc-client-secret": "s"}}, 'Use the value "oidcClientSecret" instead'),
+            ({"oidcClientSecret": {"value": "s", "existingSecret": "s"}}, "but not both"),
             ({"settings": {"clicks": False}}, "settings.clicks must be quoted"),
             (CLUSTER | {"resources": {"limits": {"memory": "512Mi"}}}, "at least 768Mi"),
             ({"heapMiB": 2048, "resources": {"requests": {"memory": "2Gi"}}}, "too low for a heap of 2048 MiB"),

@@ -21,6 +21,9 @@ cassandra-truststore: {{ toJson .trustStore }}
 {{- if include "goto.isSet" .Values.adminSecret }}
 admin-secret: {{ toJson .Values.adminSecret }}
 {{- end }}
+{{- if include "goto.isSet" .Values.oidcClientSecret }}
+oidc-client-secret: {{ toJson .Values.oidcClientSecret }}
+{{- end }}
 {{- end }}
 
 {{/* Takes such a map, and returns the data of a Secret for those secrets that have a value. */}}

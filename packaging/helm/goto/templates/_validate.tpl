@@ -23,7 +23,7 @@
 {{- if and (include "goto.isSet" $cassandra.trustStore) (not $cassandra.tls) }}
   {{- fail "cassandra.trustStore has no effect without TLS. Set cassandra.tls to true." }}
 {{- end }}
-{{- $secrets := dict "adminSecret" .Values.adminSecret
+{{- $secrets := dict "adminSecret" .Values.adminSecret "oidcClientSecret" .Values.oidcClientSecret
   "cassandra.password" $cassandra.password "cassandra.trustStore" $cassandra.trustStore }}
 {{- range $name, $secret := $secrets }}
   {{- if and $secret.value $secret.existingSecret }}
@@ -33,6 +33,7 @@
 
 {{- $managed := dict "host" "host" "trust-proxy" "trustProxy" "store" "cassandra" "file" "persistence"
   "admin-secret" "adminSecret" "admin-secret-file" "adminSecret" "http" "service" "admin" "serviceMonitor"
+  "oidc-client-secret" "oidcClientSecret"
   "https" "ingress" "https-redirect" "ingress" "acme" "ingress" "java-opts" "heapMiB" "redirect-only" "redirectOnly" }}
 {{- range $name, $value := .Values.settings }}
   {{- if hasKey $managed $name }}

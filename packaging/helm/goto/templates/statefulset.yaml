@@ -44,6 +44,7 @@ spec:
               value: /data/goto
             {{- $heap := empty .Values.heapMiB | ternary "" (printf "-Xmx%sm" (include "goto.heapMiB" .)) }}
             {{- $hasAdminSecret := include "goto.isSet" .Values.adminSecret }}
+            {{- $hasClientSecret := include "goto.isSet" .Values.oidcClientSecret }}
             {{- include "goto.env" (dict
               "http" ":3000"
               "admin" ":3001"
@@ -52,6 +53,7 @@ spec:
               "store" (include "goto.store" .)
               "redirect-only" (ternary "true" "" .Values.redirectOnly)
               "admin-secret-file" (and $hasAdminSecret "/etc/goto/admin-secret")
+              "oidc-client-secret-file" (and $hasClientSecret "/etc/goto/oidc-client-secret")
               "java-opts" (print $heap " " (include "goto.trustStoreOptions" .) | trim)) | indent 12 }}
             {{- with .Values.settings }}{{ include "goto.env" . | indent 12 }}{{ end }}
             {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
