@@ -14,14 +14,6 @@ updates:
     groups:
       browser-tests:
         patterns: ["*"]
-  - package-ecosystem: docker
-    directory: /packaging
-    schedule:
-      interval: monthly
-    ignore:
-      # The build requires exactly JDK 25.
-      - dependency-name: eclipse-temurin
-        update-types: ["version-update:semver-major"]
   - package-ecosystem: github-actions
     directory: /
     schedule:

@@ -3,7 +3,12 @@
 # docker exec goto goto add https://example.com/
 # For HTTPS, replace -p 3000:3000 with: -p 80:80 -p 443:443 -e GOTO_HTTP=:3000 -e GOTO_HTTPS=:443 -e GOTO_ACME=EMAIL
 
-FROM eclipse-temurin:25-jdk AS build
+# The bundled Java runtime needs a C library at least as new as the one in the build stage, so both images are based on
+# the same Ubuntu release.
+ARG JDK_IMAGE=docker.io/library/eclipse-temurin:25-jdk-noble
+ARG BASE_IMAGE=docker.io/library/ubuntu:24.04
+
+FROM $JDK_IMAGE AS build
 WORKDIR /goto
 COPY . .
 # To include the commit in "goto version": --build-arg BUILD_COMMIT="$(git log -1 --format='%ct %H')"
@@ -13,8 +18,10 @@ RUN --mount=type=cache,target=/root/.m2 \
     ./mvnw -q -B package -Ppackage \
  && mv target/goto-*/ /opt/goto
 
-# The bundled Java runtime needs a C library at least as new as the one in the build stage.
-FROM ubuntu:24.04
+FROM $BASE_IMAGE
+LABEL org.opencontainers.image.title=Goto \
+      org.opencontainers.image.description="A self-hosted link shortener" \
+      org.opencontainers.image.licenses=Apache-2.0
 COPY --from=build /opt/goto /opt/goto
 # Creates the startup cache once, instead of in each container.
 RUN /opt/goto/bin/goto prepare \
