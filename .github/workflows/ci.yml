@@ -5,6 +5,11 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      full:
+        description: Also run the slow tests, with ".ci/run full"
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -12,13 +17,13 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
-    # .ci/run installs Debian packages as root. Some tests mount file systems and create network namespaces.
+    timeout-minutes: ${{ inputs.full && 240 || 60 }}
+    # .ci/run installs Debian packages as root. It also mounts file systems and creates namespaces.
     container:
       image: node:22-bookworm
       options: --init --privileged
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false
@@ -26,29 +31,40 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      # The quick start runs in an empty environment, so it must find the JDK without JAVA_HOME.
+      # Some checks run in an empty environment, so they must find the JDK without JAVA_HOME.
       - name: Prepare the container
         run: |
           mkdir -p /usr/lib/jvm
           ln -s "$JAVA_HOME" /usr/lib/jvm/temurin-25
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run ${{ inputs.full && 'full' || '' }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports
           path: |
             target/*-reports
             target/browser
 
-  # .ci/run skips these checks in the container above, which has no micromamba.
+  # .ci/run has no Docker engine, and can only build the image on stand-ins for its base images.
+  image:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: docker build -f packaging/Dockerfile -t goto .
+      - run: .ci/image docker goto
+
+  # .ci/run skips these checks in its container, which has no micromamba.
   deployment:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - run: sudo apt-get -qq update && sudo apt-get -qq -y install haproxy
       - run: src/test/deployment/run
