@@ -4,9 +4,11 @@ import gotourl.journal.MappedPages.Mapping;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,9 @@ public final class Segments implements AutoCloseable {
 
   /** The ordinal at which the search for a free one starts. Guarded by {@link #taken}. */
   private int next;
+
+  /** The number of segments dropped so far. It grows before a segment becomes unreadable. */
+  private final AtomicLong drops = new AtomicLong();
 
   /** The mappings that new readers can no longer reach, waiting to be unmapped. */
   private final Queue<Mapping> retired = new ConcurrentLinkedQueue<>();
@@ -81,14 +86,25 @@ public final class Segments implements AutoCloseable {
     return open;
   }
 
-  /** Returns the segment with this number or its compacted replacement, or null if none exists. */
+  /**
+   * Returns the segment with this number or its compacted replacement, or null if none exists.
+   *
+   * <p>While both exist, this is the replacement. Its frames refer to each other by the last number
+   * of its range, so the old segment with that number may not have the frame that the caller needs.
+   */
   @Nullable OpenSegment covering(long number) {
-    for (OpenSegment each : open()) {
-      if (each.header().first() <= number && number <= each.header().number()) {
-        return each;
+    while (true) {
+      long dropsBefore = drops.get();
+      OpenSegment found =
+          open().stream()
+              .filter(each -> each.header().first() <= number && number <= each.header().number())
+              .max(Comparator.comparingLong(each -> each.header().generation()))
+              .orElse(null);
+      // A pass that overlaps a compaction can miss both the old segment and its replacement.
+      if (found != null || drops.get() == dropsBefore) {
+        return found;
       }
     }
-    return null;
   }
 
   /** Reserves an ordinal for a segment that will be set later. Only used during recovery. */
@@ -135,6 +151,9 @@ public final class Segments implements AutoCloseable {
    * Publishes this view to readers, and queues the previous view's memory mapping to be unmapped.
    */
   void set(int ordinal, @Nullable SegmentView view) {
+    if (view == null) {
+      drops.incrementAndGet();
+    }
     SegmentView before = views.getAndSet(ordinal, view);
     if (before != null && (view == null || view.mapping() != before.mapping())) {
       retired.add(before.mapping());

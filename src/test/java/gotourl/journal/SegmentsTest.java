@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +46,47 @@ class SegmentsTest {
     assertThat(sealed.list()).isEmpty();
     segments.set(0, view(first, 1_000, null));
     assertThat(sealed.list()).extracting(SealedSegment::end).containsExactly(1_000L);
+  }
+
+  @Test
+  void opensTheReplacementOfASegmentWhoseFileIsAlreadyDeleted() throws IOException {
+    SegmentHeader replacement = compacted(1);
+    SimDisk disk = new SimDisk(1);
+    disk.plant(replacement.fileName(), new byte[1_000]);
+    segments.set(segments.allocate(0), view(header(1, 0), 1_000, null));
+    segments.set(segments.allocate(0), view(replacement, 1_000, null));
+    try (SegmentFrames frames = SegmentFrames.open(segments, disk, 1, null)) {
+      assertThat(frames).isNotNull();
+    }
+  }
+
+  /** A replacement can get a slot that a reader has passed, before it reaches the old segment. */
+  @Test
+  void findsASegmentWhileItIsReplaced() {
+    int last = 500;
+    segments.reserve(last);
+    segments.set(last, view(compacted(1), 0, null));
+    CompletableFuture<Void> compactions =
+        CompletableFuture.runAsync(() -> {
+          for (int generation = 2; generation < 5_000; generation++) {
+            int slot = generation % 2 * last;
+            segments.set(slot, view(compacted(generation), 0, null));
+            segments.set(last - slot, null);
+          }
+        });
+    try {
+      while (!compactions.isDone()) {
+        assertThat(segments.covering(1)).isNotNull();
+      }
+    } finally {
+      compactions.join();
+      segments.close();
+    }
+  }
+
+  private static SegmentHeader compacted(long generation) {
+    SegmentHeader.Compacted range = new SegmentHeader.Compacted(generation, 1, 0, 1_000, 0);
+    return new SegmentHeader(TextJournal.CONTENT, ID, 1, generation, 0, 0, 0, 0, range);
   }
 
   private static SegmentHeader header(long number, long previousEnd) {

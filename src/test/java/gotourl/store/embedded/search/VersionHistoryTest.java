@@ -11,15 +11,19 @@ import gotourl.store.embedded.OpenException;
 import gotourl.store.embedded.SimStore;
 import gotourl.store.embedded.maintenance.Retention;
 import gotourl.store.embedded.search.ScanLoop.Search;
+import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.SimDisk;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a link was before is found whole, wherever it lies and whatever happens meanwhile. */
 class VersionHistoryTest {
@@ -157,6 +161,73 @@ class VersionHistoryTest {
         .stream()
         .skip(1)
         .toList();
+  }
+
+  @Test
+  void findsEveryVersionAfterEachStepOfAMerge() throws Exception {
+    int versions = 3;
+    for (int start = 1; start <= 8; start++) {
+      try (EmbeddedStore store = open()) {
+        if (start == 1) {
+          write(store, 1, 0);
+        } else if (start <= versions) {
+          save(store, store.replace(LINK, LinkStore.ANY_VERSION, "http://t/" + start));
+        } else {
+          save(store, store.add(key("other" + start), "http://other/"));
+        }
+      }
+    }
+    try (EmbeddedStore store = open()) {
+      save(store, store.add(key("last"), "http://other/"));
+      maintainAndRead(store, versions);
+      assertThat(segments(disk.list())).as("the eight small segments were merged").hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void findsEveryVersionDuringPurgesCompactionsAndRestarts(long seed) throws Exception {
+    Random random = new Random(seed);
+    int versions = 1;
+    try (EmbeddedStore store = open()) {
+      write(store, versions, 0);
+    }
+    for (int start = 0; start < 20; start++) {
+      if (random.nextBoolean() && disk.list().contains(CheckpointFile.NAME)) {
+        disk.remove(CheckpointFile.NAME);
+      }
+      try (EmbeddedStore store = open()) {
+        assertReadable(store, versions);
+        if (random.nextInt(3) == 0) {
+          save(store, store.replace(LINK, LinkStore.ANY_VERSION, "http://t/" + ++versions));
+        }
+        save(store, store.add(key("other" + start), "http://other/"));
+        if (random.nextInt(3) == 0) {
+          save(store, store.purge(key("other" + start)));
+        }
+        maintainAndRead(store, versions);
+      }
+    }
+  }
+
+  /** Without its thread, maintenance performs one step of a compaction per round. */
+  private static void maintainAndRead(EmbeddedStore store, int versions) {
+    for (int round = 0; round < 20 || store.isPurging(); round++) {
+      assertThat(round).isLessThan(1_000);
+      store.maintainOnce();
+      assertReadable(store, versions);
+    }
+  }
+
+  private static void assertReadable(EmbeddedStore store, int versions) {
+    assertWhole(SimStore.history(store, LINK), versions);
+    Search first = store.earlierSearch(Map.of(LINK, 1));
+    while (first.step()) {
+      first.close();
+    }
+    assertThat(((LinkStore.Page) first.page()).links())
+        .extracting(Link::target)
+        .containsExactly("http://t/1");
   }
 
   private EmbeddedStore open() throws IOException, OpenException {
