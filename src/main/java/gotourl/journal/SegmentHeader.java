@@ -217,7 +217,7 @@ public record SegmentHeader(
    */
   static final Pattern FILE_NAME = Pattern.compile("[0-9a-f]{16}(\\.[0-9a-f]{8})?\\.seg");
 
-  String fileName() {
+  public String fileName() {
     return compacted == null ? fileName(number) : fileName(number, compacted.generation);
   }
 

@@ -152,8 +152,11 @@ public final class PurgeCommand implements Command {
       if (!store.awaitPurged(TIMEOUT)) {
         throw new CommandException(
             key.code()
-                + " was deleted, but some of its data may still be on disk; the server will"
-                + " finish the purge at its next start");
+                + " was deleted, but some of its data may still be on disk"
+                + store
+                    .purgeObstacle()
+                    .map(reason -> ": " + reason)
+                    .orElse("; the server will finish the purge at its next start"));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

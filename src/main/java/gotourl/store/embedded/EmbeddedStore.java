@@ -119,6 +119,7 @@ public final class EmbeddedStore implements LinkStore {
   private final Compactor compactor;
   private final Checkpointing checkpointing;
   private final Maintenance maintenance;
+  private final Maintenance.Duty compaction = this::compact;
   private final ClickPurgeDuty clickPurge;
   private final List<Closeable> owned;
   private final DomainKey domain;
@@ -166,7 +167,7 @@ public final class EmbeddedStore implements LinkStore {
                 segments::closeRetired,
                 preloading,
                 clickPurge,
-                this::compact,
+                compaction,
                 checkpointing,
                 reuseIndexing,
                 links.summaries()::warmUp,
@@ -397,11 +398,25 @@ public final class EmbeddedStore implements LinkStore {
     return !links.purging().isEmpty() || clickPurge.isWaiting() || compactor.isDropping();
   }
 
-  /** Waits until all purges are complete. Returns false if the timeout expires first. */
+  /**
+   * Returns why the pending purges cannot continue: a disk error, or damage that remains after
+   * everything else has been erased.
+   */
+  public Optional<String> purgeObstacle() {
+    return maintenance
+        .failure(clickPurge)
+        .or(() -> maintenance.failure(compaction))
+        .or(() -> compactor.purgeObstacle().filter(_ -> !clickPurge.isWaiting()));
+  }
+
+  /**
+   * Waits until all purges are complete. Returns false if the timeout expires first, or if there is
+   * an {@linkplain #purgeObstacle obstacle}.
+   */
   public boolean awaitPurged(Duration timeout) throws InterruptedException {
     long begin = System.nanoTime();
     while (isPurging()) {
-      if (System.nanoTime() - begin > timeout.toNanos()) {
+      if (purgeObstacle().isPresent() || System.nanoTime() - begin > timeout.toNanos()) {
         return false;
       }
       Thread.sleep(PURGE_POLL);

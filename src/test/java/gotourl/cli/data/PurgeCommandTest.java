@@ -100,6 +100,25 @@ class PurgeCommandTest {
     assertThat(content()).doesNotContain("default.example");
   }
 
+  @Test
+  void stopsWithTheReasonIfASegmentIsDamaged() throws Exception {
+    try (EmbeddedStore store = open()) {
+      for (String code : List.of("first", "damaged", "wicked")) {
+        store.add(key(code), "https://" + code + ".example/").toCompletableFuture().join();
+      }
+    }
+    Path segment = data().resolve("0000000000000001.seg");
+    String bytes = Files.readString(segment, StandardCharsets.ISO_8859_1);
+    Files.writeString(
+        segment, bytes.replace("damaged.example", "eamaged.example"), StandardCharsets.ISO_8859_1);
+
+    assertThat(purge("wicked")).isEqualTo(ExitCode.FAILED);
+    assertThat(said(out)).isEmpty();
+    assertThat(said(err).getLast())
+        .startsWith("goto: wicked was deleted, but some of its data may still be on disk")
+        .contains("0000000000000001.seg is damaged", "goto verify");
+  }
+
   private static NamedDomain domain(EmbeddedStore store, String host) {
     return ((Domains.Saved)
             store.domains().create(host, false, Fallbacks.NONE).toCompletableFuture().join())

@@ -14,6 +14,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -264,6 +265,11 @@ public final class Compactor {
   public boolean isDropping() {
     Work now = work;
     return now != null && now.relocation != null;
+  }
+
+  /** Returns the reason if all pending purges are waiting for a repair. Thread-safe. */
+  public Optional<String> purgeObstacle() {
+    return purges.obstacle();
   }
 
   /** Returns the number of bytes written since the store was opened. Thread-safe. */

@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,7 @@ public final class Maintenance {
   private final BackgroundLoop loop = new BackgroundLoop();
 
   /** The last failure of each task, so that it is logged once rather than in every round. */
-  private final IdentityHashMap<Duty, String> failing = new IdentityHashMap<>();
+  private final Map<Duty, String> failing = new ConcurrentHashMap<>();
 
   public Maintenance(List<Duty> duties) {
     this.duties = List.copyOf(duties);
@@ -94,6 +96,11 @@ public final class Maintenance {
         }
       }
     }
+  }
+
+  /** Returns the error if the task failed in its last round. Thread-safe. */
+  public Optional<String> failure(Duty duty) {
+    return Optional.ofNullable(failing.get(duty));
   }
 
   /** Returns the exception whose stack trace should be logged, or null for a disk failure. */

@@ -10,6 +10,7 @@ import gotourl.store.embedded.table.LinkTable;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,11 @@ final class PurgeTracker {
    */
   private final Set<Long> pass = new HashSet<>();
 
+  /** Purges that cannot be completed until the journal is repaired. */
+  private record Blocked(Set<Long> purges, String reason) {}
+
+  private volatile @Nullable Blocked blocked;
+
   PurgeTracker(LinkTable table, Journal journal, SaveLoop saveLoop, SegmentUsage usage) {
     this.table = table;
     this.journal = journal;
@@ -40,6 +46,13 @@ final class PurgeTracker {
 
   boolean isEmpty() {
     return table.purging().isEmpty();
+  }
+
+  /** Returns the reason if all pending purges are waiting for a repair. Thread-safe. */
+  Optional<String> obstacle() {
+    return Optional.ofNullable(blocked)
+        .filter(found -> found.purges.containsAll(table.purging()))
+        .map(Blocked::reason);
   }
 
   /** Returns the next segment to compact, or null if no segment can or needs to be compacted. */
@@ -62,22 +75,30 @@ final class PurgeTracker {
   private @Nullable SealedSegment select(List<SealedSegment> all, Set<Long> purging)
       throws IOException {
     long lowest = purging.stream().mapToLong(Long::longValue).min().orElseThrow();
-    boolean isSeen = true;
+    String unreadable = table.isIntact() ? null : "the journal";
     for (int i = all.size() - 1; i >= 0; i--) {
       SealedSegment each = all.get(i);
       if (!usage.hasSeenPurges(each, purging)) {
         return each;
       }
-      isSeen &= !usage.isExcluded(each);
+      if (usage.isExcluded(each)) {
+        unreadable = "the segment " + each.header().fileName();
+      }
       if (each.header().base() <= lowest) {
         break; // All links in earlier segments have lower numbers.
       }
     }
     // In a damaged journal, older frames may still exist even though none were found.
-    if (isSeen && table.isIntact()) {
+    if (unreadable == null) {
       forgetOlder(purging);
       return lastOf(all, purging);
     }
+    blocked =
+        new Blocked(
+            purging,
+            unreadable
+                + " is damaged or was written by a newer version of Goto; run goto verify for"
+                + " details");
     return null;
   }
 

@@ -67,9 +67,14 @@ final class SegmentUsage {
     put(segment, false, found, start.superseded.get(index), start);
   }
 
-  /** Excludes a segment from compaction until the next restart. */
+  /**
+   * Excludes a segment from compaction until the next restart. If it was read together with others,
+   * it may be intact, so purges still try it alone.
+   */
   void exclude(Start start, int index, SealedSegment segment) {
-    put(segment, true, SegmentRewrite.Usage.NOTHING, start.superseded.get(index), start);
+    Set<Long> tried = start.superseded.size() == 1 ? start.purging : Set.of();
+    Start seen = new Start(start.superseded, start.supersededTotal, tried);
+    put(segment, true, SegmentRewrite.Usage.NOTHING, start.superseded.get(index), seen);
   }
 
   void compacted(Start start, SealedSegment segment, long history) {

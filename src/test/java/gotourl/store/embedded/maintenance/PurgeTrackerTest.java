@@ -87,6 +87,50 @@ class PurgeTrackerTest {
     assertThat(contains("later")).isFalse();
   }
 
+  @Test
+  void erasesWhatItCanBeforeItReportsDamage() throws Exception {
+    for (int start = 0; start < 8; start++) {
+      try (EmbeddedStore store = open()) {
+        add(store, "a" + start, "http://a/" + start);
+        add(store, "b" + start, start == 4 ? "http://secret-target/" : "http://b/");
+      }
+    }
+    disk.remove(CheckpointFile.NAME);
+    byte[] first = disk.bytes("0000000000000001.seg");
+    first[new String(first, ISO_8859_1).indexOf("a/0")] ^= 1;
+    disk.plant("0000000000000001.seg", first);
+    EmbeddedStore store = open();
+    save(store, store.purge(key("b4")));
+    for (int i = 0; i < 200 && store.purgeObstacle().isEmpty(); i++) {
+      turns(store, 1);
+    }
+    assertThat(store.purgeObstacle()).get().asString().contains("damaged");
+    assertThat(contains("secret-target")).isFalse();
+
+    add(store, "second", "http://second-target/");
+    save(store, store.purge(key("second")));
+    assertThat(store.purgeObstacle()).as("the new purge has not been tried").isEmpty();
+  }
+
+  @Test
+  void reportsADiskErrorUntilThePurgeContinues() throws Exception {
+    EmbeddedStore store = open();
+    add(store, "wicked", "http://a/");
+    add(store, "good", "http://b/");
+    save(store, store.purge(key("wicked")));
+    turns(store, 1);
+    assertThat(store.purgeObstacle()).isEmpty();
+    disk.capacity(disk.usedBytes());
+    for (int i = 0; i < 20 && store.purgeObstacle().isEmpty(); i++) {
+      turns(store, 1);
+    }
+    assertThat(store.purgeObstacle()).get().asString().containsIgnoringCase("space");
+    disk.capacity(Long.MAX_VALUE);
+    turns(store, 100);
+    assertThat(store.purgeObstacle()).isEmpty();
+    assertThat(store.isPurging()).isFalse();
+  }
+
   private boolean contains(String text) throws Exception {
     for (String name : disk.list()) {
       if (new String(disk.bytes(name), ISO_8859_1).contains(text)) {
