@@ -84,6 +84,7 @@ public final class AddCommand extends RemoteCommand {
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     Map<String, @Nullable Object> fields = LinkOption.read(input, results.terminal());
+    fields.replace("owner", null, "none"); // With null, the link would belong to its creator.
     if (input.first().equals(BulkEdit.STANDARD_INPUT)) {
       new BulkEdit(api, new AddWork(fields, results.terminal()), results).run();
       return;

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -108,6 +109,7 @@ final class BulkChange {
       faults.throwIfAny();
       Key key = access.key(credential, new LinkName(code.get(), domain));
       if (remove.isPresent()) {
+        fields.values().removeIf(Objects::isNull);
         return remove(key, remove.get(), fields, faults);
       }
       if (fields.containsKey(NEW_CODE)) {

@@ -85,6 +85,12 @@ record LinkField(LinkAttribute attribute, RequestField.Spec spec) implements Req
     return purpose == Purpose.CREATE ? access.allowsCreate() : access.allowsEdit();
   }
 
+  /** Returns whether null equals omitting this field, rather than clearing it or being an error. */
+  private boolean ignoresNull(Purpose purpose) {
+    return isSetBy(purpose)
+        && (purpose == Purpose.CREATE ? !isRequired() : !attribute.access().isClearable());
+  }
+
   static LinkInput read(
       Map<String, @Nullable Object> body,
       Purpose purpose,
@@ -98,6 +104,9 @@ record LinkField(LinkAttribute attribute, RequestField.Spec spec) implements Req
         TABLE,
         faults,
         (field, json) -> {
+          if (json == null && field.ignoresNull(purpose)) {
+            return;
+          }
           if (field.equals(OWNER)) {
             input.owner = owners.parse(json);
           } else {
@@ -152,9 +161,7 @@ record LinkField(LinkAttribute attribute, RequestField.Spec spec) implements Req
     if (json == null && isRequired()) {
       throw InvalidValueException.shape("must not be null");
     }
-    if (json != null || access.isClearable()) {
-      apply(json, rules, input);
-    }
+    apply(json, rules, input);
   }
 
   private void apply(@Nullable Object json, FieldValidation rules, LinkInput input)

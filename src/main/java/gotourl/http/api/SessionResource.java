@@ -25,6 +25,7 @@ import gotourl.link.url.BaseUrl;
 import gotourl.visitor.UserAgent;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +109,7 @@ final class SessionResource {
     FieldErrors faults = new FieldErrors();
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
     faults.throwIfAny();
+    body.values().removeIf(Objects::isNull); // The remaining fields select the method.
     if (AccountResource.isUserSignIn(body) || PasskeysResource.isSignIn(body)) {
       return beginForUser(call, body);
     }

@@ -44,6 +44,13 @@ class OwnerCommandsTest {
   }
 
   @Test
+  void addWithOwnerNullCreatesALinkWithoutAnOwner() throws Exception {
+    String ada = keyOf(invite(ADA, "Ada", "editor"));
+    server.runAs(ada, "add", URL, "-code=a", "-owner=null").line();
+    assertThat(field("a", "owner")).isEmpty();
+  }
+
+  @Test
   void anOwnerIsAnEmailAddressAGroupMeOrNull() throws Exception {
     String ada = keyOf(invite(ADA, "Ada", "editor"));
     invite(BOB, "Bob", "member");

@@ -32,16 +32,16 @@ public sealed interface RouteAudit {
     public static final SignIn BY_FIELD = new SignIn(SignIn::methodOf);
 
     private static SignInMethod methodOf(Map<String, @Nullable Object> body) {
-      if (body.containsKey("invitation")) {
+      if (body.get("invitation") != null) {
         return SignInMethod.INVITATION;
       }
-      if (body.containsKey("passkey")) {
+      if (body.get("passkey") != null) {
         return SignInMethod.PASSKEY;
       }
-      if (body.containsKey("password")) {
+      if (body.get("password") != null) {
         return SignInMethod.PASSWORD;
       }
-      return body.containsKey("token") ? SignInMethod.LINK : SignInMethod.KEY;
+      return body.get("token") != null ? SignInMethod.LINK : SignInMethod.KEY;
     }
   }
 

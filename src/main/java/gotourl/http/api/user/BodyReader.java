@@ -36,24 +36,29 @@ final class BodyReader {
     return new BodyReader(ContentTypes.read(call, types, faults), faults);
   }
 
-  /** Returns a member's value, or empty if it is absent or invalid. */
+  /** Returns a member's value, or empty if it is absent, null or invalid. */
   <T> Optional<T> optional(String name, Parser<T> parser) {
+    unread.remove(name, null);
+    return clearable(name, parser);
+  }
+
+  /** Like {@link #optional}, but passes null to the parser, because it clears the field. */
+  <T> Optional<T> clearable(String name, Parser<T> parser) {
+    return unread.containsKey(name) ? required(name, parser) : Optional.empty();
+  }
+
+  /** Returns a member's value, which is present once {@link #finish} has returned. */
+  <T> Optional<T> required(String name, Parser<T> parser) {
+    if (!unread.containsKey(name)) {
+      faults.add(FieldError.shape(name, "is required"));
+      return Optional.empty();
+    }
     try {
-      return unread.containsKey(name)
-          ? Optional.of(parser.parse(unread.remove(name)))
-          : Optional.empty();
+      return Optional.of(parser.parse(unread.remove(name)));
     } catch (InvalidValueException reason) {
       reason.addTo(name, faults);
       return Optional.empty();
     }
-  }
-
-  /** Like {@link #optional}, but the value is present once {@link #finish} has returned. */
-  <T> Optional<T> required(String name, Parser<T> parser) {
-    if (!unread.containsKey(name)) {
-      faults.add(FieldError.shape(name, "is required"));
-    }
-    return optional(name, parser);
   }
 
   /** Throws if a member was invalid or has not been read. */

@@ -194,7 +194,7 @@ public record UsersResource(UserService users, BaseUrl base) {
     Optional<String> email = body.optional("email", UsersResource::email);
     Optional<Role> role = body.optional("role", UsersResource::role);
     Optional<Boolean> disabled = body.optional("disabled", UsersResource::flag);
-    Optional<List<String>> groups = body.optional("groups", UsersResource::groups);
+    Optional<List<String>> groups = body.clearable("groups", UsersResource::groups);
     boolean revokesPassword = body.optional("hasPassword", UsersResource::onlyFalse).isPresent();
     body.finish();
     UnaryOperator<UserProfile> change =

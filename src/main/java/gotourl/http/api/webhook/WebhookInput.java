@@ -62,6 +62,7 @@ final class WebhookInput {
       faults.add(
           FieldError.shape(WebhookField.SECRET.label(), "cannot be changed; rotate it instead"));
     }
+    body.remove(WebhookField.URL.label(), null); // The URL cannot be cleared.
     return new WebhookInput(links, current).read(body, faults);
   }
 
@@ -90,7 +91,8 @@ final class WebhookInput {
       case EVENTS -> events = Optional.of(parseEvents(json));
       case DOMAINS -> domains = Optional.of(parseDomains(json));
       case TAGS -> tags = Optional.of(Set.copyOf(FieldParsers.tags(json).names()));
-      case ENABLED -> enabled = Optional.of(parseEnabled(json));
+      case ENABLED ->
+          enabled = json == null ? Optional.empty() : Optional.of(FieldParsers.flag(json, true));
       case SECRET -> secret = json == null ? Optional.empty() : Optional.of(parseSecret(json));
     }
   }
@@ -137,14 +139,6 @@ final class WebhookInput {
       return items.stream().map(String.class::cast).toList();
     }
     throw InvalidValueException.shape("must be a list of " + kind);
-  }
-
-  /** Rejects null, which would leave it unclear whether a paused webhook resumes. */
-  private static boolean parseEnabled(@Nullable Object json) throws InvalidValueException {
-    if (json instanceof Boolean flag) {
-      return flag;
-    }
-    throw InvalidValueException.shape("must be true or false");
   }
 
   private static SigningSecret parseSecret(Object json) throws InvalidValueException {
