@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import gotourl.access.Scope;
 import gotourl.click.Click;
 import gotourl.http.RawClient.Response;
+import gotourl.http.api.message.Problem;
 import gotourl.support.JsonTree;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
@@ -114,6 +115,18 @@ class ApiDocTest {
   }
 
   /** Each fenced {@code sh} block with curl, one after the other in one shell. */
+  @Test
+  void everyProblemTypeIsListedWithItsStatus() throws IOException {
+    List<String> lines = Files.readAllLines(Path.of("docs", "api.md"));
+    assertThat(Problem.values())
+        .filteredOn(problem -> {
+          String type = problem.type().replace("urn:goto:problem:", "");
+          String row = "\\|[^|]*%d[^|]*\\|[^|]*`%s`.*".formatted(problem.status(), type);
+          return lines.stream().noneMatch(Pattern.compile(row).asMatchPredicate());
+        })
+        .isEmpty();
+  }
+
   @Test
   void everyCommandCanBeCopiedIntoAShell(@TempDir Path directory) throws Exception {
     assumeThat(Path.of("/usr/bin/curl")).isExecutable();
