@@ -66,6 +66,10 @@ final class Dispatcher {
   private Instant saved = Instant.EPOCH;
   private Instant cleaned = Instant.EPOCH;
   private Set<String> complete = Set.of();
+  private Instant lastTime = Instant.MIN;
+
+  /** How far the clock has been set back in total. */
+  private Duration setBack = Duration.ZERO;
 
   Dispatcher(
       WebhookStore store,
@@ -99,7 +103,7 @@ final class Dispatcher {
       follow(webhooks, now);
       return;
     }
-    Instant since = leadingSince == null ? now : leadingSince;
+    Instant since = leadingSince == null || now.isBefore(leadingSince) ? now : leadingSince;
     leadingSince = since;
     updateQueues(webhooks);
     List<WebhookStore.Segment> segments = store.segments();
@@ -113,7 +117,7 @@ final class Dispatcher {
         unreadable = e;
       }
       if (webhook.settings().isEnabled() && webhook.installation().equals(store.installation())) {
-        sendDue(webhook, queue, now);
+        sendDue(webhook, queue, steadyTime());
       }
       current.put(webhook.id(), queue.status());
     }
@@ -132,6 +136,16 @@ final class Dispatcher {
     if (unreadable != null) {
       throw unreadable;
     }
+  }
+
+  /** Returns the time that pauses are measured in, which never runs backwards. */
+  private Instant steadyTime() {
+    Instant now = clock.instant();
+    if (now.isBefore(lastTime)) {
+      setBack = setBack.plus(Duration.between(now, lastTime));
+    }
+    lastTime = now;
+    return now.plus(setBack);
   }
 
   /** A clock that was set back also counts, so that it cannot stop the periodic work. */
@@ -209,7 +223,7 @@ final class Dispatcher {
           isOutage ? Level.DEBUG : Level.WARNING,
           "webhook " + webhook.id() + ": cannot send an event",
           e);
-      return () -> queue.release(pending, clock.instant());
+      return () -> queue.release(pending, steadyTime());
     }
   }
 
@@ -218,7 +232,7 @@ final class Dispatcher {
       DeliveryQueue queue,
       DeliveryQueue.Pending pending,
       Courier.Attempt attempt) {
-    queue.finish(pending, attempt, clock.instant());
+    queue.finish(pending, attempt, steadyTime());
     Delivery delivery = attempt.delivery();
     if (queue.status().failures() == DeliveryBackoff.FAILURES_UNTIL_PROBING) {
       LOG.log(

@@ -101,7 +101,7 @@ final class EventLog implements AutoCloseable {
   // Only the log's thread uses these fields.
   private final Map<Long, byte[]> openIntents = new LinkedHashMap<>();
   private WebhookStore.@Nullable SegmentWriter segment;
-  private Instant segmentEnds = Instant.MIN;
+  private Instant segmentBegun = Instant.EPOCH;
   private long segmentBytes;
 
   /** Starts the log's thread, which calls {@code onEvents} after it has written events. */
@@ -207,7 +207,7 @@ final class EventLog implements AutoCloseable {
       if (!batch.isEmpty()) {
         write(batch);
       } else if (!isClosing) {
-        if (openIntents.isEmpty() && !clock.instant().isBefore(segmentEnds)) {
+        if (openIntents.isEmpty() && isSegmentOld()) {
           endSegment();
         }
         LockSupport.parkNanos(IDLE_NANOS);
@@ -283,9 +283,7 @@ final class EventLog implements AutoCloseable {
 
   private WebhookStore.SegmentWriter writableSegment() throws IOException {
     WebhookStore.SegmentWriter previous = segment;
-    if (previous != null
-        && segmentBytes < MAX_SEGMENT_BYTES
-        && clock.instant().isBefore(segmentEnds)) {
+    if (previous != null && segmentBytes < MAX_SEGMENT_BYTES && !isSegmentOld()) {
       return previous;
     }
     WebhookStore.SegmentWriter next = store.createSegment();
@@ -302,8 +300,13 @@ final class EventLog implements AutoCloseable {
     }
     segment = next;
     segmentBytes = 0;
-    segmentEnds = clock.instant().plus(MAX_SEGMENT_AGE);
+    segmentBegun = clock.instant();
     return next;
+  }
+
+  /** Uses the absolute age, because the clock may have been set back. */
+  private boolean isSegmentOld() {
+    return Duration.between(segmentBegun, clock.instant()).abs().compareTo(MAX_SEGMENT_AGE) >= 0;
   }
 
   /** Completes the segment, or leaves its open intents to the recovery. */

@@ -152,6 +152,36 @@ class DispatcherTest {
   }
 
   @Test
+  void settingTheClockBackNeitherExtendsNorShortensAPause() throws IOException {
+    bench.subscribe(settings("/"));
+    bench.receiver.respondWith(_ -> new WebhookSender.Responded(429, "", Duration.ofMinutes(10)));
+    bench.add("a");
+    bench.deliver();
+    bench.receiver.respondWith(_ -> FakeReceiver.status(200));
+    bench.advance(Duration.ofDays(-1));
+    bench.add("b");
+    assertThat(bench.deliver()).isEmpty();
+    bench.advance(Duration.ofMinutes(9));
+    assertThat(bench.deliver()).isEmpty();
+    bench.advance(Duration.ofMinutes(1));
+    assertThat(bench.deliver()).hasSize(2);
+  }
+
+  @Test
+  void eventsStillExpireAfterTheClockIsSetBack() throws IOException {
+    Webhook webhook = bench.subscribe(settings("/"));
+    bench.receiver.respondWith(_ -> FakeReceiver.status(500));
+    bench.add("before");
+    bench.deliver();
+    bench.advance(Duration.ofDays(-365));
+    bench.add("after");
+    bench.deliverFor(Duration.ofHours(2), Duration.ofHours(1));
+    bench.add("next"); // This event ends the previous segment.
+    bench.deliverFor(Duration.ofHours(72), Duration.ofHours(1));
+    assertThat(bench.status(webhook).dropped()).isOne();
+  }
+
+  @Test
   void aRedirectIsAFailureAndStatus410DisablesTheWebhook() throws IOException {
     Webhook webhook = bench.subscribe(settings("/"));
     bench.receiver.respondWith(_ -> FakeReceiver.status(302));
