@@ -78,7 +78,7 @@ final class UserAuthenticator {
   /** Returns true if the caller must now call {@link #saveUse}. */
   private synchronized boolean tryBeginSave(Instant lastUsed, Instant now) {
     if (isSaving
-        || now.isBefore(lastUsed.plus(USE_PRECISION))
+        || Duration.between(lastUsed, now).abs().compareTo(USE_PRECISION) < 0
         || Duration.between(lastSave, now).abs().compareTo(SAVE_PAUSE) < 0) {
       return false;
     }

@@ -30,7 +30,7 @@ final class CertificateStore {
   private final Consumer<String> onSaved;
   private final Map<String, StoredCertificate> byName = new HashMap<>();
   private final Map<String, StoredCertificate> unsaved = new HashMap<>();
-  private Instant saveAgain = Instant.MIN;
+  private Instant failed = Instant.EPOCH;
 
   /** Creates a store. {@code onSaved} is called with the domain once its certificate is saved. */
   CertificateStore(FileStore files, CertificateInstaller installer, Consumer<String> onSaved) {
@@ -92,7 +92,9 @@ final class CertificateStore {
 
   /** Tries again to save the certificates that could not be saved earlier. */
   void saveAgain(Instant now) {
-    if (!unsaved.isEmpty() && !now.isBefore(saveAgain)) {
+    // Use the absolute difference, because the clock may have been set back.
+    if (!unsaved.isEmpty()
+        && Duration.between(failed, now).abs().compareTo(SAVE_AGAIN_AFTER) >= 0) {
       save(now);
     }
   }
@@ -105,7 +107,7 @@ final class CertificateStore {
             unsaved.remove(name);
             onSaved.accept(name);
           } catch (IOException e) {
-            saveAgain = now.plus(SAVE_AGAIN_AFTER);
+            failed = now;
             LOG.log(
                 Level.WARNING,
                 "the certificate for {0} is in use but cannot be saved: {1}",

@@ -53,7 +53,13 @@ final class RenewalTimes {
   /** Returns whether it is time to fetch the renewal information for this certificate. */
   boolean isToBeAsked(String name, StoredCertificate certificate, Instant now) {
     Answer answer = answer(name, certificate);
-    return !now.isBefore(quietUntil) && (answer == null || !now.isBefore(answer.askAgain()));
+    return isDue(quietUntil, QUIET_AFTER_FAILURE, now)
+        && (answer == null || isDue(answer.askAgain(), MAX_ASK_EVERY, now));
+  }
+
+  /** A time beyond the longest wait is also due, because the clock must have been set back. */
+  private static boolean isDue(Instant time, Duration longest, Instant now) {
+    return !now.isBefore(time) || time.isAfter(now.plus(longest));
   }
 
   /** Returns the renewal information, unless it belongs to an earlier certificate. */

@@ -94,10 +94,10 @@ final class RetrySchedule {
 
   boolean isWaiting(String name, Instant now) {
     Failure failure = failures.get(name);
-    // No delay exceeds MAX_RETRY_AFTER, so a later time means that the clock was set back.
+    // A time far beyond the longest possible delay means that the clock was set back.
     return failure != null
         && now.isBefore(failure.next())
-        && !failure.next().isAfter(now.plus(MAX_RETRY_AFTER));
+        && !failure.next().isAfter(now.plus(Pauses.REFUSED.after(failure.count()).multipliedBy(2)));
   }
 
   Optional<Failure> of(String name) {

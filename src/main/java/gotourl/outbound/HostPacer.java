@@ -45,7 +45,8 @@ final class HostPacer {
 
   synchronized boolean isPaused(String name) {
     Host host = hosts.get(name);
-    return host != null && host.pausedUntil.isAfter(clock.instant());
+    Instant now = clock.instant();
+    return host != null && !host.lastRequest.isAfter(now) && host.pausedUntil.isAfter(now);
   }
 
   /** Pauses the requests to a host for the time in a {@code Retry-After} header. */

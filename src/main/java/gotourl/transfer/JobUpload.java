@@ -105,7 +105,8 @@ final class JobUpload {
       return true;
     }
     Instant time = clock.instant();
-    if (!now.equals(published) || !time.isBefore(publishedAt.plus(HEARTBEAT))) {
+    if (!now.equals(published)
+        || Duration.between(publishedAt, time).abs().compareTo(HEARTBEAT) >= 0) {
       boolean _ = tables.tryUpdate(id, encode(now), time, false);
       published = now;
       publishedAt = time;

@@ -43,7 +43,7 @@ let choice = {};
 let query = new URLSearchParams();
 let report = new Report();
 let isShown = false;
-let refreshedAt = 0;
+let refreshedAt = -Infinity;
 let refreshTimer = 0;
 
 /** The all-time click total. @type {import('./live.js').Total | null} */
@@ -74,7 +74,7 @@ function stop() {
   report.stop();
   report = new Report();
   isShown = false;
-  refreshedAt = 0;
+  refreshedAt = -Infinity;
   total = null;
   link = null;
 }
@@ -91,13 +91,13 @@ function listen(/** @type {import('./live.js').Total | null} */ now) {
 /** Schedules a refresh. It waits while the pointer is over a list, so that rows do not move under the pointer. */
 function refreshSoon() {
   const refresh = () => {
-    refreshedAt = Date.now();
+    refreshedAt = performance.now();
     report.refresh();
   };
   clearTimeout(refreshTimer);
   refreshTimer = window.setTimeout(
     () => (document.querySelector('.breakdowns:hover') ? refreshSoon() : refresh()),
-    Math.max(REFRESH_DELAY, refreshedAt + REFRESH_PAUSE - Date.now()),
+    Math.max(REFRESH_DELAY, refreshedAt + REFRESH_PAUSE - performance.now()),
   );
 }
 

@@ -349,6 +349,16 @@ class CertificateManagerTest {
   }
 
   @Test
+  void savingIsRetriedAfterTheClockIsSetBack() {
+    authority.beforeIssuing = () -> files.fails = true;
+    settle();
+    files.fails = false;
+    now = now.minusSeconds(600);
+    settle();
+    assertThat(files.texts).containsOnlyKeys("go.example.pem");
+  }
+
+  @Test
   void anotherAuthorityIsAskedAtOnceAndTheOldCertificateServesUntilThen() {
     settle();
     manager = started(URI.create("https://other.example/directory"));

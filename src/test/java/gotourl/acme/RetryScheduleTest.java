@@ -62,6 +62,13 @@ class RetryScheduleTest {
     assertThat(schedule.isWaiting("go.example", NOW)).isFalse();
   }
 
+  @Test
+  void aShortPauseDoesNotLastForHoursWhenTheClockIsSetBack() {
+    schedule.fail("go.example", Kind.UNAVAILABLE, "", NOW);
+    assertThat(schedule.isWaiting("go.example", NOW.minusSeconds(1))).isTrue();
+    assertThat(schedule.isWaiting("go.example", NOW.minusSeconds(3_600))).isFalse();
+  }
+
   private List<Duration> pauses(Kind kind, int failures) {
     return Stream.generate(() -> schedule.fail("go.example", kind, "no", NOW))
         .limit(failures)

@@ -26,6 +26,18 @@ class PersonalKeysTest {
   }
 
   @Test
+  void recordsTheLastUseAfterTheClockIsSetBack() throws IOException {
+    Caller browser = accounts.join("pat@example.org", "editor");
+    Caller key = accounts.withKey(browser.createKey("read"));
+    assertThat(key.isAuthenticated()).isTrue();
+    accounts.advance(Duration.ofDays(-30));
+    assertThat(key.isAuthenticated()).isTrue();
+    assertThat(browser.get("account").list("keys").getFirst().get("lastUsedAt"))
+        .asString()
+        .startsWith("2026-01-01");
+  }
+
+  @Test
   void aKeyNeverExceedsTheCurrentRole() throws IOException {
     String link = "{'longUrl': 'https://example.org/'}";
     Caller ada = accounts.join(ADA, "admin");

@@ -27,6 +27,13 @@ class HostPacerTest {
     assertThat(pacer.tryTakeTurn("a", SPACING)).isZero();
   }
 
+  @Test
+  void aPauseEndsWhenTheClockIsSetBack() {
+    pacer.pause("a", "120");
+    now = now.minusSeconds(3_600);
+    assertThat(pacer.isPaused("a")).isFalse();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "120, 120",

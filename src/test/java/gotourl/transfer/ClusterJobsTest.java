@@ -138,6 +138,15 @@ class ClusterJobsTest extends JobStoreContract {
   }
 
   @Test
+  void heartbeatsContinueAfterTheClockIsSetBack() throws Exception {
+    ClusterJobs store = start();
+    Job job = jobs(store).begin(Kind.EXPORT, "csv", 7, () -> {});
+    now = now.minus(Duration.ofHours(1));
+    store.upload();
+    assertThat(tables.find(job.id()).orElseThrow().updated()).isBefore(job.begun());
+  }
+
+  @Test
   void theJobOfASilentServerIsInterruptedAndCanBeUndone() throws Exception {
     ClusterJobs store = start();
     Job job = jobs(store).begin(Kind.IMPORT, "rows", 7, () -> {});

@@ -61,7 +61,6 @@ public final class Certificate implements ServerCertificates {
   // Guarded by this.
   private Stamps loaded;
   private Stamps lastSeen;
-  private Instant ticketsRotated;
 
   /** Identifies a version of a file by its modification time, size and file key. */
   private record Stamp(FileTime time, long size, @Nullable Object file) {
@@ -96,7 +95,7 @@ public final class Certificate implements ServerCertificates {
     this.tls = tls;
     this.loaded = stamps;
     this.lastSeen = stamps;
-    this.ticketsRotated = now;
+    var _ = tickets.rotateIfDue(now);
     this.hosts = hosts(identity);
     this.context = context(identity);
     this.validity = validity(identity);
@@ -180,9 +179,7 @@ public final class Certificate implements ServerCertificates {
    */
   @Override
   public synchronized void refresh(Instant now) {
-    if (!now.isBefore(ticketsRotated.plus(SessionTicketKeys.ROTATION))) {
-      ticketsRotated = now;
-      tickets.rotate();
+    if (tickets.rotateIfDue(now)) {
       synchronized (lock) {
         if (!closed) {
           tickets.applyTo(context);

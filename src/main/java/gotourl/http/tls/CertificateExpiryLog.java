@@ -19,7 +19,7 @@ final class CertificateExpiryLog {
   private final Map<String, Instant> lastWarnings = new HashMap<>();
 
   void check(List<CertificateValidity> validities, Instant now) {
-    lastWarnings.values().removeIf(time -> !now.isBefore(time.plus(EVERY)));
+    lastWarnings.values().removeIf(time -> Duration.between(time, now).abs().compareTo(EVERY) >= 0);
     for (CertificateValidity validity : validities) {
       if (validity.isExpiring(now) && lastWarnings.putIfAbsent(validity.name(), now) == null) {
         LOG.log(

@@ -43,7 +43,6 @@ public final class IssuedCertificates implements ServerCertificates {
   // The certificates by host name. The map's monitor guards the map and the next three fields.
   private final Map<String, Issued> byName = new HashMap<>();
   private final SessionTicketKeys tickets = new SessionTicketKeys();
-  private Instant ticketsRotated = Instant.MAX;
   private boolean closed;
 
   /** This field is volatile because it is read for each new connection without holding the lock. */
@@ -135,11 +134,7 @@ public final class IssuedCertificates implements ServerCertificates {
   @Override
   public void refresh(Instant now) {
     synchronized (byName) {
-      if (ticketsRotated.equals(Instant.MAX)) {
-        ticketsRotated = now;
-      } else if (!now.isBefore(ticketsRotated.plus(SessionTicketKeys.ROTATION))) {
-        ticketsRotated = now;
-        tickets.rotate();
+      if (tickets.rotateIfDue(now)) {
         byName.values().forEach(issued -> tickets.applyTo(issued.context()));
       }
     }

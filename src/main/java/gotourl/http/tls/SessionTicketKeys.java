@@ -5,7 +5,9 @@ import io.netty.handler.ssl.OpenSslSessionTicketKey;
 import io.netty.handler.ssl.SslContext;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys that encrypt TLS session tickets, which clients use to resume sessions. They exist only
@@ -28,10 +30,23 @@ final class SessionTicketKeys {
   private final SecureRandom random = new SecureRandom();
   private byte[] current = fresh();
   private byte[] previous = fresh();
+  private @Nullable Instant rotated;
 
-  void rotate() {
+  /**
+   * Rotates the keys if it is time, and returns whether it did. The first call starts the timer.
+   */
+  boolean rotateIfDue(Instant now) {
+    if (rotated == null) {
+      rotated = now;
+    }
+    // Use the absolute difference, because the clock may have been set back.
+    if (Duration.between(rotated, now).abs().compareTo(ROTATION) < 0) {
+      return false;
+    }
+    rotated = now;
     previous = current;
     current = fresh();
+    return true;
   }
 
   void applyTo(SslContext context) {

@@ -28,6 +28,18 @@ class CertificateExpiryLogTest {
   }
 
   @Test
+  void warnsAgainAfterTheClockIsSetBack() {
+    CertificateExpiryLog expiry = new CertificateExpiryLog();
+    List<CertificateValidity> validities =
+        List.of(new CertificateValidity("go.example", START, START.plus(Duration.ofDays(90))));
+    try (LogLines log = LogLines.of(CertificateExpiryLog.class)) {
+      expiry.check(validities, START.plus(Duration.ofDays(400)));
+      expiry.check(validities, START.plus(Duration.ofDays(80)));
+      assertThat(log.lines()).hasSize(2);
+    }
+  }
+
+  @Test
   void eachIsNamedOnceADay() {
     CertificateExpiryLog expiry = new CertificateExpiryLog();
     List<CertificateValidity> validities =

@@ -144,7 +144,7 @@ final class SharedSessions implements SessionStore {
     Instant now = clock.instant();
     Optional<Stored> stored = findAlive(token, now);
     stored
-        .filter(found -> now.isAfter(found.lastUsed.plus(EXTEND_EVERY)))
+        .filter(found -> Duration.between(found.lastUsed, now).abs().compareTo(EXTEND_EVERY) > 0)
         .ifPresent(found -> write(found.usedAt(now)));
     return stored.map(Stored::secret);
   }

@@ -135,6 +135,15 @@ class SharedSessionsTest {
   }
 
   @Test
+  void useExtendsASessionAfterTheClockIsSetBack() {
+    Instant begun = now;
+    String token = signIn(secret);
+    now = now.minusSeconds(3_600);
+    assertThat(here.authenticate(token)).isPresent();
+    assertThat(here.list("").getFirst().lastUsed()).isBefore(begun.minusSeconds(60));
+  }
+
+  @Test
   void aSessionEndsAfterADaysWork() {
     String token = signIn(secret);
     now = now.plus(SessionStore.MAX_LIFE).minusSeconds(1);
