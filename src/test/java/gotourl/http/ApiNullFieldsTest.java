@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +27,6 @@ class ApiNullFieldsTest {
   private final TestAccounts accounts = new TestAccounts();
   private final JsonSchema document = new JsonSchema(new ApiDescription(accounts.server()).root());
   private final Caller admin = accounts.admin();
-  private final SoftAssertions softly = new SoftAssertions();
   private final Set<String> checked = new TreeSet<>();
   private int requests;
 
@@ -77,15 +75,13 @@ class ApiNullFieldsTest {
     check("LinkRow", admin, "POST", "changes", "'shortCode': 'a', 'title': 'T'");
     check("LinkRow", admin, "POST", "changes", "'shortCode': 'a', 'remove': 'bin'");
 
-    softly
-        .assertThat(
+    assertThat(
             admin.get("audit-log?action=session.started").list("events").stream()
                 .map(event -> String.valueOf(event.get("details"))))
         .as("the audit log names the method of each sign-in")
         .filteredOn(details -> details.contains("invitation"))
         .hasSize(1);
-    softly.assertThat(checked).containsAll(requestsWithOptionalFields());
-    softly.assertAll();
+    assertThat(checked).containsAll(requestsWithOptionalFields());
   }
 
   private List<String> requestsWithOptionalFields() {
@@ -109,8 +105,7 @@ class ApiNullFieldsTest {
     expected.keySet().removeIf(name -> !Objects.equals(expected.get(name), again.get(name)));
     expected.keySet().removeIf(name -> name.endsWith("At"));
 
-    softly
-        .assertThat(send(caller, method, path, withNulls(schema, members, clears)))
+    assertThat(send(caller, method, path, withNulls(schema, members, clears)))
         .as("%s with %s", schema, members)
         .containsAllEntriesOf(expected);
   }
