@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks every request schema: null equals an omitted field, unless it clears one in an edit. */
+/** Checks that null equals an omitted field in every request that is not an edit. */
 class ApiNullFieldsTest {
 
   private final TestAccounts accounts = new TestAccounts();
@@ -43,13 +43,11 @@ class ApiNullFieldsTest {
     String signIn = "'invitation': '%s', 'password': '%s'".formatted(invitation, PASSWORD);
     Caller member =
         accounts.withSession(
-            accounts.anonymous().post("session", "{" + withNulls("SignIn", signIn, false) + "}"));
+            accounts.anonymous().post("session", "{" + withNulls("SignIn", signIn) + "}"));
     Caller withoutPassword = accounts.throughProxy("pat@example.org", "");
     String url = "'longUrl': 'https://example.org/'";
     admin.post("links", "{'shortCode': 'a', 'tags': ['old'], " + url + "}");
     admin.post("domains", "{'name': 'p.example', 'private': true}");
-    String webhook =
-        "webhooks/" + admin.post("webhooks", "{'url': 'https://a.example/'}").field("id");
     String key = "'name': 'k#', 'scopes': ['read']";
 
     check("NewLink", member, "POST", "links", url);
@@ -67,12 +65,6 @@ class ApiNullFieldsTest {
     check("UtmParameters", admin, "PUT", "utm-templates/t#", "'medium': 'm'");
     String secret = String.valueOf(admin.post("secrets", "{" + key + "}").field("secret"));
     check("SignIn", accounts.anonymous(), "POST", "session", "'secret': '" + secret + "'");
-    check("LinkChange", admin, "PATCH", "links/a", "'title': 'T'");
-    check("DomainChange", admin, "PATCH", "domains/p.example", "");
-    check("TagChange", admin, "PATCH", "tags/old", "");
-    check("UserChange", admin, "PATCH", member.user(), "");
-    check("WebhookChange", admin, "PATCH", webhook, "");
-    check("LinkRow", admin, "POST", "changes", "'shortCode': 'a', 'title': 'T'");
     check("LinkRow", admin, "POST", "changes", "'shortCode': 'a', 'remove': 'bin'");
 
     assertThat(
@@ -87,6 +79,7 @@ class ApiNullFieldsTest {
   private List<String> requestsWithOptionalFields() {
     return document.at("components/schemas").keySet().stream()
         .filter(name -> Boolean.FALSE.equals(schema(name).get("additionalProperties")))
+        .filter(name -> !name.endsWith("Change"))
         .filter(name -> !optionalFields(name).isEmpty())
         .toList();
   }
@@ -98,24 +91,22 @@ class ApiNullFieldsTest {
   private void check(String schema, Caller caller, String method, String path, String members)
       throws IOException {
     checked.add(schema);
-    boolean clears = method.equals("PATCH") || (path.equals("changes") && !members.contains("bin"));
     Map<String, @Nullable Object> expected = send(caller, method, path, members);
     assertThat((Long) expected.get("status")).as("%s: %s", schema, expected).isLessThan(300);
     Map<String, @Nullable Object> again = send(caller, method, path, members);
     expected.keySet().removeIf(name -> !Objects.equals(expected.get(name), again.get(name)));
     expected.keySet().removeIf(name -> name.endsWith("At"));
 
-    assertThat(send(caller, method, path, withNulls(schema, members, clears)))
+    assertThat(send(caller, method, path, withNulls(schema, members)))
         .as("%s with %s", schema, members)
         .containsAllEntriesOf(expected);
   }
 
-  /** Adds null for each optional field that is missing, unless that would clear it. */
-  private String withNulls(String schema, String members, boolean clears) {
+  /** Adds null for each optional field that is missing. */
+  private String withNulls(String schema, String members) {
     Stream<String> nulls =
         optionalFields(schema).entrySet().stream()
             .filter(field -> !members.contains("'" + field.getKey() + "':"))
-            .filter(field -> !(clears && isNullable(field.getValue())))
             .map(field -> "'" + field.getKey() + "': null");
     return Stream.concat(Stream.of(members).filter(text -> !text.isEmpty()), nulls)
         .collect(Collectors.joining(", "));
@@ -146,9 +137,5 @@ class ApiNullFieldsTest {
       fields.keySet().removeIf(required::contains);
     }
     return fields;
-  }
-
-  private static boolean isNullable(@Nullable Object field) {
-    return JsonSchema.object(field).get("type") instanceof List<?> types && types.contains("null");
   }
 }

@@ -101,7 +101,7 @@ class ApiTagsTest {
         .isEqualTo(Map.of("name", "NEW", "links", 2L));
     assertThat(client.patch(TAGS + "/old", "{\"name\": \"b\"}").status()).isEqualTo(404);
     assertThat(client.patch(TAGS + "/new", "{\"name\": \"a,b\"}").status()).isEqualTo(422);
-    assertThat(client.patch(TAGS + "/new", "{\"name\": 1}").status()).isEqualTo(400);
+    assertThat(client.patch(TAGS + "/new", "{\"name\": null}").status()).isEqualTo(400);
     assertThat(client.patch(TAGS + "/new", "{\"links\": 1}").status()).isEqualTo(400);
   }
 

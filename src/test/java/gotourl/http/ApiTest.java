@@ -382,12 +382,12 @@ class ApiTest {
         client.patch(
             LINKS + "/docs",
             """
-            {"longUrl":1,"shortCode":"x","shortUrl":"x","version":1,"createdAt":"x","domain":null,"x":{}}
+            {"longUrl":null,"shortCode":"x","shortUrl":"x","version":1,"createdAt":"x","domain":null,"x":{}}
             """);
     assertThat(told.status()).isEqualTo(400);
     assertThat(told.errors())
         .containsExactly(
-            "longUrl: must be a string",
+            "longUrl: must not be null",
             "shortUrl: is set by the server",
             "version: is set by the server",
             "createdAt: is set by the server",

@@ -99,12 +99,12 @@ class ApiWebhooksTest {
       quoteCharacter = '"',
       textBlock =
           """
-          'url': 1                        | 400 | url: must be a string
+          'url': null                     | 400 | url: must be a string
           'url': 'https://u:p@a.example/' | 422 | url: must not contain a user name
           'events': []                    | 422 | events: must have one or more of link.created
           'events': 'link.created'        | 400 | events: must be a list of event names
           'domains': [1]                  | 400 | domains: must be a list of domain names
-          'enabled': 'no'                 | 400 | enabled: must be true or false
+          'enabled': null                 | 400 | enabled: must be true or false
           'secret': 'whsec_'              | 400 | secret: cannot be changed
           """)
   void anInvalidChangeSavesNothing(String member, int status, String error) throws IOException {

@@ -130,11 +130,11 @@ class UsersApiTest {
       textBlock =
           """
           name     | ' '     | 422
-          name     | 1       | 400
+          name     | null    | 400
           email    | 'ada'   | 422
           email    | 'a b@c' | 422
           role     | 'owner' | 422
-          disabled | 1       | 400
+          disabled | null    | 400
           password | 'x'     | 400
           """)
   void anInvalidFieldIsNamedAndChangesNothing(String field, String value, int status)

@@ -88,7 +88,8 @@ record LinkField(LinkAttribute attribute, RequestField.Spec spec) implements Req
   /** Returns whether null equals omitting this field, rather than clearing it or being an error. */
   private boolean ignoresNull(Purpose purpose) {
     return isSetBy(purpose)
-        && (purpose == Purpose.CREATE ? !isRequired() : !attribute.access().isClearable());
+        && !isRequired()
+        && (purpose == Purpose.CREATE || !attribute.access().isClearable());
   }
 
   static LinkInput read(

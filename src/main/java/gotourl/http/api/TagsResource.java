@@ -124,7 +124,6 @@ final class TagsResource {
     TagName name = name(call);
     FieldErrors faults = new FieldErrors();
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.MERGE_PATCH, faults);
-    body.remove(NAME, null); // The name cannot be cleared.
     Optional<TagName> wanted = wanted(body, faults);
     faults.throwIfAny();
     if (wanted.isEmpty()) {

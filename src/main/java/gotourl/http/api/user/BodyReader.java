@@ -39,11 +39,11 @@ final class BodyReader {
   /** Returns a member's value, or empty if it is absent, null or invalid. */
   <T> Optional<T> optional(String name, Parser<T> parser) {
     unread.remove(name, null);
-    return clearable(name, parser);
+    return patched(name, parser);
   }
 
-  /** Like {@link #optional}, but passes null to the parser, because it clears the field. */
-  <T> Optional<T> clearable(String name, Parser<T> parser) {
+  /** Like {@link #optional}, for a merge patch. The parser gets null, which clears a field. */
+  <T> Optional<T> patched(String name, Parser<T> parser) {
     return unread.containsKey(name) ? required(name, parser) : Optional.empty();
   }
 

@@ -190,12 +190,12 @@ public record UsersResource(UserService users, BaseUrl base) {
 
   public ApiResponse edit(ApiRequest call, String number) throws ApiException {
     BodyReader body = BodyReader.of(call, ContentTypes.MERGE_PATCH);
-    Optional<String> name = body.optional("name", BodyReader::name);
-    Optional<String> email = body.optional("email", UsersResource::email);
-    Optional<Role> role = body.optional("role", UsersResource::role);
-    Optional<Boolean> disabled = body.optional("disabled", UsersResource::flag);
-    Optional<List<String>> groups = body.clearable("groups", UsersResource::groups);
-    boolean revokesPassword = body.optional("hasPassword", UsersResource::onlyFalse).isPresent();
+    Optional<String> name = body.patched("name", BodyReader::name);
+    Optional<String> email = body.patched("email", UsersResource::email);
+    Optional<Role> role = body.patched("role", UsersResource::role);
+    Optional<Boolean> disabled = body.patched("disabled", UsersResource::flag);
+    Optional<List<String>> groups = body.patched("groups", UsersResource::groups);
+    boolean revokesPassword = body.patched("hasPassword", UsersResource::onlyFalse).isPresent();
     body.finish();
     UnaryOperator<UserProfile> change =
         old ->

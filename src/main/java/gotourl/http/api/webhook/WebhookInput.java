@@ -50,6 +50,7 @@ final class WebhookInput {
     FieldErrors faults = new FieldErrors();
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
     RequestField.requireAll(body, List.of(WebhookField.values()), faults);
+    body.remove(WebhookField.ENABLED.label(), null); // Null is an error only in an edit.
     return new WebhookInput(links, DEFAULTS).read(body, faults);
   }
 
@@ -62,7 +63,6 @@ final class WebhookInput {
       faults.add(
           FieldError.shape(WebhookField.SECRET.label(), "cannot be changed; rotate it instead"));
     }
-    body.remove(WebhookField.URL.label(), null); // The URL cannot be cleared.
     return new WebhookInput(links, current).read(body, faults);
   }
 
@@ -91,8 +91,7 @@ final class WebhookInput {
       case EVENTS -> events = Optional.of(parseEvents(json));
       case DOMAINS -> domains = Optional.of(parseDomains(json));
       case TAGS -> tags = Optional.of(Set.copyOf(FieldParsers.tags(json).names()));
-      case ENABLED ->
-          enabled = json == null ? Optional.empty() : Optional.of(FieldParsers.flag(json, true));
+      case ENABLED -> enabled = Optional.of(parseEnabled(json));
       case SECRET -> secret = json == null ? Optional.empty() : Optional.of(parseSecret(json));
     }
   }
@@ -139,6 +138,14 @@ final class WebhookInput {
       return items.stream().map(String.class::cast).toList();
     }
     throw InvalidValueException.shape("must be a list of " + kind);
+  }
+
+  /** Rejects null, which would leave it unclear whether a paused webhook resumes. */
+  private static boolean parseEnabled(@Nullable Object json) throws InvalidValueException {
+    if (json instanceof Boolean flag) {
+      return flag;
+    }
+    throw InvalidValueException.shape("must be true or false");
   }
 
   private static SigningSecret parseSecret(Object json) throws InvalidValueException {
