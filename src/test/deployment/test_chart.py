@@ -282,6 +282,10 @@ class SingleSignOnTest(unittest.TestCase):
         resources = render(documented_values("oidcClientSecret"))
         self.assertEqual(self.client_secret(resources), ("goto-oidc", "oidc-client-secret"))
 
+    def test_values_of_release_0_3_0_keep_working(self):
+        server = render({"settings": {"oidc-client-secret": "hunter2"}})["StatefulSet/goto"]
+        self.assertEqual(environment(server)["GOTO_OIDC_CLIENT_SECRET"], "hunter2")
+
     def test_value_appears_only_in_a_secret(self):
         resources = render({"oidcClientSecret": {"value": "hunter2"}})
         name, key = self.client_secret(resources)
@@ -309,7 +313,7 @@ class InvalidValuesTest(unittest.TestCase):
             (cassandra(trustStore={"existingSecret": "s"}), "Set cassandra.tls to true"),
             ({"adminSecret": {"value": ADMIN_SECRET, "existingSecret": "s"}}, "but not both"),
             ({"settings": {"store": "cassandra://c1/goto"}}, "settings.store is managed by the chart"),
-            ({"settings": {"oidc-client-secret": "s"}}, 'Use the value "oidcClientSecret" instead'),
+            ({"settings": {"oidc-client-secret": "s"}, "oidcClientSecret": {"value": "s"}}, "but not both"),
             ({"oidcClientSecret": {"value": "s", "existingSecret": "s"}}, "but not both"),
             ({"settings": {"clicks": False}}, "settings.clicks must be quoted"),
             (CLUSTER | {"resources": {"limits": {"memory": "512Mi"}}}, "at least 768Mi"),

@@ -23,6 +23,9 @@
 {{- if and (include "goto.isSet" $cassandra.trustStore) (not $cassandra.tls) }}
   {{- fail "cassandra.trustStore has no effect without TLS. Set cassandra.tls to true." }}
 {{- end }}
+{{- if and (include "goto.isSet" .Values.oidcClientSecret) (hasKey (.Values.settings | default dict) "oidc-client-secret") }}
+  {{- fail "Set oidcClientSecret or settings.oidc-client-secret, but not both." }}
+{{- end }}
 {{- $secrets := dict "adminSecret" .Values.adminSecret "oidcClientSecret" .Values.oidcClientSecret
   "cassandra.password" $cassandra.password "cassandra.trustStore" $cassandra.trustStore }}
 {{- range $name, $secret := $secrets }}
@@ -33,7 +36,6 @@
 
 {{- $managed := dict "host" "host" "trust-proxy" "trustProxy" "store" "cassandra" "file" "persistence"
   "admin-secret" "adminSecret" "admin-secret-file" "adminSecret" "http" "service" "admin" "serviceMonitor"
-  "oidc-client-secret" "oidcClientSecret"
   "https" "ingress" "https-redirect" "ingress" "acme" "ingress" "java-opts" "heapMiB" "redirect-only" "redirectOnly" }}
 {{- range $name, $value := .Values.settings }}
   {{- if hasKey $managed $name }}
