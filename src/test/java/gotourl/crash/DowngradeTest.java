@@ -9,13 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Opens a data directory of this build with each release, and then with this build again. */
+/** Opens one data directory alternately with this build and with a release. */
 @Tag("process")
-@Tag("slow")
+@Tag("long")
 class DowngradeTest {
 
   @TempDir private Path dir;
@@ -50,6 +51,19 @@ class DowngradeTest {
     serve(
         Builds.CURRENT,
         current -> assertThat(current.send("HEAD", "/wiki", "").status()).isEqualTo(401));
+  }
+
+  @Test
+  void release030ServesEveryLinkOfThisBuild() throws Exception {
+    serve(Builds.CURRENT, NewerLinks::create);
+    serve(Builds.release("bfec9e6b"), NewerLinks::assertServed);
+    serve(Builds.CURRENT, NewerLinks::assertServed);
+  }
+
+  @Test
+  void thisBuildServesEveryLinkOfRelease030() throws Exception {
+    serve(Builds.release("bfec9e6b"), NewerLinks::create);
+    serve(Builds.CURRENT, NewerLinks::assertServed);
   }
 
   private void serve(String jar, ThrowingConsumer<FailoverClient> requests) throws Exception {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Links with features that no release has, and what releases may do with them. */
+/** Links with features that were added in 0.3.0, and what earlier releases may do with them. */
 final class NewerLinks {
 
   private static final String LINKS = "/-/api/v1/links";

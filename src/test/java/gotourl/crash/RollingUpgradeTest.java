@@ -25,17 +25,17 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Fills a keyspace with a build of the release 0.2.0, and upgrades its two servers under load as
- * {@code docs/cluster.md} describes.
+ * Fills a keyspace with a build of a release, and upgrades its two servers under load as {@code
+ * docs/cluster.md} describes.
  */
 @Tag("process")
 @Tag("cluster")
+@Tag("long")
 class RollingUpgradeTest {
-
-  private static final String RELEASE = "5243dd06";
 
   /** More links than a search reads without the index. */
   private static final int IMPORTED = 1_200;
@@ -67,10 +67,39 @@ class RollingUpgradeTest {
     }
   }
 
-  /** This is a single test because creating the tables takes long. */
   @Test
-  void everyLinkVersionKeyAndClickSurvives() throws Exception {
-    String release = Builds.release(RELEASE);
+  void everythingSurvivesAnUpgradeFromRelease020() throws Throwable {
+    assertEverythingSurvives(
+        "5243dd06",
+        load -> {
+          assertThat(run(CURRENT, "cluster", "init")).contains("2 servers of an earlier version");
+          serve(0, CURRENT);
+          load.awaitMore(Kind.EDIT, 4);
+          assertBothVersionsListEachOthersLinks();
+          createNewerLinks(NewerLinks::assertServedCorrectlyOrNotAtAll);
+          assertThat(processes[0].health()).contains("cluster:upgrade", "goto cluster init");
+          serve(1, CURRENT);
+          assertThat(run(CURRENT, "cluster", "init")).contains("completed the upgrade");
+        });
+  }
+
+  @Test
+  void everythingSurvivesAnUpgradeFromRelease030() throws Throwable {
+    assertEverythingSurvives(
+        "bfec9e6b",
+        load -> {
+          serve(0, CURRENT);
+          load.awaitMore(Kind.EDIT, 4);
+          assertBothVersionsListEachOthersLinks();
+          createNewerLinks(NewerLinks::assertServed);
+          serve(1, CURRENT);
+        });
+  }
+
+  /** Checks links, versions, keys and clicks in one go, because creating the tables takes long. */
+  private void assertEverythingSurvives(String commit, ThrowingConsumer<ClusterLoad> upgrade)
+      throws Throwable {
+    String release = Builds.release(commit);
     run(release, "cluster", "init");
     serve(0, release);
     serve(1, release);
@@ -87,14 +116,7 @@ class RollingUpgradeTest {
 
     load.start(5); // Each link is checked afterwards, and the upgrade takes a minute.
     try {
-      assertThat(run(CURRENT, "cluster", "init")).contains("2 servers of an earlier version");
-      serve(0, CURRENT);
-      load.awaitMore(Kind.EDIT, 4);
-      assertBothVersionsListEachOthersLinks();
-      assertTheReleaseServesNoNewerLinkWrongly();
-      assertThat(processes[0].health()).contains("cluster:upgrade", "goto cluster init");
-      serve(1, CURRENT);
-      assertThat(run(CURRENT, "cluster", "init")).contains("completed the upgrade");
+      upgrade.accept(load);
       load.awaitMore(Kind.ADD, 10);
     } finally {
       load.stop();
@@ -206,12 +228,12 @@ class RollingUpgradeTest {
     }
   }
 
-  private void assertTheReleaseServesNoNewerLinkWrongly() throws IOException {
+  private void createNewerLinks(ThrowingConsumer<FailoverClient> checkRelease) throws Throwable {
     try (FailoverClient current = new FailoverClient(List.of(servers.get(0)), 0, secret);
         FailoverClient release = new FailoverClient(List.of(servers.get(1)), 0, secret)) {
       NewerLinks.create(current);
       NewerLinks.assertServed(current);
-      NewerLinks.assertServedCorrectlyOrNotAtAll(release);
+      checkRelease.accept(release);
     }
     // The load expects 404 for the codes that it has not created.
     call(0, "PATCH", "domains/DEFAULT", "{\"unknownRedirect\": null}");

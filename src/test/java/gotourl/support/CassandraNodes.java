@@ -199,6 +199,7 @@ public final class CassandraNodes implements AutoCloseable {
   }
 
   private static void run(ProcessBuilder builder) throws IOException {
+    builder.environment().remove("NODES"); // It applies only to the shared nodes.
     Process process = builder.redirectErrorStream(true).start();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.onExit().join().exitValue() != 0) {

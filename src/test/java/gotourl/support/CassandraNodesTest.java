@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The nodes are real ones, and fail when they are told to. */
 @Tag("cluster")
+@Tag("long")
 class CassandraNodesTest {
 
   /** A request of Cassandra's native protocol, version 4, for the options that a node supports. */
@@ -22,8 +23,8 @@ class CassandraNodesTest {
   private static final int SUPPORTED = 6;
 
   @Test
-  void threeNodesAnswerAllTests() throws IOException {
-    assertThat(CassandraNodes.shared()).hasSize(3);
+  void everySharedNodeAnswers() throws IOException {
+    assertThat(CassandraNodes.shared()).isNotEmpty();
     for (InetSocketAddress node : CassandraNodes.shared()) {
       assertThat(answer(node)).isEqualTo(SUPPORTED);
     }

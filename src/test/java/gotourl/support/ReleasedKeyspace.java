@@ -18,13 +18,16 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A small keyspace with schema version 1 that the release 5243dd06 has filled, and that release's
- * answers about it. {@code src/test/cluster/released-keyspace} lists its contents and regenerates
- * it.
+ * A small keyspace that a release has filled, and that release's exports and API responses. {@code
+ * src/test/cluster/released-keyspace} lists its contents and regenerates it.
  */
-public final class ReleasedKeyspace {
+public enum ReleasedKeyspace {
+  /** Written by 0.2.0. */
+  SCHEMA_1(1),
+  /** Written by 0.3.0. */
+  SCHEMA_4(4);
 
-  private static final Path DIRECTORY = Path.of("src/test/resources/golden/keyspace-1");
+  private final int schema;
 
   /** A JSON object and its name, which is that of a table or the path of a request. */
   public record Entry(String name, String json) {
@@ -37,8 +40,8 @@ public final class ReleasedKeyspace {
       return (Long) member(member);
     }
 
-    private UUID journal() {
-      return UUID.fromString((String) member("journal"));
+    public UUID uuid(String member) {
+      return UUID.fromString((String) member(member));
     }
 
     private byte[] blob(String member) {
@@ -48,36 +51,42 @@ public final class ReleasedKeyspace {
     }
   }
 
-  private ReleasedKeyspace() {}
+  ReleasedKeyspace(int schema) {
+    this.schema = schema;
+  }
 
-  public static List<String> lines(String file) {
+  public int schema() {
+    return schema;
+  }
+
+  public List<String> lines(String file) {
     try {
-      return Files.readAllLines(DIRECTORY.resolve(file));
+      return Files.readAllLines(Path.of("src/test/resources/golden/keyspace-" + schema, file));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static List<Entry> entries(String file) {
+  private List<Entry> entries(String file) {
     return lines(file).stream()
         .map(line -> line.split("\t", 2))
         .map(parts -> new Entry(parts[0], parts[1]))
         .toList();
   }
 
-  public static List<Entry> rows() {
+  public List<Entry> rows() {
     return entries("rows.tsv");
   }
 
-  public static List<Entry> statistics() {
-    return entries("statistics.tsv");
+  public List<Entry> responses() {
+    return entries("responses.tsv");
   }
 
-  private static Stream<Entry> rowsOf(String table) {
+  private Stream<Entry> rowsOf(String table) {
     return rows().stream().filter(row -> row.name.equals(table));
   }
 
-  public static List<Block> blocks() {
+  public List<Block> blocks() {
     return rowsOf("click_blocks").map(ReleasedKeyspace::block).toList();
   }
 
@@ -85,7 +94,7 @@ public final class ReleasedKeyspace {
     Instant last = Instant.parse(((String) row.member("last")).replace(' ', 'T'));
     return new Block(
         new BlockKey(
-            row.number("link"), row.number("quarter"), row.journal(), row.number("position")),
+            row.number("link"), row.number("quarter"), row.uuid("journal"), row.number("position")),
         last,
         new Count(row.number("clicks"), row.number("bots")),
         last,
@@ -93,11 +102,11 @@ public final class ReleasedKeyspace {
         row.blob("details"));
   }
 
-  public static List<Sum> sums() {
+  public List<Sum> sums() {
     return rowsOf("click_sums")
         .map(row ->
             new Sum(
-                new SumKey((String) row.member("label"), row.number("day"), row.journal()),
+                new SumKey((String) row.member("label"), row.number("day"), row.uuid("journal")),
                 row.number("end"),
                 row.blob("sums"),
                 row.blob("visitors")))

@@ -1,5 +1,7 @@
 package gotourl.store.cassandra;
 
+import static gotourl.support.ReleasedKeyspace.SCHEMA_1;
+import static gotourl.support.ReleasedKeyspace.SCHEMA_4;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,8 +69,8 @@ class SchemaUpgradeTest {
 
   /** This is a single test because creating the tables takes long. */
   @Test
-  void aReleasedKeyspaceKeepsItsDataAndAcceptsNewClicks() throws Exception {
-    loadReleasedKeyspace();
+  void aKeyspaceOfSchema1KeepsItsDataAndAcceptsNewClicks() throws Exception {
+    load(SCHEMA_1);
     assertThat(run(ExitCode.FAILED, "export", dir.resolve("early").toString()))
         .contains("older version of Goto", "goto cluster init");
     try (GotoProcess early = GotoProcess.start(dir, "-http", "127.0.0.1:0", "-store", store)) {
@@ -84,23 +86,47 @@ class SchemaUpgradeTest {
       assertThat(contents(released, allLinks)).isNotEmpty().isEqualTo(before);
     }
     assertThat(run(ExitCode.DONE, "cluster", "init")).contains("already up to date");
-    assertExport("links.ndjson", "goto");
-    assertExport("clicks.ndjson", "clicks");
-
-    String days = Integer.toString(CLICK_DAYS);
-    try (GotoProcess server =
-        GotoProcess.serve(
-            dir, "-store", store, "-host", "http://go.example", "-click-days", days)) {
-      assertReleasedStatistics(server);
+    assertExports(SCHEMA_1);
+    try (GotoProcess server = serve()) {
+      assertResponses(SCHEMA_1, server);
       rewriteAggregates();
-      assertReleasedStatistics(server);
-
-      Path file = Files.writeString(dir.resolve("new.ndjson"), NEW_CLICKS);
-      run(ExitCode.DONE, "import", file.toString(), "-click-days", days);
-      assertDay(server, "code=docs", 6, 3, 3);
-      assertDay(server, "tag=shop", 8, 4, 4);
-      assertDay(server, "zone=UTC", 8, 4, 4);
+      assertResponses(SCHEMA_1, server);
+      assertNewClicksAreAdded(server);
     }
+  }
+
+  @Test
+  void aKeyspaceOfSchema4KeepsItsDataAndAcceptsNewClicks() throws Exception {
+    load(SCHEMA_4);
+
+    assertThat(run(ExitCode.DONE, "cluster", "init")).contains("already up to date");
+
+    assertExports(SCHEMA_4);
+    Path data = Files.createDirectory(dir.resolve("goto-data"));
+    Files.write(data.resolve("admin-secret"), SCHEMA_4.lines("admin-secret"));
+    try (GotoProcess server = serve()) {
+      assertResponses(SCHEMA_4, server);
+      assertNewClicksAreAdded(server);
+    }
+  }
+
+  private GotoProcess serve() throws Exception {
+    return GotoProcess.serve(
+        dir,
+        "-store",
+        store,
+        "-host=http://go.example",
+        "-click-days=" + CLICK_DAYS,
+        "-history-days=36500",
+        "-audit-days=0");
+  }
+
+  private void assertNewClicksAreAdded(GotoProcess server) throws Exception {
+    Path file = Files.writeString(dir.resolve("new.ndjson"), NEW_CLICKS);
+    run(ExitCode.DONE, "import", file.toString(), "-click-days=" + CLICK_DAYS);
+    assertDay(server, "code=docs", 6, 3, 3);
+    assertDay(server, "tag=shop", 8, 4, 4);
+    assertDay(server, "zone=UTC", 8, 4, 4);
   }
 
   private static List<String> contents(CassandraSession session, PreparedQuery query) {
@@ -114,7 +140,7 @@ class SchemaUpgradeTest {
         .toList();
   }
 
-  private void loadReleasedKeyspace() throws Exception {
+  private void load(ReleasedKeyspace released) throws Exception {
     try (CassandraSession cluster = CassandraSession.openForSchemaChanges(address, null)) {
       cluster.define(
           List.of(
@@ -123,15 +149,26 @@ class SchemaUpgradeTest {
     }
     try (CassandraSession session =
         CassandraSession.openForSchemaChanges(address, address.keyspace())) {
-      session.define(Schema.versions().getFirst());
-      for (Entry row : ReleasedKeyspace.rows()) {
-        String time =
-            row.name().equals("click_sums") ? " USING TIMESTAMP " + row.number("end") : "";
-        session.run(
-            SimpleStatement.newInstance(
-                "INSERT INTO " + row.name() + " JSON ?" + time, row.json()));
+      for (List<String> statements : Schema.versions().subList(0, released.schema())) {
+        session.define(statements);
+      }
+      for (Entry row : released.rows()) {
+        session.run(insertion(row));
       }
     }
+  }
+
+  private static SimpleStatement insertion(Entry row) {
+    if (row.name().equals("webhook_states")) {
+      // This row has only a static column, which INSERT JSON cannot express.
+      return SimpleStatement.newInstance(
+          "INSERT INTO webhook_states (scope, installation) VALUES (0, ?)",
+          row.uuid("installation"));
+    }
+    // Some tables have logical timestamps, so later writes would lose against the current time.
+    long time = row.name().equals("click_sums") ? row.number("end") : 0;
+    return SimpleStatement.newInstance(
+        "INSERT INTO " + row.name() + " JSON ? USING TIMESTAMP " + time, row.json());
   }
 
   /**
@@ -142,7 +179,7 @@ class SchemaUpgradeTest {
     try (CassandraSession session = CassandraSession.open(address)) {
       SumStore sums =
           SharedClicks.of(session, CLICK_DAYS, InstantSource.system(), () -> true).sums();
-      sums.write(ReleasedKeyspace.sums().stream().map(SchemaUpgradeTest::upgraded).toList());
+      sums.write(SCHEMA_1.sums().stream().map(SchemaUpgradeTest::upgraded).toList());
     }
   }
 
@@ -164,18 +201,24 @@ class SchemaUpgradeTest {
     return bytes.toString(UTF_8);
   }
 
-  private void assertExport(String name, String format) throws IOException {
+  private void assertExports(ReleasedKeyspace released) throws IOException {
+    assertExport(released, "links.ndjson", "goto");
+    assertExport(released, "clicks.ndjson", "clicks");
+  }
+
+  private void assertExport(ReleasedKeyspace released, String name, String format)
+      throws IOException {
     Path file = dir.resolve(name);
     run(ExitCode.DONE, "export", file.toString(), "-to", format);
     assertContains(
         name,
         Files.readAllLines(file).stream().map(JsonTree::object).toList(),
-        ReleasedKeyspace.lines(name).stream().map(JsonTree::object).toList());
+        released.lines(name).stream().map(JsonTree::object).toList());
   }
 
-  private void assertReleasedStatistics(GotoProcess server) throws Exception {
-    assertThat(ReleasedKeyspace.statistics()).isNotEmpty();
-    for (Entry answer : ReleasedKeyspace.statistics()) {
+  private void assertResponses(ReleasedKeyspace released, GotoProcess server) throws Exception {
+    assertThat(released.responses()).isNotEmpty();
+    for (Entry answer : released.responses()) {
       assertContains(answer.name(), get(server, answer.name()), JsonTree.parse(answer.json()));
     }
   }

@@ -48,16 +48,16 @@ class ClusterClicksVersion0Test {
 
   /** The block with the three clicks on "docs" at 08:00. */
   private final Block block =
-      ReleasedKeyspace.blocks().stream()
+      ReleasedKeyspace.SCHEMA_1.blocks().stream()
           .filter(each -> each.count().total() == 3)
           .findFirst()
           .orElseThrow();
 
   @BeforeEach
   void load() {
-    blocks.write(ReleasedKeyspace.blocks());
-    blocks.sums().write(ReleasedKeyspace.sums());
-    ReleasedKeyspace.blocks().forEach(each -> LinkBlock.read(each, expected::add));
+    blocks.write(ReleasedKeyspace.SCHEMA_1.blocks());
+    blocks.sums().write(ReleasedKeyspace.SCHEMA_1.sums());
+    ReleasedKeyspace.SCHEMA_1.blocks().forEach(each -> LinkBlock.read(each, expected::add));
   }
 
   private static List<Click> clicks(Block block) {
@@ -125,7 +125,7 @@ class ClusterClicksVersion0Test {
 
   @Test
   void theRestOfAnOldJournalExtendsItsAggregates() {
-    Sum old = ReleasedKeyspace.sums().getFirst();
+    Sum old = ReleasedKeyspace.SCHEMA_1.sums().getFirst();
     expected.add(newClick(99));
     JournalClick rest = new JournalClick(old.end(), newClick(99), "", true);
     new GroupSums(blocks.sums())
@@ -171,7 +171,7 @@ class ClusterClicksVersion0Test {
   void aDeletionErasesOnlyItsLinksPagesFromOldAggregates() {
     Set<String> own = new HashSet<>();
     Set<String> others = new HashSet<>();
-    for (Block each : ReleasedKeyspace.blocks()) {
+    for (Block each : ReleasedKeyspace.SCHEMA_1.blocks()) {
       if (!Orphan.isOrphan(each.key().link())) {
         clicks(each).forEach(click -> (click.link() == 0 ? own : others).add(click.referrerPage()));
       }

@@ -390,7 +390,7 @@ class ClickTablesTest {
   @Test
   void theUpgradeMakesTheReferrerPagesOfSchema1Expire() {
     Sum old =
-        ReleasedKeyspace.sums().stream()
+        ReleasedKeyspace.SCHEMA_1.sums().stream()
             .filter(sum -> new String(sum.values(), ISO_8859_1).contains("t.co/abc"))
             .findFirst()
             .orElseThrow();

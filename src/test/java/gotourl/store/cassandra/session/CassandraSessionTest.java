@@ -35,7 +35,10 @@ class CassandraSessionTest {
     ClusterAddress address = CassandraKeyspaces.empty(false);
     for (ClusterAddress each : new ClusterAddress[] {address, in("dc1", address)}) {
       try (CassandraSession session = CassandraSession.open(each)) {
-        assertThat(session.nodes()).hasSize(3).extracting(Node::getDatacenter).containsOnly("dc1");
+        assertThat(session.nodes())
+            .hasSameSizeAs(address.contacts())
+            .extracting(Node::getDatacenter)
+            .containsOnly("dc1");
       }
     }
     assertThatThrownBy(() -> CassandraSession.open(in("dc2", address)))
