@@ -38,12 +38,17 @@ public final class SecretService implements Authenticator, AutoCloseable {
    * @param random must be cryptographically secure and thread-safe
    */
   public SecretService(CredentialStore store, InstantSource clock, RandomGenerator random) {
+    this(store, clock, random, UserPasswords.MEMORY_KIB);
+  }
+
+  SecretService(CredentialStore store, InstantSource clock, RandomGenerator random, int hashKib) {
     this(
         store,
         clock,
         random,
         new MemorySignInTokens(System::nanoTime, random),
-        credentials -> new MemorySessions(credentials, clock, System::nanoTime, random));
+        credentials -> new MemorySessions(credentials, clock, System::nanoTime, random),
+        hashKib);
   }
 
   /**
@@ -57,6 +62,16 @@ public final class SecretService implements Authenticator, AutoCloseable {
       RandomGenerator random,
       SignInTokens signInTokens,
       Function<Authenticator, SessionStore> sessions) {
+    this(store, clock, random, signInTokens, sessions, UserPasswords.MEMORY_KIB);
+  }
+
+  private SecretService(
+      CredentialStore store,
+      InstantSource clock,
+      RandomGenerator random,
+      SignInTokens signInTokens,
+      Function<Authenticator, SessionStore> sessions,
+      int hashKib) {
     this.store = store;
     this.clock = clock;
     this.random = random;
@@ -65,7 +80,7 @@ public final class SecretService implements Authenticator, AutoCloseable {
     this.sessions = sessions;
     this.remoteUsers =
         new RemoteUsers(store, userCredentials, uses, this::externalUserSaved, clock, random);
-    this.users = new UserService(store, clock, random);
+    this.users = new UserService(store, clock, random, hashKib);
     this.userAuthenticator = new UserAuthenticator(store.users(), userCredentials, clock);
   }
 

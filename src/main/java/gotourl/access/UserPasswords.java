@@ -23,7 +23,7 @@ public final class UserPasswords {
   public static final int MIN_LENGTH = 12;
   public static final int MAX_LENGTH = 256;
 
-  private static final int MEMORY_KIB = 19 << 10;
+  static final int MEMORY_KIB = 19 << 10;
   private static final int ITERATIONS = 2;
   private static final int SALT_BYTES = 16;
   private static final int HASH_BYTES = 32;
@@ -41,10 +41,15 @@ public final class UserPasswords {
   private static final int MAX_WAITING = 32;
 
   private final RandomGenerator random;
+  private final int memoryKib;
   private final Semaphore permits;
 
-  UserPasswords(RandomGenerator random) {
+  /**
+   * Only tests use less memory than {@link #MEMORY_KIB}. No other instance accepts their hashes.
+   */
+  UserPasswords(RandomGenerator random, int memoryKib) {
     this.random = random;
+    this.memoryKib = memoryKib;
     Runtime runtime = Runtime.getRuntime();
     long affordable =
         Math.min(runtime.maxMemory() / HEAP_PER_HASH, runtime.availableProcessors() / 2);
@@ -89,7 +94,7 @@ public final class UserPasswords {
       generator.init(
           new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
               .withVersion(Argon2Parameters.ARGON2_VERSION_13)
-              .withMemoryAsKB(MEMORY_KIB)
+              .withMemoryAsKB(memoryKib)
               .withIterations(ITERATIONS)
               .withParallelism(1)
               .withSalt(salt)

@@ -29,10 +29,11 @@ public final class UserService {
   private final InstantSource clock;
   private final RandomGenerator random;
 
-  UserService(CredentialStore credentials, InstantSource clock, RandomGenerator random) {
+  UserService(
+      CredentialStore credentials, InstantSource clock, RandomGenerator random, int hashKib) {
     this.credentials = credentials;
     this.writer = new UserWriter(credentials.users());
-    this.passwords = new UserPasswords(random);
+    this.passwords = new UserPasswords(random, hashKib);
     this.clock = clock;
     this.random = random;
   }

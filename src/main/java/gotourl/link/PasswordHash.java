@@ -60,13 +60,13 @@ public record PasswordHash(String text) {
   }
 
   /** Hashes a password. This is slow, so it must not run on an event loop. */
-  static PasswordHash of(String password, SecureRandom random) {
+  static PasswordHash of(String password, SecureRandom random, int rounds) {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);
-    byte[] hash = hash(password, salt, ROUNDS);
+    byte[] hash = hash(password, salt, rounds);
     return new PasswordHash(
         "pbkdf2-sha256$"
-            + ROUNDS
+            + rounds
             + '$'
             + ENCODER.encodeToString(salt)
             + '$'

@@ -27,14 +27,19 @@ public final class Passwords implements AutoCloseable {
   private static final int IDLE_SECONDS = 10;
 
   private final SecureRandom random;
+  private final int rounds;
   private final ThreadPoolExecutor threads;
 
   public Passwords(SecureRandom random) {
-    this(random, Math.max(1, Runtime.getRuntime().availableProcessors() / CORES_PER_THREAD));
+    this(
+        random,
+        Math.max(1, Runtime.getRuntime().availableProcessors() / CORES_PER_THREAD),
+        PasswordHash.ROUNDS);
   }
 
-  Passwords(SecureRandom random, int threadCount) {
+  Passwords(SecureRandom random, int threadCount, int rounds) {
     this.random = random;
+    this.rounds = rounds;
     this.threads =
         new ThreadPoolExecutor(
             threadCount,
@@ -48,7 +53,7 @@ public final class Passwords implements AutoCloseable {
 
   /** Hashes a password, or returns empty if the queue is full. */
   public Optional<CompletionStage<PasswordHash>> hash(String password) {
-    return trySubmit(() -> PasswordHash.of(password, random));
+    return trySubmit(() -> PasswordHash.of(password, random, rounds));
   }
 
   /** Checks a password, or returns empty if the queue is full. */

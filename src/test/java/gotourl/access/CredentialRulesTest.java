@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CredentialRulesTest {
@@ -21,6 +22,7 @@ class CredentialRulesTest {
   private final CredentialRules rules = new CredentialRules(table, NOW);
 
   @Test
+  @Tag("slow")
   void atTheLimitOnlyTheCredentialThatExpiredFirstIsReplaced() {
     add("recent", NOW.minusSeconds(1));
     add("old", NOW.minusSeconds(2));

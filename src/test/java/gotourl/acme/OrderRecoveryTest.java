@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Orders and Retry-After across errors and restarts, over HTTP. The test sets the clock. */
+@Tag("slow")
 class OrderRecoveryTest {
 
   private static final String NAME = "go.example";

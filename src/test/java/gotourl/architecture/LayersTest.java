@@ -21,9 +21,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Enforces the architecture: which packages and libraries each package may use. */
+@Tag("slow")
 class LayersTest {
 
   /** The limit per package, including package-info. */

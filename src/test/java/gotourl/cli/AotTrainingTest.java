@@ -20,6 +20,7 @@ class AotTrainingTest {
 
   @ParameterizedTest
   @CsvSource({"rehearse d, 20 links", "rehearse d commands, 21 links"})
+  @Tag("slow")
   void itStartsStopsStartsIsAskedAndStopsInOrder(String words, String links) throws Exception {
     try (GotoProcess rehearsal = GotoProcess.start(dir, words.split(" ", -1))) {
       assertThat(rehearsal.exitCode()).isZero();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The audit log of real servers and of the commands that work on their data. */
 @Tag("process")
+@Tag("slow")
 class AuditCommandTest {
 
   @TempDir Path dir;

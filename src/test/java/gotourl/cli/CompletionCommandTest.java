@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +142,7 @@ class CompletionCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void filesAreOfferedWhereOneIsToBeNamed() throws Exception {
     Files.createFile(dir.resolve("picture.svg"));
     assertThat(offered("qr", "-svg", "pic")).containsExactly("picture.svg");

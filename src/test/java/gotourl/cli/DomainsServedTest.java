@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Domains of the packaged server, from the first call to the start after a kill. */
 @Tag("process")
+@Tag("slow")
 class DomainsServedTest {
 
   @TempDir Path dir;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class FileOwnerTest {
   }
 
   @Test
+  @Tag("slow")
   void everyFileBelongsToTheServiceAfterwards() throws Exception {
     Path rows = Files.writeString(dir.resolve("x.csv"), "code,url\na,http://a/\nb,http://b/\n");
     run("import", rows.toString(), "-file", data.toString());

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged server's admin secret. */
 @Tag("process")
+@Tag("slow")
 class FirstStartTest {
 
   private static final String SIGN_IN = "#signin=";

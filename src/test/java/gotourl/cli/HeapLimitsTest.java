@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  * at the permitted concurrency. Every test ends by checking that the server still redirects.
  */
 @Tag("process")
-@Tag("slow")
+@Tag("long")
 class HeapLimitsTest {
 
   private static final int MIB = 1 << 20;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the real server with the default heap and a large number of users. */
 @Tag("process")
-@Tag("slow")
+@Tag("long")
 class ManyUsersTest {
 
   private static final int USERS = 50_000;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Moving into and out of the packaged server, and an import that is killed in its middle. */
 @Tag("process")
+@Tag("slow")
 class MovingServedTest {
 
   private static final int LINKS = 20_000;
@@ -90,7 +91,7 @@ class MovingServedTest {
 
   /** However often and whenever it is killed: the same import again makes the same end. */
   @Test
-  @Tag("slow")
+  @Tag("long")
   void anImportThatIsKilledAnywhereEndsTheSameWhenItIsStartedAgain() throws Exception {
     Path source = source();
     end(GotoProcess.start(dir, "import", source.toString(), "-file", "whole"), 0);

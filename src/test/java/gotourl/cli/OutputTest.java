@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A shell sends results of the packaged program where they cannot be written. */
 @Tag("process")
+@Tag("slow")
 class OutputTest {
 
   /** More than a pipe holds. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class IntervalTest {
@@ -39,6 +40,7 @@ class IntervalTest {
   }
 
   @Test
+  @Tag("slow")
   void periodsAreContiguousAndContainTheirInstantsAtEveryClockChange() {
     List<String> failures = new ArrayList<>();
     Set<ZoneOffsetTransition> checked = new HashSet<>();

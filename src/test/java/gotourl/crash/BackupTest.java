@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups, a standby, checks and dumps beside a server that eight writers add links to. */
 @Tag("process")
+@Tag("slow")
 class BackupTest {
 
   private static final int WRITERS = 8;
@@ -31,7 +32,7 @@ class BackupTest {
   private final Writers writers = new Writers(Duration.ofMillis(5));
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aBackupBesideARunningServerHasAllThatWasAcknowledgedBeforeItBegan() throws Exception {
     Map<String, String> before = Map.of();
     try (GotoProcess server = GotoProcess.serve(dir)) {
@@ -65,7 +66,7 @@ class BackupTest {
 
   /** The follower is killed without warning at some points, the server at the end. */
   @Test
-  @Tag("slow")
+  @Tag("long")
   void theStandbyHasAllButTheLastMomentWhoeverIsKilled() throws Exception {
     Map<String, String> before;
     try (GotoProcess server = GotoProcess.serve(dir)) {

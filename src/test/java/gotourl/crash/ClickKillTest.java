@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Clicks of a whole server that is killed, stopped or copied under load; 50 kills in the long run.
  */
 @Tag("process")
+@Tag("slow")
 class ClickKillTest {
 
   private static final int CLIENTS = 8;
@@ -41,7 +42,6 @@ class ClickKillTest {
   }
 
   @Test
-  @Tag("slow")
   void aKillLosesTheClicksOfTheLastMomentAndDoublesNone() throws Exception {
     Random random = new Random(Seed.next("ClickKillTest"));
     int rounds = Seed.rounds(4, 50);
@@ -95,7 +95,7 @@ class ClickKillTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aBackupBesideARunningServerHasItsClicksAndServesThem() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir)) {
       visitors.start(server, visitors.link(server));

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server is either healthy or dead, and what it has acknowledged survives. */
 @Tag("process")
+@Tag("slow")
 class FatalErrorTest {
 
   private static final String TARGET = "https://example.com/saved";
@@ -54,7 +55,7 @@ class FatalErrorTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aHeapThatStaysFullEndsTheProcess() throws Exception {
     assertThat(logAfter("thrash")).contains("SEVERE", "out of memory").doesNotContain("Error");
   }

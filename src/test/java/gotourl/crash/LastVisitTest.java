@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * client too many let through. 50 races in the quick run, 1,000 in the long one.
  */
 @Tag("process")
+@Tag("slow")
 class LastVisitTest {
 
   private static final int CLIENTS = 64;

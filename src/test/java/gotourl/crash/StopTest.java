@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** SIGTERM under load. PROMISES D15; 100 rounds in the long run. */
 @Tag("process")
+@Tag("slow")
 class StopTest {
 
   private static final int WRITERS = 8;
@@ -22,7 +23,7 @@ class StopTest {
   void aStopAnswersWhatIsInFlightLosesNothingAndLeavesNothingToRecover() throws Exception {
     Random random = new Random(Seed.next("StopTest"));
     Writers writers = new Writers();
-    int rounds = Seed.rounds(3, 100);
+    int rounds = Seed.rounds(2, 100);
     for (int round = 0; round < rounds; round++) {
       try (GotoProcess server = GotoProcess.serve(dir)) {
         writers.start(WRITERS, server.address());

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the recipes in docs/hosting.md. */
 @Tag("process")
+@Tag("slow")
 class HostingRecipesTest {
 
   @TempDir private Path directory;

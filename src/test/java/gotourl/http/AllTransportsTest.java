@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
 class AllTransportsTest {
 
   @Nested
+  @Tag("slow")
   class OverBoringSsl extends Suites {
     @BeforeAll
     static void begin() {
@@ -25,7 +26,7 @@ class AllTransportsTest {
   }
 
   @Nested
-  @Tag("transports")
+  @Tag("long")
   class OverTheJdksTls extends Suites {
     @BeforeAll
     static void begin() {
@@ -34,7 +35,7 @@ class AllTransportsTest {
   }
 
   @Nested
-  @Tag("transports")
+  @Tag("long")
   class OverASocketFile extends Suites {
     @BeforeAll
     static void begin() {
@@ -43,6 +44,7 @@ class AllTransportsTest {
   }
 
   @Nested
+  @Tag("slow")
   class OverJavasOwnSockets extends Suites {
     @BeforeAll
     static void begin() {
@@ -51,7 +53,7 @@ class AllTransportsTest {
   }
 
   @Nested
-  @Tag("transports")
+  @Tag("long")
   class OverJavasOwnSocketFile extends Suites {
     @BeforeAll
     static void begin() {

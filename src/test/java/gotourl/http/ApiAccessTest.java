@@ -232,8 +232,9 @@ class ApiAccessTest {
     log.close();
     List<String> lines = Files.readAllLines(file);
     assertThat(lines)
-        .hasSize(7)
         .noneMatch(line -> line.contains(secret))
+        .filteredOn(line -> !line.contains(ApiDescription.PATH))
+        .hasSize(6)
         .anyMatch(
             line -> line.contains("\"GET /-/api/v1/links?limit=1&...&search=a HTTP/1.1\" 400"))
         .anyMatch(line -> line.contains("\"GET /-/api/v1/links?... HTTP/1.1\" 400"))

@@ -3,6 +3,7 @@ package gotourl.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.RawClient.Response;
+import gotourl.link.url.BaseUrl;
 import gotourl.support.JsonSchema;
 import gotourl.support.JsonTree;
 import java.io.IOException;
@@ -35,14 +36,23 @@ public final class ApiDescription {
           "Set-Cookie",
           "Retry-After");
 
+  /** Writing and parsing the document takes longer than most tests, so servers share it. */
+  private static final Map<BaseUrl, JsonSchema> SCHEMAS = new ConcurrentHashMap<>();
+
   private final JsonSchema schema;
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
 
   ApiDescription(TestServer server) throws IOException {
+    JsonSchema known = SCHEMAS.get(server.base());
+    schema = known == null ? fetch(server) : known;
+    SCHEMAS.put(server.base(), schema);
+  }
+
+  private static JsonSchema fetch(TestServer server) throws IOException {
     Response response = server.get(PATH);
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.one("Content-Type")).isEqualTo("application/json");
-    schema = new JsonSchema(JsonTree.object(response.body()));
+    return new JsonSchema(JsonTree.object(response.body()));
   }
 
   Map<String, @Nullable Object> root() {

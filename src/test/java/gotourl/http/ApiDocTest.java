@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -128,6 +129,7 @@ class ApiDocTest {
   }
 
   @Test
+  @Tag("slow")
   void everyCommandCanBeCopiedIntoAShell(@TempDir Path directory) throws Exception {
     assumeThat(Path.of("/usr/bin/curl")).isExecutable();
     StringBuilder script = new StringBuilder("set -eu\n");

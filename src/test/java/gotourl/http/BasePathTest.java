@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a whole server whose {@code -host} has a path. */
 @Tag("process")
+@Tag("slow")
 class BasePathTest {
 
   private static final String BASE = "/tools/s";

@@ -28,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many links in one call, made and told of while it comes. */
@@ -230,6 +231,7 @@ class BulkTest {
   }
 
   @Test
+  @Tag("slow")
   void whoDoesNotReadIsNotReadAndHearsOfEveryRowOnceHeDoes() throws Exception {
     int count = 100_000;
     Socket socket = new Socket();

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,7 @@ class BulkThroughProxyTest {
 
   /** A directory that is not there stands for a disk that takes nothing. */
   @Test
+  @Tag("slow")
   void whereResultsHaveNoRoomEachLinkThatWasMadeIsToldOf(@TempDir Path directory)
       throws IOException {
     String usual = System.setProperty("java.io.tmpdir", directory.resolve("none").toString());

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** However fast one link is clicked, and whatever the reader does: the total is exact. */
+@Tag("slow")
 class ClicksCountedTest {
 
   private static final int CONNECTIONS = 32;

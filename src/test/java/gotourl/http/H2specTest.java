@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("process")
 @Tag("h2spec")
+@Tag("slow")
 class H2specTest {
 
   private static final String PROGRAM = "h2spec/2.2.0/h2spec_linux_amd64.tar.gz";

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -62,6 +63,7 @@ class LiveClicksTest {
   }
 
   @Test
+  @Tag("slow")
   void anEventHasTheTotalsWheneverTheyHaveChanged() throws IOException {
     Link docs = link("docs");
     Link menu = link("menu");
@@ -79,6 +81,7 @@ class LiveClicksTest {
   }
 
   @Test
+  @Tag("slow")
   void aStopOfTheServerEndsItInOrder() throws IOException {
     try (RawClient client = follow("")) {
       next(client);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("cluster")
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class OnClusterTest {
 
   @BeforeAll

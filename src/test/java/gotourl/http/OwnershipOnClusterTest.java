@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 /** The ownership rules hold when a cluster stores the links. */
 @Tag("cluster")
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class OwnershipOnClusterTest {
 
   @BeforeAll

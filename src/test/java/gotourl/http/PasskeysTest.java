@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -110,6 +111,7 @@ class PasskeysTest {
   }
 
   @Test
+  @Tag("slow")
   void damagedInputNeverCausesAServerError() throws IOException {
     Object options = creationOptions(ada);
     Random random = new Random(1);

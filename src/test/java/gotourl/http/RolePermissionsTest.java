@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -148,6 +149,7 @@ class RolePermissionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"viewer", TestTeam.RESTRICTED, "member", "editor", "admin"})
+  @Tag("slow")
   void eachRouteShowsAndChangesExactlyTheLinksOfARole(String role)
       throws IOException, UserException {
     new LinkRouteChecks(new TestTeam(accounts, role)).runAll();

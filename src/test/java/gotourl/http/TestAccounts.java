@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
+import gotourl.access.QuickUserPasswords;
 import gotourl.access.Scope;
 import gotourl.access.SecretService;
 import gotourl.access.SignUpRules;
@@ -15,7 +16,6 @@ import gotourl.http.handler.AddMode;
 import gotourl.link.url.BaseUrl;
 import gotourl.support.MemoryCredentials;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +41,7 @@ final class TestAccounts implements AutoCloseable {
 
   private volatile Instant now = Instant.parse("2026-01-31T08:00:00Z");
   private final MemoryCredentials store = new MemoryCredentials();
-  private final SecretService secrets = new SecretService(store, () -> now, new SecureRandom());
+  private final SecretService secrets = QuickUserPasswords.secretService(store, () -> now);
   private final String adminKey = createAdminKey();
   private Setup setup = SETUP;
   private TestServer server = new TestServer(setup, store, () -> now);

@@ -24,6 +24,7 @@ import gotourl.http.handler.UnknownCodeHandler;
 import gotourl.http.message.Status;
 import gotourl.link.LinkStore;
 import gotourl.link.Passwords;
+import gotourl.link.QuickLinkPasswords;
 import gotourl.link.ShortUrls;
 import gotourl.link.Shortener;
 import gotourl.link.redirect.Redirector;
@@ -34,7 +35,6 @@ import gotourl.metrics.Histogram;
 import gotourl.visitor.CountryLookup;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
-import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -55,7 +55,7 @@ public final class TestRouter {
     UnknownCodeHandler unknown =
         new UnknownCodeHandler(
             UnknownCodeHandler.Options.NONE, new ClientRateLimiter(limit, System::nanoTime), site);
-    Passwords passwords = new Passwords(new SecureRandom());
+    Passwords passwords = QuickLinkPasswords.create();
     RedirectServices services =
         new RedirectServices(
             new Redirector(policy, InstantSource.system()),

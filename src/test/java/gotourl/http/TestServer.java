@@ -1,6 +1,7 @@
 package gotourl.http;
 
 import gotourl.access.Authenticator;
+import gotourl.access.QuickUserPasswords;
 import gotourl.access.RemoteUsers;
 import gotourl.access.SecretService;
 import gotourl.accesslog.AccessLog;
@@ -25,6 +26,7 @@ import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.Passwords;
+import gotourl.link.QuickLinkPasswords;
 import gotourl.link.Shortener;
 import gotourl.link.code.Key;
 import gotourl.link.redirect.Explainer;
@@ -48,7 +50,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -80,6 +81,7 @@ public final class TestServer implements AutoCloseable {
           List.of(new Flag("click-days", "400", true, "Days for which clicks are kept in full.")),
           null);
 
+  private final BaseUrl base;
   private final TestStore store;
   private final MemoryClicks clicks;
   private final FakeOutbound outbound = new FakeOutbound();
@@ -92,7 +94,7 @@ public final class TestServer implements AutoCloseable {
   /** Made by the first job only. */
   private final Path jobs = Path.of("target", "test-jobs", UUID.randomUUID().toString());
 
-  private final Passwords passwords = new Passwords(new SecureRandom());
+  private final Passwords passwords = QuickLinkPasswords.create();
   private final Shortener shortener;
   private final HttpServer server;
   private final TestTransport over = TestTransport.now();
@@ -323,7 +325,8 @@ public final class TestServer implements AutoCloseable {
       Optional<BackupResource.BackupTarget> backup,
       HttpServer.Acme acme) {
     this.kept = kept;
-    made = new SecretService(kept, clock, new SecureRandom());
+    base = setup.listening().base();
+    made = QuickUserPasswords.secretService(kept, clock);
     Authenticator credentials = authenticator.apply(made);
     store = stores.get();
     clicks = new MemoryClicks(store.isShared());
@@ -417,6 +420,10 @@ public final class TestServer implements AutoCloseable {
   /** What the API tells of clicks; nothing is recorded here by itself. */
   MemoryClicks clicks() {
     return clicks;
+  }
+
+  BaseUrl base() {
+    return base;
   }
 
   public HttpServer server() {

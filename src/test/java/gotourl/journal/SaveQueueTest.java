@@ -7,6 +7,7 @@ import gotourl.journal.SaveQueue.Saves;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SaveQueueTest {
@@ -38,6 +39,7 @@ class SaveQueueTest {
 
   /** Each waits for its own answer before it comes again: so there is always room for all. */
   @Test
+  @Tag("slow")
   void nobodyIsTurnedAwayWhileThereIsRoom() throws Exception {
     int threads = 4;
     long times = 100_000;

@@ -12,7 +12,7 @@ class PasswordHashTest {
 
   @Test
   void itIsOfOnePasswordAndOfNoOther() {
-    PasswordHash hash = PasswordHash.of("correct horse ü", random);
+    PasswordHash hash = PasswordHash.of("correct horse ü", random, 1);
     assertThat(hash.matches("correct horse ü")).isTrue();
     for (String other : new String[] {"", "correct horse", "correct horse u", "x".repeat(257)}) {
       assertThat(hash.matches(other)).as(other).isFalse();
@@ -21,13 +21,13 @@ class PasswordHashTest {
 
   @Test
   void whatIsReadIsOfTheSamePassword() {
-    String text = PasswordHash.of("a", random).text();
+    String text = PasswordHash.of("a", random, PasswordHash.ROUNDS).text();
     assertThat(new PasswordHash(text).matches("a")).isTrue();
   }
 
   @Test
   void noTwoAreAlike() {
-    assertThat(PasswordHash.of("a", random)).isNotEqualTo(PasswordHash.of("a", random));
+    assertThat(PasswordHash.of("a", random, 1)).isNotEqualTo(PasswordHash.of("a", random, 1));
   }
 
   /**
@@ -45,7 +45,7 @@ class PasswordHashTest {
 
   @Test
   void howLongItTakesStandsInIt() {
-    String text = PasswordHash.of("a", random).text();
+    String text = PasswordHash.of("a", random, PasswordHash.ROUNDS).text();
     assertThat(text).startsWith("pbkdf2-sha256$210000$");
     assertThat(new PasswordHash(text.replace("$210000$", "$210001$")).matches("a")).isFalse();
     assertThat(new PasswordHash(text.replace("$210000$", "$9999999$")).matches("a")).isFalse();
@@ -63,6 +63,6 @@ class PasswordHashTest {
 
   @Test
   void itIsInNoText() {
-    assertThat(PasswordHash.of("a", random)).hasToString("a password");
+    assertThat(PasswordHash.of("a", random, 1)).hasToString("a password");
   }
 }

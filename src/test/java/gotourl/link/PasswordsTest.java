@@ -35,7 +35,7 @@ class PasswordsTest {
             }
           }
         };
-    try (Passwords passwords = new Passwords(held, 1)) {
+    try (Passwords passwords = new Passwords(held, 1, 1)) {
       assertThat(passwords.hash("a")).isPresent();
       begun.await();
       PasswordHash kept = new PasswordHash("pbkdf2-sha256$1$x");

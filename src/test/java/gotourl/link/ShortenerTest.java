@@ -31,6 +31,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -375,6 +376,7 @@ class ShortenerTest {
   }
 
   @Test
+  @Tag("slow")
   void claimsGrowSoThatFewAreNeededAndACrashLosesLittle() {
     Shortener shortener = shortener(held, 7);
     int adds = 100_000;

@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TextFilterTest {
@@ -129,6 +130,7 @@ class TextFilterTest {
   }
 
   @Test
+  @Tag("slow")
   void aLinkThatMatchesTheTextAsAPhraseAlwaysMatches() {
     List<String> parts =
         List.of(

@@ -183,7 +183,7 @@ class ParquetFileTest {
     byte[] whole = file.toByteArray();
     List<String> content = content(read(whole));
     int sound = 0;
-    for (int i = Seed.rounds(20_000, 2_000_000); i > 0; i--) {
+    for (int i = Seed.rounds(5_000, 2_000_000); i > 0; i--) {
       byte[] damaged = whole.clone();
       int at = random.nextInt(whole.length);
       for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {

@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class QrCodeTest {
 
-  private static final ImageStyle LARGE =
-      new ImageStyle(ImageStyle.MAX_SIZE, 4, Colour.BLACK, Colour.WHITE);
+  private static final ImageStyle STYLE = new ImageStyle(512, 4, Colour.BLACK, Colour.WHITE);
 
   @Test
   @Tag("slow")
@@ -64,6 +63,6 @@ class QrCodeTest {
   }
 
   private static byte[] png(QrCode code) {
-    return PngImage.draw(code, LARGE).orElseThrow();
+    return PngImage.draw(code, STYLE).orElseThrow();
   }
 }

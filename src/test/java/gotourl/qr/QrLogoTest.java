@@ -7,6 +7,7 @@ import com.google.zxing.qrcode.decoder.Decoder;
 import java.awt.Rectangle;
 import java.awt.image.BufferedImage;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class QrLogoTest {
@@ -18,6 +19,7 @@ class QrLogoTest {
   private static final Colour CREAM = new Colour(0xFFEEDD);
 
   @Test
+  @Tag("slow")
   void everyVariantCanBeScanned() throws Exception {
     List<QrLogo> logos =
         List.of(
@@ -47,6 +49,7 @@ class QrLogoTest {
   }
 
   @Test
+  @Tag("slow")
   void theLargestImageCanBeScannedAndStaysSmall() throws Exception {
     QrCode code = QrCode.withLogo(URL, QrLogo.decode(TestLogos.red(512, 512))).orElseThrow();
     ImageStyle style = new ImageStyle(ImageStyle.MAX_SIZE, 4, NAVY, CREAM);

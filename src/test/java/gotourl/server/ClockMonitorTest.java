@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A clock that jumps must not empty the bin. */
+@Tag("slow")
 class ClockMonitorTest {
 
   private static final Duration HOUR = Duration.ofHours(1);

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two servers of a cluster, and a real authority that asks only one of them who has a name. */
 @Tag("cluster")
 @Tag("acme")
+@Tag("long")
 class ClusterCertificatesTest {
 
   private static final String ISSUED = "a certificate was issued for ";

@@ -10,6 +10,7 @@ import gotourl.store.clicks.EmbeddedClicks;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class LostLinksTest {
   @TempDir Path dir;
 
   @Test
+  @Tag("slow")
   void newLinksDoNotInheritTheirClicks() throws Exception {
     new CliTestServer(dir).close();
     try (EmbeddedClicks clicks =

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the packaged server shows to those who look after it. */
 @Tag("process")
+@Tag("slow")
 class MonitoringTest {
 
   @TempDir Path dir;

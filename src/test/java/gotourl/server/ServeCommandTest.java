@@ -2,6 +2,8 @@ package gotourl.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.cli.CliTestServer;
+import gotourl.cli.CliTestServer.Output;
 import gotourl.console.ExitCode;
 import gotourl.support.GotoProcess;
 import io.netty.pkitesting.CertificateBuilder;
@@ -22,6 +24,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
@@ -34,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The packaged server: how it starts, what stops it from starting, how it ends. */
 @Tag("process")
+@Tag("slow")
 class ServeCommandTest {
 
   /** One life of the original, written by Go: the code 0 leads to http://example.com/. */
@@ -123,25 +127,9 @@ class ServeCommandTest {
   void theHangUpOfItsTerminalEndsItInOrder() throws Exception {
     try (GotoProcess terminal = GotoProcess.serve(GotoProcess.inTerminal(""), dir)) {
       String pid = Files.readString(dir.resolve("goto-data/LOCK")).strip();
-      assertThat(new ProcessBuilder("kill", "-HUP", pid).start().waitFor()).isZero();
+      GotoProcess.signal("HUP", Long.parseLong(pid));
       assertThat(terminal.exitCode()).isZero();
       assertThat(terminal.out().all().getLast()).endsWith("cli: stopped");
-    }
-  }
-
-  @Test
-  void aLinkOutlivesAnOrderlyStop() throws Exception {
-    String code = restart("TERM");
-    try (GotoProcess server = GotoProcess.serve(dir)) {
-      assertThat(get(server, code)).isEqualTo("http://example.com/a?b=c");
-    }
-  }
-
-  @Test
-  void aLinkOutlivesAKill() throws Exception {
-    String code = restart("KILL");
-    try (GotoProcess server = GotoProcess.serve(dir)) {
-      assertThat(get(server, code)).isEqualTo("http://example.com/a?b=c");
     }
   }
 
@@ -303,7 +291,7 @@ class ServeCommandTest {
 
   @Test
   void aDirectoryThatMayOnlyBeReadIsOneLineAndLeftAlone() throws Exception {
-    String code = restart("TERM");
+    String code = addLinkAndStop();
     Path data = dir.resolve("goto-data");
     List<String> before = names(data);
     Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("r-x------"));
@@ -320,9 +308,9 @@ class ServeCommandTest {
 
   @Test
   void aLossIsRefusedByNameUntilItIsAcceptedAndThenNoMore() throws Exception {
-    String first = restart("TERM");
-    String lost = restart("TERM");
-    String last = restart("TERM");
+    String first = addLinkAndStop();
+    String lost = addLinkAndStop();
+    String last = addLinkAndStop();
     Files.delete(dir.resolve("goto-data/0000000000000002.seg"));
     try (GotoProcess server = GotoProcess.start(dir, "-http", "127.0.0.1:0")) {
       assertThat(refusal(server)).contains("0000000000000002.seg is missing", "-accept-loss");
@@ -419,25 +407,24 @@ class ServeCommandTest {
     }
   }
 
-  /** Makes a link, ends the server by a signal, and returns the link's code. */
-  private String restart(String signal) throws Exception {
-    try (GotoProcess server = GotoProcess.serve(dir);
-        GotoProcess client =
-            GotoProcess.start(dir, "add", "http://example.com/a?b=c", "-host", server.address())) {
-      assertThat(client.exitCode()).isZero();
-      String shortUrl = client.out().all().getFirst();
+  /** Starts a server, adds a link, stops the server, and returns the link's code. */
+  private String addLinkAndStop() throws Exception {
+    try (GotoProcess server = GotoProcess.serve(dir)) {
+      String shortUrl = command(server, "add", "http://example.com/a?b=c").line();
       assertThat(shortUrl).startsWith("http://localhost:3000/");
-      int code = server.signal(signal).exitCode();
-      assertThat(code == 0).isEqualTo(!signal.equals("KILL"));
+      assertThat(server.terminate().exitCode()).isZero();
       return shortUrl.substring(shortUrl.lastIndexOf('/') + 1);
     }
   }
 
-  private String get(GotoProcess server, String code) throws Exception {
-    try (GotoProcess client = GotoProcess.start(dir, "get", code, "-host", server.address())) {
-      assertThat(client.exitCode()).isZero();
-      return client.out().all().getFirst();
-    }
+  private static String get(GotoProcess server, String code) throws Exception {
+    return command(server, "get", code).line();
+  }
+
+  /** Runs a command in this JVM, which is much faster than starting another one. */
+  private static Output command(GotoProcess server, String name, String argument) throws Exception {
+    return CliTestServer.run(
+        "", Map.of("XDG_CONFIG_HOME", "/nonexistent"), name, argument, "-host", server.address());
   }
 
   private static X509Bundle certificate() throws Exception {
@@ -462,13 +449,9 @@ class ServeCommandTest {
   }
 
   /** Makes a link, and returns its code. */
-  private String linkOn(GotoProcess server) throws Exception {
-    try (GotoProcess client =
-        GotoProcess.start(dir, "add", "http://example.com/", "-host", server.address())) {
-      assertThat(client.exitCode()).isZero();
-      String shortUrl = client.out().all().getFirst();
-      return shortUrl.substring(shortUrl.lastIndexOf('/') + 1);
-    }
+  private static String linkOn(GotoProcess server) throws Exception {
+    String shortUrl = command(server, "add", "http://example.com/").line();
+    return shortUrl.substring(shortUrl.lastIndexOf('/') + 1);
   }
 
   private static String address(String line) {

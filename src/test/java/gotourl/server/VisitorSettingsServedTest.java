@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the packaged server with the settings that decide who a visitor is and where. */
 @Tag("process")
+@Tag("slow")
 class VisitorSettingsServedTest {
 
   private static final Pattern CLOUDFLARE_RECIPE =

@@ -138,8 +138,16 @@ public final class GotoProcess implements AutoCloseable {
 
   /** Sends the signal of that name. */
   public GotoProcess signal(String name) throws Exception {
-    new ProcessBuilder("kill", "-" + name, Long.toString(pid())).start().waitFor();
+    signal(name, pid());
     return this;
+  }
+
+  /** Uses the shell's built-in command, because a minimal system has no {@code kill} program. */
+  public static void signal(String name, long pid) throws IOException, InterruptedException {
+    Process kill = new ProcessBuilder("sh", "-c", "kill -s " + name + " " + pid).start();
+    if (kill.waitFor() != 0) {
+      throw new AssertionError("cannot send SIG" + name + " to the process " + pid);
+    }
   }
 
   /** Waits for the end. */

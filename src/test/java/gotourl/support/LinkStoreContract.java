@@ -721,6 +721,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
+  @org.junit.jupiter.api.Tag("slow")
   void ofSixtyFourWhoRaceForTheLastVisitOfALinkOneGetsIt() throws Exception {
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < rounds(1_000); i++) {

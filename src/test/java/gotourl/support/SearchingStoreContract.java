@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an engine must do that finds links by their texts, and equal links. */
@@ -175,6 +176,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
   }
 
   @Test
+  @Tag("slow")
   void aListIsFilteredAsAPlainListWouldBe() {
     Random random = new Random(Seed.next("LinkStoreContract"));
     for (int i = 0; i < rounds(500); i++) {
@@ -197,6 +199,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
   }
 
   @Test
+  @Tag("slow")
   void amongManyLinksATextIsFoundInTitlesNotesAndTagsOfEveryScript() {
     Random random = new Random(Seed.next("LinkStoreContract"));
     for (int i = 0; i < rounds(500); i++) {

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClickMatcherTest {
@@ -145,6 +146,7 @@ class ClickMatcherTest {
 
   /** There are enough clicks for the sorts to use temporary files. */
   @Test
+  @Tag("slow")
   void findsExactlyTheMissingClicksInAnyOrder() throws IOException {
     Random random = new Random(Seed.next("ClickMatcherTest"));
     List<UnaryOperator<Click>> losses =

@@ -45,6 +45,7 @@ class UnconfirmedImportTest {
 
   @Test
   @Tag("cluster")
+  @Tag("long")
   void writesThatTimedOutAreCountedOnceAndCanBeUndone() throws Exception {
     LostResponses faults = new LostResponses();
     ClusterAddress address = CassandraKeyspaces.empty(false);

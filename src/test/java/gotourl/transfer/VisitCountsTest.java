@@ -3,6 +3,7 @@ package gotourl.transfer;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class VisitCountsTest {
@@ -23,6 +24,7 @@ class VisitCountsTest {
   }
 
   @Test
+  @Tag("slow")
   void linksThatHaveComeMakeRoomForOthersAndNoMoreThanTheLimitWait() {
     VisitCounts counts = new VisitCounts();
     for (int i = 0; i < 3 * VisitCounts.MAX_LINKS; i++) {

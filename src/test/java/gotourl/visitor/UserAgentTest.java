@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class UserAgentTest {
@@ -107,6 +108,7 @@ class UserAgentTest {
   }
 
   @Test
+  @Tag("slow")
   void whateverIsSentTheAnswerIsOneOfTheKnownWords() throws IOException {
     Random random = new Random(Seed.next("UserAgentTest"));
     List<String> lines = lines();

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When events are sent, retried and given up. */
@@ -56,6 +57,7 @@ class DispatcherTest {
   }
 
   @Test
+  @Tag("slow")
   void aBacklogLargerThanTheWindowDrainsThroughAReceiverThatFailsHalfOfTheTime()
       throws IOException {
     bench.subscribe(settings("/"));
@@ -232,6 +234,7 @@ class DispatcherTest {
   }
 
   @Test
+  @Tag("slow")
   void eventsExpireAfterThreeDaysAndAreCounted() throws IOException {
     Webhook webhook = bench.subscribe(settings("/"));
     bench.receiver.respondWith(_ -> FakeReceiver.status(500));

@@ -30,9 +30,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A change that was saved has an event, wherever a crash or an error strikes. */
+@Tag("slow")
 class EventDurabilityTest {
   private final WebhookBench bench = new WebhookBench();
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.Scanner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What somebody is told whose server is not there, or not what he thinks. */
@@ -178,6 +179,7 @@ class ErrorMapperTest {
   }
 
   @Test
+  @Tag("slow")
   void anAddWithAnUnknownOutcomeIsRepeatedUnderTheSameKey() throws IOException {
     String problem =
         """

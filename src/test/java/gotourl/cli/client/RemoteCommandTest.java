@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -131,6 +132,7 @@ class RemoteCommandTest {
 
   /** Whatever the API lets a client say can be said here: each field is a line of the table. */
   @Test
+  @Tag("slow")
   void everyFieldThatAClientSetsHasAFlag() throws Exception {
     Object file = JsonInput.parse(openApi());
     for (Map.Entry<String, LinkOption.When> body :
@@ -435,6 +437,7 @@ class RemoteCommandTest {
 
   /** More than one page of the server's, and more than one call's worth of lines. */
   @Test
+  @Tag("slow")
   void aListGoesOnWhereAPageEnds() {
     Output added = server.hand("https://example.org/\n".repeat(2_500), "add", "-");
     assertThat(added.code()).isZero();

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,6 +130,7 @@ class ServerLocatorTest {
 
   /** In a shared directory, such as that for temporary files, anybody can put a server.json. */
   @Test
+  @Tag("slow")
   void anotherUsersServerBesideTheFileOfASecretIsNotAsked() throws Exception {
     assumeThat(System.getProperty("user.name")).as("may give files away").isEqualTo("root");
     Map<String, String> environment = environment(Map.of());

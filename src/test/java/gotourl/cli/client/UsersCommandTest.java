@@ -19,6 +19,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,7 @@ class UsersCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void listAndLookupReadAllPages() {
     // Each of these addresses contains Ada's, which puts her on the second page of a search.
     for (int i = 0; i < 200; i++) {

@@ -8,7 +8,7 @@ import gotourl.http.api.message.ApiResponse;
 import gotourl.link.AutoTitles;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
-import gotourl.link.Passwords;
+import gotourl.link.QuickLinkPasswords;
 import gotourl.link.Shortener;
 import gotourl.link.code.Key;
 import gotourl.link.redirect.Explainer;
@@ -76,7 +76,7 @@ final class TestApi {
             clicks,
             new IdempotentCreation(store),
             explainer,
-            new Passwords(new SecureRandom()),
+            QuickLinkPasswords.create(),
             new Transfer(store, new MemoryCredentials(), policy, base),
             new Jobs(NO_DIRECTORY, InstantSource.system()),
             new MemoryAuditEvents().log(InstantSource.system()),

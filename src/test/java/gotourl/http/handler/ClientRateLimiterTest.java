@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClientRateLimiterTest {
@@ -143,6 +144,7 @@ class ClientRateLimiterTest {
   }
 
   @Test
+  @Tag("slow")
   void whoeverHasPaidIsForgottenFirst() {
     for (int i = 0; i < 2 * ClientRateLimiter.MAX_CLIENTS; i++) {
       spendAll(new ClientAddress(address(i), false, true));

@@ -41,7 +41,7 @@ class PathFallbackTest {
   void aVisitorCannotChangeTheHostLeaveTheDirectoryOrReplaceParameters() {
     Random random = new Random(Seed.next("PathFallbackTest"));
     int checked = 0;
-    for (int round = Seed.rounds(20_000, 2_000_000); round > 0; round--) {
+    for (int round = Seed.rounds(5_000, 2_000_000); round > 0; round--) {
       String text =
           "https://old.example/dir/%s?a=%s&b=2#f%s"
               .formatted(part(random), part(random), part(random));

@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -306,6 +307,7 @@ class FastPathHandlerTest {
   }
 
   @Test
+  @Tag("slow")
   void everyReplacedInsertedOrDeletedByteIsAnsweredAlike() {
     for (String request : List.of(PLAIN, BROWSER, HEAD, QUERY)) {
       for (int at : EveryByte.offsets(0, request.length()).toArray()) {
@@ -334,6 +336,7 @@ class FastPathHandlerTest {
   }
 
   @Test
+  @Tag("slow")
   void mixturesAreAnsweredAlike() {
     Random random = new Random(Seed.next("ShortcutTest.mixturesAreAnsweredAlike"));
     for (int round = Seed.rounds(3_000, 1_000_000); round > 0; round--) {

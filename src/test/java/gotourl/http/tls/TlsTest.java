@@ -36,6 +36,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What TLS adds: versions, the certificate and its change, and two ends where it knows one. */
 @ParameterizedClass
 @EnumSource(names = {"BORINGSSL", "JDK_TLS"})
+@Tag("slow")
 class TlsTest {
 
   private static final Duration SHORT = Duration.ofMillis(100);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Links by their clicks, and the clicks of links with several codes. */
@@ -40,6 +41,7 @@ class LinkRankingTest extends RankingContract {
 
   /** There are more links than one ranking or one page of the search holds. */
   @Test
+  @Tag("slow")
   void pagesByVisitsMatchSortingAllLinks() {
     Random random = new Random(Seed.next("LinkRankingTest.visits"));
     record Expected(Link link, long visits) {}

@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +101,7 @@ class GeoIpUpdaterTest {
   }
 
   @Test
+  @Tag("slow")
   void keepsTheOldDatabaseOnFailureAndNeverRevealsTheKey() throws IOException {
     byte[] good = database("FR");
     byte[] wrongChecksum = gzip(tar("a.mmdb", good));

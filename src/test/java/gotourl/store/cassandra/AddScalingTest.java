@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that adding links has no hot partition, so that more nodes give more capacity. */
 @Tag("cluster")
+@Tag("long")
 class AddScalingTest {
 
   private static final int SERVERS = 20;

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
  * Whatever part of the links has a label, and wherever they are: all entries are found in order.
  */
 @Tag("cluster")
+@Tag("long")
 class EntryScanTest {
 
   /** The entries are in groups below this number, in several consecutive and sharded buckets. */

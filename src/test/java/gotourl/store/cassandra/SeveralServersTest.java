@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Test;
 
 /** What two servers of one cluster see of each other, and what a cluster does otherwise. */
 @Tag("cluster")
+@Tag("long")
 class SeveralServersTest {
 
   @SuppressWarnings("NullAway.Init") // Each test begins with open.

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -108,6 +109,7 @@ class ClickIntakeTest {
   }
 
   @Test
+  @Tag("slow")
   void beyondTheBoundOnlyTheNumberOfClicksIsKept() throws IOException {
     int count = (ClickIntake.MAX_WAITING + 2) * RecentClicks.MAX_ROWS;
     EmbeddedClicks clicks =
@@ -192,6 +194,7 @@ class ClickIntakeTest {
   }
 
   @Test
+  @Tag("slow")
   void aQueryKeepsItsClicksWhileTheirBlockIsFlushedAndLaterBlocksAreReused() throws IOException {
     int rows = RecentClicks.MAX_ROWS;
     Function<RecordedClick, Click> details =

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,7 @@ class ClickModelTest {
   }
 
   @Test
+  @Tag("slow")
   void everyAnswerIsThatOfTheList() throws IOException {
     Random random = new Random(Seed.next("ClickModelTest"));
     open();

@@ -32,6 +32,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,6 +112,7 @@ class ClickSummaryTest {
   }
 
   @Test
+  @Tag("slow")
   void summariesGiveTheSameResultsAsAScanAndAsAnIndependentCount() throws IOException {
     Random random = new Random(Seed.next("ClickSummaryTest"));
     MemoryClicks expected = new MemoryClicks();

@@ -46,6 +46,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ class ClusterClicksStepsTest {
 
   /** Two percent off: three standard deviations are allowed. */
   @Test
+  @Tag("slow")
   void manyVisitorsAreEstimated() throws IOException {
     int visitors = 100_000;
     for (ClusterServer server : List.of(one, other)) {

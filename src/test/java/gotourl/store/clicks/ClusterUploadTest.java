@@ -36,6 +36,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a server uploads its clicks, and how it finds their groups. */
@@ -158,6 +159,7 @@ class ClusterUploadTest {
   }
 
   @Test
+  @Tag("slow")
   void underHeavyLoadOnlyTheTotalsDoNotWaitForAMinute() throws IOException {
     rounds(1, 1_000);
     rounds(19, 1_000);

@@ -23,9 +23,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checkpoints that are written while others save, and the power cuts that follow. */
+@Tag("slow")
 class CheckpointRaceTest {
 
   private static final int ROUNDS = 15;

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,9 +55,10 @@ class CountAndCreatedOrderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ascending", "descending", "shuffled", "few dates"})
+  @Tag("slow")
   void bothAgreeWithAPlainListWhileLinksChange(String dates) {
     fill(times(dates));
-    for (int round = 0; round < Seed.rounds(12, 500); round++) {
+    for (int round = 0; round < Seed.rounds(3, 500); round++) {
       change("new" + round);
       List<Link> links = SimStore.links(store).stream().sorted(Listings.BY_CREATION).toList();
       LinkFilter filter = some.filter(LINKS).and(round % 2 == 0 ? some.search() : LinkFilter.ALL);

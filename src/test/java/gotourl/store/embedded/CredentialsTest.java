@@ -38,6 +38,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Secrets and the credentials that are kept of them, in a store on a disk that forgets. */
@@ -129,6 +130,7 @@ class CredentialsTest {
   }
 
   @Test
+  @Tag("slow")
   void theTableHasABoundAndSaysSo() throws Exception {
     EmbeddedStore store = open();
     for (int i = 0; i < CredentialStore.MAX_CREDENTIALS - 1; i++) {

@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -116,6 +117,7 @@ class EmbeddedUsersTest {
   }
 
   @Test
+  @Tag("slow")
   void proxyUsersAreNotLimitedByApiKeysAndLeaveRoomForThem(@TempDir Path data) throws Exception {
     int count = CredentialStore.MAX_CREDENTIALS + 50;
     try (EmbeddedStore store =

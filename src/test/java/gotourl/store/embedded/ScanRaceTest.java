@@ -26,9 +26,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Searches while links move: edits, removals, purges and compaction between any two blocks. */
+@Tag("slow")
 class ScanRaceTest {
 
   private static final int SEGMENT_BYTES = 1 << 13;

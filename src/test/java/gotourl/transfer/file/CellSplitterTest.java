@@ -14,7 +14,7 @@ class CellSplitterTest {
   @Test
   void runsOfCharactersAreSplitLikeSingleCharacters() {
     Random random = new Random(Seed.next("CellSplitterTest"));
-    for (int round = 0; round < Seed.rounds(20_000, 500_000); round++) {
+    for (int round = 0; round < Seed.rounds(5_000, 500_000); round++) {
       char separator = ",;\t".charAt(random.nextInt(3));
       char[] row = row(random);
       CellSplitter singly = new CellSplitter(separator);

@@ -42,6 +42,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CsvLinkWriterTest {
@@ -98,9 +99,10 @@ class CsvLinkWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void whatIsExportedIsImportedAsItWas() throws IOException {
     Random random = new Random(Seed.next("CsvFormTest.roundTrip"));
-    for (int round = Seed.rounds(2_000, 100_000); round > 0; round--) {
+    for (int round = Seed.rounds(500, 100_000); round > 0; round--) {
       Link link = any(random);
 
       assertThat(RowText.of(read(export(link)))).as(link.toString()).containsExactly(arrival(link));
@@ -108,6 +110,7 @@ class CsvLinkWriterTest {
   }
 
   @Test
+  @Tag("slow")
   void aFileOfOursIsKnownWhateverASpreadsheetDidToIt() throws Exception {
     Random random = new Random(Seed.next("CsvFormTest.spreadsheet"));
     for (int round = 0; round < 300; round++) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With {@code -columns} by number, every row is read, refused or named. */
@@ -124,6 +125,7 @@ class NumberedColumnsTest {
   }
 
   @Test
+  @Tag("slow")
   void everyRowThatIsNotBlankIsReadRefusedOrNamed() throws IOException {
     Random random = new Random(Seed.next("NumberedColumnsTest"));
     for (int round = 0; round < Seed.rounds(150, 5_000); round++) {

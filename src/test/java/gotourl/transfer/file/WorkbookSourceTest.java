@@ -23,6 +23,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WorkbookSourceTest {
@@ -197,6 +198,7 @@ class WorkbookSourceTest {
 
   /** The platform's XML parser counts each reference to a character, up to a limit. */
   @Test
+  @Tag("slow")
   void manyLinksWithManyParametersComeAll() throws IOException {
     Object[][] rows = new Object[30_001][];
     rows[0] = row("Code", "URL");
@@ -235,6 +237,7 @@ class WorkbookSourceTest {
   }
 
   @Test
+  @Tag("slow")
   void aDamagedWorkbookIsAnErrorThatSaysSo() throws IOException {
     byte[] file =
         new Xlsx().sheet("Links", row("Code", "URL"), row("a", "https://example.org/a")).bytes();

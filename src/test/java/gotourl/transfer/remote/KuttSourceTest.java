@@ -23,8 +23,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class KuttSourceTest {
 
   private static final String KEY = "kutt-key-of-forty-characters-0123456789";

@@ -26,9 +26,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What comes of a running server's links in a store. */
+@Tag("slow")
 class RemoteImportTest {
 
   private static final BaseUrl BASE = BaseUrl.parse("goto.example");

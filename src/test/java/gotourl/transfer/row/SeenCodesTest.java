@@ -4,6 +4,7 @@ import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SeenCodesTest {
@@ -22,6 +23,7 @@ class SeenCodesTest {
   }
 
   @Test
+  @Tag("slow")
   void beyondItsBoundNothingMoreIsRemembered() {
     for (int i = 0; i < SeenCodes.MAX_CODES; i++) {
       var _ = seen.add(key("c" + i), "http://a/");

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bounds of the table of credentials. */
@@ -22,6 +23,7 @@ class CredentialChangeTest {
   private static final CredentialList NONE = new CredentialList(Map.of(), Map.of());
 
   @Test
+  @Tag("slow")
   void whatIsExpiredMakesRoomAndNothingElseDoes() {
     CredentialChange change = new CredentialChange(NONE, 1, NOW);
     Instant expires = NOW.plusSeconds(60);

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -202,6 +203,7 @@ class ClickDetailsTest {
   }
 
   @Test
+  @Tag("slow")
   void whatIsCachedIsWhatTheHeadersMean() {
     Random random = new Random(Seed.next("ClickDetailsTest"));
     for (int i = 0; i < 30_000; i++) {

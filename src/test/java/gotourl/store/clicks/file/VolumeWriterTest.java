@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,7 +51,15 @@ class VolumeWriterTest {
   private final List<Click> kept = new ArrayList<>();
 
   @ParameterizedTest
-  @CsvSource({"1, 70000, 3, 0", "3, 30000, 100000, 0", "37, 2500, 500, 0.01", "5, 300, 20, 0.5"})
+  @CsvSource({"1, 70000, 3, 0", "3, 30000, 100000, 0", "37, 2500, 500, 0.01"})
+  @Tag("long")
+  void largeBlocksAreMergedLikeSmallOnes(int blocks, int rows, int links, double dropRate)
+      throws IOException {
+    mergingTwiceKeepsTheOrderAndFindsTheFirstClicks(blocks, rows, links, dropRate);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"37, 100, 500, 0.01", "5, 300, 20, 0.5"})
   void mergingTwiceKeepsTheOrderAndFindsTheFirstClicks(
       int blocks, int rows, int links, double dropRate) throws IOException {
     for (int block = 0; block < blocks; block++) {

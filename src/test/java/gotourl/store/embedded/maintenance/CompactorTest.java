@@ -255,6 +255,7 @@ class CompactorTest {
   }
 
   @Test
+  @Tag("slow")
   void manyStartsLeaveFewFiles() throws Exception {
     EmbeddedStore store = open(Retention.DEFAULT);
     for (int start = 0; start < 60; start++) {

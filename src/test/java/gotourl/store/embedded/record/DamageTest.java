@@ -426,6 +426,7 @@ class DamageTest {
 
   /** Zeros say nothing about what stood there: no frame can be guessed from them. */
   @Test
+  @Tag("slow")
   void noNumberOfALostStretchIsGivenAgain() throws Exception {
     for (int at = segment.length / 2; at < segment.length; at += 4) {
       byte[] damaged = segment.clone();

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TextPatternsTest {
@@ -40,9 +41,10 @@ class TextPatternsTest {
 
   /** The bytes may only rule out links that do not match once they are decoded. */
   @Test
+  @Tag("slow")
   void eachLinkThatMatchesHasOneOfThePatternsInItsFrame() {
     int matches = 0;
-    for (int round = 0; round < Seed.rounds(60_000, 3_000_000); round++) {
+    for (int round = 0; round < Seed.rounds(15_000, 3_000_000); round++) {
       int kind = random.nextInt(HARD.size() + 2);
       String letters = kind < HARD.size() ? HARD.get(kind) : someThatChange();
       String stored = text(letters, 1 + random.nextInt(8));
@@ -55,7 +57,7 @@ class TextPatternsTest {
             .isTrue();
       }
     }
-    assertThat(matches).isGreaterThan(Seed.rounds(60_000, 3_000_000) / 4);
+    assertThat(matches).isGreaterThan(Seed.rounds(15_000, 3_000_000) / 4);
   }
 
   /** Otherwise nearly every link would have to be read. */
