@@ -53,19 +53,21 @@
     <!-- The launch script overrides this to build in a separate directory. -->
     <output.directory>${project.basedir}/target</output.directory>
 
-    <!-- The tags of tests that a plain build skips: "long" (the profile "long"), "transports" (the same requests over
-         every transport), "package" (builds the package), "root" (mounts a file system), and tests that need another
-         program. .ci/run installs those programs and skips only "long". -->
-    <tests.excluded>long,transports,package,root,go,strace,nginx,proxies,h2,acme,debian,monitoring</tests.excluded>
-    <!-- Long fault loops, which the profile "slow" adds. -->
+    <!-- The tags of tests that a plain build skips: "long" (only in ".ci/run full"), "package" (builds the package),
+         "root" (mounts a file system), and tests that need another program, which .ci/run installs. -->
+    <tests.excluded>long,package,root,go,strace,nginx,proxies,h2,acme,debian,monitoring</tests.excluded>
+    <!-- Tests that take more than a few seconds. The profile "slow" adds them. -->
     <tests.slow>slow</tests.slow>
     <!-- Without the long loops, the optimizing JIT costs more time than it saves. -->
     <tests.jit>-XX:TieredStopAtLevel=1</tests.jit>
+    <!-- The profile "quick-test-compiler" changes this. -->
+    <tests.compiler>javac</tests.compiler>
     <!-- Tests use non-ASCII file names and compare operating system messages. -->
     <tests.locale>C.UTF-8</tests.locale>
     <tests.long>false</tests.long>
     <tests.factor>1</tests.factor>
-    <tests.forks>2</tests.forks>
+    <!-- With three JVMs, two cores stay busy while a test waits for a disk or a socket. -->
+    <tests.forks>3</tests.forks>
     <!-- Netty's leak detection level. "paranoid" costs a third of the HTTP tests' run time. -->
     <tests.leaks>simple</tests.leaks>
     <!-- A JUnit tag expression that selects tests. -->
@@ -380,13 +382,18 @@
           <parameters>true</parameters>
           <!-- Omits local variable names, which would take up a tenth of the class files. -->
           <debuglevel>source,lines</debuglevel>
-          <fork>true</fork>
           <compilerArgs>
             <arg>-proc:none</arg>
-            <!-- The compiler finishes before the optimizing JIT pays off. -->
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
           </compilerArgs>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <compilerId>${tests.compiler}</compilerId>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- ./mvnw spotless:apply formats the sources. It runs inside Maven's own JVM, which must be 21 or later. -->
@@ -669,8 +676,42 @@
 
   <profiles>
     <profile>
+      <!-- The Eclipse compiler builds the tests in half the time, because javac is slow to choose among the overloads
+           of assertThat. It runs inside Maven's JVM. The profile "lint" and the main source always use javac. -->
+      <id>quick-test-compiler</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <properties>
+        <tests.compiler>eclipse</tests.compiler>
+        <maven.compiler.showWarnings>false</maven.compiler.showWarnings>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>org.codehaus.plexus</groupId>
+                <artifactId>plexus-compiler-eclipse</artifactId>
+                <version>2.15.0</version>
+              </dependency>
+              <dependency>
+                <groupId>org.eclipse.jdt</groupId>
+                <artifactId>ecj</artifactId>
+                <version>3.44.0</version>
+              </dependency>
+            </dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- ./mvnw test-compile -Plint : checks the format, and compiles with all warnings, Error Prone and NullAway. -->
       <id>lint</id>
+      <properties>
+        <tests.compiler>javac</tests.compiler>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -711,6 +752,7 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <fork>true</fork>
               <showWarnings>true</showWarnings>
               <failOnWarning>true</failOnWarning>
               <annotationProcessorPaths>
@@ -731,6 +773,8 @@
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xlint:all,-processing,-serial,-exports,-classfile,-path</arg>
                 <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:UnusedVariable:ERROR -Xep:MissingOverride:ERROR -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF</arg>
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -743,6 +787,47 @@
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- ./mvnw test -Dtest=NAME : compiles only the source files that have changed, not the ones that use them. -->
+      <id>one-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- Despite its name, "true" compiles everything after any change. -->
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Without the compiler's list of source files, the next regular build compiles everything. -->
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>one-test</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/maven-status</directory>
+                      <includes>
+                        <include>**/inputFiles.lst</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
@@ -911,8 +996,8 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw verify -Pcluster : also runs the tests that need three Cassandra nodes. Unless GOTO_TEST_CLUSTER names
-           running nodes, they are started before the tests and stop when Maven exits. -->
+      <!-- ./mvnw verify -Pcluster : also runs the tests that need Cassandra. Unless GOTO_TEST_CLUSTER names running
+           nodes, three are started before the tests (one with NODES=1), and stop when Maven exits. -->
       <id>cluster</id>
       <build>
         <plugins>
@@ -938,8 +1023,7 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- Cluster tests run last and one at a time, because they share the machine with the nodes. A failed test
-                 is retried, since a busy node can time out. -->
+            <!-- Cluster tests run last and one at a time, because they share the machine with the nodes. -->
             <artifactId>maven-surefire-plugin</artifactId>
             <executions>
               <execution>
@@ -952,7 +1036,6 @@
                   <groups>cluster</groups>
                   <excludedGroups combine.self="override">${tests.excluded},${tests.slow},process</excludedGroups>
                   <forkCount>1</forkCount>
-                  <rerunFailingTestsCount>2</rerunFailingTestsCount>
                 </configuration>
               </execution>
             </executions>
@@ -973,7 +1056,6 @@
                   <groups>process &amp; cluster</groups>
                   <excludedGroups>${tests.excluded},${tests.slow}</excludedGroups>
                   <forkCount>1</forkCount>
-                  <rerunFailingTestsCount>1</rerunFailingTestsCount>
                 </configuration>
               </execution>
             </executions>

@@ -5,8 +5,8 @@
 
 # The bundled Java runtime needs a C library at least as new as the one in the build stage, so both images are based on
 # the same Ubuntu release.
-ARG JDK_IMAGE=docker.io/library/eclipse-temurin:25-jdk-noble
-ARG BASE_IMAGE=docker.io/library/ubuntu:24.04
+ARG JDK_IMAGE=eclipse-temurin:25-jdk-noble
+ARG BASE_IMAGE=ubuntu:24.04
 
 FROM $JDK_IMAGE AS build
 WORKDIR /goto
