@@ -31,8 +31,9 @@ stage() {
   printf '%6s  %s  %s\n' "$(minutes $((SECONDS - began)))" "$result" "$name" | tee -a "$logs/stages"
 }
 
+# Usage: has_failed [NAME]
 has_failed() {
-  grep -qw FAILED "$logs/stages"
+  grep -q " FAILED  ${1:-}" "$logs/stages"
 }
 
 # Prints the last output of each Java test class that has failed.

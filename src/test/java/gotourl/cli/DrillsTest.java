@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("process")
 @Tag("root")
+@Tag("long")
 class DrillsTest {
 
   private static final Path PAGE = Path.of("docs", "backup.md");

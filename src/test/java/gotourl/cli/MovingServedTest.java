@@ -130,6 +130,7 @@ class MovingServedTest {
   }
 
   @Test
+  @Tag("long")
   void anUploadThatIsCutLeavesAJobThatSaysSo() throws Exception {
     Path source = source();
     Path packed = dir.resolve("links.gz");
@@ -155,6 +156,7 @@ class MovingServedTest {
   }
 
   @Test
+  @Tag("long")
   void aServerKeepsACopyOfItsDataWhereItWasToldTo() throws Exception {
     try (GotoProcess server =
         GotoProcess.serve(

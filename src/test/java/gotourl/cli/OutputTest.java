@@ -41,6 +41,7 @@ class OutputTest {
   }
 
   @Test
+  @Tag("long")
   void aFullDiskIsAnErrorOfEveryCommand() throws Exception {
     for (String command : List.of("export -", "dump", "verify", "backup copy", "secrets new")) {
       try (GotoProcess full = shell("goto " + command + " > /dev/full")) {

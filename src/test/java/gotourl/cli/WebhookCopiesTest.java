@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows a webhook and a stored signature through exports and a backup, with real servers. */
 @Tag("process")
-@Tag("slow")
+@Tag("long")
 class WebhookCopiesTest {
 
   private static final String SIGNATURE = "5ig4a7ure0";

@@ -44,6 +44,7 @@ class FatalErrorTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"wrapped", "initializer"})
+  @Tag("long")
   void anOutOfMemoryErrorInsideAnotherErrorEndsTheProcess(String fault) throws Exception {
     assertThat(logAfter(fault)).contains("out of memory", "-Xmx");
   }

@@ -57,6 +57,7 @@ class FullDiskTest {
   }
 
   @Test
+  @Tag("long")
   void redirectsGoOnOnAFullDiskAndSavingComesBackByItselfWhenThereIsRoom() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir, "-file", data())) {
       fill(server);
@@ -83,6 +84,7 @@ class FullDiskTest {
   }
 
   @Test
+  @Tag("long")
   void aStartOnAFullDiskServesAndSavesOnceThereIsRoom() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir, "-file", data())) {
       fill(server);
@@ -126,6 +128,7 @@ class FullDiskTest {
   }
 
   @Test
+  @Tag("long")
   void clicksOnAFullDiskAreWrittenWhenThereIsRoom() throws Exception {
     int rounds = 5;
     try (GotoProcess server = GotoProcess.serve(dir, "-file", data())) {

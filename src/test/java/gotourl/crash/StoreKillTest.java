@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is known: the acknowledged state, or that and the one request in flight. PROMISES D1.
  */
 @Tag("process")
-@Tag("slow")
+@Tag("long")
 class StoreKillTest {
 
   private static final int WRITERS = 8;

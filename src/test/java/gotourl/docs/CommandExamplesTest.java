@@ -58,6 +58,7 @@ class CommandExamplesTest {
   }
 
   @Test
+  @Tag("long")
   void linkExamplesWorkAsWritten() throws Exception {
     startServer(DEFAULT_HOST);
     runPage("links.md");

@@ -136,6 +136,7 @@ class BehindProxyTest {
 
   @ParameterizedTest
   @MethodSource("examples")
+  @Tag("long")
   void everythingIsAsWithoutAProxy(Example example) throws Exception {
     try (ProxyProcess proxy = start(example.language(), example.text());
         GotoProcess script =

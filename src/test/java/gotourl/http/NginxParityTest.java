@@ -143,6 +143,7 @@ class NginxParityTest {
   private record Sample(String host, String code, boolean isAnswered, boolean keepsQuery) {}
 
   @Test
+  @Tag("long")
   void nginxAnswersTenThousandLinksAsWeDo() throws Exception {
     domains.add(server.store().domain());
     domains.add(domain("b.example", false));

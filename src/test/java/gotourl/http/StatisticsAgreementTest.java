@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real server's statistics agree with a count that shares no code with it. */
 @Tag("process")
-@Tag("slow")
+@Tag("long")
 class StatisticsAgreementTest {
 
   private static final String SECRET = Secret.random(new SecureRandom()).reveal();

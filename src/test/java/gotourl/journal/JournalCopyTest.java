@@ -343,7 +343,7 @@ class JournalCopyTest {
   @EnumSource(
       value = SimDisk.Fault.class,
       names = {"CRASH", "ERROR"})
-  @Tag("slow")
+  @Tag("long")
   void atAnyMomentTheCopyIsAPrefixOrSaysThatItIsNotFinished(SimDisk.Fault fault)
       throws IOException {
     for (boolean linked : new boolean[] {true, false}) {

@@ -95,6 +95,7 @@ class CertificatesServedTest {
   }
 
   @Test
+  @Tag("long")
   void aCertificateIsRenewedByItself() throws Exception {
     PebbleProcess pebble = pebble(Duration.ofSeconds(15), "none.example");
     GotoProcess server = serve(pebble);
@@ -105,6 +106,7 @@ class CertificatesServedTest {
   }
 
   @Test
+  @Tag("long")
   void linksAreFollowedWhileTheAuthorityIsAwayAndItsReturnIsNoticed() throws Exception {
     PebbleProcess pebble = pebble(LONG, "none.example");
     pebble.goAway();
@@ -132,6 +134,7 @@ class CertificatesServedTest {
   }
 
   @Test
+  @Tag("long")
   void aRefusedDomainIsNamedAndDoesNotDelayOthers() throws Exception {
     PebbleProcess pebble = pebble(LONG, "bad.example");
     GotoProcess server = serve(pebble);
@@ -146,7 +149,7 @@ class CertificatesServedTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void theListenerOfTheServiceAnswersChallengesAndRedirects() throws Exception {
     GotoProcess server = serve(pebble(LONG, "none.example"), "-acme-http");
     awaitIssued(server, "go.example");
@@ -156,7 +159,7 @@ class CertificatesServedTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void theServiceStartsWithAWarningIfThePortForChallengesIsTaken() throws Exception {
     open.add(new ServerSocket(plainPort, 1, InetAddress.getLoopbackAddress()));
     PebbleProcess pebble = pebble(LONG, "none.example");

@@ -206,7 +206,7 @@ class TransferTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aFileCutAnywhereIsImportedAsFarAsItGoes() throws IOException {
     byte[] three = Golden.bytes("three-lives.gob");
     long added = 0;

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Other programs read every value of the click files as it was recorded. */
 @Tag("readers")
+@Tag("long")
 class ForeignReadersTest {
 
   private static final Instant DECEMBER = Instant.parse("2026-12-01T00:00:00Z");

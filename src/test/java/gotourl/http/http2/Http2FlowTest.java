@@ -35,6 +35,7 @@ class Http2FlowTest {
   }
 
   @Test
+  @Tag("long")
   void everyCasePassesInsideTls() throws Exception {
     TestCertificate.LOCALHOST.write(
         new CertificateFiles(dir.resolve("cert.pem"), dir.resolve("key.pem")));

@@ -171,7 +171,7 @@ class ClickMigrationTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void importingAgainAddsNothingAfterADictionaryHasOverflowed() throws IOException {
     int more = 70_000;
     for (int i = 0; i < more; i++) {

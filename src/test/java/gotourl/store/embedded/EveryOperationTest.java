@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * A scripted life (open, batches, roll, compact, purge, close, open again) meets a fault at every
  * operation. D3, D8.
  */
-@Tag("slow")
+@Tag("long")
 class EveryOperationTest {
 
   /** So many that segments are compacted in the middle of the script. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever bytes a file has, its rows are read to the end, or named as what cannot be read. */
-@Tag("slow")
+@Tag("long")
 class TextFilesFuzzTest {
 
   private static final List<String> FILES =

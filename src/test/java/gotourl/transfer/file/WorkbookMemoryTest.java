@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The heap that a workbook needs does not depend on its size. */
+@Tag("long")
 class WorkbookMemoryTest {
 
   private static final Object[] HEADER = {"Code", "URL", "Title"};
@@ -93,7 +94,6 @@ class WorkbookMemoryTest {
   }
 
   @Test
-  @Tag("slow")
   void largeWorkbooksAreReadWithASmallHeap(@TempDir Path directory) throws Exception {
     Xlsx linked =
         new Xlsx()

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.support.Eventually;
 import gotourl.support.Seed;
 import gotourl.support.Xlsx;
 import gotourl.support.Xlsx.Styled;
@@ -14,6 +15,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -222,10 +224,16 @@ class WorkbookSourceTest {
       Source rows =
           source.source(source.format(TextOptions.DEFAULT).orElseThrow(), TextOptions.DEFAULT);
       assertThat(rows.next()).isNotNull();
-      for (int i = 0; i < 100 && !ofOtherProcesses.containsAll(copies()); i++) {
-        Thread.sleep(100); // those of tests that run beside this one go by themselves
-      }
-      assertThat(copies()).isSubsetOf(ofOtherProcesses);
+      // Tests in other JVMs use the same directory, but their files disappear by themselves.
+      List<Path> remaining = new ArrayList<>(copies());
+      remaining.removeAll(ofOtherProcesses);
+      var _ =
+          Eventually.await(
+              WorkbookSourceTest::copies,
+              now -> {
+                remaining.retainAll(now);
+                return remaining.isEmpty();
+              });
       rows.close();
     }
   }

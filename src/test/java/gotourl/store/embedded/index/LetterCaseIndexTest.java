@@ -56,7 +56,7 @@ class LetterCaseIndexTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void anEntryTakesAboutFiveBytesThatDoNotCountAsDirectMemory() {
     int entries = 10_000_000;
     long direct = DirectMemory.usedBytes();

@@ -34,7 +34,7 @@ class PageScanTest {
   private final Random random = new Random(Seed.next("PageScanTest"));
 
   @Test
-  @Tag("slow")
+  @Tag("long")
   void aScanOfBytesFindsWhatAPlainListHas() {
     for (int round = 0; round < Seed.rounds(30, 3_000); round++) {
       FrameSource source = someLinks();
