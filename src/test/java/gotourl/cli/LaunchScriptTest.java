@@ -81,10 +81,14 @@ class LaunchScriptTest {
   }
 
   @Test
-  void skipsARuntimeWithoutACompiler() throws Exception {
+  void aRuntimeWithoutACompilerRunsTheJarButIsSkippedForBuilds() throws Exception {
     Path runtime = jdk("runtime", "25");
     Files.delete(runtime.resolve("bin/javac"));
-    assertThat(run(runtime, jdk("right", "25")).out().all().getFirst()).startsWith("right ");
+    Path jdk = jdk("right", "25");
+    assertThat(run(runtime, jdk).out().all().getFirst()).startsWith("runtime ");
+
+    Files.delete(house.resolve("target/goto.jar"));
+    assertThat(run(runtime, jdk).out().all().getFirst()).startsWith("right ");
   }
 
   @Test

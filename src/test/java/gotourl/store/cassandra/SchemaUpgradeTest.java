@@ -102,9 +102,9 @@ class SchemaUpgradeTest {
     assertThat(run(ExitCode.DONE, "cluster", "init")).contains("already up to date");
 
     assertExports(SCHEMA_4);
-    Path data = Files.createDirectory(dir.resolve("goto-data"));
-    Files.write(data.resolve("admin-secret"), SCHEMA_4.lines("admin-secret"));
     try (GotoProcess server = serve()) {
+      // The requests use the admin key that the release has stored in the keyspace.
+      Files.write(dir.resolve("goto-data/admin-secret"), SCHEMA_4.lines("admin-secret"));
       assertResponses(SCHEMA_4, server);
       assertNewClicksAreAdded(server);
     }
