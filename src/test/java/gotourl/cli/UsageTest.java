@@ -59,6 +59,16 @@ class UsageTest {
   }
 
   @Test
+  void aFailedImportIntoAClusterExitsWithAnError() throws Exception {
+    try (GotoProcess command =
+        GotoProcess.start(
+            dir, "import", "-from-data", ".", "-store", "cassandra://127.0.0.1:1/a")) {
+      assertThat(command.exitCode()).isEqualTo(ExitCode.FAILED);
+      assertThat(command.err().all().getLast()).endsWith("no node is reachable");
+    }
+  }
+
+  @Test
   void noServerIsOneLineAndOne() throws Exception {
     for (String[] words : new String[][] {{"get", "abc"}, {"add", "http://example.com/"}}) {
       try (GotoProcess client =

@@ -133,6 +133,9 @@ public final class BackupCommand implements Command {
         throw e;
       }
       follower.failing(String.valueOf(e.getMessage()));
+    } catch (RuntimeException e) {
+      var _ = stop.tryRemove(); // The hook would replace the exit code with 0.
+      throw e;
     }
     // follow() returns normally only during a shutdown, so the process is about to exit.
     return stop.await();

@@ -120,6 +120,7 @@ final class DataDirectoryImport {
           stop.countDown();
           ended.await();
         });
+    boolean isStopping;
     try {
       runAll();
     } catch (UnreachableException e) {
@@ -130,9 +131,11 @@ final class DataDirectoryImport {
     } catch (IOException e) {
       throw new CommandException("reading " + directory + " failed: " + e.getMessage(), e);
     } finally {
+      // After a failure, the hook would replace the exit code with 0.
+      isStopping = !hook.tryRemove();
       ended.countDown();
     }
-    return hook.tryRemove() ? ExitCode.DONE : hook.await();
+    return isStopping ? hook.await() : ExitCode.DONE;
   }
 
   private void runAll() throws CommandException, IOException {
