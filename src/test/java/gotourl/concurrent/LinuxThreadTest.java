@@ -49,7 +49,7 @@ class LinuxThreadTest {
       clicks.start(() -> {});
       assertThat(store.size()).isZero();
       Map<String, Integer> nice = niceness();
-      for (int look = 0; look < MAX_LOOKS && !areNice(nice); look++) {
+      for (int look = 0; look < MAX_LOOKS && !haveStarted(nice); look++) {
         Thread.sleep(5);
         nice = niceness();
       }
@@ -61,8 +61,11 @@ class LinuxThreadTest {
     }
   }
 
-  private static boolean areNice(Map<String, Integer> nice) {
-    return PATIENT.stream().allMatch(name -> nice.getOrDefault(name, 0) > 0);
+  /** Each thread sets its own name and priority, some time after it has been started. */
+  private static boolean haveStarted(Map<String, Integer> nice) {
+    return nice.containsKey("goto-save")
+        && nice.containsKey("goto-clicks")
+        && PATIENT.stream().allMatch(name -> nice.getOrDefault(name, 0) > 0);
   }
 
   /** Of this process's threads by name, of which Linux keeps 15 characters. */
