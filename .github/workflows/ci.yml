@@ -43,7 +43,9 @@ jobs:
         with:
           name: test-reports
           path: |
+            target/ci
             target/*-reports
+            target/lint/*-reports
             target/browser
 
   # .ci/run has no Docker engine, and can only build the image on stand-ins for its base images.
