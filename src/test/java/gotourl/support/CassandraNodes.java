@@ -62,6 +62,7 @@ public final class CassandraNodes implements AutoCloseable {
     String owner = Long.toString(ProcessHandle.current().pid());
     ProcessBuilder builder = new ProcessBuilder(SCRIPT, "start", directory.toString(), owner);
     builder.environment().put("NODE_DCS", datacenters);
+    builder.environment().put("COMMITLOG", "legacy"); // A killed node must keep its system tables.
     run(builder);
     return new CassandraNodes(directory);
   }
