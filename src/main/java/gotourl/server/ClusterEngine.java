@@ -12,6 +12,9 @@ import gotourl.http.handler.Health.Check;
 import gotourl.link.LinkCheckStore;
 import gotourl.link.LinkStore;
 import gotourl.link.UnreachableException;
+import gotourl.link.click.ClusterRanking;
+import gotourl.link.click.LinkClicks;
+import gotourl.link.click.Ranking;
 import gotourl.metrics.Metrics;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.ClusterJoin.Step;
@@ -20,6 +23,7 @@ import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.store.embedded.maintenance.Retention;
+import gotourl.transfer.ClusterJobs;
 import gotourl.transfer.Jobs;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
@@ -226,8 +230,13 @@ final class ClusterEngine implements StorageEngine {
   }
 
   @Override
+  public Ranking ranking(LinkClicks totals) {
+    return new ClusterRanking(totals, System::nanoTime);
+  }
+
+  @Override
   public Jobs jobs(Path files) {
-    return Jobs.shared(files, store.jobs(), InstantSource.system());
+    return ClusterJobs.start(files, store.jobs(), InstantSource.system());
   }
 
   @Override

@@ -91,6 +91,7 @@ final class HttpSetup {
             links.outbound.titles(),
             links.outbound.brokenLinks()),
         links.clicks,
+        links.engine::ranking,
         new IdempotentCreation(store),
         new Explainer(links.redirects.redirector(), links.redirects.visitors()),
         links.redirects.passwords(),

@@ -10,6 +10,8 @@ import gotourl.http.api.ServerReport.Finding;
 import gotourl.http.handler.Health.Check;
 import gotourl.link.LinkCheckStore;
 import gotourl.link.LinkStore;
+import gotourl.link.click.LinkClicks;
+import gotourl.link.click.Ranking;
 import gotourl.metrics.Metrics;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.transfer.Jobs;
@@ -66,6 +68,10 @@ public interface StorageEngine extends AutoCloseable {
 
   /** Opens the click store and starts recording. Call it only once. */
   ServerClicks clicks(Configuration configuration, VisitorFactory visitors) throws CommandException;
+
+  default Ranking ranking(LinkClicks totals) {
+    return Ranking.exact(totals);
+  }
 
   /** Opens the store for the results of link checks. Call it only once, and close the store. */
   LinkCheckStore linkChecks();

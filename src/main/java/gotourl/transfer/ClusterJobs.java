@@ -32,7 +32,7 @@ import java.util.function.LongFunction;
  * The jobs of all servers in a cluster. A job writes its files to its server's data directory, and
  * the {@link JobUploader} moves them to the cluster. Until then, that server reads its own files.
  */
-final class ClusterJobs implements JobStore {
+public final class ClusterJobs implements JobStore {
 
   private static final Logger LOG = System.getLogger(Jobs.class.getName());
 
@@ -60,9 +60,16 @@ final class ClusterJobs implements JobStore {
     this.uploader = new JobUploader(files, tables, clock);
   }
 
-  /** Starts calling {@link #upload} in the background. */
-  void start() {
-    uploader.start();
+  /**
+   * Creates a registry whose jobs are visible on all servers, and starts calling {@link #upload}.
+   * Its methods for reading and cancelling jobs may throw {@link UnreachableException}.
+   *
+   * @param directory holds the files of this server's jobs until they are in the cluster
+   */
+  public static Jobs start(Path directory, JobTables tables, InstantSource clock) {
+    ClusterJobs store = new ClusterJobs(new JobFiles(directory), tables, clock);
+    store.uploader.start();
+    return new Jobs(store, clock);
   }
 
   /** Uploads the progress of this server's jobs, and cancels those that a client has cancelled. */

@@ -1,7 +1,6 @@
 package gotourl.transfer;
 
 import gotourl.concurrent.BackgroundLoop;
-import gotourl.link.JobTables;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
@@ -76,18 +75,6 @@ public final class Jobs {
   Jobs(JobStore store, InstantSource clock) {
     this.store = store;
     this.clock = clock;
-  }
-
-  /**
-   * Creates a registry whose jobs are visible on all servers of a cluster. Its methods for reading
-   * and cancelling jobs may throw {@link gotourl.link.UnreachableException}.
-   *
-   * @param directory holds the files of this server's jobs until they are in the cluster
-   */
-  public static Jobs shared(Path directory, JobTables tables, InstantSource clock) {
-    ClusterJobs store = new ClusterJobs(new JobFiles(directory), tables, clock);
-    store.start();
-    return new Jobs(store, clock);
   }
 
   /** Makes each later import and undo an event for webhooks. */

@@ -28,6 +28,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.Passwords;
 import gotourl.link.QuickLinkPasswords;
 import gotourl.link.Shortener;
+import gotourl.link.click.Ranking;
 import gotourl.link.code.Key;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.redirect.Redirector;
@@ -352,6 +353,7 @@ public final class TestServer implements AutoCloseable {
                     shortener,
                     new LinkService(recording, policy, AutoTitles.OFF, outbound),
                     clicks,
+                    Ranking::exact,
                     new IdempotentCreation(around),
                     new Explainer(services.redirector(), services.visitors()),
                     passwords,

@@ -40,6 +40,7 @@ import gotourl.link.ShortUrls;
 import gotourl.link.Shortener;
 import gotourl.link.UnreachableException;
 import gotourl.link.click.LinkClicks;
+import gotourl.link.click.Ranking;
 import gotourl.link.document.Shares;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.url.BaseUrl;
@@ -56,6 +57,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -132,6 +134,7 @@ public final class Api {
       Shortener shortener,
       LinkService stored,
       ClickStore clicks,
+      Function<LinkClicks, Ranking> ranking,
       IdempotentCreation retries,
       Explainer explainer,
       Passwords passwords,
@@ -181,7 +184,15 @@ public final class Api {
     LinkCreation creation = new LinkCreation(shortener, links, passwords, quotas, directory);
     this.links =
         new LinksResource(
-            shortener, links, creation, retries, mapper, urls, totals, queries, directory);
+            shortener,
+            links,
+            creation,
+            retries,
+            mapper,
+            urls,
+            ranking.apply(totals),
+            queries,
+            directory);
     this.bulk = new BulkCreation(shortener, creation, mapper, urls);
     this.changes = new BulkChange(shortener, links, passwords, mapper, urls, directory);
     this.link = new LinkResource(shortener, links, passwords, mapper, directory);

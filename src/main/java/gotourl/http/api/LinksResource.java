@@ -14,7 +14,6 @@ import gotourl.link.AddOptions;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.Link;
-import gotourl.link.LinkFilter;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Page;
@@ -25,10 +24,8 @@ import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
 import gotourl.link.ShortUrls;
 import gotourl.link.Shortener;
-import gotourl.link.click.ClusterRanking;
-import gotourl.link.click.LinkClicks;
-import gotourl.link.click.LinkRanking;
 import gotourl.link.click.RankCursor;
+import gotourl.link.click.Ranking;
 import gotourl.memory.Footprint;
 import gotourl.memory.MemoryBudget;
 import gotourl.owner.OwnerDirectory;
@@ -91,10 +88,9 @@ final class LinksResource {
   private final IdempotentCreation retries;
   private final ResultMapper mapper;
   private final ShortUrls urls;
-  private final LinkClicks totals;
   private final QueryPool queries;
   private final AccessScope access;
-  private final ClusterRanking clusterRanking;
+  private final Ranking ranking;
 
   LinksResource(
       Shortener shortener,
@@ -103,7 +99,7 @@ final class LinksResource {
       IdempotentCreation retries,
       ResultMapper mapper,
       ShortUrls urls,
-      LinkClicks totals,
+      Ranking ranking,
       QueryPool queries,
       OwnerDirectory owners) {
     this.owners = owners;
@@ -113,10 +109,9 @@ final class LinksResource {
     this.retries = retries;
     this.mapper = mapper;
     this.urls = urls;
-    this.totals = totals;
     this.queries = queries;
     this.access = new AccessScope(links);
-    this.clusterRanking = new ClusterRanking(totals, System::nanoTime);
+    this.ranking = ranking;
   }
 
   ApiResponse list(RoutedCall call) throws ApiException {
@@ -183,18 +178,12 @@ final class LinksResource {
       throws ApiException {
     LinkService accessible = access.of(credential);
     Consumer<PendingPage> searches = AccessScope.endAllWith(call);
-    if (totals.clicks().hasGroups()) {
-      LinkFilter filter = request.filter().and(accessible.restrictions());
-      return queries.query(
-          call,
-          budget ->
-              mapper.of(
-                  clusterRanking.list(filter, from, request.limit(), budget, searches), extras));
-    }
-    LinkRanking ranking = new LinkRanking(accessible, totals, System::nanoTime);
-    return queries.run(
+    return queries.query(
         call,
-        () -> mapper.of(ranking.list(request.filter(), from, request.limit(), searches), extras));
+        budget ->
+            mapper.of(
+                ranking.list(accessible, request.filter(), from, request.limit(), budget, searches),
+                extras));
   }
 
   ApiResponse create(RoutedCall call) throws ApiException {

@@ -3,6 +3,7 @@ package gotourl.link.click;
 import gotourl.click.QueryBudget;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.InState;
+import gotourl.link.LinkService;
 import gotourl.link.PendingPage;
 import gotourl.link.click.LinkRanking.Outcome;
 import gotourl.link.click.LinkRanking.Refused;
@@ -23,7 +24,7 @@ import java.util.function.LongSupplier;
  * counted, and all others follow, newest first. A cursor holds only a position, so any server can
  * continue a list.
  */
-public final class ClusterRanking {
+public final class ClusterRanking implements Ranking {
 
   /** How long an order is reused, so that paging and polling do not count all links again. */
   static final Duration CACHE_TTL = Duration.ofSeconds(5);
@@ -59,19 +60,16 @@ public final class ClusterRanking {
     this.cache = new ExpiringCache<>(MAX_CACHED, CACHE_TTL, nanos);
   }
 
-  /**
-   * Lists one page of links. This method blocks.
-   *
-   * @param filter must include the restrictions of the caller's API key
-   * @param searches receives each store search as it starts, so that the caller can cancel it
-   */
+  @Override
   public Outcome list(
+      LinkService accessible,
       LinkFilter filter,
       RankCursor from,
       int limit,
       QueryBudget budget,
       Consumer<PendingPage> searches) {
-    MatchingLinks matching = new MatchingLinks(totals, filter, searches);
+    MatchingLinks matching =
+        new MatchingLinks(totals, filter.and(accessible.restrictions()), searches);
     try {
       RankedLinks ranked = cachedOrder(matching, from.measure(), budget);
       long deadline = nanos.getAsLong() + LinkRanking.TIME_LIMIT.toNanos();

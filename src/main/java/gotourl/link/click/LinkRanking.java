@@ -26,8 +26,7 @@ import java.util.stream.Stream;
  * move a link to an earlier page, so a client may miss a link but never sees one twice.
  *
  * <p>Sorting by visits also counts imported visits, and adds up all codes of a link. It merges the
- * click store's ranking with the one from {@link EarlierVisits}. A cluster uses {@link
- * ClusterRanking} instead.
+ * click store's ranking with the one from {@link EarlierVisits}.
  */
 public final class LinkRanking {
 

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A click store that also records the clicks of this server. */
-public sealed interface ServerClicks extends ClickStore, AutoCloseable
-    permits EmbeddedClicks, ClusterClicks {
+public interface ServerClicks extends ClickStore, AutoCloseable {
 
   ClickRings rings();
 

@@ -10,6 +10,7 @@ import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.QuickLinkPasswords;
 import gotourl.link.Shortener;
+import gotourl.link.click.Ranking;
 import gotourl.link.code.Key;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.redirect.Redirector;
@@ -74,6 +75,7 @@ final class TestApi {
             shortener,
             new LinkService(store, policy, AutoTitles.OFF, outbound),
             clicks,
+            Ranking::exact,
             new IdempotentCreation(store),
             explainer,
             QuickLinkPasswords.create(),

@@ -24,6 +24,6 @@ class CassandraRankingTest extends RankingContract {
   Ranked page(LinkFilter filter, RankCursor from, int limit) {
     return (Ranked)
         new ClusterRanking(totals, System::nanoTime)
-            .list(filter, from, limit, QueryBudget.DEFAULT, _ -> {});
+            .list(links, filter, from, limit, QueryBudget.DEFAULT, _ -> {});
   }
 }

@@ -43,8 +43,8 @@ class ClusterRankingTest extends LinkRankingTest {
     return page(servers.get(turn++ % servers.size()), filter, from, limit);
   }
 
-  private static Ranked page(ClusterRanking server, LinkFilter filter, RankCursor from, int limit) {
-    return (Ranked) server.list(filter, from, limit, QueryBudget.DEFAULT, _ -> {});
+  private Ranked page(ClusterRanking server, LinkFilter filter, RankCursor from, int limit) {
+    return (Ranked) server.list(links, filter, from, limit, QueryBudget.DEFAULT, _ -> {});
   }
 
   private Ranked first(LinkFilter filter, int limit) {
