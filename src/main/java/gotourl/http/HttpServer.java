@@ -98,6 +98,20 @@ public final class HttpServer implements AutoCloseable {
       }
     }
 
+    private RequestHandlers.Options forHandlers() {
+      return new RequestHandlers.Options(
+          base,
+          redirectStatus,
+          add,
+          siteName,
+          logo,
+          unknown,
+          freePreviews,
+          previewRobots,
+          isRedirectOnly,
+          apis);
+    }
+
     private boolean hasKind(Listener.Kind kind) {
       return listeners.stream().anyMatch(listener -> listener.kind() == kind);
     }
@@ -294,7 +308,8 @@ public final class HttpServer implements AutoCloseable {
       @Nullable ClickRings clicks,
       Acme acme) {
     RequestHandlers handlers =
-        RequestHandlers.of(options, store, shortener, services, api, acme.challenges());
+        RequestHandlers.of(
+            options.forHandlers(), store, shortener, services, api, acme.challenges());
     return new HttpServer(options, handlers, limits, loops, platform, log, clicks, acme);
   }
 

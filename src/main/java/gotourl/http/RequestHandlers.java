@@ -3,8 +3,10 @@ package gotourl.http;
 import gotourl.http.api.Api;
 import gotourl.http.handler.AcmeChallengeHandler;
 import gotourl.http.handler.AddAuthorization;
+import gotourl.http.handler.AddMode;
 import gotourl.http.handler.AddPage;
 import gotourl.http.handler.ApiHandler;
+import gotourl.http.handler.ApiOptions;
 import gotourl.http.handler.ClientRateLimiter;
 import gotourl.http.handler.Dashboard;
 import gotourl.http.handler.HealthProbes;
@@ -29,8 +31,11 @@ import gotourl.link.LinkStore;
 import gotourl.link.ShortUrls;
 import gotourl.link.Shortener;
 import gotourl.link.redirect.RobotsTxt;
+import gotourl.link.url.BaseUrl;
 import gotourl.metrics.Histogram;
 import gotourl.outbound.oidc.SingleSignOn;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,12 +45,25 @@ import org.jspecify.annotations.Nullable;
  */
 record RequestHandlers(Router router, HealthProbes probes, Histogram addNanos) {
 
+  /** The settings of the server that affect responses. */
+  record Options(
+      BaseUrl base,
+      int redirectStatus,
+      AddMode add,
+      String siteName,
+      Optional<Path> logo,
+      UnknownCodeHandler.Options unknown,
+      boolean freePreviews,
+      boolean previewRobots,
+      boolean isRedirectOnly,
+      ApiOptions apis) {}
+
   /**
    * Creates the handlers. {@code api} and {@code challenges} are {@code null} if the API or ACME is
    * off.
    */
   static RequestHandlers of(
-      HttpServer.Options options,
+      Options options,
       LinkStore store,
       Shortener shortener,
       RedirectServices services,

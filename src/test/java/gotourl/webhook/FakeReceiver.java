@@ -3,7 +3,6 @@ package gotourl.webhook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import com.google.zxing.Result;
 import gotourl.link.url.RequestUrl;
 import gotourl.support.JsonTree;
 import java.time.Duration;

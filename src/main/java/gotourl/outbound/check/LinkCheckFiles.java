@@ -2,7 +2,6 @@ package gotourl.outbound.check;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import gotourl.cli.client.Progress;
 import gotourl.io.AtomicFile;
 import gotourl.link.BrokenLinks.Broken;
 import gotourl.link.BrokenLinks.Reason;

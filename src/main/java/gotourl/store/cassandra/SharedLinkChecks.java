@@ -1,7 +1,6 @@
 package gotourl.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import gotourl.cli.client.Progress;
 import gotourl.link.BrokenLinks.Broken;
 import gotourl.link.BrokenLinks.Reason;
 import gotourl.link.LinkCheckStore;
