@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import gotourl.concurrent.Pause;
 import gotourl.link.LinkFilter.Overdue;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
@@ -41,11 +42,6 @@ public final class TrashCleanup {
     public boolean isOn() {
       return trashed.isPositive() || expired.isPositive();
     }
-  }
-
-  /** Sleeps between pages of links. Tests replace it so that they do not have to wait. */
-  public interface Pause {
-    void of(Duration time) throws InterruptedException;
   }
 
   /**

@@ -1,6 +1,6 @@
 package gotourl.transfer;
 
-import gotourl.access.CredentialStore;
+import gotourl.concurrent.Retry;
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.Key;
@@ -105,7 +105,7 @@ final class ImportPipeline {
   }
 
   private final ConflictResolver conflicts;
-  private final SaveRetry retry;
+  private final Retry retry;
   private final boolean endsAtConflict;
   private final Consumer<RowReport> reports;
   private ChangeListener changes;
@@ -135,7 +135,7 @@ final class ImportPipeline {
 
   ImportPipeline(
       ConflictResolver conflicts,
-      SaveRetry retry,
+      Retry retry,
       boolean endsAtConflict,
       Consumer<RowReport> reports,
       ChangeListener changes) {
@@ -304,17 +304,20 @@ final class ImportPipeline {
    * with all other failed rows.
    */
   private Done done(Saving first) {
-    for (int tries = 1; ; tries++) {
-      switch (first.outcome()) {
-        case Done done -> {
-          return done;
-        }
-        case NotSaved(Unsaved unsaved, Done _) -> {
-          retry.pause(tries, unsaved, () -> stopped(first.place, unsaved.cause().message()));
-          tryAgain();
-        }
-      }
-    }
+    Settled settled =
+        retry.repeat(
+            first.outcome(),
+            _ -> {
+              tryAgain();
+              return first.outcome();
+            },
+            (outcome, _) ->
+                outcome instanceof NotSaved failed ? SaveRetry.delay(failed.unsaved()) : null);
+    return switch (settled) {
+      case Done done -> done;
+      case NotSaved(Unsaved unsaved, Done _) ->
+          throw stopped(first.place, unsaved.cause().message());
+    };
   }
 
   private void tryAgain() {
@@ -338,13 +341,13 @@ final class ImportPipeline {
         new RowReport(place, code, done.outcome(), done.message(), done.diagnostic(), link));
   }
 
-  /** Waits before another attempt to save an item that is not a link, such as a tag. */
-  void pause(int tries, Unsaved unsaved) {
-    retry.pause(tries, unsaved, () -> stopped(unsaved.message()));
-  }
-
-  void pause(int tries, CredentialStore.Unsaved unsaved) {
-    retry.pause(tries, unsaved.retryAfter(), () -> stopped(unsaved.reason()));
+  /**
+   * Saves an item that is not a link, such as a tag, and retries while the store cannot save. If
+   * the item is still unsaved, the caller must stop the import.
+   */
+  <O> O saveItem(Supplier<CompletionStage<O>> save) {
+    return retry.run(
+        () -> save.get().toCompletableFuture().join(), (outcome, _) -> SaveRetry.delay(outcome));
   }
 
   /** Finishes all pending rows, and returns the exception that stops the import. */

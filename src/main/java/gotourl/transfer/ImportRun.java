@@ -259,11 +259,9 @@ final class ImportRun {
   }
 
   private void skipNumbersBefore(long number) {
-    for (int tries = 1;
-        store.claim(LinkStore.NUMBERS, number - 1, 1).toCompletableFuture().join()
-            instanceof Unsaved unsaved;
-        tries++) {
-      pipeline.pause(tries, unsaved);
+    if (pipeline.saveItem(() -> store.claim(LinkStore.NUMBERS, number - 1, 1))
+        instanceof Unsaved unsaved) {
+      throw pipeline.stopped(unsaved.message());
     }
   }
 

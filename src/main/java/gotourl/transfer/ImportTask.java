@@ -1,5 +1,6 @@
 package gotourl.transfer;
 
+import gotourl.concurrent.Pause;
 import gotourl.link.url.BasePath;
 import gotourl.transfer.file.ImportFormat;
 import gotourl.transfer.file.ReadAhead;
@@ -8,7 +9,6 @@ import gotourl.transfer.remote.RemoteInstance;
 import gotourl.transfer.remote.RemoteSource;
 import gotourl.transfer.row.Diagnostic.Code;
 import gotourl.transfer.row.DomainChoice;
-import gotourl.transfer.row.Pause;
 import gotourl.transfer.row.Report;
 import gotourl.transfer.row.Source;
 import gotourl.transfer.row.TransferException;

@@ -1,10 +1,10 @@
 package gotourl.transfer;
 
+import gotourl.concurrent.Pause;
 import gotourl.transfer.export.ExportWriter;
 import gotourl.transfer.remote.RemoteInstance;
 import gotourl.transfer.remote.RemoteSource;
 import gotourl.transfer.row.Diagnostic;
-import gotourl.transfer.row.Pause;
 import gotourl.transfer.row.Row;
 import gotourl.transfer.row.Row.RowPosition;
 import gotourl.transfer.row.RowReport;

@@ -1,10 +1,11 @@
 package gotourl.transfer;
 
+import gotourl.access.CredentialStore;
+import gotourl.concurrent.Pause;
+import gotourl.concurrent.Retry;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.transfer.row.Pause;
-import gotourl.transfer.row.TransferException;
 import java.time.Duration;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Retry policy for a store that temporarily cannot save. */
 public final class SaveRetry {
@@ -14,35 +15,18 @@ public final class SaveRetry {
 
   static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
-  private final Pause pause;
+  private SaveRetry() {}
 
-  public SaveRetry(Pause pause) {
-    this.pause = pause;
+  public static Retry with(Pause pause) {
+    return new Retry(MAX_TRIES, time -> pause.of(time.compareTo(MAX_PAUSE) < 0 ? time : MAX_PAUSE));
   }
 
-  /**
-   * Waits before the next attempt.
-   *
-   * @param tries the number of failed attempts so far
-   * @param orElse creates the exception to throw if the store is closed or no attempts are left
-   */
-  void pause(int tries, Unsaved unsaved, Supplier<TransferException> orElse) {
-    if (unsaved.cause() == Unsaved.Cause.CLOSED) {
-      throw orElse.get();
-    }
-    pause(tries, unsaved.retryAfter(), orElse);
-  }
-
-  /** Waits for {@code retryAfter}, but at most a second. Throws if no attempts are left. */
-  public void pause(int tries, Duration retryAfter, Supplier<? extends RuntimeException> orElse) {
-    if (tries >= MAX_TRIES) {
-      throw orElse.get();
-    }
-    try {
-      pause.of(retryAfter.compareTo(MAX_PAUSE) < 0 ? retryAfter : MAX_PAUSE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw orElse.get();
-    }
+  /** Returns the pause that a store asks for, or null if it has saved, refused or been closed. */
+  public static @Nullable Duration delay(Object outcome) {
+    return switch (outcome) {
+      case Unsaved unsaved when unsaved.cause() != Unsaved.Cause.CLOSED -> unsaved.retryAfter();
+      case CredentialStore.Unsaved unsaved -> unsaved.retryAfter();
+      default -> null;
+    };
   }
 }

@@ -72,21 +72,15 @@ final class ServerStateImport {
   }
 
   private void createTag(RowPosition place, TagName name) {
-    for (int tries = 1; ; tries++) {
-      switch (store.tags().create(name).toCompletableFuture().join()) {
-        case TagStore.Known _ -> {
-          return;
-        }
-        case TagStore.LimitReached _ -> {
+    switch (pipeline.saveItem(() -> store.tags().create(name))) {
+      case TagStore.Known _ -> {}
+      case TagStore.LimitReached _ ->
           pipeline.refuse(
               place,
               "tag "
                   + QuotedText.of(name.text())
                   + ": the maximum number of tags has been reached");
-          return;
-        }
-        case Unsaved unsaved -> pipeline.pause(tries, unsaved);
-      }
+      case Unsaved unsaved -> throw pipeline.stopped(unsaved.message());
     }
   }
 
@@ -118,21 +112,15 @@ final class ServerStateImport {
   }
 
   private void saveDocument(RowPosition place, String name, String body) {
-    for (int tries = 1; ; tries++) {
-      switch (store.documents().put(name, body).toCompletableFuture().join()) {
-        case DocumentStore.Done _ -> {
-          return;
-        }
-        case DocumentStore.NoRoom _ -> {
+    switch (pipeline.saveItem(() -> store.documents().put(name, body))) {
+      case DocumentStore.Done _ -> {}
+      case DocumentStore.NoRoom _ ->
           pipeline.refuse(
               place,
               "document "
                   + QuotedText.of(name)
                   + ": there is no room for more shares and UTM templates");
-          return;
-        }
-        case Unsaved unsaved -> pipeline.pause(tries, unsaved);
-      }
+      case Unsaved unsaved -> throw pipeline.stopped(unsaved.message());
     }
   }
 
@@ -140,32 +128,23 @@ final class ServerStateImport {
     if (isDryRun) {
       return;
     }
-    for (int tries = 1; ; tries++) {
-      switch (store.adopt(generator).toCompletableFuture().join()) {
-        case LinkStore.Continued _ -> {
-          skipCredentialNumbersBefore(nextSecret);
-          return;
-        }
-        case LinkStore.AlreadyInUse _ -> {
+    switch (pipeline.saveItem(() -> store.adopt(generator))) {
+      case LinkStore.Continued _ -> skipCredentialNumbersBefore(nextSecret);
+      case LinkStore.AlreadyInUse _ ->
           pipeline.refuse(
               place,
               "the code generator's secret was not imported, because this server has "
                   + "already generated codes with its own. The codes of links that were deleted"
                   + " from the source may be generated again. To avoid this, import into a new "
                   + "data directory");
-          return;
-        }
-        case Unsaved unsaved -> pipeline.pause(tries, unsaved);
-      }
+      case Unsaved unsaved -> throw pipeline.stopped(unsaved.message());
     }
   }
 
   private void skipCredentialNumbersBefore(int next) {
-    for (int tries = 1;
-        credentials.skipNumbers(next).toCompletableFuture().join()
-            instanceof CredentialStore.Unsaved unsaved;
-        tries++) {
-      pipeline.pause(tries, unsaved);
+    if (pipeline.saveItem(() -> credentials.skipNumbers(next))
+        instanceof CredentialStore.Unsaved unsaved) {
+      throw pipeline.stopped(unsaved.reason());
     }
   }
 
@@ -190,23 +169,18 @@ final class ServerStateImport {
     if (isDryRun) {
       return;
     }
-    for (int tries = 1; ; tries++) {
-      switch (credentials.adopt(stored).toCompletableFuture().join()) {
-        case CredentialStore.New(StoredCredential made) -> {
-          authors.add(number, made.credential().number());
-          audit.keyCreated(made.credential());
-          return;
-        }
-        case CredentialStore.Full _ -> {
+    switch (pipeline.saveItem(() -> credentials.adopt(stored))) {
+      case CredentialStore.New(StoredCredential made) -> {
+        authors.add(number, made.credential().number());
+        audit.keyCreated(made.credential());
+      }
+      case CredentialStore.Full _ ->
           pipeline.refuse(
               place,
               "API key "
                   + QuotedText.of(stored.credential().name())
                   + ": the maximum number of API keys has been reached");
-          return;
-        }
-        case CredentialStore.Unsaved unsaved -> pipeline.pause(tries, unsaved);
-      }
+      case CredentialStore.Unsaved unsaved -> throw pipeline.stopped(unsaved.reason());
     }
   }
 }

@@ -3,6 +3,7 @@ package gotourl.transfer;
 import gotourl.access.CredentialStore;
 import gotourl.audit.AuditTrail;
 import gotourl.click.ClickStore;
+import gotourl.concurrent.Pause;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore;
@@ -14,7 +15,6 @@ import gotourl.transfer.export.ExportTask;
 import gotourl.transfer.file.ImportFormat;
 import gotourl.transfer.file.SourceFile;
 import gotourl.transfer.row.DomainChoice;
-import gotourl.transfer.row.Pause;
 import gotourl.transfer.row.RowReport;
 import java.io.IOException;
 import java.io.InputStream;
@@ -147,7 +147,7 @@ public final class Transfer {
   UndoTask undoing(
       long job, int author, boolean isDryRun, ChangeListener changes, UndoTask.Rows rows) {
     UndoDecisions decisions = new UndoDecisions(policy, job, author);
-    return new UndoTask(store, decisions, new SaveRetry(pause), isDryRun, changes, rows);
+    return new UndoTask(store, decisions, SaveRetry.with(pause), isDryRun, changes, rows);
   }
 
   private ImportRun run(
@@ -160,7 +160,7 @@ public final class Transfer {
     ImportPipeline pipeline =
         new ImportPipeline(
             conflicts,
-            new SaveRetry(pause),
+            SaveRetry.with(pause),
             options.onConflict() == OnConflict.FAIL,
             reports,
             changes);

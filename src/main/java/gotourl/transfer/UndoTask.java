@@ -1,5 +1,6 @@
 package gotourl.transfer;
 
+import gotourl.concurrent.Retry;
 import gotourl.link.AliasOwners;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -18,6 +19,7 @@ import gotourl.transfer.row.QuotedText;
 import gotourl.transfer.row.RowReport.Outcome;
 import gotourl.transfer.row.TransferException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -78,7 +80,7 @@ final class UndoTask {
 
   private final LinkStore store;
   private final UndoDecisions decisions;
-  private final SaveRetry retry;
+  private final Retry retry;
   private final boolean isDryRun;
   private final ChangeListener changes;
   private final Rows rows;
@@ -97,7 +99,7 @@ final class UndoTask {
   UndoTask(
       LinkStore store,
       UndoDecisions decisions,
-      SaveRetry retry,
+      Retry retry,
       boolean isDryRun,
       ChangeListener changes,
       Rows rows) {
@@ -224,35 +226,42 @@ final class UndoTask {
   }
 
   private void settle(Saving saving, List<Saving> all) {
-    for (int tries = 1; ; tries++) {
-      switch (saving.outcome.join()) {
-        case LinkStore.Saved(Link link) -> {
-          changes.settled(Outcome.REPLACED, link);
-          new AliasOwners(store).follow(saving.link, link).toCompletableFuture().join();
-          report(link.key(), saving.decision);
-          return;
-        }
-        case Stale(Link now) -> {
+    Replaced outcome =
+        retry.repeat(
+            saving.outcome.join(),
+            _ -> {
+              tryAgain(all);
+              return saving.outcome.join();
+            },
+            (last, _) -> delay(last));
+    switch (outcome) {
+      case LinkStore.Saved(Link link) -> {
+        changes.settled(Outcome.REPLACED, link);
+        new AliasOwners(store).follow(saving.link, link).toCompletableFuture().join();
+        report(link.key(), saving.decision);
+      }
+      case Stale(Link now) ->
           leave(saving, decisions.of(saving.changed, saving.before, Optional.of(now)));
-          return;
-        }
-        case Missing _ -> {
+      case Missing _ ->
           leave(saving, decisions.of(saving.changed, saving.before, Optional.empty()));
-          return;
-        }
-        case Unsaved unsaved when !isRetryable(unsaved) -> {
+      case Unsaved unsaved when isRetryable(unsaved) -> throw stopped(unsaved.message());
+      case Unsaved unsaved ->
           leave(saving, Decision.left("cannot be changed: " + unsaved.cause().message()));
-          return;
-        }
-        case Unsaved unsaved -> {
-          throwIfCancelled();
-          retry.pause(tries, unsaved, () -> stopped(unsaved.message()));
-          for (Saving each : all) {
-            if (each.outcome.join() instanceof Unsaved other && isRetryable(other)) {
-              each.retry(store, other);
-            }
-          }
-        }
+    }
+  }
+
+  private @Nullable Duration delay(Replaced outcome) {
+    if (outcome instanceof Unsaved unsaved && isRetryable(unsaved)) {
+      throwIfCancelled();
+      return SaveRetry.delay(unsaved);
+    }
+    return null;
+  }
+
+  private void tryAgain(List<Saving> all) {
+    for (Saving each : all) {
+      if (each.outcome.join() instanceof Unsaved failed && isRetryable(failed)) {
+        each.retry(store, failed);
       }
     }
   }

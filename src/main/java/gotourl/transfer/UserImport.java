@@ -106,40 +106,27 @@ final class UserImport {
       return save(user, entry.get());
     }
     authors.skipNumbersBefore(user.number());
-    for (int tries = 1; ; tries++) {
-      switch (credentials.claimNumber().toCompletableFuture().join()) {
-        case CredentialStore.Claimed(int number) -> {
-          return save(user, number);
-        }
-        case CredentialStore.Full _ -> {
-          return Optional.of(FULL);
-        }
-        case CredentialStore.Unsaved unsaved -> pipeline.pause(tries, unsaved);
-      }
-    }
+    return switch (pipeline.saveItem(credentials::claimNumber)) {
+      case CredentialStore.Claimed(int number) -> save(user, number);
+      case CredentialStore.Full _ -> Optional.of(FULL);
+      case CredentialStore.Unsaved unsaved -> throw pipeline.stopped(unsaved.reason());
+    };
   }
 
   private Optional<String> save(User user, int number) {
     PackedUser packed = PackedUser.of(user.copyAs(number, 1));
-    for (int tries = 1; ; tries++) {
-      switch (credentials.users().put(packed).toCompletableFuture().join()) {
-        case CredentialStore.Unsaved unsaved -> pipeline.pause(tries, unsaved);
-        case UserStore.Refused.EMAIL_TAKEN -> {
-          return Optional.of(EMAIL_TAKEN);
-        }
-        case UserStore.Refused.FULL -> {
-          return Optional.of(FULL);
-        }
-        case UserStore.Refused _ when credentials.users().latest().withId(user.id()).isEmpty() -> {
-          return Optional.of(IDENTITY_TAKEN); // The user has signed in here in the meantime.
-        }
-        case UserStore.Done _, UserStore.Refused _ -> {
-          // A refusal means that an unconfirmed attempt was saved.
-          authors.add(user.number(), number);
-          audit.userCreated(number, user.profile());
-          return Optional.empty();
-        }
+    return switch (pipeline.saveItem(() -> credentials.users().put(packed))) {
+      case CredentialStore.Unsaved unsaved -> throw pipeline.stopped(unsaved.reason());
+      case UserStore.Refused.EMAIL_TAKEN -> Optional.of(EMAIL_TAKEN);
+      case UserStore.Refused.FULL -> Optional.of(FULL);
+      case UserStore.Refused _ when credentials.users().latest().withId(user.id()).isEmpty() ->
+          Optional.of(IDENTITY_TAKEN); // The user has signed in here in the meantime.
+      case UserStore.Done _, UserStore.Refused _ -> {
+        // A refusal means that an unconfirmed attempt was saved.
+        authors.add(user.number(), number);
+        audit.userCreated(number, user.profile());
+        yield Optional.empty();
       }
-    }
+    };
   }
 }

@@ -1,6 +1,7 @@
 package gotourl.cli.data;
 
 import gotourl.access.CredentialStore;
+import gotourl.concurrent.Retry;
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.UnreachableException;
@@ -11,22 +12,16 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Retries calls for about a minute while the cluster is unreachable. */
 final class ClusterRetry {
 
-  private static final SaveRetry RETRY = new SaveRetry(Thread::sleep);
+  private static final Retry RETRY = SaveRetry.with(Thread::sleep);
 
   private static final Set<Unsaved.Cause> TEMPORARY =
       Set.of(Unsaved.Cause.UNREACHABLE, Unsaved.Cause.UNCONFIRMED, Unsaved.Cause.QUEUE_FULL);
 
   private ClusterRetry() {}
-
-  /** An idempotent call. */
-  interface Call<T> {
-    T call() throws IOException;
-  }
 
   /** An idempotent call without a result. */
   interface Action {
@@ -40,14 +35,10 @@ final class ClusterRetry {
     });
   }
 
-  static <T> T call(Call<T> call) throws IOException {
-    for (int tries = 1; ; tries++) {
-      try {
-        return call.call();
-      } catch (UnreachableException e) {
-        pause(tries, e);
-      }
-    }
+  /** Runs an idempotent call. */
+  static <T> T call(Retry.Call<T, IOException> call) throws IOException {
+    return RETRY.call(
+        call, (e, _) -> e instanceof UnreachableException failure ? failure.retryAfter() : null);
   }
 
   /**
@@ -56,7 +47,7 @@ final class ClusterRetry {
    * @throws TransferException if the write fails permanently
    */
   static <O> O save(Supplier<CompletionStage<O>> save) {
-    return retry(_ -> save.get());
+    return retry(save, _ -> save.get());
   }
 
   /**
@@ -66,34 +57,34 @@ final class ClusterRetry {
    */
   static <O> O saveLink(
       Supplier<CompletionStage<O>> save, Function<Link, O> applied, Function<Unsaved, O> failed) {
-    return retry(last ->
-        last instanceof Unsaved unsaved && unsaved.write().isPresent()
-            ? unsaved.settle(applied, failed)
-            : save.get());
+    return retry(
+        save,
+        last ->
+            last instanceof Unsaved unsaved && unsaved.write().isPresent()
+                ? unsaved.settle(applied, failed)
+                : save.get());
   }
 
-  /** Makes attempts until one succeeds. Each gets the outcome of the one before, if any. */
-  private static <O> O retry(Function<@Nullable Object, CompletionStage<O>> attempt) {
-    O outcome = null;
-    for (int tries = 1; ; tries++) {
-      outcome = attempt.apply(outcome).toCompletableFuture().join();
-      switch (outcome) {
-        case Unsaved unsaved -> {
-          if (!TEMPORARY.contains(unsaved.cause())) {
-            throw new TransferException("the cluster rejected the write: " + unsaved.message());
-          }
-          pause(tries, new UnreachableException(unsaved.message(), unsaved.retryAfter()));
-        }
-        case CredentialStore.Unsaved unsaved ->
-            pause(tries, new UnreachableException(unsaved.reason(), unsaved.retryAfter()));
-        default -> {
-          return outcome;
-        }
-      }
-    }
+  /** Makes attempts until one succeeds. Each retry gets the outcome of the one before. */
+  private static <O> O retry(
+      Supplier<CompletionStage<O>> save, Function<O, CompletionStage<O>> again) {
+    O outcome =
+        RETRY.repeat(
+            save.get().toCompletableFuture().join(),
+            previous -> again.apply(previous).toCompletableFuture().join(),
+            (last, _) -> isRejection(last) ? null : SaveRetry.delay(last));
+    return switch (outcome) {
+      case Unsaved unsaved when isRejection(unsaved) ->
+          throw new TransferException("the cluster rejected the write: " + unsaved.message());
+      case Unsaved unsaved ->
+          throw new UnreachableException(unsaved.message(), unsaved.retryAfter());
+      case CredentialStore.Unsaved unsaved ->
+          throw new UnreachableException(unsaved.reason(), unsaved.retryAfter());
+      default -> outcome;
+    };
   }
 
-  private static void pause(int tries, UnreachableException failure) {
-    RETRY.pause(tries, failure.retryAfter(), () -> failure);
+  private static boolean isRejection(Object outcome) {
+    return outcome instanceof Unsaved unsaved && !TEMPORARY.contains(unsaved.cause());
   }
 }

@@ -2,11 +2,12 @@ package gotourl.store.clicks;
 
 import gotourl.click.Click;
 import gotourl.click.ClickStore.Import;
+import gotourl.concurrent.Retry;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Stores the clicks that another server has recorded, without delaying live clicks. */
@@ -16,10 +17,11 @@ final class ClickImport implements Import {
   private static final int BATCH = 1_000;
 
   /** The delay between retries while clicks are being flushed, which takes less than a second. */
-  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final Duration PAUSE = Duration.ofMillis(10);
 
   /** The retry limit. It allows at least a minute, which outlasts several failed file writes. */
-  private static final int MAX_TRIES = 6_000;
+  private static final Retry RETRY =
+      new Retry(6_000, time -> LockSupport.parkNanos(time.toNanos()));
 
   private final ClickIntake intake;
   private final Closeable end;
@@ -40,12 +42,9 @@ final class ClickImport implements Import {
   }
 
   private void flush() throws IOException {
-    for (int tries = 1; !batch.isEmpty() && !intake.addAll(batch); tries++) {
-      if (tries == MAX_TRIES) {
-        throw new IOException(
-            "cannot import more clicks because the click files cannot be written");
-      }
-      LockSupport.parkNanos(PAUSE_NANOS);
+    if (!batch.isEmpty()
+        && !RETRY.run(() -> intake.addAll(batch), (isAdded, _) -> isAdded ? null : PAUSE)) {
+      throw new IOException("cannot import more clicks because the click files cannot be written");
     }
     batch.clear();
   }

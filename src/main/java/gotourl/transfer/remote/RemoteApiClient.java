@@ -1,11 +1,12 @@
 package gotourl.transfer.remote;
 
+import gotourl.concurrent.Pause;
+import gotourl.concurrent.Retry;
 import gotourl.transfer.remote.RemoteAttempt.Done;
 import gotourl.transfer.remote.RemoteAttempt.LimitedBody;
 import gotourl.transfer.remote.RemoteAttempt.RetryLater;
 import gotourl.transfer.row.InvalidRowException;
 import gotourl.transfer.row.JsonMembers;
-import gotourl.transfer.row.Pause;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
@@ -39,7 +40,7 @@ final class RemoteApiClient implements AutoCloseable {
   private final RemoteEndpoint server;
   private final Duration responseTimeout;
   private final HttpClient http;
-  private final RemoteRetry retry;
+  private final Retry retry;
 
   /** Whether the server has ever responded. If not, the URL is probably wrong. */
   private boolean hasResponded;
@@ -53,7 +54,7 @@ final class RemoteApiClient implements AutoCloseable {
       RemoteEndpoint server, Optional<SSLContext> trusted, Pause pause, Duration responseTimeout) {
     this.server = server;
     this.responseTimeout = responseTimeout;
-    this.retry = new RemoteRetry(pause);
+    this.retry = new Retry(RemoteRetry.MAX_TRIES, pause);
     HttpClient.Builder client =
         HttpClient.newBuilder()
             // Without TLS, HTTP/2 needs an Upgrade header that some proxies cannot handle.
@@ -84,26 +85,22 @@ final class RemoteApiClient implements AutoCloseable {
             .header("Accept", "application/json")
             .header("User-Agent", "goto")
             .build();
-    for (int tries = 1; ; tries++) {
-      switch (attempt(request)) {
-        case Done done -> {
-          hasResponded = true;
-          return done;
-        }
-        case RetryLater(String why, Duration atLeast) -> {
-          if (tries >= RemoteRetry.MAX_TRIES) {
-            throw new IOException(
-                server
-                    + ": "
-                    + why
-                    + "; gave up after "
-                    + tries
-                    + " attempts. Run the import again when the server has recovered (links"
-                    + " already imported are kept)");
-          }
-          retry.pauseBefore(tries + 1, atLeast);
-        }
+    switch (retry.run(() -> attempt(request), RemoteRetry::delay)) {
+      case Done done -> {
+        hasResponded = true;
+        return done;
       }
+      case RetryLater _ when Thread.currentThread().isInterrupted() ->
+          throw new IOException("interrupted");
+      case RetryLater failure ->
+          throw new IOException(
+              server
+                  + ": "
+                  + failure.reason()
+                  + "; gave up after "
+                  + RemoteRetry.MAX_TRIES
+                  + " attempts. Run the import again when the server has recovered (links"
+                  + " already imported are kept)");
     }
   }
 

@@ -1,6 +1,6 @@
 package gotourl.transfer.remote;
 
-import gotourl.transfer.row.Pause;
+import gotourl.concurrent.Pause;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;

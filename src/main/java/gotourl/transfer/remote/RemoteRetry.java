@@ -1,9 +1,9 @@
 package gotourl.transfer.remote;
 
-import gotourl.transfer.row.Pause;
-import java.io.IOException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
+/** Retry policy for the server of another product. */
 final class RemoteRetry {
 
   /** The attempt limit. Retries span about three minutes, enough for the server to restart. */
@@ -17,27 +17,16 @@ final class RemoteRetry {
   /** The longest Retry-After delay that is honored. Rate limits usually reset within a minute. */
   static final Duration MAX_GRANTED = Duration.ofMinutes(5);
 
-  private final Pause pause;
+  private RemoteRetry() {}
 
-  RemoteRetry(Pause pause) {
-    this.pause = pause;
-  }
-
-  /**
-   * Waits before a retry. Doubles the pause each time, and waits at least as long as the server
-   * asks for.
-   *
-   * @param tries number of the next attempt, 2 or more
-   */
-  void pauseBefore(int tries, Duration wanted) throws IOException {
-    Duration own = shorter(FIRST.multipliedBy(1L << (tries - 2)), LONGEST);
-    Duration theirs = shorter(wanted, MAX_GRANTED);
-    try {
-      pause.of(own.compareTo(theirs) > 0 ? own : theirs);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
+  /** Doubles the pause each time, and waits at least as long as the server asks for. */
+  static @Nullable Duration delay(RemoteAttempt outcome, int attempts) {
+    if (!(outcome instanceof RemoteAttempt.RetryLater failure)) {
+      return null;
     }
+    Duration own = shorter(FIRST.multipliedBy(1L << (attempts - 1)), LONGEST);
+    Duration theirs = shorter(failure.atLeast(), MAX_GRANTED);
+    return own.compareTo(theirs) > 0 ? own : theirs;
   }
 
   private static Duration shorter(Duration one, Duration other) {

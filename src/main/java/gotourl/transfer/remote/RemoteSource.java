@@ -1,6 +1,6 @@
 package gotourl.transfer.remote;
 
-import gotourl.transfer.row.Pause;
+import gotourl.concurrent.Pause;
 import gotourl.transfer.row.Row;
 import gotourl.transfer.row.Source;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package gotourl.transfer.row;
 
+import gotourl.concurrent.Retry;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Page;
@@ -10,10 +11,13 @@ import gotourl.link.UnreachableException;
 import gotourl.link.code.Key;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Blocking reads from a store, for threads that may wait. */
 public final class BlockingReads {
@@ -47,18 +51,25 @@ public final class BlockingReads {
    */
   public static Optional<Link> findLatest(LinkStore store, Key key, Runnable throwIfCancelled)
       throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      throwIfCancelled.run();
-      try {
-        return store.findLatest(key).toCompletableFuture().join();
-      } catch (CompletionException e) {
-        UnreachableException failure = UnreachableException.in(e).orElseThrow(() -> e);
-        if (attempt == MAX_UNREACHABLE_ATTEMPTS) {
-          throw new IOException(Unlisted.Reason.UNREACHABLE.message(), failure);
-        }
-        pause(failure.retryAfter());
-      }
+    try {
+      return new Retry(MAX_UNREACHABLE_ATTEMPTS, Thread::sleep)
+          .call(
+              () -> {
+                throwIfCancelled.run();
+                return store.findLatest(key).toCompletableFuture().join();
+              },
+              (e, _) -> retryAfter(e));
+    } catch (CompletionException e) {
+      UnreachableException failure = UnreachableException.in(e).orElseThrow(() -> e);
+      throw new IOException(message(Unlisted.Reason.UNREACHABLE), failure);
     }
+  }
+
+  private static @Nullable Duration retryAfter(RuntimeException failure) {
+    return failure instanceof CompletionException
+            && failure.getCause() instanceof UnreachableException cause
+        ? cause.retryAfter()
+        : null;
   }
 
   /**
@@ -68,31 +79,33 @@ public final class BlockingReads {
    * @throws IOException if the store cannot return the page
    */
   public static Page page(Supplier<PendingPage> search) throws IOException {
-    for (int unreachableAttempts = 0, busyAttempts = 0; ; ) {
-      switch (search.get().join()) {
-        case Page page -> {
-          return page;
-        }
-        case Unlisted(Unlisted.Reason reason, Duration retryAfter) -> {
-          boolean shouldRetry =
-              reason == Unlisted.Reason.UNREACHABLE
-                  && ++unreachableAttempts < MAX_UNREACHABLE_ATTEMPTS;
-          boolean shouldWait = reason == Unlisted.Reason.BUSY && ++busyAttempts < MAX_BUSY_ATTEMPTS;
-          if (!shouldWait && !shouldRetry) {
-            throw new IOException(reason.message());
-          }
-          pause(retryAfter);
-        }
-      }
-    }
+    Map<Unlisted.Reason, Integer> failures = new EnumMap<>(Unlisted.Reason.class);
+    Retry retry = new Retry(MAX_UNREACHABLE_ATTEMPTS + MAX_BUSY_ATTEMPTS, Thread::sleep);
+    var last =
+        retry.run(
+            () -> search.get().join(),
+            (outcome, _) ->
+                outcome instanceof Unlisted(Unlisted.Reason reason, Duration retryAfter)
+                        && failures.merge(reason, 1, Integer::sum) < maxAttempts(reason)
+                    ? retryAfter
+                    : null);
+    return switch (last) {
+      case Page page -> page;
+      case Unlisted unlisted -> throw new IOException(message(unlisted.reason()));
+    };
   }
 
-  private static void pause(Duration time) throws IOException {
-    try {
-      Thread.sleep(time);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    }
+  private static int maxAttempts(Unlisted.Reason reason) {
+    return switch (reason) {
+      case UNREACHABLE -> MAX_UNREACHABLE_ATTEMPTS;
+      case BUSY -> MAX_BUSY_ATTEMPTS;
+      default -> 1;
+    };
+  }
+
+  private static String message(Unlisted.Reason reason) {
+    return maxAttempts(reason) > 1 && Thread.currentThread().isInterrupted()
+        ? "interrupted"
+        : reason.message();
   }
 }

@@ -1,8 +1,8 @@
-package gotourl.transfer.row;
+package gotourl.concurrent;
 
 import java.time.Duration;
 
-/** Sleeps before a retry. Tests replace it to avoid waiting. */
+/** Sleeps, for example before a retry. Tests replace it to avoid waiting. */
 public interface Pause {
   void of(Duration time) throws InterruptedException;
 }
