@@ -3,6 +3,7 @@ package gotourl.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.access.Secret.SecretHash;
+import gotourl.concurrent.Intervals;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -49,9 +50,9 @@ public final class CompatibilityKey {
     if (algorithm == null || !TIMESTAMP.matcher(timestamp).matches()) {
       return false;
     }
-    Duration age = Duration.between(Instant.ofEpochSecond(Long.parseLong(timestamp)), now);
+    Instant issued = Instant.ofEpochSecond(Long.parseLong(timestamp));
     byte[] given = token.toLowerCase(Locale.ROOT).getBytes(UTF_8);
-    return age.abs().compareTo(TOKEN_LIFE) < 0
+    return !Intervals.hasPassed(TOKEN_LIFE, issued, now)
         && (MessageDigest.isEqual(given, hexDigest(algorithm, timestamp + value))
             || MessageDigest.isEqual(given, hexDigest(algorithm, value + timestamp)));
   }

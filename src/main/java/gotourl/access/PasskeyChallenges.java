@@ -1,6 +1,7 @@
 package gotourl.access;
 
 import gotourl.access.Secret.SecretHash;
+import gotourl.concurrent.Intervals;
 import gotourl.crypto.Hmac;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +66,7 @@ record PasskeyChallenges(SignInTokens tokens, InstantSource clock, RandomGenerat
             .lastUsed()
             .filter(last -> !issued.isAfter(last) && last.isBefore(now.plus(LIFE)))
             .isPresent();
-    boolean isCurrent = Duration.between(issued, now).abs().compareTo(LIFE) < 0;
+    boolean isCurrent = !Intervals.hasPassed(LIFE, issued, now);
     return isCurrent && !isUsed ? Optional.of(issued) : Optional.empty();
   }
 

@@ -1,5 +1,6 @@
 package gotourl.access;
 
+import gotourl.concurrent.Intervals;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -39,8 +40,7 @@ public final class RefusedUserLog {
 
   private synchronized boolean tryAdd(String message) {
     Instant now = clock.instant();
-    // Use the absolute difference, because the clock may have been set back.
-    if (Duration.between(intervalStart, now).abs().compareTo(INTERVAL) >= 0) {
+    if (Intervals.hasPassed(INTERVAL, intervalStart, now)) {
       intervalStart = now;
       logged.clear();
     }

@@ -3,6 +3,7 @@ package gotourl.access;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.access.Secret.SecretHash;
+import gotourl.concurrent.Intervals;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -140,7 +141,7 @@ public final class RemoteUsers {
   }
 
   private boolean isPaused() {
-    return Duration.between(lastFailure, clock.instant()).abs().compareTo(PAUSE_AFTER_FAILURE) < 0;
+    return !Intervals.hasPassed(PAUSE_AFTER_FAILURE, lastFailure, clock.instant());
   }
 
   /** Finds, updates or creates a user. Logs why a user is refused. */

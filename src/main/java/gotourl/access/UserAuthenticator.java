@@ -3,6 +3,7 @@ package gotourl.access;
 import gotourl.access.Secret.SecretHash;
 import gotourl.access.User.PersonalKey;
 import gotourl.access.User.RememberedSession;
+import gotourl.concurrent.Intervals;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -78,8 +79,8 @@ final class UserAuthenticator {
   /** Returns true if the caller must now call {@link #saveUse}. */
   private synchronized boolean tryBeginSave(Instant lastUsed, Instant now) {
     if (isSaving
-        || Duration.between(lastUsed, now).abs().compareTo(USE_PRECISION) < 0
-        || Duration.between(lastSave, now).abs().compareTo(SAVE_PAUSE) < 0) {
+        || !Intervals.hasPassed(USE_PRECISION, lastUsed, now)
+        || !Intervals.hasPassed(SAVE_PAUSE, lastSave, now)) {
       return false;
     }
     lastSave = now;

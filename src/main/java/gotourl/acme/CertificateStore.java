@@ -1,5 +1,6 @@
 package gotourl.acme;
 
+import gotourl.concurrent.Intervals;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -92,9 +93,7 @@ final class CertificateStore {
 
   /** Tries again to save the certificates that could not be saved earlier. */
   void saveAgain(Instant now) {
-    // Use the absolute difference, because the clock may have been set back.
-    if (!unsaved.isEmpty()
-        && Duration.between(failed, now).abs().compareTo(SAVE_AGAIN_AFTER) >= 0) {
+    if (!unsaved.isEmpty() && Intervals.hasPassed(SAVE_AGAIN_AFTER, failed, now)) {
       save(now);
     }
   }

@@ -2,6 +2,7 @@ package gotourl.acme;
 
 import gotourl.acme.CertificateAuthority.Progress;
 import gotourl.acme.OrderException.Kind;
+import gotourl.concurrent.Intervals;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -111,7 +112,7 @@ final class OrderRunner {
   /** Returns whether any order changed status recently and should therefore be polled often. */
   boolean hasActiveOrder(Instant now) {
     return pollsByName.values().stream()
-        .anyMatch(polls -> Duration.between(polls.first(), now).abs().compareTo(RECENT) < 0);
+        .anyMatch(polls -> !Intervals.hasPassed(RECENT, polls.first(), now));
   }
 
   /**

@@ -1,5 +1,6 @@
 package gotourl.audit;
 
+import gotourl.concurrent.Intervals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,9 +43,7 @@ final class FailedSignIns {
   }
 
   synchronized Optional<Summary> endPeriodIfDue(Instant now) {
-    return Duration.between(since, now).abs().compareTo(PERIOD) < 0
-        ? Optional.empty()
-        : endPeriod();
+    return Intervals.hasPassed(PERIOD, since, now) ? endPeriod() : Optional.empty();
   }
 
   synchronized Optional<Summary> endPeriod() {

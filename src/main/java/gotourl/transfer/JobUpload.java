@@ -2,6 +2,7 @@ package gotourl.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.concurrent.Intervals;
 import gotourl.link.JobTables;
 import gotourl.link.JobTables.FileKind;
 import gotourl.link.JobTables.JobRow;
@@ -105,8 +106,7 @@ final class JobUpload {
       return true;
     }
     Instant time = clock.instant();
-    if (!now.equals(published)
-        || Duration.between(publishedAt, time).abs().compareTo(HEARTBEAT) >= 0) {
+    if (!now.equals(published) || Intervals.hasPassed(HEARTBEAT, publishedAt, time)) {
       boolean _ = tables.tryUpdate(id, encode(now), time, false);
       published = now;
       publishedAt = time;

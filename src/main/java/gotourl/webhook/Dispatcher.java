@@ -2,6 +2,7 @@ package gotourl.webhook;
 
 import static java.util.Objects.requireNonNull;
 
+import gotourl.concurrent.Intervals;
 import gotourl.link.UnreachableException;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -123,12 +124,12 @@ final class Dispatcher {
     }
     statuses = current;
     // The cleanup comes first, because it makes room on a full disk.
-    if (hasPassed(CLEANUP_INTERVAL, cleaned, now)) {
+    if (Intervals.hasPassed(CLEANUP_INTERVAL, cleaned, now)) {
       cleaned = now;
       complete = retention.apply(store, queues, complete, now, since);
       states.deleteIf(id -> subscriptions.find(id).isEmpty());
     }
-    if (hasPassed(SAVE_INTERVAL, saved, now)) {
+    if (Intervals.hasPassed(SAVE_INTERVAL, saved, now)) {
       saved = now;
       save();
       recovery.run();
@@ -146,11 +147,6 @@ final class Dispatcher {
     }
     lastTime = now;
     return now.plus(setBack);
-  }
-
-  /** A clock that was set back also counts, so that it cannot stop the periodic work. */
-  private static boolean hasPassed(Duration interval, Instant last, Instant now) {
-    return Duration.between(last, now).abs().compareTo(interval) >= 0;
   }
 
   /** Saves the positions, including the requests that have ended since the last step. */
@@ -171,7 +167,7 @@ final class Dispatcher {
     leadingSince = null;
     queues.clear();
     known.clear();
-    if (hasPassed(FOLLOW_INTERVAL, saved, now)) {
+    if (Intervals.hasPassed(FOLLOW_INTERVAL, saved, now)) {
       saved = now;
       Map<String, WebhookStatus> loaded = new HashMap<>();
       for (Webhook webhook : webhooks) {

@@ -1,6 +1,7 @@
 package gotourl.webhook;
 
 import gotourl.concurrent.BackgroundLoop;
+import gotourl.concurrent.Intervals;
 import gotourl.memory.Footprint;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -304,9 +305,8 @@ final class EventLog implements AutoCloseable {
     return next;
   }
 
-  /** Uses the absolute age, because the clock may have been set back. */
   private boolean isSegmentOld() {
-    return Duration.between(segmentBegun, clock.instant()).abs().compareTo(MAX_SEGMENT_AGE) >= 0;
+    return Intervals.hasPassed(MAX_SEGMENT_AGE, segmentBegun, clock.instant());
   }
 
   /** Completes the segment, or leaves its open intents to the recovery. */

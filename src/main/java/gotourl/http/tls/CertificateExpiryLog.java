@@ -1,5 +1,6 @@
 package gotourl.http.tls;
 
+import gotourl.concurrent.Intervals;
 import gotourl.json.Timestamp;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -19,7 +20,7 @@ final class CertificateExpiryLog {
   private final Map<String, Instant> lastWarnings = new HashMap<>();
 
   void check(List<CertificateValidity> validities, Instant now) {
-    lastWarnings.values().removeIf(time -> Duration.between(time, now).abs().compareTo(EVERY) >= 0);
+    lastWarnings.values().removeIf(time -> Intervals.hasPassed(EVERY, time, now));
     for (CertificateValidity validity : validities) {
       if (validity.isExpiring(now) && lastWarnings.putIfAbsent(validity.name(), now) == null) {
         LOG.log(

@@ -1,5 +1,6 @@
 package gotourl.http.tls;
 
+import gotourl.concurrent.Intervals;
 import io.netty.handler.ssl.OpenSslSessionContext;
 import io.netty.handler.ssl.OpenSslSessionTicketKey;
 import io.netty.handler.ssl.SslContext;
@@ -39,8 +40,7 @@ final class SessionTicketKeys {
     if (rotated == null) {
       rotated = now;
     }
-    // Use the absolute difference, because the clock may have been set back.
-    if (Duration.between(rotated, now).abs().compareTo(ROTATION) < 0) {
+    if (!Intervals.hasPassed(ROTATION, rotated, now)) {
       return false;
     }
     rotated = now;

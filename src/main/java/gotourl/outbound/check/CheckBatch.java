@@ -1,5 +1,6 @@
 package gotourl.outbound.check;
 
+import gotourl.concurrent.Intervals;
 import gotourl.link.BrokenLinks.Broken;
 import gotourl.link.BrokenLinks.Reason;
 import gotourl.link.Cursor;
@@ -106,9 +107,10 @@ final class CheckBatch {
     List<FailingLink> due =
         table.all().stream()
             .filter(failure ->
-                hasPassed(
+                Intervals.hasPassed(
+                    FailureTable.isBroken(failure) ? ROUND_INTERVAL : RECHECK_INTERVAL,
                     failure.details().checkedAt(),
-                    FailureTable.isBroken(failure) ? ROUND_INTERVAL : RECHECK_INTERVAL))
+                    clock.instant()))
             .sorted(Comparator.comparing(failure -> failure.details().checkedAt()))
             .limit(MAX_RECHECKS)
             .toList();
@@ -135,7 +137,8 @@ final class CheckBatch {
     }
     next = page.next().map(Cursor::number).orElse(next);
     Instant started = from.next() == 0 && next > 0 ? clock.instant() : from.roundStarted();
-    boolean startsOver = page.next().isEmpty() && hasPassed(started, ROUND_INTERVAL);
+    boolean startsOver =
+        page.next().isEmpty() && Intervals.hasPassed(ROUND_INTERVAL, started, clock.instant());
     return new Progress(started, startsOver ? 0 : next, from.reachable());
   }
 
@@ -238,10 +241,5 @@ final class CheckBatch {
 
   private Optional<Link> find(long number) {
     return links.find(number).toCompletableFuture().join();
-  }
-
-  /** Also returns true for a time far in the future, which a wrong clock may have left. */
-  private boolean hasPassed(Instant since, Duration interval) {
-    return Duration.between(since, clock.instant()).abs().compareTo(interval) >= 0;
   }
 }

@@ -1,6 +1,7 @@
 package gotourl.outbound.oidc;
 
 import gotourl.access.SignOnException;
+import gotourl.concurrent.Intervals;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -63,8 +64,7 @@ final class CachedDocument<T> {
     }
   }
 
-  /** Uses the absolute difference, because the clock may have been set back. */
   private boolean isWithin(Duration limit, Instant time) {
-    return Duration.between(time, clock.instant()).abs().compareTo(limit) < 0;
+    return !Intervals.hasPassed(limit, time, clock.instant());
   }
 }

@@ -1,5 +1,6 @@
 package gotourl.outbound.page;
 
+import gotourl.concurrent.Intervals;
 import gotourl.io.AtomicFile;
 import gotourl.link.SiteIcons.Icon;
 import gotourl.outbound.Fingerprint;
@@ -10,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,9 +50,9 @@ final class IconFiles {
     Path file = file(host);
     try (InputStream in = Files.newInputStream(file)) {
       Optional<Icon> icon = RasterImage.of(in.readNBytes(MAX_ICON_BYTES));
-      Duration age = Duration.between(Files.getLastModifiedTime(file).toInstant(), clock.instant());
-      return new Entry(
-          icon, age.abs().compareTo(icon.isPresent() ? ICON_LIFETIME : MISS_LIFETIME) < 0);
+      Duration lifetime = icon.isPresent() ? ICON_LIFETIME : MISS_LIFETIME;
+      Instant saved = Files.getLastModifiedTime(file).toInstant();
+      return new Entry(icon, !Intervals.hasPassed(lifetime, saved, clock.instant()));
     } catch (NoSuchFileException none) {
       return Entry.UNKNOWN;
     }

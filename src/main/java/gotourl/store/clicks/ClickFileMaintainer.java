@@ -2,6 +2,7 @@ package gotourl.store.clicks;
 
 import gotourl.click.ClickFilter;
 import gotourl.click.Periods;
+import gotourl.concurrent.Intervals;
 import gotourl.store.clicks.columns.DamagedClicksException;
 import gotourl.store.clicks.columns.StoredClicks.TotalVisitor;
 import gotourl.store.clicks.columns.Volume;
@@ -136,7 +137,7 @@ final class ClickFileMaintainer {
   }
 
   private boolean isBackingOff() {
-    return failed != null && since(failed).compareTo(RETRY_AFTER) < 0;
+    return failed != null && !Intervals.hasPassed(RETRY_AFTER, failed, clock.instant());
   }
 
   /** Merges files, removes the details of old clicks and builds a summary, if these are due. */
@@ -173,12 +174,8 @@ final class ClickFileMaintainer {
             backlog.mergedRows() * MERGE_INTERVAL_PER_CLICK.toMillis(),
             MIN_MERGE_INTERVAL.toMillis(),
             MAX_MERGE_INTERVAL.toMillis());
-    return since(merged).toMillis() >= pause || backlog.deltas() >= ClickFiles.MAX_DELTA_FILES;
-  }
-
-  /** Returns the absolute time difference, because the clock may have been set back. */
-  private Duration since(Instant then) {
-    return Duration.between(then, clock.instant()).abs();
+    return Intervals.hasPassed(Duration.ofMillis(pause), merged, clock.instant())
+        || backlog.deltas() >= ClickFiles.MAX_DELTA_FILES;
   }
 
   private LocalDate today() {
