@@ -1,5 +1,6 @@
 package gotourl.memory;
 
+import gotourl.io.TemporaryFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,9 +12,7 @@ import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +49,7 @@ public final class SpooledOutput extends OutputStream {
 
   /** Creates a buffer that uses the temporary directory of the process. */
   public SpooledOutput() {
-    this(Path.of(System.getProperty("java.io.tmpdir")));
+    this(TemporaryFile.defaultDirectory());
   }
 
   /** Throws an exception if an earlier write to the temporary file has failed. */
@@ -84,7 +83,7 @@ public final class SpooledOutput extends OutputStream {
 
   private void spill() {
     try {
-      FileChannel to = file == null ? open() : file;
+      FileChannel to = file == null ? TemporaryFile.open(directory, "goto") : file;
       file = to;
       ByteBuffer bytes = ByteBuffer.wrap(memory.toByteArray());
       while (bytes.hasRemaining()) {
@@ -96,14 +95,6 @@ public final class SpooledOutput extends OutputStream {
       LOG.log(Level.WARNING, "cannot write a temporary file in " + directory, e);
       hasRoom = false;
     }
-  }
-
-  private FileChannel open() throws IOException {
-    return FileChannel.open(
-        Files.createTempFile(directory, "goto", null),
-        StandardOpenOption.READ,
-        StandardOpenOption.WRITE,
-        StandardOpenOption.DELETE_ON_CLOSE);
   }
 
   public void writeTo(OutputStream out) throws IOException {

@@ -2,6 +2,7 @@ package gotourl.server;
 
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
+import gotourl.io.TemporaryFile;
 import gotourl.visitor.CountryLookup;
 import gotourl.visitor.GeoIpFile;
 import gotourl.visitor.SaltFile;
@@ -40,7 +41,7 @@ record VisitorSetup(VisitorFactory visitors, @Nullable GeoIpFile file) {
 
   private static GeoIpFile open(Path geoip, Configuration configuration) throws CommandException {
     List<Path> directories =
-        List.of(Path.of(System.getProperty("java.io.tmpdir")), configuration.store().directory());
+        List.of(TemporaryFile.defaultDirectory(), configuration.store().directory());
     boolean withCities = configuration.clicks().recordsCities();
     try {
       GeoIpFile file = GeoIpFile.open(geoip, directories, withCities);

@@ -2,13 +2,14 @@ package gotourl.transfer;
 
 import gotourl.click.Click;
 import gotourl.click.ClickStore;
+import gotourl.io.ExternalSort;
+import gotourl.io.ExternalSort.Records;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.link.domain.NamedDomain;
 import gotourl.transfer.ClickRecord.Name;
-import gotourl.transfer.ExternalSort.Records;
 import gotourl.transfer.row.BlockingReads;
 import gotourl.transfer.row.Diagnostic;
 import gotourl.transfer.row.Diagnostic.Code;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClickImporter implements ChangeListener, Closeable {
 
+  /** The sort buffer is enough for about 25,000 clicks and fits into a small heap. */
+  private static final int SORT_BUFFER_BYTES = 1 << 22;
+
   /** The tolerance for clock differences. Clicks further in the future are rejected. */
   private static final Duration MAX_AHEAD = Duration.ofDays(1);
 
@@ -51,7 +55,7 @@ final class ClickImporter implements ChangeListener, Closeable {
   private final ImportOptions options;
   private final ImportPipeline pipeline;
   private final Instant end = Instant.now().plus(MAX_AHEAD);
-  private final ExternalSort sort = new ExternalSort();
+  private final ExternalSort sort = new ExternalSort(SORT_BUFFER_BYTES);
   private final ClickRecord records = new ClickRecord();
   private final VisitCounts visits = new VisitCounts();
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.click.Campaign;
 import gotourl.click.Click;
 import gotourl.click.FirstClick;
+import gotourl.io.ExternalSort;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

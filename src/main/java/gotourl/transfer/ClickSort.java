@@ -1,7 +1,8 @@
 package gotourl.transfer;
 
 import gotourl.click.Click;
-import gotourl.transfer.ExternalSort.Records;
+import gotourl.io.ExternalSort;
+import gotourl.io.ExternalSort.Records;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;

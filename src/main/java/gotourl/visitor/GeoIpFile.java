@@ -8,9 +8,9 @@ import com.maxmind.db.InvalidNetworkException;
 import com.maxmind.db.Networks;
 import com.maxmind.db.Reader;
 import com.maxmind.db.Reader.FileMode;
+import gotourl.io.TemporaryFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.Inet6Address;
@@ -178,20 +178,11 @@ public final class GeoIpFile implements CountryLookup {
   }
 
   /** Copies the database to a temporary file, or adds to {@code failures} and returns null. */
-  private static @Nullable Path tryCopy(InputStream in, Path directory, List<String> failures)
-      throws IOException {
-    Path copy = null;
+  private static @Nullable Path tryCopy(InputStream in, Path directory, List<String> failures) {
     try {
-      copy = Files.createTempFile(directory, "goto-geoip", ".tmp");
-      try (OutputStream out = Files.newOutputStream(copy)) {
-        in.transferTo(out);
-      }
-      return copy;
+      return TemporaryFile.write(directory, "goto-geoip", in::transferTo);
     } catch (IOException e) {
       failures.add(e.toString());
-      if (copy != null) {
-        Files.deleteIfExists(copy);
-      }
       return null;
     }
   }

@@ -20,7 +20,6 @@ import gotourl.memory.SpooledOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +125,7 @@ final class BulkCall {
       }
       return;
     }
-    try (SpooledOutput held = new SpooledOutput(Path.of(System.getProperty("java.io.tmpdir")))) {
+    try (SpooledOutput held = new SpooledOutput()) {
       new BulkCall(call, lines, work, new RowResultWriter(held, isArray), held::hasRoom).all();
       skipRest(call.in());
       try (OutputStream out = call.begin(head)) {

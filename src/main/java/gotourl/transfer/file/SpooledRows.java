@@ -1,21 +1,13 @@
 package gotourl.transfer.file;
 
-import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
-
+import gotourl.io.TemporaryFile;
 import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.workbook.SheetCell;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,15 +16,16 @@ import org.jspecify.annotations.Nullable;
 /** A queue of rows in a temporary file. All rows must be added before any is removed. */
 final class SpooledRows implements Closeable {
 
-  private final FileChannel file;
+  private static final int READ_BUFFER_BYTES = 1 << 13;
+
+  private final TemporaryFile file;
   private final DataOutputStream out;
   private @Nullable DataInputStream in;
   private int count;
 
   SpooledRows() throws IOException {
-    file =
-        FileChannel.open(Files.createTempFile("goto-import", ".tmp"), READ, WRITE, DELETE_ON_CLOSE);
-    out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)));
+    file = new TemporaryFile("goto-import");
+    out = file.out();
   }
 
   void add(TableRow row) throws IOException {
@@ -69,8 +62,8 @@ final class SpooledRows implements Closeable {
     }
     count--;
     if (in == null) {
-      out.flush();
-      in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(file.position(0))));
+      long _ = file.flush();
+      in = file.read(0, READ_BUFFER_BYTES);
     }
     return readRow(in);
   }
@@ -100,7 +93,7 @@ final class SpooledRows implements Closeable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     file.close();
   }
 }

@@ -1,5 +1,6 @@
 package gotourl.transfer.file;
 
+import gotourl.io.TemporaryFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -33,14 +34,9 @@ final class TemporaryCopy implements AutoCloseable {
   }
 
   static TemporaryCopy of(InputStream in, Copier copier) throws IOException {
-    TemporaryCopy copy = new TemporaryCopy(Files.createTempFile("goto-import", ".tmp"));
-    try (OutputStream out = Files.newOutputStream(copy.path)) {
-      copier.copy(in, out);
-      return copy;
-    } catch (IOException | RuntimeException e) {
-      copy.close();
-      throw e;
-    }
+    Path directory = TemporaryFile.defaultDirectory();
+    return new TemporaryCopy(
+        TemporaryFile.write(directory, "goto-import", out -> copier.copy(in, out)));
   }
 
   private static void copyUnchanged(InputStream in, OutputStream out) throws IOException {

@@ -1,15 +1,11 @@
 package gotourl.transfer.workbook;
 
-import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
-
+import gotourl.io.TemporaryFile;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,9 +72,7 @@ final class ScratchFile implements Closeable {
 
   private FileChannel file() throws IOException {
     if (file == null) {
-      file =
-          FileChannel.open(
-              Files.createTempFile("goto-import", ".tmp"), READ, WRITE, DELETE_ON_CLOSE);
+      file = TemporaryFile.open(TemporaryFile.defaultDirectory(), "goto-import");
     }
     return file;
   }

@@ -1,6 +1,7 @@
 package gotourl.http.api.shlink;
 
 import gotourl.http.api.Api.Services;
+import gotourl.io.TemporaryFile;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,7 +47,7 @@ sealed interface SortedNumbers extends AutoCloseable {
     }
   }
 
-  record InFile(SortFile file, long size) implements SortedNumbers {
+  record InFile(TemporaryFile file, long size) implements SortedNumbers {
     @Override
     public long[] read(long from, int count) {
       long[] numbers = new long[count];

@@ -5,6 +5,7 @@ import gotourl.click.ClickCursor;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
 import gotourl.http.api.message.ApiException;
+import gotourl.io.TemporaryFile;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -31,7 +32,7 @@ final class SortedVisits {
       throws ApiException {
     ClickStore clicks = call.services().clicks().clicks();
     return call.computeSlowly(budget -> {
-      SortFile visits = new SortFile();
+      TemporaryFile visits = new TemporaryFile("goto-sort");
       try (NumberSorter sorter = new NumberSorter(true, NumberSorter.RUN_BYTES)) {
         AtomicInteger atCursor = new AtomicInteger();
         AtomicLong offset = new AtomicLong();
@@ -57,7 +58,7 @@ final class SortedVisits {
     });
   }
 
-  private static Listing listing(SortedNumbers offsets, SortFile visits) {
+  private static Listing listing(SortedNumbers offsets, TemporaryFile visits) {
     Listing.Position first =
         offsets.position(
             0,
@@ -101,7 +102,7 @@ final class SortedVisits {
     return bytes.size();
   }
 
-  private static Click read(SortFile visits, long offset) {
+  private static Click read(TemporaryFile visits, long offset) {
     try {
       DataInputStream in = visits.read(offset, READ_BUFFER_BYTES);
       return Click.at(in.readLong(), Instant.ofEpochSecond(in.readLong()))

@@ -6,10 +6,22 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NumberSorterTest {
+  @Test
+  void aKeySortsBeforeLongerKeysThatStartWithIt() {
+    try (NumberSorter sorter = new NumberSorter(false, NumberSorter.RUN_BYTES)) {
+      sorter.add(new byte[] {1, 0}, 1);
+      sorter.add(new byte[] {1}, Long.MAX_VALUE);
+      sorter.add(new byte[] {}, 3);
+
+      assertThat(sorter.finish().read(0, 3)).containsExactly(3, Long.MAX_VALUE, 1);
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({"false, 1", "false, 5000", "true, 5000", "true, 1000000"})
   void sortsByKeyAndThenByNumberWithAnyNumberOfRuns(boolean isDescending, int runBytes) {

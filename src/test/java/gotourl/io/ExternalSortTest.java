@@ -1,9 +1,9 @@
-package gotourl.transfer;
+package gotourl.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.io.ExternalSort.Records;
 import gotourl.support.Seed;
-import gotourl.transfer.ExternalSort.Records;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

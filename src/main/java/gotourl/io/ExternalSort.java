@@ -1,0 +1,209 @@
+package gotourl.io;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sorts any number of records, which are byte arrays, in limited memory. Not thread-safe.
+ *
+ * <p>Whenever the buffer is full, it is sorted and appended to a {@link TemporaryFile} as a run.
+ * When a file has the maximum number of runs, they are merged into one run in the file of the next
+ * level, so each record is written once per level. Three million clicks need one level, and 400
+ * million need two.
+ */
+public final class ExternalSort implements AutoCloseable {
+
+  /** The overhead of one record: the array header and the list slot. */
+  private static final int RECORD_BYTES = 24;
+
+  private static final int END_OF_RUN = -1;
+
+  /** How runs are stored. This decides how many can be merged at once. */
+  public enum RunFormat {
+    /** Saves 80% of the disk space for similar records. Reading a run takes 60 kB of memory. */
+    COMPRESSED(128, 1 << 13),
+
+    /** Is faster. Reading a run takes 1 kB of memory. */
+    PLAIN(2_048, 1 << 10);
+
+    private final int maxRuns;
+    private final int fileBufferBytes;
+
+    RunFormat(int maxRuns, int fileBufferBytes) {
+      this.maxRuns = maxRuns;
+      this.fileBufferBytes = fileBufferBytes;
+    }
+  }
+
+  public interface Records {
+
+    byte @Nullable [] next() throws IOException;
+  }
+
+  /** A file, and the offsets of the runs in it. */
+  private record Level(TemporaryFile file, List<Long> runs) {}
+
+  private final Comparator<byte[]> order;
+  private final RunFormat format;
+  private final int maxBufferBytes;
+  private final List<byte[]> buffer = new ArrayList<>();
+  private long bufferBytes;
+
+  /** The levels that have runs, by how many times those have been merged. */
+  private final Map<Integer, Level> levels = new HashMap<>();
+
+  /** Creates a sort that compares records as unsigned bytes, and compresses its runs. */
+  public ExternalSort(int maxBufferBytes) {
+    this(Arrays::compareUnsigned, RunFormat.COMPRESSED, maxBufferBytes);
+  }
+
+  public ExternalSort(Comparator<byte[]> order, RunFormat format, int maxBufferBytes) {
+    this.order = order;
+    this.format = format;
+    this.maxBufferBytes = maxBufferBytes;
+  }
+
+  public boolean isEmpty() {
+    return buffer.isEmpty() && isInMemory();
+  }
+
+  public boolean isInMemory() {
+    return levels.isEmpty();
+  }
+
+  public void add(byte[] record) throws IOException {
+    buffer.add(record);
+    bufferBytes += record.length + RECORD_BYTES;
+    if (bufferBytes >= maxBufferBytes) {
+      spill();
+    }
+  }
+
+  /** Returns all records in sorted order. No records may be added afterwards. */
+  public Records sorted() throws IOException {
+    if (isInMemory()) {
+      return ofBuffer();
+    }
+    if (!buffer.isEmpty()) {
+      spill(); // This frees the memory that the merge needs.
+    }
+    return merged(levels.values());
+  }
+
+  private Records ofBuffer() {
+    buffer.sort(order);
+    int[] next = {0};
+    return () -> next[0] < buffer.size() ? buffer.get(next[0]++) : null;
+  }
+
+  private void spill() throws IOException {
+    Level level = addRun(0, ofBuffer());
+    buffer.clear();
+    bufferBytes = 0;
+    for (int depth = 0; level.runs.size() >= format.maxRuns; depth++) {
+      level = addRun(depth + 1, merged(List.of(level)));
+      Objects.requireNonNull(levels.remove(depth)).file.close();
+    }
+  }
+
+  private Level addRun(int depth, Records records) throws IOException {
+    Level level = levels.get(depth);
+    if (level == null) {
+      level = new Level(new TemporaryFile("goto-sort"), new ArrayList<>());
+      levels.put(depth, level);
+    }
+    long offset = level.file.flush();
+    if (format == RunFormat.PLAIN) {
+      write(records, level.file.out());
+    } else {
+      try (Deflater fastest = new Deflater(Deflater.BEST_SPEED)) {
+        var packed = new DeflaterOutputStream(level.file.out(), fastest, format.fileBufferBytes);
+        write(
+            records,
+            new DataOutputStream(new BufferedOutputStream(packed, format.fileBufferBytes)));
+        packed.finish();
+      }
+    }
+    long _ = level.file.flush();
+    level.runs.add(offset);
+    return level;
+  }
+
+  private static void write(Records records, DataOutputStream out) throws IOException {
+    for (byte[] record = records.next(); record != null; record = records.next()) {
+      out.writeInt(record.length);
+      out.write(record);
+    }
+    out.writeInt(END_OF_RUN);
+    out.flush();
+  }
+
+  private Records read(TemporaryFile file, long offset) {
+    DataInputStream stored = file.read(offset, format.fileBufferBytes);
+    DataInputStream in =
+        format == RunFormat.PLAIN
+            ? stored
+            : new DataInputStream(
+                new BufferedInputStream(new InflaterInputStream(stored), format.fileBufferBytes));
+    return () -> {
+      int length = in.readInt();
+      if (length == END_OF_RUN) {
+        return null;
+      }
+      byte[] record = new byte[length];
+      in.readFully(record);
+      return record;
+    };
+  }
+
+  /** A sorted sequence that is being merged, and its next record. */
+  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared with equals.
+  private record Head(byte[] record, Records run) {}
+
+  private Records merged(Collection<Level> from) throws IOException {
+    PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing(Head::record, order));
+    for (Level level : from) {
+      for (long offset : level.runs) {
+        advance(read(level.file, offset), heads);
+      }
+    }
+    return () -> {
+      Head first = heads.poll();
+      if (first == null) {
+        return null;
+      }
+      advance(first.run, heads);
+      return first.record;
+    };
+  }
+
+  private static void advance(Records run, PriorityQueue<Head> heads) throws IOException {
+    byte[] next = run.next();
+    if (next != null) {
+      heads.add(new Head(next, run));
+    }
+  }
+
+  @Override
+  public void close() {
+    levels.values().forEach(level -> level.file.close());
+    levels.clear();
+    buffer.clear();
+  }
+}
