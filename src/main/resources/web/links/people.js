@@ -12,17 +12,18 @@ import { t } from '../texts.js';
 import { toastError } from '../toasts.js';
 import { pages } from './pages.js';
 
-/** @type {typeof import('../owners/filter-fields.js') | null} */
+/** @type {{ ownerFilter: (label: string) => unknown, authorFilter: (label: string) => unknown } | null} */
 export let pickers = null;
 
 /** The names of the owners and authors that the list has been filtered by, by ID or number. @type {Map<string | null, string>} */
 const names = new Map();
 
-export const rememberName = (/** @type {string | null} */ value, /** @type {string} */ name) => names.set(value, name);
+const rememberName = (/** @type {string | null} */ value, /** @type {string} */ name) => names.set(value, name);
 
 export async function loadPickers() {
   if (usesOwners()) {
-    pickers = await lazy(() => import('../owners/filter-fields.js'));
+    const { filterFields } = await lazy(() => import('../owners/filter-fields.js'));
+    pickers ??= filterFields({ ownerText, authorText, rememberName });
     redraw();
   }
 }

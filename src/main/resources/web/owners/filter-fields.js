@@ -1,7 +1,6 @@
 // The pickers in the list's filter menu.
 
 import { html } from '../lib/lit-html.js';
-import { authorText, ownerText, rememberName } from '../links/people.js';
 import { change, route } from '../route.js';
 import { t } from '../texts.js';
 import { picker } from './picker.js';
@@ -9,12 +8,16 @@ import { among, authors, currentOwners, inOrder } from './search.js';
 
 const anyone = among(() => [{ value: null, name: t.links.anyone, icon: 'filter' }]);
 
+/** @typedef {(value: string) => string} TextOf */
+/** @typedef {(value: string | null, name: string) => void} RememberName */
+
 /**
  * @param {'owner' | 'author'} name the URL parameter
  * @param {import('./picker.js').Search} search
- * @param {(value: string) => string} textOf
+ * @param {TextOf} textOf
+ * @param {RememberName} rememberName
  */
-function filterField(name, search, textOf) {
+function filterField(name, search, textOf, rememberName) {
   const input = picker(`filter-${name}`, inOrder(anyone, search));
   const select = (/** @type {import('./picker.js').Option} */ option) => {
     rememberName(option.value, option.name);
@@ -26,6 +29,8 @@ function filterField(name, search, textOf) {
   };
 }
 
-export const ownerFilter = filterField('owner', currentOwners, ownerText);
-
-export const authorFilter = filterField('author', authors, authorText);
+/** @param {{ ownerText: TextOf, authorText: TextOf, rememberName: RememberName }} names */
+export const filterFields = ({ ownerText, authorText, rememberName }) => ({
+  ownerFilter: filterField('owner', currentOwners, ownerText, rememberName),
+  authorFilter: filterField('author', authors, authorText, rememberName),
+});

@@ -1,11 +1,10 @@
 package gotourl.http.connection;
 
-import gotourl.http.http1.Http1Connection;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 
-/** Closes an {@link Http1Connection} gracefully, over plain TCP or TLS. */
+/** Closes a connection gracefully, over plain TCP or TLS. */
 public interface ConnectionCloser {
 
   ConnectionCloser PLAIN =

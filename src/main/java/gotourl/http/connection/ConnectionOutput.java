@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * client's remaining input, because closing with unread bytes would reset the connection and
  * destroy responses in transit. Confined to its event loop.
  */
-public final class ConnectionOutput {
+public class ConnectionOutput {
 
   private final EventLoopContext loop;
   private final ConnectionLimits limits;

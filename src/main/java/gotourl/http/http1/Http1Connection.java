@@ -1,6 +1,5 @@
 package gotourl.http.http1;
 
-import gotourl.http.connection.Body;
 import gotourl.http.connection.ClientFaults;
 import gotourl.http.connection.ConnectionCloser;
 import gotourl.http.connection.ConnectionMemory;
@@ -10,8 +9,8 @@ import gotourl.http.connection.EventLoopContext.TimedConnection;
 import gotourl.http.connection.FastPathRequest;
 import gotourl.http.connection.RequestHandler;
 import gotourl.http.connection.RequestStats;
-import gotourl.http.connection.StallDetector;
 import gotourl.http.connection.StreamingExchange;
+import gotourl.http.http1.Http1Encoder.After;
 import gotourl.http.message.ConnectionLimits;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Request;
@@ -19,20 +18,13 @@ import gotourl.http.message.RequestCheck;
 import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.proxy.Peer;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.ReferenceCountUtil;
@@ -59,6 +51,9 @@ import org.jspecify.annotations.Nullable;
  * While a response is pending, messages that are already decoded wait in a queue, which is no
  * longer than one read, and the socket is not read. In CLOSING the {@link ConnectionOutput} closes
  * the connection, and what the client still sends is dropped.
+ *
+ * <p>This class is the state machine. {@link Http1Input} reads requests, {@link Http1Output} writes
+ * responses, and {@link Http1StreamingExchange} writes the body of a streamed one.
  */
 public final class Http1Connection extends ChannelInboundHandlerAdapter implements TimedConnection {
 
@@ -80,11 +75,11 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
   }
 
   private final RequestHandler handler;
-  private final Http1Encoder encoder;
   private final EventLoopContext loop;
   private final ConnectionLimits limits;
   private final ConnectionCloser closer;
-  private final ConnectionOutput output;
+  private final Http1Input input;
+  private final Http1Output output;
   private final RequestStats stats;
   private final RequestDecoder decoder;
   private final ConnectionMemory.Account account;
@@ -95,17 +90,8 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
   private long sinceNanos;
   private @Nullable ChannelHandlerContext channel;
 
-  private @Nullable Request request;
   private HandlerResult.@Nullable Later<?> pendingResult;
-  private Http1Encoder.After after = Http1Encoder.After.KEEP_OPEN;
-  private final Body body = new Body();
   private @Nullable StreamingExchange streaming;
-
-  /** Whether closing the connection marks the end of the response, as in HTTP/1.0 streaming. */
-  private boolean endsWithConnection;
-
-  /** Whether {@link #probeClient} applies to the current request. */
-  private boolean mayProbe;
 
   private boolean reading;
   private boolean processing;
@@ -120,11 +106,11 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
       RequestStats stats) {
     this.peer = peer;
     this.handler = handler;
-    this.encoder = encoder;
     this.loop = loop;
     this.limits = limits;
     this.closer = closer;
-    this.output = new ConnectionOutput(loop, limits, closer);
+    this.input = new Http1Input(handler);
+    this.output = new Http1Output(encoder, loop, limits, closer, stats);
     this.stats = stats;
     this.account = loop.memory().open();
     this.decoder = new RequestDecoder(this::onBytes);
@@ -154,7 +140,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
   public void channelInactive(ChannelHandlerContext ctx) {
     enter(Phase.CLOSING);
     dropWaiting();
-    body.drop();
+    input.release();
     if (pendingResult != null) {
       pendingResult.cancel().run();
     }
@@ -199,7 +185,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
     reading = false;
-    flush(ctx);
+    output.flush(ctx);
     stats.endRead();
     startHeaderTimeout();
     limitMemory(ctx);
@@ -228,7 +214,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
 
   private long heldBytes(ChannelHandlerContext ctx) {
     return decoder.heldBytes()
-        + (request == null ? 0 : request.footprint() + body.keptBytes())
+        + input.heldBytes()
         + (long) WAITING_FOOTPRINT * waiting.size()
         + ConnectionOutput.heldBytes(ctx.channel());
   }
@@ -253,7 +239,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
 
   /** Answers a {@link FastPathRequest}. Requires {@link #isBetweenRequests}. */
   void answerFastPath(HandlerResult.Now answer, boolean headOnly) {
-    after = Http1Encoder.After.KEEP_OPEN;
+    output.after(After.KEEP_OPEN);
     write(context(), answer, headOnly);
   }
 
@@ -261,7 +247,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
   void sendFastPath() throws IOException {
     ChannelHandlerContext ctx = context();
     output.sendDirectly(ctx.channel());
-    flush(ctx);
+    output.flush(ctx);
     limitMemory(ctx);
   }
 
@@ -293,7 +279,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
       ctx.channel().config().setAutoRead(true);
     }
     if (!reading) {
-      flush(ctx);
+      output.flush(ctx);
     }
     if (output.inputEnded() && !hasPendingRequests()) {
       closeGracefully(ctx);
@@ -314,8 +300,12 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
       if (part instanceof HttpRequest head) {
         beginRequest(ctx, head);
       }
-      if (part instanceof HttpContent content && request != null) {
-        receiveBody(ctx, content);
+      if (part instanceof HttpContent content && input.request() != null) {
+        if (streaming != null) {
+          streamBody(streaming, content);
+        } else {
+          receiveBody(ctx, content);
+        }
       }
     } finally {
       ReferenceCountUtil.release(part);
@@ -329,61 +319,26 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
       send(ctx, refusal);
       return;
     }
-    boolean isHttp11 = head.protocolVersion().equals(HttpVersion.HTTP_1_1);
-    request = Request.of(head, peer).relativeTo(handler.basePath());
-    mayProbe = isHttp11 && head.method().equals(HttpMethod.GET);
-    after =
-        !HttpUtil.isKeepAlive(head)
-            ? Http1Encoder.After.CLOSE
-            : isHttp11 ? Http1Encoder.After.KEEP_OPEN : Http1Encoder.After.KEEP_ALIVE;
-    body.begin();
-    boolean streams = handler.isStreamed(request);
-    if (!streams && HttpUtil.getContentLength(head, 0L) > ConnectionLimits.MAX_BODY_BYTES) {
-      refuse(ctx, StandardResponses.BODY_TOO_LARGE);
-      return;
-    }
-    String expected = isHttp11 ? head.headers().get(HttpHeaderNames.EXPECT) : null;
-    if (expected != null) {
-      if (HttpHeaderValues.CONTINUE.contentEqualsIgnoreCase(expected)) {
-        output.buffer(ctx).writeBytes(Http1Encoder.CONTINUE);
-      } else {
-        refuse(ctx, StandardResponses.EXPECTATION_UNKNOWN);
-        return;
-      }
-    }
-    if (streams) {
-      streaming = new Http1StreamingExchange(this, ctx, isHttp11, loop.nowNanos()).exchange();
-      handler.stream(request, streaming);
+    refusal = input.begin(ctx, head, peer, output);
+    if (refusal != null) {
+      refuse(ctx, refusal);
+    } else if (input.isStreamed()) {
+      streaming =
+          new Http1StreamingExchange(this, ctx, input.isHttp11(), loop.nowNanos()).exchange();
+      handler.stream(request(), streaming);
     }
   }
 
   private void receiveBody(ChannelHandlerContext ctx, HttpContent content) {
-    if (streaming != null) {
-      receiveBody(streaming, content);
-      return;
-    }
-    if (content.decoderResult().isFailure()) {
-      refuse(ctx, RequestCheck.malformedBody(content.decoderResult().cause()));
-      return;
-    }
-    Request current = Objects.requireNonNull(request);
-    ByteBuf bytes = content.content();
-    if (bytes.isReadable()) {
-      if (!body.count(bytes)) {
-        refuse(ctx, StandardResponses.BODY_TOO_LARGE);
-        return;
-      }
-      if (handler.readsBody(current)) {
-        body.keep(current, bytes, content instanceof LastHttpContent, ctx.alloc());
-      }
-    }
-    if (content instanceof LastHttpContent) {
-      body.end(current);
-      answer(ctx, current);
+    Response refusal = input.receive(ctx, content);
+    if (refusal != null) {
+      refuse(ctx, refusal);
+    } else if (content instanceof LastHttpContent) {
+      answer(ctx, request());
     }
   }
 
-  private void receiveBody(StreamingExchange current, HttpContent content) {
+  private void streamBody(StreamingExchange current, HttpContent content) {
     if (content.decoderResult().isFailure()) {
       decoder.discard();
       current.endBodyEarly(RequestCheck.malformedBody(content.decoderResult().cause()));
@@ -421,10 +376,11 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
   }
 
   private void refuse(ChannelHandlerContext ctx, Response refusal) {
-    send(ctx, handler.refusal(Objects.requireNonNull(request), refusal));
+    send(ctx, handler.refusal(request(), refusal));
   }
 
   private void send(ChannelHandlerContext ctx, HandlerResult.Now result) {
+    Request request = input.request();
     HandlerResult.Now answer = request == null ? result : handler.charge(request, result, account);
     loop.log().log(request, answer);
     loop.clicks().record(request, answer);
@@ -432,22 +388,15 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
   }
 
   private void write(ChannelHandlerContext ctx, HandlerResult.Now answer, boolean headOnly) {
-    stats.answered(answer);
-    boolean last =
-        after == Http1Encoder.After.CLOSE
-            || loop.draining()
-            || (answer instanceof Response reply && reply.last());
-    encoder.write(
-        output.buffer(ctx), answer, loop, last ? Http1Encoder.After.CLOSE : after, headOnly);
-    request = null;
-    body.drop();
+    boolean last = output.write(ctx, answer, headOnly);
+    input.end();
     if (last) {
       closeGracefully(ctx);
       return;
     }
     enter(Phase.IDLE);
     if (output.isFull()) {
-      flush(ctx);
+      output.flush(ctx);
     }
   }
 
@@ -471,13 +420,8 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
 
   void beginStreaming(Response head, boolean chunked) {
     if (phase != Phase.CLOSING) {
-      ChannelHandlerContext ctx = context();
-      loop.log().log(request, head);
-      stats.answered(head);
-      endsWithConnection = !chunked;
-      after = endsWithConnection || loop.draining() ? Http1Encoder.After.CLOSE : after;
-      encoder.writeStreamedHead(output.buffer(ctx), head, loop.dateLine(), after, chunked);
-      flush(ctx);
+      loop.log().log(input.request(), head);
+      output.sendHead(context(), head, chunked);
     }
   }
 
@@ -486,8 +430,8 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
     if (phase != Phase.CLOSING) {
       ChannelHandlerContext ctx = context();
       endExchange();
-      request = null;
-      if (after == Http1Encoder.After.CLOSE || loop.draining()) {
+      input.end();
+      if (output.closesAfterResponse()) {
         closeGracefully(ctx);
       } else {
         enter(Phase.IDLE);
@@ -503,16 +447,9 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
    */
   private void endExchange() {
     if (streaming != null && !streaming.isBodyComplete()) {
-      after = Http1Encoder.After.CLOSE;
+      output.after(After.CLOSE);
     }
     streaming = null;
-  }
-
-  private void flush(ChannelHandlerContext ctx) {
-    ByteBuf buffer = output.take();
-    if (buffer != null) {
-      var _ = ctx.writeAndFlush(buffer, ctx.voidPromise());
-    }
   }
 
   @Override
@@ -556,11 +493,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
   @Override
   public void abort() {
     ChannelHandlerContext ctx = context();
-    boolean isCut = streaming != null || StallDetector.unsentBytes(ctx.channel()) > 0;
-    if (endsWithConnection && isCut && ctx.channel().isOpen()) {
-      // A reset shows the client that the response is incomplete.
-      ctx.channel().config().setOption(ChannelOption.SO_LINGER, 0);
-    }
+    output.resetIfIncomplete(ctx, streaming != null);
     closer.closeNow(ctx);
   }
 
@@ -619,7 +552,7 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
         }
         // If the client has not yet read earlier responses, the write stall timeout applies instead
         // of the minimum body rate.
-        if (waiting.isEmpty() && body.isSlow(Duration.ofNanos(nanos), 0, limits)) {
+        if (waiting.isEmpty() && input.isSlow(nanos, limits)) {
           refuse(ctx, StandardResponses.TOO_SLOW);
         }
       }
@@ -643,16 +576,20 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
    */
   private void probeClient(ChannelHandlerContext ctx, long nowNanos) {
     boolean isDue = nowNanos - sinceNanos >= PROBE_NANOS;
-    if (mayProbe && isDue && pendingResult != null && output.inputEnded()) {
+    if (input.mayProbe() && isDue && pendingResult != null && output.inputEnded()) {
       sinceNanos = nowNanos;
-      output.buffer(ctx).writeBytes(Http1Encoder.CONTINUE);
-      flush(ctx);
+      output.writeContinue(ctx);
+      output.flush(ctx);
     }
   }
 
   private void enter(Phase next) {
     phase = next;
     sinceNanos = loop.nowNanos();
+  }
+
+  private Request request() {
+    return Objects.requireNonNull(input.request(), "no request is in progress");
   }
 
   private ChannelHandlerContext context() {
