@@ -5,6 +5,7 @@ import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
 import gotourl.link.rule.Rules.Visit;
 import gotourl.visitor.ShareSalt;
+import gotourl.visitor.UserAgent;
 import gotourl.visitor.Visitor;
 import gotourl.visitor.VisitorFactory;
 import java.lang.management.ManagementFactory;
@@ -88,7 +89,7 @@ public final class RulesBench {
   }
 
   private void bots(String what, String userAgent) {
-    measure(what, () -> visitors.of(userAgent, "", null, "").isBot() ? 1 : 0);
+    measure(what, () -> UserAgent.of(userAgent).isBot() ? 1 : 0);
   }
 
   /** As many rules as there may be, of the dearest kinds, and a request made for them. */

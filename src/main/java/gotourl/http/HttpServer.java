@@ -333,16 +333,6 @@ public final class HttpServer implements AutoCloseable {
     return bound.stream().map(ListenerBinder.Bound::listener).toList();
   }
 
-  /** Returns the first address that is not a Unix domain socket. */
-  public InetSocketAddress address() {
-    for (Listener listener : listeners()) {
-      if (listener.address() instanceof InetSocketAddress address) {
-        return address;
-      }
-    }
-    throw new IllegalStateException("all listeners are Unix domain sockets");
-  }
-
   /** Returns a warning for the operator if most visits come through a proxy that is not trusted. */
   public Optional<String> proxyWarning() {
     return untrustedProxies.message();

@@ -26,18 +26,10 @@ public record ParquetFile(List<RowGroup> groups, Map<String, String> properties)
   }
 
   /**
-   * Reads the footer and checks that the file has the given columns.
+   * Reads the footer, and checks that the file has the given columns, or only the first {@code
+   * older} of them.
    *
    * @throws IOException if the file is damaged or was not written by {@link ParquetWriter}
-   */
-  public static ParquetFile read(MemorySegment file, List<ParquetColumn> columns)
-      throws IOException {
-    return read(file, columns, columns.size());
-  }
-
-  /**
-   * Like {@link #read(MemorySegment, List)}, but the file may also have only the first {@code
-   * older} columns.
    */
   public static ParquetFile read(MemorySegment file, List<ParquetColumn> newest, int older)
       throws IOException {

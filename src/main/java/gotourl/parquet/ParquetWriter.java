@@ -189,10 +189,6 @@ public final class ParquetWriter {
     }
   }
 
-  public void plain(int[] values) throws IOException {
-    plain(batches(values));
-  }
-
   /** Writes a PLAIN column of integers, or of booleans given as 0 and 1. */
   public void plain(Numbers values) throws IOException {
     long start = position;

@@ -301,20 +301,9 @@ public final class Jobs {
    * Runs an import as a job on the calling thread, and returns its final state.
    *
    * @param allRows whether the report has every row, or only the rows that were not imported
+   * @param onStart receives the job's ID, so that the job can be cancelled
    * @throws IOException if the report cannot be written
    */
-  public JobSummary runImport(
-      Transfer transfer,
-      String name,
-      ImportOptions options,
-      boolean allRows,
-      int author,
-      InputStream in)
-      throws BusyException, IOException {
-    return runImport(transfer, name, options, allRows, author, in, _ -> {});
-  }
-
-  /** Runs an import, and passes the job's ID to {@code onStart} so that it can be cancelled. */
   public JobSummary runImport(
       Transfer transfer,
       String name,

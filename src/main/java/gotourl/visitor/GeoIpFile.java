@@ -77,11 +77,6 @@ public final class GeoIpFile implements CountryLookup {
     this.loaded = load();
   }
 
-  /** Opens a GeoIP database to look up countries only. */
-  public static GeoIpFile open(Path file, List<Path> directories) throws IOException {
-    return open(file, directories, false);
-  }
-
   /**
    * Opens a GeoIP database.
    *

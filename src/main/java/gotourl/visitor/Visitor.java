@@ -28,7 +28,6 @@ public final class Visitor {
   private @Nullable QueryParameters parameters;
   private boolean isCountryKnown;
   private @Nullable String country;
-  private @Nullable Boolean bot;
   private @Nullable Long hash;
 
   Visitor(
@@ -58,15 +57,6 @@ public final class Visitor {
     if (known == null) {
       known = Browser.of(userAgent);
       browser = known;
-    }
-    return known;
-  }
-
-  public boolean isBot() {
-    Boolean known = bot;
-    if (known == null) {
-      known = Bots.isBot(userAgent);
-      bot = known;
     }
     return known;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.http.handler.ApiOptions;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ApiSettingsTest {
@@ -15,7 +16,7 @@ class ApiSettingsTest {
 
   @Test
   void onlyTheNativeApiIsOnByDefault() {
-    assertThat(valid(Map.of()).http().apis()).isEqualTo(ApiOptions.NATIVE_ONLY);
+    assertThat(valid(Map.of()).http().apis()).isEqualTo(new ApiOptions(false, false, Set.of()));
   }
 
   @Test

@@ -3,11 +3,10 @@ package gotourl.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.RawClient.Response;
-import gotourl.http.connection.ClickRecorder;
 import gotourl.http.connection.ConnectionMemory;
 import gotourl.http.connection.EventLoopContext;
+import gotourl.http.connection.NoRecording;
 import gotourl.http.connection.RequestHandler;
-import gotourl.http.connection.RequestLog;
 import gotourl.http.connection.RequestStats;
 import gotourl.http.handler.Router;
 import gotourl.http.http1.Http1Connection;
@@ -56,8 +55,8 @@ class SmugglingTest {
   private final EventLoopContext loop =
       new EventLoopContext(
           new RequestStats(),
-          RequestLog.none(),
-          ClickRecorder.none(),
+          NoRecording.log(),
+          NoRecording.clicks(),
           new ConnectionMemory(),
           BasePath.NONE,
           _ -> {});

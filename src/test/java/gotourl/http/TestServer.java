@@ -127,7 +127,7 @@ public final class TestServer implements AutoCloseable {
             null,
             null,
             Listening.USUAL,
-            ApiOptions.NATIVE_ONLY);
+            new ApiOptions(false, false, Set.of()));
 
     public Setup redirect(int status) {
       return new Setup(
@@ -431,7 +431,12 @@ public final class TestServer implements AutoCloseable {
   }
 
   public InetSocketAddress address() {
-    return server.address();
+    return server.listeners().stream()
+        .map(Listener::address)
+        .filter(InetSocketAddress.class::isInstance)
+        .map(InetSocketAddress.class::cast)
+        .findFirst()
+        .orElseThrow();
   }
 
   /** A second server on the same store. */

@@ -63,12 +63,13 @@ class ParquetFileTest {
     writer.numbers(numbers, Dictionary.texts(List.of("", "é\"\uD83D\uDE00", "c")));
     if (isFull) {
       writer.numbers(numbers, Dictionary.integers(60));
-      writer.plain(IntStream.range(0, rows).map(row -> -row).toArray());
+      writer.plain((from, count) -> IntStream.range(from, from + count).map(row -> -row).toArray());
     } else {
       writer.nulls();
       writer.nulls();
     }
-    writer.plain(IntStream.range(0, rows).map(row -> row & 1).toArray());
+    writer.plain(
+        (from, count) -> IntStream.range(from, from + count).map(row -> row & 1).toArray());
     writer.endGroup(true);
   }
 
@@ -77,7 +78,7 @@ class ParquetFileTest {
   }
 
   private static ParquetFile read(byte[] bytes) throws IOException {
-    return ParquetFile.read(MemorySegment.ofArray(bytes), COLUMNS);
+    return ParquetFile.read(MemorySegment.ofArray(bytes), COLUMNS, COLUMNS.size());
   }
 
   private static int[] values(RowGroup group, int column) {
@@ -137,7 +138,9 @@ class ParquetFileTest {
     writer.finish(Map.of());
     assertThat(file.size()).isLessThan(500);
     RowGroup group =
-        ParquetFile.read(MemorySegment.ofArray(file.toByteArray()), columns).groups().getFirst();
+        ParquetFile.read(MemorySegment.ofArray(file.toByteArray()), columns, columns.size())
+            .groups()
+            .getFirst();
     assertThat(values(group, 0)).hasSize(100_000).containsOnly(0);
     assertThat(group.column(0).texts()).containsExactly("same");
   }
@@ -157,12 +160,12 @@ class ParquetFileTest {
     MemorySegment known = MemorySegment.ofArray(file.toByteArray());
     List<ParquetColumn> renamed = new ArrayList<>(COLUMNS);
     renamed.set(2, new ParquetColumn("words", ColumnType.TEXT));
-    assertThatThrownBy(() -> ParquetFile.read(known, renamed))
+    assertThatThrownBy(() -> ParquetFile.read(known, renamed, renamed.size()))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("[key, time, text, number, hash, flag]");
     List<ParquetColumn> retyped = new ArrayList<>(COLUMNS);
     retyped.set(2, new ParquetColumn("text", ColumnType.INTEGER));
-    assertThatThrownBy(() -> ParquetFile.read(known, retyped))
+    assertThatThrownBy(() -> ParquetFile.read(known, retyped, retyped.size()))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("unexpected type");
     for (String other : List.of("", "PAR1", "PAR1PAR1", "not Parquet, but a text of some length")) {

@@ -139,7 +139,7 @@ class AliasImportTest {
   void anUndoMovesTheAliasesToTheTrash(@TempDir Path directory) throws Exception {
     Jobs jobs = new Jobs(directory, InstantSource.system());
     JobSummary job =
-        jobs.runImport(transfer(), "rows", ImportOptions.DEFAULT, false, 0, bytes(BITLY));
+        jobs.runImport(transfer(), "rows", ImportOptions.DEFAULT, false, 0, bytes(BITLY), _ -> {});
 
     long undo = jobs.startUndo(transfer(), job, new UndoOptions(false, false), 0).id();
     while (jobs.find(undo).orElseThrow().state() == JobSummary.State.RUNNING) {

@@ -504,7 +504,8 @@ class ClickFilesTest {
                 ImportOptions.DEFAULT,
                 false,
                 1,
-                new ByteArrayInputStream(rows.getBytes(UTF_8)));
+                new ByteArrayInputStream(rows.getBytes(UTF_8)),
+                _ -> {});
 
     Jobs restarted = new Jobs(directory, InstantSource.system());
 

@@ -59,7 +59,7 @@ class JobsTest {
   }
 
   private JobSummary run(Jobs jobs, InputStream in) throws Exception {
-    return jobs.runImport(transfer, "rows", ImportOptions.DEFAULT, false, 7, in);
+    return jobs.runImport(transfer, "rows", ImportOptions.DEFAULT, false, 7, in, _ -> {});
   }
 
   private static String report(Jobs jobs, long id) throws IOException {
@@ -108,7 +108,8 @@ class JobsTest {
             ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE),
             false,
             7,
-            new ByteArrayInputStream(export.toByteArray()));
+            new ByteArrayInputStream(export.toByteArray()),
+            _ -> {});
 
     assertThat(author("nobodys")).isEqualTo(7);
     assertThat(author("changed")).isEqualTo(7);
@@ -122,7 +123,8 @@ class JobsTest {
   @Test
   void aReportCanHaveEveryRow() throws Exception {
     Jobs jobs = jobs();
-    jobs.runImport(transfer, "rows", ImportOptions.DEFAULT.dry(), true, 0, rows(GOOD, GOOD));
+    jobs.runImport(
+        transfer, "rows", ImportOptions.DEFAULT.dry(), true, 0, rows(GOOD, GOOD), _ -> {});
     assertThat(report(jobs, 1)).contains("\"outcome\":\"new\"").contains("\"outcome\":\"same\"");
     assertThat(jobs.find(1).orElseThrow().message()).isEqualTo("nothing was changed");
     assertThat(store.size()).isZero();
@@ -150,8 +152,8 @@ class JobsTest {
       "bit.ly/locked,,http://b/,,,,hunter2"
     };
     Jobs jobs = jobs();
-    jobs.runImport(transfer, "rows", ImportOptions.DEFAULT.dry(), true, 0, rows(file));
-    jobs.runImport(transfer, "rows", ImportOptions.DEFAULT, true, 0, rows(file));
+    jobs.runImport(transfer, "rows", ImportOptions.DEFAULT.dry(), true, 0, rows(file), _ -> {});
+    jobs.runImport(transfer, "rows", ImportOptions.DEFAULT, true, 0, rows(file), _ -> {});
 
     assertThat(report(jobs, 1))
         .contains(
@@ -169,8 +171,8 @@ class JobsTest {
     Jobs jobs = jobs();
     ImportOptions dry = ImportOptions.DEFAULT.dry();
     jobs.runImport(
-        transfer, "rows", dry, false, 0, rows("code,url,created", "a,http://a/,5/6/2023"));
-    jobs.runImport(transfer, "rows", dry, false, 0, rows(GOOD));
+        transfer, "rows", dry, false, 0, rows("code,url,created", "a,http://a/,5/6/2023"), _ -> {});
+    jobs.runImport(transfer, "rows", dry, false, 0, rows(GOOD), _ -> {});
     run(jobs, rows("%PDF-1.7"));
 
     assertThat(jobs().all())

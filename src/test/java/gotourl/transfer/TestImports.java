@@ -38,7 +38,7 @@ final class TestImports {
             .map(code -> "{\"shortCode\":\"" + code + "\",\"longUrl\":\"http://new/\"}\n")
             .collect(Collectors.joining());
     InputStream in = new ByteArrayInputStream(rows.getBytes(UTF_8));
-    return jobs.runImport(transfer, "rows", options, true, 7, in);
+    return jobs.runImport(transfer, "rows", options, true, 7, in, _ -> {});
   }
 
   /** Undoes a job, and waits for the result. */

@@ -81,7 +81,8 @@ class UndoTest {
     byte[] bytes = String.join("", rows).getBytes(StandardCharsets.UTF_8);
     ImportOptions options = ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE);
     return jobs()
-        .runImport(transfer, "rows", options, false, IMPORTER, new ByteArrayInputStream(bytes));
+        .runImport(
+            transfer, "rows", options, false, IMPORTER, new ByteArrayInputStream(bytes), _ -> {});
   }
 
   private JobSummary undo(long id) throws Exception {
@@ -227,7 +228,7 @@ class UndoTest {
                 + "{\"shortCode\":\"Sale\",\"domain\":\"shop.example\",\"longUrl\":\"http://s/\"}\n")
             .getBytes(StandardCharsets.UTF_8);
     ImportOptions options = ImportOptions.DEFAULT.onConflict(OnConflict.RENAME);
-    jobs().runImport(transfer, "rows", options, false, 0, new ByteArrayInputStream(rows));
+    jobs().runImport(transfer, "rows", options, false, 0, new ByteArrayInputStream(rows), _ -> {});
     assertThat(link("taken-2").target()).isEqualTo("http://other/");
 
     assertThat(undo(1).undone()).isEqualTo(new UndoReport(2, 0, 0, 0));

@@ -111,10 +111,10 @@ class GeoIpFileTest {
   void theCopyGoesToTheFirstWritableDirectoryAndLeavesNoFile() throws IOException {
     new TinyMmdb(4).put(bytes("192.0.2.0"), 24, GERMANY).write(file, 17 << 20);
     Path missing = directory.resolve("missing");
-    assertThatThrownBy(() -> GeoIpFile.open(file, List.of(missing)))
+    assertThatThrownBy(() -> GeoIpFile.open(file, List.of(missing), false))
         .hasMessageContaining("must be copied to a temporary file");
 
-    GeoIpFile countries = GeoIpFile.open(file, List.of(missing, directory));
+    GeoIpFile countries = GeoIpFile.open(file, List.of(missing, directory), false);
     Files.write(file, new byte[0]);
     assertThat(countries.of(InetAddress.ofLiteral("192.0.2.1"))).isEqualTo("DE");
     assertThat(directory.toFile().list()).containsExactly("countries.mmdb");
@@ -123,7 +123,7 @@ class GeoIpFileTest {
   @Test
   void aSmallFileNeedsNoWritableDirectory() throws IOException {
     new TinyMmdb(4).put(bytes("192.0.2.0"), 24, GERMANY).write(file, 0);
-    GeoIpFile countries = GeoIpFile.open(file, List.of(directory.resolve("missing")));
+    GeoIpFile countries = GeoIpFile.open(file, List.of(directory.resolve("missing")), false);
     Files.write(file, new byte[0]);
     assertThat(countries.of(InetAddress.ofLiteral("192.0.2.1"))).isEqualTo("DE");
   }
@@ -131,10 +131,10 @@ class GeoIpFileTest {
   @Test
   void aFileOfSomethingElseIsNamed() throws IOException {
     Files.write(file, new TinyMmdb(4).put(bytes("192.0.2.0"), 24, Map.of("asn", "64496")).bytes());
-    assertThatThrownBy(() -> GeoIpFile.open(file, List.of(file.getParent())))
+    assertThatThrownBy(() -> GeoIpFile.open(file, List.of(file.getParent()), false))
         .hasMessage(file + " is an .mmdb file, but not a country database");
     Files.write(file, new byte[0]);
-    assertThatThrownBy(() -> GeoIpFile.open(file, List.of(file.getParent())))
+    assertThatThrownBy(() -> GeoIpFile.open(file, List.of(file.getParent()), false))
         .isInstanceOf(IOException.class);
   }
 
@@ -153,7 +153,7 @@ class GeoIpFileTest {
         Files.write(file, damaged);
         GeoIpFile countries;
         try {
-          countries = GeoIpFile.open(file, List.of(file.getParent()));
+          countries = GeoIpFile.open(file, List.of(file.getParent()), false);
         } catch (IOException refused) {
           assertThat(refused).hasMessageContaining(file.toString());
           continue;
@@ -187,7 +187,7 @@ class GeoIpFileTest {
           .isEqualTo(new Location("DE", "Bavaria", "Munich"));
       assertThat(cities.of(ADDRESS)).isEqualTo("DE");
 
-      GeoIpFile countries = GeoIpFile.open(file, List.of(directory));
+      GeoIpFile countries = GeoIpFile.open(file, List.of(directory), false);
       assertThat(countries.hasCities()).isFalse();
       assertThat(countries.locate(ADDRESS).location()).isEqualTo(new Location("DE", "", ""));
     }
@@ -236,7 +236,7 @@ class GeoIpFileTest {
 
   private GeoIpFile written(TinyMmdb mmdb) throws IOException {
     Files.write(file, mmdb.bytes());
-    return GeoIpFile.open(file, List.of(file.getParent()));
+    return GeoIpFile.open(file, List.of(file.getParent()), false);
   }
 
   private static byte[] bytes(String address) {

@@ -24,7 +24,7 @@ class VisitorTest {
     Visitor visitor = visitors.of(UserAgents.SAFARI_IPHONE, "de-CH, fr;q=0.5", ADDRESS, "a=1&b");
     assertThat(visitor.device()).isEqualTo(Device.IOS);
     assertThat(visitor.browser()).isEqualTo(Browser.SAFARI);
-    assertThat(visitor.isBot()).isFalse();
+    assertThat(UserAgent.of(UserAgents.SAFARI_IPHONE).isBot()).isFalse();
     assertThat(visitor.accepts(LanguageRange.parse("de"))).isTrue();
     assertThat(visitor.accepts(LanguageRange.parse("en"))).isFalse();
     assertThat(visitor.country()).contains("DE");
@@ -40,7 +40,7 @@ class VisitorTest {
     Visitor visitor = visitors.of("", "", null, "");
     assertThat(visitor.device()).isEqualTo(Device.OTHER);
     assertThat(visitor.browser()).isEqualTo(Browser.OTHER);
-    assertThat(visitor.isBot()).isTrue();
+    assertThat(UserAgent.of("").isBot()).isTrue();
     assertThat(visitor.accepts(LanguageRange.parse("de"))).isFalse();
     assertThat(visitor.country()).isEmpty();
     assertThat(visitor.isIn(AddressBlock.parse("0.0.0.0/0"))).isFalse();
@@ -70,8 +70,8 @@ class VisitorTest {
     String browser =
         (UserAgents.CHROME_WINDOWS + " " + filler)
             .substring(0, Visitor.MAX_USER_AGENT_CHARS - "Bot".length());
-    assertThat(visitors.of(browser + "Bot", "", null, "").isBot()).isTrue();
-    assertThat(visitors.of(browser + "xBot", "", null, "").isBot()).isFalse();
+    assertThat(UserAgent.of(browser + "Bot").isBot()).isTrue();
+    assertThat(UserAgent.of(browser + "xBot").isBot()).isFalse();
   }
 
   @Test

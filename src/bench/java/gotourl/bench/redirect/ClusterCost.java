@@ -74,7 +74,8 @@ public final class ClusterCost {
 
     /** Drives the server once; returns the CPU time of its event loop for a redirect. */
     double turn(Path keys, List<String> command) throws IOException, InterruptedException {
-      String url = "http://127.0.0.1:" + server.address().getPort();
+      var address = (InetSocketAddress) server.listeners().getFirst().address();
+      String url = "http://127.0.0.1:" + address.getPort();
       List<String> words =
           command.stream()
               .map(word ->
@@ -204,7 +205,7 @@ public final class ClusterCost {
                 false,
                 List.of(),
                 false,
-                ApiOptions.NATIVE_ONLY),
+                new ApiOptions(false, false, Set.of())),
             store,
             new Shortener(store, policy, new Shortener.Options(7, true)),
             new RedirectServices(

@@ -61,12 +61,6 @@ public final class ClickRecorder {
     updateClock();
   }
 
-  /** Returns a recorder that discards all clicks. */
-  public static ClickRecorder none() {
-    return new ClickRecorder(
-        null, new RequestStats(), List.of(), new UntrustedProxyWarning(System::nanoTime));
-  }
-
   private void updateClock() {
     tickMillis = System.currentTimeMillis();
     tickNanos = System.nanoTime();

@@ -25,10 +25,6 @@ public final class RequestLog {
     this.target = target;
   }
 
-  public static RequestLog none() {
-    return new RequestLog(null, Status.FOUND, Request::uri);
-  }
-
   public boolean isOn() {
     return ring != null;
   }

@@ -12,7 +12,6 @@ import java.util.Set;
  */
 public record ApiOptions(boolean shlink, boolean yourls, Set<String> corsOrigins) {
   public static final String ANY_ORIGIN = "*";
-  public static final ApiOptions NATIVE_ONLY = new ApiOptions(false, false, Set.of());
 
   public ApiOptions {
     corsOrigins = Set.copyOf(corsOrigins);

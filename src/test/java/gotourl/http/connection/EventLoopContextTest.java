@@ -22,8 +22,8 @@ class EventLoopContextTest {
   private final EventLoopContext loop =
       new EventLoopContext(
           new RequestStats(),
-          RequestLog.none(),
-          ClickRecorder.none(),
+          NoRecording.log(),
+          NoRecording.clicks(),
           new ConnectionMemory(),
           BasePath.NONE,
           _ -> {});
@@ -87,7 +87,7 @@ class EventLoopContextTest {
         new ClickRecorder(ring, stats, List.of(), new UntrustedProxyWarning(System::nanoTime));
     EventLoopContext recording =
         new EventLoopContext(
-            stats, RequestLog.none(), recorder, new ConnectionMemory(), BasePath.NONE, _ -> {});
+            stats, NoRecording.log(), recorder, new ConnectionMemory(), BasePath.NONE, _ -> {});
     ring.count(7, 0);
     ring.count(7, 0);
     assertThat(clicks.take()).isEmpty();

@@ -7,7 +7,7 @@ import gotourl.http.TestRouter;
 import gotourl.http.connection.ClickRecorder;
 import gotourl.http.connection.ConnectionMemory;
 import gotourl.http.connection.EventLoopContext;
-import gotourl.http.connection.RequestLog;
+import gotourl.http.connection.NoRecording;
 import gotourl.http.connection.RequestStats;
 import gotourl.http.handler.Rate;
 import gotourl.http.handler.Router;
@@ -181,7 +181,7 @@ class FastPathHandlerTest {
           clicks.rings().newRing(), stats, List.of(), new UntrustedProxyWarning(System::nanoTime));
   private final EventLoopContext loop =
       new EventLoopContext(
-          stats, RequestLog.none(), recorder, new ConnectionMemory(), BasePath.NONE, _ -> {});
+          stats, NoRecording.log(), recorder, new ConnectionMemory(), BasePath.NONE, _ -> {});
 
   FastPathHandlerTest() {
     BaseUrl base = BaseUrl.parse("goto.example");
@@ -224,7 +224,7 @@ class FastPathHandlerTest {
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(base, Set.of()));
     EventLoopContext context =
         new EventLoopContext(
-            stats, RequestLog.none(), recorder, new ConnectionMemory(), base.path(), _ -> {});
+            stats, NoRecording.log(), recorder, new ConnectionMemory(), base.path(), _ -> {});
     try (InMemoryConnection conversation =
         new InMemoryConnection(router(base, policy, Optional.empty()), encoder, context, true)) {
       conversation.hear((PLAIN + HEAD).replace("/go", "/s/go") + PLAIN);

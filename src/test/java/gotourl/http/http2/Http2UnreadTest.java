@@ -8,11 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.FrameClient;
 import gotourl.http.TestRouter;
-import gotourl.http.connection.ClickRecorder;
 import gotourl.http.connection.ConnectionCloser;
 import gotourl.http.connection.ConnectionMemory;
 import gotourl.http.connection.EventLoopContext;
-import gotourl.http.connection.RequestLog;
+import gotourl.http.connection.NoRecording;
 import gotourl.http.connection.RequestStats;
 import gotourl.http.handler.Router;
 import gotourl.http.message.ConnectionLimits;
@@ -39,8 +38,8 @@ class Http2UnreadTest {
   private final EventLoopContext loop =
       new EventLoopContext(
           new RequestStats(),
-          RequestLog.none(),
-          ClickRecorder.none(),
+          NoRecording.log(),
+          NoRecording.clicks(),
           new ConnectionMemory(),
           BasePath.NONE,
           _ -> {});

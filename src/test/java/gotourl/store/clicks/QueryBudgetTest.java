@@ -242,7 +242,8 @@ class QueryBudgetTest {
             new ParquetColumn("domain", ColumnType.TEXT),
             new ParquetColumn("code", ColumnType.TEXT)));
     byte[] file = parquet(ClickFilter.of(LINKS), budget(200_000));
-    List<RowGroup> groups = ParquetFile.read(MemorySegment.ofArray(file), columns).groups();
+    List<RowGroup> groups =
+        ParquetFile.read(MemorySegment.ofArray(file), columns, columns.size()).groups();
     assertThat(groups).hasSize((int) SPAN.toDays());
     assertThat(groups.stream().mapToInt(RowGroup::rows).sum()).isEqualTo(2_000);
   }

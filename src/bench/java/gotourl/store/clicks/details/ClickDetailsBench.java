@@ -54,7 +54,9 @@ public final class ClickDetailsBench {
   /** Prints nanoseconds and bytes for each kind of traffic. */
   public static void main(String[] args) throws IOException {
     CountryLookup countries =
-        args.length == 0 ? CountryLookup.UNKNOWN : GeoIpFile.open(Path.of(args[0]), List.of());
+        args.length == 0
+            ? CountryLookup.UNKNOWN
+            : GeoIpFile.open(Path.of(args[0]), List.of(), false);
     ClickDetailsBench bench =
         new ClickDetailsBench(countries, Files.createTempDirectory("click-details"));
     for (int i = 0; i < 2; i++) { // The first time warms up.

@@ -135,7 +135,10 @@ class VolumeWriterTest {
         VolumeWriter.write(writer, VOLUME, false, inputs, new StopSignal());
     writer.finish(footer);
     ParquetFile file =
-        ParquetFile.read(MemorySegment.ofArray(bytes.toByteArray()), ClickColumn.SCHEMA);
+        ParquetFile.read(
+            MemorySegment.ofArray(bytes.toByteArray()),
+            ClickColumn.SCHEMA,
+            ClickColumn.SCHEMA.size());
     return StoredClicks.open(
         file.groups().getFirst(),
         audienceMarks(footer, ClickColumn.FIRST_TODAY),
