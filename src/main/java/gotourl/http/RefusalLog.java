@@ -1,13 +1,12 @@
 package gotourl.http;
 
+import gotourl.concurrent.StopSignal;
 import gotourl.http.connection.RequestStats;
 import gotourl.http.message.Status;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Logs once a minute how many requests were rate limited or unauthorized, if there were any. The
@@ -20,7 +19,7 @@ final class RefusalLog implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
   private final List<RequestStats> loops;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final StopSignal closing = new StopSignal();
   private long limitedBefore;
   private long unauthorizedBefore;
 
@@ -35,13 +34,8 @@ final class RefusalLog implements AutoCloseable {
   }
 
   private void run() {
-    try {
-      while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-        check();
-      }
-    } catch (InterruptedException e) {
-      // An interrupt is not expected here, so it is treated as a request to stop.
-      Thread.currentThread().interrupt();
+    while (closing.sleep(INTERVAL)) {
+      check();
     }
   }
 
@@ -66,6 +60,6 @@ final class RefusalLog implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
+    closing.stop();
   }
 }

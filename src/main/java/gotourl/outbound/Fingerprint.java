@@ -1,10 +1,6 @@
 package gotourl.outbound;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import gotourl.crypto.Sha256;
 import java.util.HexFormat;
 
 /** Identifies a URL or a host in stored data without storing the text itself. */
@@ -14,12 +10,7 @@ public final class Fingerprint {
 
   /** Returns the first 64 bits of the text's SHA-256 hash. */
   public static long of(String text) {
-    try {
-      return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)))
-          .getLong();
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every JVM supports SHA-256", e);
-    }
+    return Sha256.prefixOf(text);
   }
 
   public static String hex(String text) {

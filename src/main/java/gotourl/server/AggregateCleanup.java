@@ -1,10 +1,9 @@
 package gotourl.server;
 
+import gotourl.concurrent.StopSignal;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Cleans up a cluster's click aggregates once an hour. It is separate from the {@link
@@ -15,7 +14,7 @@ final class AggregateCleanup implements AutoCloseable {
   private static final Logger LOG = System.getLogger("gotourl.cli");
 
   private final Runnable cleanup;
-  private final CountDownLatch closing = new CountDownLatch(1);
+  private final StopSignal closing = new StopSignal();
 
   AggregateCleanup(Runnable cleanup) {
     this.cleanup = cleanup;
@@ -26,14 +25,10 @@ final class AggregateCleanup implements AutoCloseable {
   }
 
   private void run() {
-    try {
-      Duration wait = CleanupScheduler.INITIAL_DELAY;
-      while (!closing.await(wait.toMillis(), TimeUnit.MILLISECONDS)) {
-        runOnce();
-        wait = CleanupScheduler.INTERVAL;
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("the cleanup of click aggregates was interrupted", e);
+    Duration wait = CleanupScheduler.INITIAL_DELAY;
+    while (closing.sleep(wait)) {
+      runOnce();
+      wait = CleanupScheduler.INTERVAL;
     }
   }
 
@@ -42,7 +37,7 @@ final class AggregateCleanup implements AutoCloseable {
       cleanup.run();
     } catch (RuntimeException e) {
       LOG.log(
-          closing.getCount() > 0 ? Level.WARNING : Level.DEBUG,
+          closing.isStopped() ? Level.DEBUG : Level.WARNING,
           "the cleanup of click aggregates failed; it will run again in an hour",
           e);
     }
@@ -51,6 +46,6 @@ final class AggregateCleanup implements AutoCloseable {
   /** Returns at once. Closing the store ends a running cleanup, and the next one completes it. */
   @Override
   public void close() {
-    closing.countDown();
+    closing.stop();
   }
 }

@@ -2,6 +2,7 @@ package gotourl.server;
 
 import gotourl.audit.AuditLog;
 import gotourl.concurrent.BackgroundLoop;
+import gotourl.concurrent.StopSignal;
 import gotourl.link.LinkStore;
 import gotourl.link.TrashCleanup;
 import java.io.IOException;
@@ -10,8 +11,6 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ final class CleanupScheduler implements AutoCloseable {
   private final @Nullable AuditLog audit;
   private final ClockMonitor monitor;
   private final BooleanSupplier tryAcquireTurn;
-  private final CountDownLatch closing = new CountDownLatch(1);
+  private final StopSignal closing = new StopSignal();
   private final BackgroundLoop loop = new BackgroundLoop();
 
   /**
@@ -49,7 +48,7 @@ final class CleanupScheduler implements AutoCloseable {
       InstantSource clock,
       ClockMonitor monitor,
       BooleanSupplier tryAcquireTurn) {
-    this.cleanUp = new TrashCleanup(store, options, clock, this::pause);
+    this.cleanUp = new TrashCleanup(store, options, clock, closing::sleep);
     this.cleansTrash = options.isOn();
     this.audit = audit;
     this.monitor = monitor;
@@ -82,7 +81,7 @@ final class CleanupScheduler implements AutoCloseable {
   private void run() {
     try {
       Duration wait = INITIAL_DELAY;
-      while (!closing.await(wait.toMillis(), TimeUnit.MILLISECONDS)) {
+      while (closing.sleep(wait)) {
         runIfClockTrusted();
         wait = INTERVAL;
       }
@@ -115,7 +114,7 @@ final class CleanupScheduler implements AutoCloseable {
             round.purged(),
             round.trashed());
       }
-      if (!round.complete() && closing.getCount() > 0) {
+      if (!round.complete() && !closing.isStopped()) {
         LOG.log(Level.INFO, "the cleanup did not finish; it will run again in an hour");
       }
     } catch (RuntimeException e) {
@@ -133,15 +132,11 @@ final class CleanupScheduler implements AutoCloseable {
     }
   }
 
-  private void pause(Duration time) throws InterruptedException {
-    boolean _ = closing.await(time.toMillis(), TimeUnit.MILLISECONDS);
-  }
-
   /** Stops the cleanup and waits for saves in progress. */
   @Override
   public void close() {
     cleanUp.stop();
-    closing.countDown();
+    closing.stop();
     loop.close();
   }
 }

@@ -1,5 +1,6 @@
 package gotourl.server;
 
+import gotourl.concurrent.StopSignal;
 import gotourl.concurrent.Vital;
 import gotourl.console.CommandException;
 import gotourl.link.UnreachableException;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -31,7 +31,7 @@ final class ClusterMembership implements AutoCloseable {
 
   private final Step join;
   private final RedirectFallback fallback;
-  private final CountDownLatch closing = new CountDownLatch(1);
+  private final StopSignal closing = new StopSignal();
 
   /** Completes with whether the first attempt succeeded, or with false if it takes too long. */
   private final CompletableFuture<Boolean> firstAttempt = new CompletableFuture<>();
@@ -75,22 +75,14 @@ final class ClusterMembership implements AutoCloseable {
   }
 
   private void run() {
-    try {
-      while (!tryJoin()) {
-        if (firstAttempt.isCompletedExceptionally() || awaitClosing(RETRY_INTERVAL)) {
-          return;
-        }
+    while (!tryJoin()) {
+      if (firstAttempt.isCompletedExceptionally() || !closing.sleep(RETRY_INTERVAL)) {
+        return;
       }
-      do {
-        save();
-      } while (!awaitClosing(SAVE_INTERVAL));
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("joining the cluster was interrupted", e);
     }
-  }
-
-  private boolean awaitClosing(Duration time) throws InterruptedException {
-    return closing.await(time.toMillis(), TimeUnit.MILLISECONDS);
+    do {
+      save();
+    } while (closing.sleep(SAVE_INTERVAL));
   }
 
   private boolean tryJoin() {
@@ -116,14 +108,14 @@ final class ClusterMembership implements AutoCloseable {
     boolean isExpected = failure instanceof ClusterException;
     Optional<String> reason =
         Optional.of(isExpected ? String.valueOf(failure.getMessage()) : failure.toString());
-    if (!reason.equals(obstacle) && closing.getCount() > 0) {
+    if (!reason.equals(obstacle) && !closing.isStopped()) {
       LOG.log(Level.ERROR, "cannot join the cluster: " + reason.get(), isExpected ? null : failure);
     }
     obstacle = reason;
   }
 
   private synchronized void save() {
-    if (closing.getCount() > 0 && !firstAttempt.isCompletedExceptionally()) {
+    if (!closing.isStopped() && !firstAttempt.isCompletedExceptionally()) {
       try {
         fallback.save();
       } catch (RuntimeException e) {
@@ -139,6 +131,6 @@ final class ClusterMembership implements AutoCloseable {
   @Override
   public synchronized void close() {
     save();
-    closing.countDown();
+    closing.stop();
   }
 }

@@ -2,6 +2,7 @@ package gotourl.server;
 
 import gotourl.concurrent.Vital;
 import gotourl.console.CommandException;
+import gotourl.io.FileStamp;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -13,8 +14,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -40,8 +39,8 @@ final class WatchedFile implements AutoCloseable {
   private final Path file;
   private final long maxBytes;
   private final Content content;
-  private Optional<Stamp> tried;
-  private Optional<Stamp> seen;
+  private Optional<FileStamp> tried;
+  private Optional<FileStamp> seen;
   private volatile boolean closed;
   private @Nullable Thread thread;
 
@@ -63,20 +62,7 @@ final class WatchedFile implements AutoCloseable {
     }
   }
 
-  /** Identifies a version of the file by time, size and file key. */
-  private record Stamp(FileTime time, long size, @Nullable Object key) {
-
-    static Optional<Stamp> of(Path path) {
-      try {
-        BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
-        return Optional.of(new Stamp(file.lastModifiedTime(), file.size(), file.fileKey()));
-      } catch (IOException missingOrHidden) {
-        return Optional.empty();
-      }
-    }
-  }
-
-  private WatchedFile(Path file, long maxBytes, Content content, Optional<Stamp> stamp) {
+  private WatchedFile(Path file, long maxBytes, Content content, Optional<FileStamp> stamp) {
     this.file = file;
     this.maxBytes = maxBytes;
     this.content = content;
@@ -86,7 +72,7 @@ final class WatchedFile implements AutoCloseable {
 
   /** Loads the file at startup, and fails if it is invalid or larger than {@code maxBytes}. */
   static WatchedFile open(Path file, long maxBytes, Content content) throws CommandException {
-    WatchedFile opened = new WatchedFile(file, maxBytes, content, Stamp.of(file));
+    WatchedFile opened = new WatchedFile(file, maxBytes, content, FileStamp.of(file));
     LOG.log(Level.INFO, "{0} (loaded from {1})", opened.load(), file);
     return opened;
   }
@@ -109,7 +95,7 @@ final class WatchedFile implements AutoCloseable {
 
   /** Reloads the file if it has changed and has stayed the same since the previous poll. */
   synchronized void poll() {
-    Optional<Stamp> found = Stamp.of(file);
+    Optional<FileStamp> found = FileStamp.of(file);
     boolean isStable = found.equals(seen);
     seen = found;
     if (isStable && !found.equals(tried)) {
@@ -118,7 +104,7 @@ final class WatchedFile implements AutoCloseable {
   }
 
   synchronized void reload() {
-    tried = Stamp.of(file);
+    tried = FileStamp.of(file);
     try {
       LOG.log(Level.INFO, "loaded the new list: " + load());
     } catch (CommandException mistake) {

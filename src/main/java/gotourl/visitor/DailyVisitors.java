@@ -1,10 +1,8 @@
 package gotourl.visitor;
 
+import gotourl.crypto.Sha256;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
@@ -123,14 +121,7 @@ public final class DailyVisitors {
 
   /** Hashes a user agent. The result may be cached for later clicks. */
   public static long userAgentHash(String userAgent) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256")
-              .digest(Visitor.truncated(userAgent).getBytes(StandardCharsets.UTF_8));
-      return ByteBuffer.wrap(digest).getLong();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return Sha256.prefixOf(Visitor.truncated(userAgent));
   }
 
   private long today() {

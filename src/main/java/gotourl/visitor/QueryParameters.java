@@ -58,7 +58,12 @@ public final class QueryParameters {
 
   /** Percent-decodes a parameter name or value, treating "+" as a space. */
   public static String decode(String text) {
-    if (text.indexOf('%') < 0 && text.indexOf('+') < 0) {
+    return decode(text, true);
+  }
+
+  /** Decodes percent-encoded text. Invalid UTF-8 becomes the replacement character. */
+  public static String decode(String text, boolean plusIsSpace) {
+    if (text.indexOf('%') < 0 && (!plusIsSpace || text.indexOf('+') < 0)) {
       return text;
     }
     byte[] in = text.getBytes(StandardCharsets.UTF_8);
@@ -70,7 +75,7 @@ public final class QueryParameters {
         in[length++] = (byte) (high << 4 | low);
         i += 2;
       } else {
-        in[length++] = in[i] == '+' ? (byte) ' ' : in[i];
+        in[length++] = plusIsSpace && in[i] == '+' ? (byte) ' ' : in[i];
       }
     }
     return new String(in, 0, length, StandardCharsets.UTF_8);

@@ -1,10 +1,10 @@
 package gotourl.visitor;
 
+import gotourl.crypto.Sha256;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ public final class ShareSalt {
    * A digest that has already consumed the salt. Each hash starts from a clone of this digest,
    * which is much cheaper than creating a new one.
    */
-  private final MessageDigest salted = sha256();
+  private final MessageDigest salted = Sha256.newDigest();
 
   private ShareSalt(byte[] bytes) {
     this.bytes = bytes;
@@ -52,7 +52,7 @@ public final class ShareSalt {
 
   /** Derives a salt from a secret, which cannot be recovered from the salt. */
   public static ShareSalt derive(byte[] secret) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.newDigest();
     digest.update("shares of visitors".getBytes(StandardCharsets.US_ASCII));
     return new ShareSalt(Arrays.copyOf(digest.digest(secret), BYTES));
   }
@@ -86,14 +86,6 @@ public final class ShareSalt {
       return (MessageDigest) salted.clone();
     } catch (CloneNotSupportedException e) {
       throw new IllegalStateException("the JDK's SHA-256 digest is cloneable", e);
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
     }
   }
 

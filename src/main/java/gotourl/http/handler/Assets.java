@@ -1,5 +1,6 @@
 package gotourl.http.handler;
 
+import gotourl.crypto.Sha256;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Header;
 import gotourl.http.message.Request;
@@ -11,8 +12,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -73,7 +72,7 @@ final class Assets {
     }
 
     static Asset of(byte[] bytes, String contentType, String caching, Header... fields) {
-      String hash = '"' + HexFormat.of().formatHex(sha256(bytes), 0, 8) + '"';
+      String hash = '"' + HexFormat.of().formatHex(Sha256.of(bytes), 0, 8) + '"';
       return new Asset(
           hash,
           tagged(whole(contentType, bytes, fields), hash, caching),
@@ -119,14 +118,6 @@ final class Assets {
         throw new UncheckedIOException("writing to a byte array failed", e);
       }
       return out.toByteArray();
-    }
-  }
-
-  static byte[] sha256(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java platform has SHA-256", e);
     }
   }
 

@@ -2,6 +2,7 @@ package gotourl.http.handler;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.crypto.Sha256;
 import gotourl.http.api.message.ApiRequest.Parameter;
 import gotourl.http.handler.Assets.Asset;
 import gotourl.http.message.HandlerResult;
@@ -171,7 +172,7 @@ public final class Dashboard {
           all.writeBytes(path.getBytes(UTF_8));
           all.writeBytes(files.byPath().get(path));
         });
-    return HexFormat.of().formatHex(Assets.sha256(all.toByteArray()), 0, 8);
+    return HexFormat.of().formatHex(Sha256.of(all.toByteArray()), 0, 8);
   }
 
   private byte[] page(WebFiles files, String root) {

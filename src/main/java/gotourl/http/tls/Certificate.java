@@ -1,6 +1,8 @@
 package gotourl.http.tls;
 
+import gotourl.concurrent.StopSignal;
 import gotourl.concurrent.Vital;
+import gotourl.io.FileStamp;
 import gotourl.json.Timestamp;
 import gotourl.link.SingleLabelHosts;
 import io.netty.buffer.ByteBufAllocator;
@@ -10,10 +12,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.security.cert.CertificateParsingException;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,8 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -62,23 +59,10 @@ public final class Certificate implements ServerCertificates {
   private Stamps loaded;
   private Stamps lastSeen;
 
-  /** Identifies a version of a file by its modification time, size and file key. */
-  private record Stamp(FileTime time, long size, @Nullable Object file) {
-
-    static Optional<Stamp> of(Path path) {
-      try {
-        BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
-        return Optional.of(new Stamp(file.lastModifiedTime(), file.size(), file.fileKey()));
-      } catch (IOException e) {
-        return Optional.empty();
-      }
-    }
-  }
-
-  private record Stamps(Optional<Stamp> chain, Optional<Stamp> privateKey) {
+  private record Stamps(Optional<FileStamp> chain, Optional<FileStamp> privateKey) {
 
     static Stamps of(CertificateFiles files) {
-      return new Stamps(Stamp.of(files.chain()), Stamp.of(files.privateKey()));
+      return new Stamps(FileStamp.of(files.chain()), FileStamp.of(files.privateKey()));
     }
   }
 
@@ -288,7 +272,7 @@ public final class Certificate implements ServerCertificates {
     private final ServerCertificates certificates;
     private final CertificateExpiryLog expiry = new CertificateExpiryLog();
     private final InstantSource clock = InstantSource.system();
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private final StopSignal closing = new StopSignal();
 
     private Renewal(ServerCertificates certificates) {
       this.certificates = certificates;
@@ -301,13 +285,8 @@ public final class Certificate implements ServerCertificates {
     }
 
     private void run() {
-      try {
-        while (!closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS)) {
-          check();
-        }
-      } catch (InterruptedException e) {
-        // An interrupt is not expected here, so it is treated as a request to stop.
-        Thread.currentThread().interrupt();
+      while (closing.sleep(PAUSE)) {
+        check();
       }
     }
 
@@ -323,7 +302,7 @@ public final class Certificate implements ServerCertificates {
 
     @Override
     public void close() {
-      closed.countDown();
+      closing.stop();
     }
   }
 }

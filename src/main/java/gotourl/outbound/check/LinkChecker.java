@@ -1,6 +1,7 @@
 package gotourl.outbound.check;
 
 import gotourl.concurrent.BackgroundLoop;
+import gotourl.concurrent.StopSignal;
 import gotourl.link.BrokenLinks;
 import gotourl.link.Link;
 import gotourl.link.LinkCheckStore;
@@ -12,8 +13,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -33,7 +32,7 @@ public final class LinkChecker implements AutoCloseable {
   private final InstantSource clock;
   private final Listener listener;
   private final FailureTable table;
-  private final CountDownLatch closing = new CountDownLatch(1);
+  private final StopSignal closing = new StopSignal();
   private final BackgroundLoop loop = new BackgroundLoop();
   private boolean isFailing;
 
@@ -71,8 +70,8 @@ public final class LinkChecker implements AutoCloseable {
       return false;
     });
     boolean hasMore = false;
-    while (sleep(hasMore ? CheckBatch.REQUEST_SPACING : IDLE_PAUSE)) {
-      hasMore = attempt(() -> runBatch(this::sleep));
+    while (closing.sleep(hasMore ? CheckBatch.REQUEST_SPACING : IDLE_PAUSE)) {
+      hasMore = attempt(() -> runBatch(closing::sleep));
     }
   }
 
@@ -96,14 +95,6 @@ public final class LinkChecker implements AutoCloseable {
     }
   }
 
-  private boolean sleep(Duration time) {
-    try {
-      return !closing.await(time.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("the link checks were interrupted", e);
-    }
-  }
-
   public void measure(Metrics metrics) {
     metrics.read(
         Metric.OUTBOUND_BROKEN_LINKS,
@@ -113,7 +104,7 @@ public final class LinkChecker implements AutoCloseable {
   /** Stops the checks. Close the client first to cancel a request in progress. */
   @Override
   public void close() {
-    closing.countDown();
+    closing.stop();
     loop.close();
     try (store) {
       table.deleteObsolete();

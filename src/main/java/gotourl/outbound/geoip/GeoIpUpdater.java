@@ -1,6 +1,7 @@
 package gotourl.outbound.geoip;
 
 import gotourl.concurrent.BackgroundLoop;
+import gotourl.concurrent.StopSignal;
 import gotourl.link.url.RequestUrl;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
@@ -22,8 +23,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** Downloads the GeoIP database in the background, and checks daily for a newer one. */
@@ -48,7 +47,7 @@ public final class GeoIpUpdater implements AutoCloseable {
   private final InstantSource clock;
   private final DownloadedGeoIp database;
   private final Path recordFile;
-  private final CountDownLatch closing = new CountDownLatch(1);
+  private final StopSignal closing = new StopSignal();
   private final BackgroundLoop loop = new BackgroundLoop();
   private volatile DownloadRecord last;
   private Duration retryDelay = FIRST_RETRY;
@@ -77,13 +76,9 @@ public final class GeoIpUpdater implements AutoCloseable {
   }
 
   private void run() {
-    try {
-      Duration wait = Duration.ZERO;
-      while (!closing.await(wait.toNanos(), TimeUnit.NANOSECONDS)) {
-        wait = updateIfDue();
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("the GeoIP download was interrupted", e);
+    Duration wait = Duration.ZERO;
+    while (closing.sleep(wait)) {
+      wait = updateIfDue();
     }
   }
 
@@ -159,7 +154,7 @@ public final class GeoIpUpdater implements AutoCloseable {
   /** Stops the updates. Close the client first to cancel a download in progress. */
   @Override
   public void close() {
-    closing.countDown();
+    closing.stop();
     loop.close();
   }
 }

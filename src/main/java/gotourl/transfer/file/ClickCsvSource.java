@@ -50,7 +50,7 @@ final class ClickCsvSource implements Source {
 
   /** Returns whether the input starts with the header of a click file. */
   static boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-    byte[] head = window.copy(window.available(LOOKAHEAD_BYTES));
+    byte[] head = window.head(LOOKAHEAD_BYTES);
     return layout(head, options).isPresent();
   }
 

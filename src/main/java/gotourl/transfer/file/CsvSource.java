@@ -47,7 +47,7 @@ public final class CsvSource implements Source {
    * without a header. Tabs separate the words of a {@code _redirects} file too.
    */
   static boolean hasColumnsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-    byte[] head = window.copy(window.available(LOOKAHEAD_BYTES));
+    byte[] head = window.head(LOOKAHEAD_BYTES);
     return HeaderlessTable.arePlainPairs(first(head, options, '\t'))
         || headerAt(window, options)
             .filter(header -> header.hasCodes() && !header.isRedirectList() && !header.isComment())
@@ -66,7 +66,7 @@ public final class CsvSource implements Source {
 
   private static Optional<TableHeader> headerAt(LookaheadBuffer window, TextOptions options)
       throws IOException {
-    byte[] head = window.copy(window.available(LOOKAHEAD_BYTES));
+    byte[] head = window.head(LOOKAHEAD_BYTES);
     return source(head, new ByteArrayInputStream(head), options).header();
   }
 

@@ -31,14 +31,14 @@ final class ExportDocument implements Source {
   }
 
   private static JsonShape shapeAt(LookaheadBuffer window) throws IOException {
-    JsonShape shape = JsonTable.shapeAt(window.copy(window.available(JsonTable.LOOKAHEAD_BYTES)));
+    JsonShape shape = JsonTable.shapeAt(window.head(JsonTable.LOOKAHEAD_BYTES));
     var _ = shape.findLinks(TableOptions.DEFAULT);
     return shape;
   }
 
   /** Returns whether the input is a single JSON document of Goto links rather than JSON Lines. */
   static boolean beginsAt(LookaheadBuffer window) throws IOException {
-    byte[] head = window.copy(window.available(JsonTable.LOOKAHEAD_BYTES));
+    byte[] head = window.head(JsonTable.LOOKAHEAD_BYTES);
     return !JsonDocuments.isJsonLines(FileKind.latin(head)) && hasOurLinks(window);
   }
 

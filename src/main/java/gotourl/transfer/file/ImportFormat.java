@@ -11,6 +11,7 @@ import gotourl.transfer.row.Source;
 import gotourl.transfer.structured.GolinkFormat;
 import gotourl.transfer.structured.NetlifyTomlFormat;
 import gotourl.transfer.structured.RedirectionFormat;
+import gotourl.transfer.structured.RuleFormat;
 import gotourl.transfer.structured.TrottoFormat;
 import gotourl.transfer.structured.VercelFormat;
 import java.io.ByteArrayInputStream;
@@ -20,275 +21,37 @@ import java.util.List;
 import java.util.Optional;
 
 public enum ImportFormat {
-  GOTO("goto", ExportSource.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) throws IOException {
-      return ExportDocument.beginsAt(window)
-          ? new ExportDocument(window)
-          : new ExportSource(window);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return ExportDocument.hasOurLinks(window) || ExportSource.beginsAt(window);
-    }
-
-    @Override
-    public DomainChoice defaultDomains() {
-      return new DomainChoice.Own();
-    }
-  },
-  CLICKS("clicks", ClickLinesSource.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) {
-      return new ClickLinesSource(window, options.zone());
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return ClickLinesSource.beginsAt(window);
-    }
-
-    @Override
-    public DomainChoice defaultDomains() {
-      return new DomainChoice.Own();
-    }
-  },
-  CLICKS_CSV("clicks-csv", ClickCsvSource.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) {
-      return new ClickCsvSource(new WindowStream(window), options);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return ClickCsvSource.beginsAt(window, options);
-    }
-
-    @Override
-    public DomainChoice defaultDomains() {
-      return new DomainChoice.Own();
-    }
-  },
+  GOTO("goto", ExportSource.LOOKAHEAD_BYTES),
+  CLICKS("clicks", ClickLinesSource.LOOKAHEAD_BYTES),
+  CLICKS_CSV("clicks-csv", ClickCsvSource.LOOKAHEAD_BYTES),
   /** The data file of the original {@code goto} program. */
-  GOB("gob", GobSource.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) {
-      return new GobSource(window);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return GobSource.beginsAt(window);
-    }
-  },
+  GOB("gob", GobSource.LOOKAHEAD_BYTES),
   /** The JSON data file that later versions of the original {@code goto} program write. */
-  JSON_LINES("jsonl", JsonLinesSource.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) throws IOException {
-      // Users also pass "jsonl" for the JSON Lines exports of other products.
-      byte[] head = window.copy(window.available(JsonTable.LOOKAHEAD_BYTES));
-      return JsonTable.beginsAt(window, options.table()) && !JsonLinesSource.hasMembers(head)
-          ? JSON.source(window, options)
-          : new JsonLinesSource(window);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return JsonLinesSource.beginsAt(window);
-    }
-  },
+  JSON_LINES("jsonl", JsonLinesSource.LOOKAHEAD_BYTES),
   /** An export of Tailscale's golink. */
-  GOLINK("golink", JsonTable.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) throws IOException {
-      return JsonRuleReader.open(
-          new GolinkFormat(options.site(), TableColumn::isKnown), window, options);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return JsonRuleReader.beginsAt(
-          new GolinkFormat(options.site(), TableColumn::isKnown), window, options);
-    }
-  },
+  GOLINK("golink", JsonTable.LOOKAHEAD_BYTES),
   /** A response from Trotto's API. */
-  TROTTO("trotto", JsonTable.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) throws IOException {
-      return JsonRuleReader.open(new TrottoFormat(), window, options);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return JsonRuleReader.beginsAt(new TrottoFormat(), window, options);
-    }
-  },
+  TROTTO("trotto", JsonTable.LOOKAHEAD_BYTES),
   /** A {@code vercel.json} file. */
-  VERCEL("vercel", JsonTable.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) throws IOException {
-      return JsonRuleReader.open(new VercelFormat(TableColumn::isKnown), window, options);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return JsonRuleReader.beginsAt(new VercelFormat(TableColumn::isKnown), window, options);
-    }
-  },
+  VERCEL("vercel", JsonTable.LOOKAHEAD_BYTES),
   /** The JSON export of the WordPress plugin Redirection. */
-  REDIRECTION("redirection", JsonTable.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) throws IOException {
-      return JsonRuleReader.open(
-          new RedirectionFormat(options.table().skipsInactive()), window, options);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return JsonRuleReader.beginsAt(
-          new RedirectionFormat(options.table().skipsInactive()), window, options);
-    }
-  },
+  REDIRECTION("redirection", JsonTable.LOOKAHEAD_BYTES),
   /** JSON from another product: a document with a list of links, or one link per line. */
-  JSON("json", JsonTable.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) {
-      return new TableSource(new JsonTable(new WindowStream(window), options.table()), options);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return JsonTable.beginsAt(window, options.table());
-    }
-  },
-  WORKBOOK("xlsx", WorkbookSource.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) {
-      return new WorkbookSource(() -> WorkbookSource.copyOf(new WindowStream(window)), options);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return WorkbookSource.beginsWithPart(window.copy(window.available(lookaheadBytes())));
-    }
-  },
-  NETLIFY_TOML("netlify-toml", JsonTable.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) {
-      return NetlifyTomlFormat.open(new WindowStream(window), options.site());
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return NetlifyTomlFormat.recognizes(window.copy(window.available(lookaheadBytes())));
-    }
-  },
-  YAML("yaml", JsonTable.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) {
-      return new TableSource(JsonTable.ofYaml(new WindowStream(window), options.table()), options);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return JsonTable.yamlBeginsAt(window, options.table());
-    }
-  },
+  JSON("json", JsonTable.LOOKAHEAD_BYTES),
+  WORKBOOK("xlsx", WorkbookSource.LOOKAHEAD_BYTES),
+  NETLIFY_TOML("netlify-toml", JsonTable.LOOKAHEAD_BYTES),
+  YAML("yaml", JsonTable.LOOKAHEAD_BYTES),
   /** Goto's static export for nginx or Netlify. */
-  OUR_STATIC("goto-static", RedirectFile.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) throws IOException {
-      return RedirectFile.EXPORT.source(new WindowStream(window), head(window), options.site());
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return isRedirectFile(RedirectFile.EXPORT, window, options);
-    }
-
-    @Override
-    public DomainChoice defaultDomains() {
-      return new DomainChoice.Own();
-    }
-  },
-  NGINX("nginx-map", RedirectFile.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) throws IOException {
-      return RedirectFile.NGINX.source(new WindowStream(window), head(window), options.site());
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return isRedirectFile(RedirectFile.NGINX, window, options);
-    }
-  },
+  OUR_STATIC("goto-static", RedirectFile.LOOKAHEAD_BYTES),
+  NGINX("nginx-map", RedirectFile.LOOKAHEAD_BYTES),
   /** The {@code _redirects} file of Netlify, Cloudflare Pages and GitLab Pages. */
-  NETLIFY("netlify", RedirectFile.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) throws IOException {
-      return RedirectFile.NETLIFY.source(new WindowStream(window), head(window), options.site());
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return isRedirectFile(RedirectFile.NETLIFY, window, options)
-          && !CsvSource.hasColumnsAt(window, options);
-    }
-  },
-  OUR_CSV("goto-csv", CsvSource.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) {
-      return new CsvSource(new WindowStream(window), options);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return CsvSource.isOursAt(window, options);
-    }
-
-    @Override
-    public DomainChoice defaultDomains() {
-      return new DomainChoice.Own();
-    }
-  },
+  NETLIFY("netlify", RedirectFile.LOOKAHEAD_BYTES),
+  OUR_CSV("goto-csv", CsvSource.LOOKAHEAD_BYTES),
   /** A CSV with named columns, from another product or a spreadsheet. */
-  CSV("csv", Math.max(CsvSource.LOOKAHEAD_BYTES, RedirectFile.LOOKAHEAD_BYTES)) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) {
-      return new CsvSource(new WindowStream(window), options);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return CsvSource.beginsAt(window, options)
-          && !(isRedirectFile(RedirectFile.APACHE, window, options)
-              && CsvSource.hasCommentAsHeaderAt(window, options));
-    }
-  },
+  CSV("csv", Math.max(CsvSource.LOOKAHEAD_BYTES, RedirectFile.LOOKAHEAD_BYTES)),
   /** An SQL dump of a YOURLS database. */
-  YOURLS("yourls-sql", YourlsDump.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) {
-      return new YourlsDump(new WindowStream(window), options);
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return YourlsDump.beginsAt(window);
-    }
-  },
-  APACHE("apache", RedirectFile.LOOKAHEAD_BYTES) {
-    @Override
-    Source source(LookaheadBuffer window, TextOptions options) throws IOException {
-      return RedirectFile.APACHE.source(new WindowStream(window), head(window), options.site());
-    }
-
-    @Override
-    boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
-      return isRedirectFile(RedirectFile.APACHE, window, options);
-    }
-  };
+  YOURLS("yourls-sql", YourlsDump.LOOKAHEAD_BYTES),
+  APACHE("apache", RedirectFile.LOOKAHEAD_BYTES);
 
   /** How far to search a damaged gob file for its first complete type definition. */
   private static final int MAX_DAMAGED_HEAD_BYTES = 1 << 16;
@@ -313,7 +76,41 @@ public enum ImportFormat {
     return Arrays.stream(values()).filter(format -> format.word.equals(word)).findFirst();
   }
 
-  abstract Source source(LookaheadBuffer window, TextOptions options) throws IOException;
+  Source source(LookaheadBuffer window, TextOptions options) throws IOException {
+    return switch (this) {
+      case GOTO ->
+          ExportDocument.beginsAt(window) ? new ExportDocument(window) : new ExportSource(window);
+      case CLICKS -> new ClickLinesSource(window, options.zone());
+      case CLICKS_CSV -> new ClickCsvSource(new WindowStream(window), options);
+      case GOB -> new GobSource(window);
+      case JSON_LINES -> {
+        // Users also pass "jsonl" for the JSON Lines exports of other products.
+        byte[] head = window.head(JsonTable.LOOKAHEAD_BYTES);
+        yield JsonTable.beginsAt(window, options.table()) && !JsonLinesSource.hasMembers(head)
+            ? JSON.source(window, options)
+            : new JsonLinesSource(window);
+      }
+      case GOLINK, TROTTO, VERCEL, REDIRECTION ->
+          JsonRuleReader.open(rules(options), window, options);
+      case JSON ->
+          new TableSource(new JsonTable(new WindowStream(window), options.table()), options);
+      case WORKBOOK ->
+          new WorkbookSource(() -> WorkbookSource.copyOf(new WindowStream(window)), options);
+      case NETLIFY_TOML -> NetlifyTomlFormat.open(new WindowStream(window), options.site());
+      case YAML ->
+          new TableSource(JsonTable.ofYaml(new WindowStream(window), options.table()), options);
+      case OUR_STATIC ->
+          RedirectFile.EXPORT.source(new WindowStream(window), head(window), options.site());
+      case NGINX ->
+          RedirectFile.NGINX.source(new WindowStream(window), head(window), options.site());
+      case NETLIFY ->
+          RedirectFile.NETLIFY.source(new WindowStream(window), head(window), options.site());
+      case OUR_CSV, CSV -> new CsvSource(new WindowStream(window), options);
+      case YOURLS -> new YourlsDump(new WindowStream(window), options);
+      case APACHE ->
+          RedirectFile.APACHE.source(new WindowStream(window), head(window), options.site());
+    };
+  }
 
   /** Returns whether this is a text format, which can use any charset. */
   boolean isText() {
@@ -327,10 +124,49 @@ public enum ImportFormat {
 
   /** Returns how imported links are assigned to domains unless the user chooses otherwise. */
   public DomainChoice defaultDomains() {
-    return new DomainChoice.Named(DomainKey.DEFAULT_NAME);
+    return switch (this) {
+      case GOTO, CLICKS, CLICKS_CSV, OUR_STATIC, OUR_CSV -> new DomainChoice.Own();
+      default -> new DomainChoice.Named(DomainKey.DEFAULT_NAME);
+    };
   }
 
-  abstract boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException;
+  boolean beginsAt(LookaheadBuffer window, TextOptions options) throws IOException {
+    return switch (this) {
+      case GOTO -> ExportDocument.hasOurLinks(window) || ExportSource.beginsAt(window);
+      case CLICKS -> ClickLinesSource.beginsAt(window);
+      case CLICKS_CSV -> ClickCsvSource.beginsAt(window, options);
+      case GOB -> GobSource.beginsAt(window);
+      case JSON_LINES -> JsonLinesSource.beginsAt(window);
+      case GOLINK, TROTTO, VERCEL, REDIRECTION ->
+          JsonRuleReader.beginsAt(rules(options), window, options);
+      case JSON -> JsonTable.beginsAt(window, options.table());
+      case WORKBOOK -> WorkbookSource.beginsWithPart(window.head(lookaheadBytes));
+      case NETLIFY_TOML -> NetlifyTomlFormat.recognizes(window.head(lookaheadBytes));
+      case YAML -> JsonTable.yamlBeginsAt(window, options.table());
+      case OUR_STATIC -> isRedirectFile(RedirectFile.EXPORT, window, options);
+      case NGINX -> isRedirectFile(RedirectFile.NGINX, window, options);
+      case NETLIFY ->
+          isRedirectFile(RedirectFile.NETLIFY, window, options)
+              && !CsvSource.hasColumnsAt(window, options);
+      case OUR_CSV -> CsvSource.isOursAt(window, options);
+      case CSV ->
+          CsvSource.beginsAt(window, options)
+              && !(isRedirectFile(RedirectFile.APACHE, window, options)
+                  && CsvSource.hasCommentAsHeaderAt(window, options));
+      case YOURLS -> YourlsDump.beginsAt(window);
+      case APACHE -> isRedirectFile(RedirectFile.APACHE, window, options);
+    };
+  }
+
+  private RuleFormat.Json rules(TextOptions options) {
+    return switch (this) {
+      case GOLINK -> new GolinkFormat(options.site(), TableColumn::isKnown);
+      case TROTTO -> new TrottoFormat();
+      case VERCEL -> new VercelFormat(TableColumn::isKnown);
+      case REDIRECTION -> new RedirectionFormat(options.table().skipsInactive());
+      default -> throw new IllegalStateException(word + " is not a JSON format of rules");
+    };
+  }
 
   /** A user who maps columns expects the file to be read as a table. */
   private static boolean isRedirectFile(
@@ -339,7 +175,7 @@ public enum ImportFormat {
   }
 
   private static String head(LookaheadBuffer window) throws IOException {
-    return new String(window.copy(window.available(RedirectFile.LOOKAHEAD_BYTES)), UTF_8);
+    return new String(window.head(RedirectFile.LOOKAHEAD_BYTES), UTF_8);
   }
 
   int lookaheadBytes() {

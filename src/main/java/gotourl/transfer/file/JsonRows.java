@@ -10,9 +10,9 @@ import gotourl.transfer.redirects.Refusals;
 import gotourl.transfer.row.Diagnostic;
 import gotourl.transfer.row.Diagnostic.Code;
 import gotourl.transfer.row.QuotedText;
+import gotourl.transfer.row.ReportedNames;
 import gotourl.transfer.row.Row;
 import gotourl.transfer.row.Row.RowPosition;
-import gotourl.transfer.structured.IgnoredFields;
 import gotourl.transfer.structured.JsonMaps;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -117,9 +117,9 @@ final class JsonRows {
               "the links of all sections were imported, but not the sections' names: "
                   + quoted(maps)));
     }
-    IgnoredFields ignored = new IgnoredFields();
+    ReportedNames ignored = new ReportedNames();
     shape.sections(false).forEach(name -> ignored.add(START, name));
-    ignored.warning().ifPresent(warnings::add);
+    ignored.warning("ignored fields", Code.IGNORED_COLUMNS).ifPresent(warnings::add);
     return warnings;
   }
 

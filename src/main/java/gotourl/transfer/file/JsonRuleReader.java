@@ -42,7 +42,7 @@ final class JsonRuleReader implements RuleReader {
     boolean isLines = JsonDocuments.isJsonLines(FileKind.latin(head(window)));
     JsonDocuments documents = new JsonDocuments(new WindowStream(window), isLines);
     return new RedirectSource(
-        new JsonRuleReader(documents, format), options.site(), format.precedence());
+        new JsonRuleReader(documents, format), options.site(), format.layout().precedence());
   }
 
   /** Returns whether the file is in this format. A user who maps columns wants a plain table. */
@@ -63,7 +63,7 @@ final class JsonRuleReader implements RuleReader {
   }
 
   private static byte[] head(LookaheadBuffer window) throws IOException {
-    return window.copy(window.available(JsonTable.LOOKAHEAD_BYTES));
+    return window.head(JsonTable.LOOKAHEAD_BYTES);
   }
 
   @Override
@@ -109,14 +109,14 @@ final class JsonRuleReader implements RuleReader {
       enterOrSkipField(in);
     } else if (token == JsonToken.START_ARRAY) {
       list = "";
-    } else if (token != JsonToken.START_OBJECT || format.lists().isEmpty()) {
+    } else if (token != JsonToken.START_OBJECT || format.layout().lists().isEmpty()) {
       rules.add(position(), "", in, rows);
     }
   }
 
   private void enterOrSkipField(JsonParser in) {
     String name = in.currentName();
-    if (in.nextToken() == JsonToken.START_ARRAY && format.lists().contains(name)) {
+    if (in.nextToken() == JsonToken.START_ARRAY && format.layout().lists().contains(name)) {
       list = name;
     } else {
       rules.ignore(position(), name);

@@ -97,13 +97,13 @@ final class JsonTable implements Table {
   static final int LOOKAHEAD_BYTES = 1 << 16;
 
   static boolean beginsAt(LookaheadBuffer window, TableOptions options) throws IOException {
-    byte[] head = window.copy(window.available(LOOKAHEAD_BYTES));
+    byte[] head = window.head(LOOKAHEAD_BYTES);
     return shapeAt(head).findLinks(options)
         || (!JsonDocuments.isJsonLines(FileKind.latin(head)) && maps(options).find(head).exist());
   }
 
   static boolean yamlBeginsAt(LookaheadBuffer window, TableOptions options) throws IOException {
-    byte[] json = YamlHead.toJson(window.copy(window.available(LOOKAHEAD_BYTES)));
+    byte[] json = YamlHead.toJson(window.head(LOOKAHEAD_BYTES));
     return json.length > 0
         && (shapeAt(json).findLinks(options) || maps(options).find(json).exist());
   }

@@ -108,6 +108,11 @@ public final class LookaheadBuffer implements AutoCloseable {
     return bytes;
   }
 
+  /** Returns a copy of the next {@code count} bytes, or of fewer at the end of the file. */
+  byte[] head(int count) throws IOException {
+    return copy(available(count));
+  }
+
   void skip(int count) {
     start += count;
     offset += count;

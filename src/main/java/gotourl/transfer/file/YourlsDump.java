@@ -99,7 +99,7 @@ public final class YourlsDump implements Source {
 
   /** Returns whether the input starts like an SQL dump, which may or may not contain links. */
   static boolean beginsAt(LookaheadBuffer window) throws IOException {
-    byte[] head = window.copy(window.available(LOOKAHEAD_BYTES));
+    byte[] head = window.head(LOOKAHEAD_BYTES);
     SqlTokens first =
         new SqlTokens(new TextReader(new ByteArrayInputStream(head), TextOptions.DEFAULT));
     first.advance();

@@ -23,6 +23,9 @@ public final class GolinkFormat implements RuleFormat.Json {
 
   private static final Set<String> FIELDS = Set.of("Short", "Long", "Created", "Clicks", "Owner");
 
+  private static final RuleLayout LAYOUT =
+      new RuleLayout(Set.of(), FIELDS, Precedence.LONGEST_MATCH, List.of("Short"));
+
   private static final Pattern SCHEME_OR_SLASH = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]*:|/");
 
   /** Every link of golink redirects with this status and forwards the query. */
@@ -50,23 +53,8 @@ public final class GolinkFormat implements RuleFormat.Json {
   }
 
   @Override
-  public Set<String> lists() {
-    return Set.of();
-  }
-
-  @Override
-  public Set<String> fields() {
-    return FIELDS;
-  }
-
-  @Override
-  public Precedence precedence() {
-    return Precedence.LONGEST_MATCH;
-  }
-
-  @Override
-  public String source(RuleObject rule) {
-    return rule.firstText("Short");
+  public RuleLayout layout() {
+    return LAYOUT;
   }
 
   @Override

@@ -12,6 +12,7 @@ import gotourl.transfer.redirects.TargetSite;
 import gotourl.transfer.row.InvalidRowException;
 import gotourl.transfer.row.Source;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -29,6 +30,9 @@ public final class NetlifyTomlFormat implements RuleFormat {
   private static final Set<String> FIELDS =
       Set.of("from", "origin", "to", "destination", "status", "force");
 
+  private static final RuleLayout LAYOUT =
+      new RuleLayout(Set.of(LIST), FIELDS, Precedence.FIRST_MATCH, List.of("from", "origin"));
+
   private static final int DEFAULT_STATUS = 301;
 
   private NetlifyTomlFormat() {}
@@ -39,27 +43,12 @@ public final class NetlifyTomlFormat implements RuleFormat {
 
   public static Source open(InputStream toml, TargetSite site) {
     RuleFormat format = new NetlifyTomlFormat();
-    return new RedirectSource(new TomlRuleReader(toml, format), site, format.precedence());
+    return new RedirectSource(new TomlRuleReader(toml, format), site, format.layout().precedence());
   }
 
   @Override
-  public Set<String> lists() {
-    return Set.of(LIST);
-  }
-
-  @Override
-  public Set<String> fields() {
-    return FIELDS;
-  }
-
-  @Override
-  public Precedence precedence() {
-    return Precedence.FIRST_MATCH;
-  }
-
-  @Override
-  public String source(RuleObject rule) {
-    return rule.firstText("from", "origin");
+  public RuleLayout layout() {
+    return LAYOUT;
   }
 
   @Override

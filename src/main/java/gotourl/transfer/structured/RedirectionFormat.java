@@ -10,6 +10,7 @@ import gotourl.transfer.row.Diagnostic.Code;
 import gotourl.transfer.row.InvalidRowException;
 import gotourl.transfer.row.JsonMembers;
 import gotourl.transfer.row.SourceLink;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -34,6 +35,9 @@ public final class RedirectionFormat implements RuleFormat.Json {
           "hits",
           "enabled");
 
+  private static final RuleLayout LAYOUT =
+      new RuleLayout(Set.of("redirects", "items"), FIELDS, Precedence.FIRST_MATCH, List.of("url"));
+
   /** Matches the shortcodes that the plugin expands in a target, and their older spellings. */
   private static final Pattern SHORTCODE =
       Pattern.compile(
@@ -54,7 +58,7 @@ public final class RedirectionFormat implements RuleFormat.Json {
       return hasRule(outline);
     }
     return (root.containsKey("plugin") && JsonOutline.hasItemWith(root.get("groups"), "module_id"))
-        || lists().stream().map(root::get).anyMatch(RedirectionFormat::hasRule);
+        || LAYOUT.lists().stream().map(root::get).anyMatch(RedirectionFormat::hasRule);
   }
 
   private static boolean hasRule(@Nullable Object list) {
@@ -62,23 +66,8 @@ public final class RedirectionFormat implements RuleFormat.Json {
   }
 
   @Override
-  public Set<String> lists() {
-    return Set.of("redirects", "items");
-  }
-
-  @Override
-  public Set<String> fields() {
-    return FIELDS;
-  }
-
-  @Override
-  public Precedence precedence() {
-    return Precedence.FIRST_MATCH;
-  }
-
-  @Override
-  public String source(RuleObject rule) {
-    return rule.firstText("url");
+  public RuleLayout layout() {
+    return LAYOUT;
   }
 
   @Override

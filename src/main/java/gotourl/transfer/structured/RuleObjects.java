@@ -1,8 +1,10 @@
 package gotourl.transfer.structured;
 
 import gotourl.transfer.redirects.RedirectRows;
+import gotourl.transfer.row.Diagnostic.Code;
 import gotourl.transfer.row.InvalidRowException;
 import gotourl.transfer.row.JsonMembers;
+import gotourl.transfer.row.ReportedNames;
 import gotourl.transfer.row.Row.RowPosition;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -11,7 +13,7 @@ import tools.jackson.core.JsonToken;
 public final class RuleObjects {
 
   private final RuleFormat format;
-  private final IgnoredFields ignored = new IgnoredFields();
+  private final ReportedNames ignored = new ReportedNames();
 
   public RuleObjects(RuleFormat format) {
     this.format = format;
@@ -41,7 +43,7 @@ public final class RuleObjects {
       return;
     }
     for (String name : rule.fields().members().keySet()) {
-      if (!format.fields().contains(name) && rule.hasContent(name)) {
+      if (!format.layout().fields().contains(name) && rule.hasContent(name)) {
         ignored.add(rule.position(), name);
       }
     }
@@ -57,6 +59,6 @@ public final class RuleObjects {
   }
 
   public void end(RedirectRows rows) {
-    ignored.warning().ifPresent(rows::add);
+    ignored.warning("ignored fields", Code.IGNORED_COLUMNS).ifPresent(rows::add);
   }
 }

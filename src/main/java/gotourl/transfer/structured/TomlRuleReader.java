@@ -70,7 +70,7 @@ final class TomlRuleReader implements RuleReader {
       throws IOException {
     for (String name : table.keySet()) {
       Object value = table.get(List.of(name));
-      boolean isList = format.lists().contains(name);
+      boolean isList = format.layout().lists().contains(name);
       if (isList && value instanceof TomlArray items) {
         for (int i = 0; i < items.size(); i++) {
           add(position(section, items.inputPositionOf(i)), path + name, items.get(i), rows);

@@ -27,6 +27,9 @@ public final class TrottoFormat implements RuleFormat.Json {
           "unlisted",
           "owner");
 
+  private static final RuleLayout LAYOUT =
+      new RuleLayout(Set.of(), FIELDS, Precedence.LONGEST_MATCH, List.of("shortpath"));
+
   private static final String DEFAULT_NAMESPACE = "go";
   private static final int STATUS = 302;
 
@@ -37,23 +40,8 @@ public final class TrottoFormat implements RuleFormat.Json {
   }
 
   @Override
-  public Set<String> lists() {
-    return Set.of();
-  }
-
-  @Override
-  public Set<String> fields() {
-    return FIELDS;
-  }
-
-  @Override
-  public Precedence precedence() {
-    return Precedence.LONGEST_MATCH;
-  }
-
-  @Override
-  public String source(RuleObject rule) {
-    return rule.firstText("shortpath");
+  public RuleLayout layout() {
+    return LAYOUT;
   }
 
   @Override

@@ -8,6 +8,7 @@ import gotourl.transfer.redirects.RedirectRows.Precedence;
 import gotourl.transfer.redirects.Refusals;
 import gotourl.transfer.row.InvalidRowException;
 import gotourl.transfer.row.JsonMembers;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -19,6 +20,13 @@ public final class VercelFormat implements RuleFormat.Json {
   private static final Set<String> FIELDS =
       Set.of(
           "source", "destination", "permanent", "statusCode", "src", "dest", "status", "headers");
+
+  private static final RuleLayout LAYOUT =
+      new RuleLayout(
+          Set.of("redirects", "rewrites", "routes"),
+          FIELDS,
+          Precedence.FIRST_MATCH,
+          List.of("source", "src"));
 
   private static final Set<String> REDIRECT_FIELDS =
       Set.of("source", "destination", "permanent", "statusCode");
@@ -57,23 +65,8 @@ public final class VercelFormat implements RuleFormat.Json {
   }
 
   @Override
-  public Set<String> lists() {
-    return Set.of("redirects", "rewrites", "routes");
-  }
-
-  @Override
-  public Set<String> fields() {
-    return FIELDS;
-  }
-
-  @Override
-  public Precedence precedence() {
-    return Precedence.FIRST_MATCH;
-  }
-
-  @Override
-  public String source(RuleObject rule) {
-    return rule.firstText("source", "src");
+  public RuleLayout layout() {
+    return LAYOUT;
   }
 
   @Override

@@ -1,11 +1,8 @@
-package gotourl.transfer.structured;
+package gotourl.transfer.row;
 
 import static java.util.stream.Collectors.joining;
 
-import gotourl.transfer.row.Diagnostic;
 import gotourl.transfer.row.Diagnostic.Code;
-import gotourl.transfer.row.QuotedText;
-import gotourl.transfer.row.Row;
 import gotourl.transfer.row.Row.RowPosition;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the names of fields that are not imported, for a single warning. */
-public final class IgnoredFields {
+/** Collects names that may appear in thousands of rows, for a single warning. */
+public final class ReportedNames {
 
   /** Limits the length of the warning. */
   private static final int MAX_NAMES = 20;
@@ -33,15 +30,12 @@ public final class IgnoredFields {
     hasMore |= !names.contains(name);
   }
 
-  public Optional<Row> warning() {
-    if (first == null) {
-      return Optional.empty();
-    }
+  /** Returns a warning at the first name's row, in which the names follow {@code subject}. */
+  public Optional<Row.Warning> warning(String subject, Code code) {
     String quoted = names.stream().map(QuotedText::of).collect(joining(", "));
-    return Optional.of(
-        new Row.Warning(
-            first,
-            "ignored fields: " + quoted + (hasMore ? " and more" : ""),
-            new Diagnostic(Code.IGNORED_COLUMNS, List.copyOf(names))));
+    String message = subject + ": " + quoted + (hasMore ? " and more" : "");
+    return Optional.ofNullable(first)
+        .map(position ->
+            new Row.Warning(position, message, new Diagnostic(code, List.copyOf(names))));
   }
 }
