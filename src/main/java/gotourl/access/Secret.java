@@ -2,9 +2,9 @@ package gotourl.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.crypto.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -142,11 +142,7 @@ public final class Secret {
     }
 
     private static SecretHash ofBytes(byte[] value) {
-      try {
-        return new SecretHash(MessageDigest.getInstance("SHA-256").digest(value));
-      } catch (NoSuchAlgorithmException e) {
-        throw new AssertionError("every JVM supports SHA-256", e);
-      }
+      return new SecretHash(Sha256.of(value));
     }
 
     /**

@@ -3,6 +3,7 @@ package gotourl.http.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.access.Credential;
+import gotourl.crypto.Sha256;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.FieldError;
@@ -17,7 +18,6 @@ import gotourl.link.LinkStore;
 import gotourl.link.Shortener;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Optional;
 
@@ -119,12 +119,8 @@ final class CreationQuery {
   }
 
   private static byte[] sha256(byte[] first, byte[] then) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(first);
-      return digest.digest(then);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    MessageDigest digest = Sha256.newDigest();
+    digest.update(first);
+    return digest.digest(then);
   }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import gotourl.access.Credential;
+import gotourl.crypto.Sha256;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ContentTypes;
@@ -31,8 +32,6 @@ import gotourl.qr.QrCode;
 import gotourl.qr.QrLogo;
 import gotourl.qr.SvgImage;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -189,12 +188,7 @@ final class QrCodeResource {
    * only depends on the short URL.
    */
   private static String tag(byte[] drawn) {
-    try {
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(drawn);
-      return HexFormat.of().formatHex(digest, 0, TAG_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    return HexFormat.of().formatHex(Sha256.of(drawn), 0, TAG_BYTES);
   }
 
   enum Picture {

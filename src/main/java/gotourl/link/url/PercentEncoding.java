@@ -1,5 +1,6 @@
 package gotourl.link.url;
 
+import gotourl.visitor.QueryParameters;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -99,22 +100,6 @@ public enum PercentEncoding {
 
   /** Decodes percent-encoded text. Invalid UTF-8 becomes the replacement character. */
   public static String decode(String text) {
-    if (text.indexOf('%') < 0) {
-      return text;
-    }
-    byte[] in = text.getBytes(StandardCharsets.UTF_8);
-    byte[] out = new byte[in.length];
-    int length = 0;
-    for (int i = 0; i < in.length; i++) {
-      int high = in[i] == '%' && i + 2 < in.length ? Character.digit(in[i + 1], 16) : -1;
-      int low = high >= 0 ? Character.digit(in[i + 2], 16) : -1;
-      if (low >= 0) {
-        out[length++] = (byte) (high << 4 | low);
-        i += 2;
-      } else {
-        out[length++] = in[i];
-      }
-    }
-    return new String(out, 0, length, StandardCharsets.UTF_8);
+    return QueryParameters.decode(text, false);
   }
 }

@@ -1,13 +1,12 @@
 package gotourl.store.cassandra;
 
 import gotourl.concurrent.BackgroundLoop;
+import gotourl.concurrent.StopSignal;
 import gotourl.link.UnreachableException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Polls for changes made by other servers several times a second. Each kind of change has its own
@@ -27,7 +26,7 @@ final class Refresher {
 
   private final Duration interval;
   private final List<Poller> pollers;
-  private final CountDownLatch closing = new CountDownLatch(1);
+  private final StopSignal closing = new StopSignal();
 
   Refresher(Duration interval, List<Part> parts) {
     this.interval = interval;
@@ -57,7 +56,7 @@ final class Refresher {
 
   /** Stops the threads after their current polls. */
   void close() {
-    closing.countDown();
+    closing.stop();
     pollers.forEach(poller -> poller.loop.close());
   }
 
@@ -77,12 +76,8 @@ final class Refresher {
     }
 
     private void run() {
-      try {
-        while (!closing.await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
-          poll();
-        }
-      } catch (InterruptedException e) {
-        throw new IllegalStateException("the refresh loop was interrupted", e);
+      while (closing.sleep(interval)) {
+        poll();
       }
     }
 
