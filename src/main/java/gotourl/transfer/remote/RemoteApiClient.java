@@ -85,10 +85,10 @@ final class RemoteApiClient implements AutoCloseable {
             .header("Accept", "application/json")
             .header("User-Agent", "goto")
             .build();
-    switch (retry.run(() -> attempt(request), RemoteRetry::delay)) {
+    return switch (retry.run(() -> attempt(request), RemoteRetry::delay)) {
       case Done done -> {
         hasResponded = true;
-        return done;
+        yield done;
       }
       case RetryLater _ when Thread.currentThread().isInterrupted() ->
           throw new IOException("interrupted");
@@ -101,7 +101,7 @@ final class RemoteApiClient implements AutoCloseable {
                   + RemoteRetry.MAX_TRIES
                   + " attempts. Run the import again when the server has recovered (links"
                   + " already imported are kept)");
-    }
+    };
   }
 
   IOException refused(int status) {
