@@ -1,8 +1,8 @@
 package gotourl.http.api;
 
 import gotourl.http.api.message.ApiException;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
 import gotourl.link.LinkService;
@@ -30,7 +30,7 @@ enum DomainJsonField implements RequestField {
       true,
       (json, links, input) ->
           input.name =
-              DomainName.parse(FieldParsers.text(json))
+              DomainName.parse(ApiTypes.text(json))
                   .orElseThrow(() ->
                       InvalidValueException.value(
                           "must be a host name without a port, using only letters, "
@@ -42,7 +42,7 @@ enum DomainJsonField implements RequestField {
   CASE_SENSITIVE(
       "caseSensitive",
       true,
-      (json, links, input) -> input.caseSensitive = FieldParsers.flag(json, true),
+      (json, links, input) -> input.caseSensitive = ApiTypes.flag(json, true),
       (out, domain) -> out.writeBoolean(!domain.domain().foldsCase()),
       """
       {"type": ["boolean", "null"], "description": "Whether /AbC and /abc are different links. If null, the setting of the default domain applies."}
@@ -90,7 +90,7 @@ enum DomainJsonField implements RequestField {
       "expiredStatus",
       false,
       (json, links, input) -> {
-        int status = json == null ? Expired.UNKNOWN : FieldParsers.integer(json);
+        int status = json == null ? Expired.UNKNOWN : ApiTypes.integer(json);
         if (status != Expired.UNKNOWN && status != Expired.GONE) {
           throw InvalidValueException.value("must be 404 or 410");
         }
@@ -105,7 +105,7 @@ enum DomainJsonField implements RequestField {
       "ignoreSeparators",
       false,
       (json, links, input) -> {
-        boolean ignores = FieldParsers.flag(json, false);
+        boolean ignores = ApiTypes.flag(json, false);
         input.changeOptions(options -> options.withIgnoresSeparators(ignores));
       },
       (out, domain) -> out.writeBoolean(domain.options().ignoresSeparators()),
@@ -116,7 +116,7 @@ enum DomainJsonField implements RequestField {
       "private",
       false,
       (json, links, input) -> {
-        boolean isPrivate = FieldParsers.flag(json, false);
+        boolean isPrivate = ApiTypes.flag(json, false);
         input.changeOptions(options -> options.withPrivate(isPrivate));
       },
       (out, domain) -> out.writeBoolean(domain.isPrivate()),
@@ -291,7 +291,7 @@ enum DomainJsonField implements RequestField {
     if (json == null) {
       return Optional.empty();
     }
-    String text = FieldParsers.text(json);
+    String text = ApiTypes.text(json);
     if (UrlTemplate.hasPlaceholder(text)) {
       throw InvalidValueException.value(
           "cannot have placeholders, which only unknownRedirect supports; use %7B and %7D for"

@@ -2,8 +2,8 @@ package gotourl.http.api;
 
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.Schemas;
@@ -42,7 +42,7 @@ enum ExplainParameter implements RequestField {
       Schemas.TEXT),
   AT(
       "at",
-      (text, query) -> query.at = Optional.of(FieldParsers.timeInUrl(text)),
+      (text, query) -> query.at = Optional.of(ApiTypes.timeInUrl(text)),
       "The time of the simulated visit. Defaults to now.",
       Schemas.TIME),
   PATH(

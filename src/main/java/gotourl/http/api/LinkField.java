@@ -1,9 +1,9 @@
 package gotourl.http.api;
 
 import gotourl.http.api.message.ApiException;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.owner.OwnerJson;
@@ -168,12 +168,12 @@ record LinkField(LinkAttribute attribute, RequestField.Spec spec) implements Req
   private void apply(@Nullable Object json, FieldValidation rules, LinkInput input)
       throws InvalidValueException, ApiException {
     switch (attribute) {
-      case SHORT_CODE -> rules.code(FieldParsers.text(json), input);
-      case REDIRECT_OLD_CODE -> input.redirectsOldCode = Optional.of(FieldParsers.flag(json, true));
-      case LONG_URL -> input.target = rules.target(FieldParsers.text(json));
-      case DOMAIN -> input.domain = rules.domain(FieldParsers.text(json));
+      case SHORT_CODE -> rules.code(ApiTypes.text(json), input);
+      case REDIRECT_OLD_CODE -> input.redirectsOldCode = Optional.of(ApiTypes.flag(json, true));
+      case LONG_URL -> input.target = rules.target(ApiTypes.text(json));
+      case DOMAIN -> input.domain = rules.domain(ApiTypes.text(json));
       case TAGS -> {
-        Tags tags = FieldParsers.tags(json);
+        Tags tags = ApiTypes.tags(json);
         input.changeMetadata(metadata -> metadata.withTags(tags));
       }
       case ALIASES -> {
@@ -190,13 +190,13 @@ record LinkField(LinkAttribute attribute, RequestField.Spec spec) implements Req
       }
       case PASSWORD -> {
         Optional<PasswordHash> hash =
-            json == null ? Optional.empty() : Optional.of(rules.password(FieldParsers.text(json)));
+            json == null ? Optional.empty() : Optional.of(rules.password(ApiTypes.text(json)));
         input.changeSettings(settings -> settings.withPassword(hash));
       }
       case CODE_LENGTH ->
           input.codeLength = OptionalInt.of(Math.toIntExact((Long) parse(attribute.type(), json)));
       case CODE_PREFIX -> {
-        input.codePrefix = FieldParsers.text(json);
+        input.codePrefix = ApiTypes.text(json);
         check(attribute.type(), input.codePrefix);
         rules.format(input);
       }
@@ -217,10 +217,10 @@ record LinkField(LinkAttribute attribute, RequestField.Spec spec) implements Req
   static Object parse(ValueType type, @Nullable Object json) throws InvalidValueException {
     Object value =
         switch (type.kind()) {
-          case BOOLEAN -> FieldParsers.flag(json, false);
-          case INTEGER -> (long) FieldParsers.integer(json);
-          case LINE, TEXT -> FieldParsers.text(json);
-          case TIME -> FieldParsers.timeOrNothing(json).orElseThrow();
+          case BOOLEAN -> ApiTypes.flag(json, false);
+          case INTEGER -> (long) ApiTypes.integer(json);
+          case LINE, TEXT -> ApiTypes.text(json);
+          case TIME -> ApiTypes.timeOrNothing(json).orElseThrow();
           case LIST -> strings(json);
           case JSON -> throw new IllegalArgumentException("nested values need their own parser");
         };
@@ -234,7 +234,7 @@ record LinkField(LinkAttribute attribute, RequestField.Spec spec) implements Req
     }
     List<String> strings = new ArrayList<>();
     for (Object item : array) {
-      strings.add(FieldParsers.text(item));
+      strings.add(ApiTypes.text(item));
     }
     return strings;
   }

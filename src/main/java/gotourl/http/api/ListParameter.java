@@ -3,9 +3,9 @@ package gotourl.http.api;
 import gotourl.http.api.click.ClickDays;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.Schemas;
@@ -86,12 +86,12 @@ enum ListParameter implements RequestField {
       """),
   CREATED_AFTER(
       "createdAfter",
-      (text, query) -> query.createdAfter = FieldParsers.timeInUrl(text),
+      (text, query) -> query.createdAfter = ApiTypes.timeInUrl(text),
       "Returns only links created at or after this time.",
       Schemas.TIME),
   CREATED_BEFORE(
       "createdBefore",
-      (text, query) -> query.createdBefore = FieldParsers.timeInUrl(text),
+      (text, query) -> query.createdBefore = ApiTypes.timeInUrl(text),
       "Returns only links created before this time.",
       Schemas.TIME),
   DAYS(

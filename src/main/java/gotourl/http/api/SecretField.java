@@ -6,9 +6,9 @@ import gotourl.access.NewCredential;
 import gotourl.access.Scope;
 import gotourl.access.StoredCredential;
 import gotourl.http.api.message.ApiException;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
@@ -40,7 +40,7 @@ enum SecretField implements RequestField {
       """),
   NAME(
       "name",
-      (json, input) -> input.name = FieldParsers.text(json),
+      (json, input) -> input.name = ApiTypes.text(json),
       "name",
       (out, stored) -> out.writeString(stored.credential().name()),
       """
@@ -49,7 +49,7 @@ enum SecretField implements RequestField {
           .formatted(NewCredential.MAX_NAME_LENGTH)),
   SCOPES(
       "scopes",
-      (json, input) -> input.scopes = FieldParsers.scopes(json),
+      (json, input) -> input.scopes = ApiTypes.scopes(json),
       "scopes",
       (out, stored) -> writeScopes(out, stored.credential()),
       """
@@ -68,7 +68,7 @@ enum SecretField implements RequestField {
       "creationsPerHour",
       (json, input) ->
           input.creationsPerHour =
-              json == null ? CredentialLimits.NO_QUOTA : positive(FieldParsers.integer(json)),
+              json == null ? CredentialLimits.NO_QUOTA : positive(ApiTypes.integer(json)),
       "quota",
       (out, stored) -> writeQuota(out, stored.credential()),
       """
@@ -86,7 +86,7 @@ enum SecretField implements RequestField {
           .formatted(NewCredential.MAX_LIMITED_TO)),
   EXPIRES_AT(
       "expiresAt",
-      (json, input) -> input.expires = FieldParsers.timeOrNothing(json).orElse(null),
+      (json, input) -> input.expires = ApiTypes.timeOrNothing(json).orElse(null),
       "expires",
       (out, stored) -> writeTime(out, stored.expires()),
       """
@@ -233,7 +233,7 @@ enum SecretField implements RequestField {
   }
 
   private static Set<String> tags(@Nullable Object json) throws InvalidValueException {
-    return FieldParsers.tags(json).names().stream().map(TagName::text).collect(Collectors.toSet());
+    return ApiTypes.tags(json).names().stream().map(TagName::text).collect(Collectors.toSet());
   }
 
   private static void writeTags(JsonGenerator out, Credential credential) {
@@ -258,7 +258,7 @@ enum SecretField implements RequestField {
     }
     Set<String> texts = new LinkedHashSet<>();
     for (Object item : items) {
-      texts.add(FieldParsers.text(item));
+      texts.add(ApiTypes.text(item));
     }
     return texts;
   }

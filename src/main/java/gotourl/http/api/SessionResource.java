@@ -10,10 +10,10 @@ import gotourl.http.api.Caller.Proof;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField.Spec;
@@ -181,7 +181,7 @@ final class SessionResource {
       if (member.getKey().equals(SECRET) || member.getKey().equals(TOKEN)) {
         name = member.getKey();
         try {
-          value = FieldParsers.text(member.getValue());
+          value = ApiTypes.text(member.getValue());
         } catch (InvalidValueException reason) {
           reason.addTo(name, faults);
         }

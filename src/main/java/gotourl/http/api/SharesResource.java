@@ -6,10 +6,10 @@ import gotourl.http.api.click.ClickDays;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
@@ -128,7 +128,7 @@ final class SharesResource {
         faults,
         (field, json) -> {
           if (json != null) {
-            given.put(field, FieldParsers.text(json));
+            given.put(field, ApiTypes.text(json));
           }
         });
     ZoneId zone = zone(given.get(ZONE), faults);

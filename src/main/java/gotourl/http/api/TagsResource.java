@@ -5,10 +5,10 @@ import gotourl.access.Scope;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
 import gotourl.json.JsonWriter;
@@ -160,7 +160,7 @@ final class TagsResource {
         continue;
       }
       try {
-        wanted = Optional.of(FieldParsers.tagName(body.get(member)));
+        wanted = Optional.of(ApiTypes.tagName(body.get(member)));
       } catch (InvalidValueException reason) {
         faults.add(reason.toFieldError(NAME));
       }

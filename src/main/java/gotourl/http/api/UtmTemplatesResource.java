@@ -3,10 +3,10 @@ package gotourl.http.api;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
@@ -50,7 +50,7 @@ record UtmTemplatesResource(DocumentStore documents) {
         PARAMETERS,
         faults,
         (field, json) -> {
-          String value = json == null ? "" : FieldParsers.text(json);
+          String value = json == null ? "" : ApiTypes.text(json);
           if (UtmTemplate.isLine(value, UtmTemplate.MAX_VALUE_LENGTH)) {
             values.put(field.label(), value);
           } else if (!value.isEmpty()) {

@@ -8,10 +8,10 @@ import gotourl.audit.AuditQuery;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
@@ -126,9 +126,7 @@ public record AuditLogResource(AuditLog audit) {
   private static Optional<String> bound(Map<Spec, String> query, Spec time, FieldErrors faults) {
     String text = query.get(time);
     try {
-      return text == null
-          ? Optional.empty()
-          : Optional.of(AuditIds.at(FieldParsers.timeInUrl(text)));
+      return text == null ? Optional.empty() : Optional.of(AuditIds.at(ApiTypes.timeInUrl(text)));
     } catch (InvalidValueException reason) {
       reason.addTo(time.name(), faults);
       return Optional.empty();

@@ -3,7 +3,7 @@ package gotourl.http.api.click;
 import static java.time.temporal.ChronoUnit.DAYS;
 import static java.time.temporal.ChronoUnit.MONTHS;
 
-import gotourl.http.api.message.FieldParsers;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.InvalidValueException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -58,7 +58,7 @@ public record Timespan(ZonedDateTime from, ZonedDateTime until) {
 
   private static ZonedDateTime time(String text, ZoneId zone) throws InvalidValueException {
     try {
-      return FieldParsers.timeInUrl(text).truncatedTo(ChronoUnit.SECONDS).atZone(zone);
+      return ApiTypes.timeInUrl(text).truncatedTo(ChronoUnit.SECONDS).atZone(zone);
     } catch (InvalidValueException _) {
       throw InvalidValueException.shape(
           "must be a date such as 2026-01-31, or a timestamp such as 2026-01-31T08:00:00Z"

@@ -11,6 +11,7 @@ import gotourl.http.api.message.ApiRequest.Parameter;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.PasswordAttempts;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.StepCancellation;
 import gotourl.json.JsonTree;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package gotourl.http.api.key;
 import gotourl.access.CompatibilityKey;
 import gotourl.access.Secret.SecretHash;
 import gotourl.http.api.message.ApiException;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
@@ -76,13 +76,13 @@ public final class KeyRegistration {
 
   private void read(Spec field, @Nullable Object json) throws InvalidValueException {
     if (field.equals(VALUE)) {
-      value = parseValue(FieldParsers.text(json));
+      value = parseValue(ApiTypes.text(json));
     } else if (field.equals(VALUE_SHA256)) {
-      hash = parseHash(FieldParsers.text(json));
+      hash = parseHash(ApiTypes.text(json));
     } else if (field.equals(COMPATIBILITY_ONLY)) {
-      isCompatibilityOnly = FieldParsers.flag(json, false);
+      isCompatibilityOnly = ApiTypes.flag(json, false);
     } else {
-      acceptsTokens = FieldParsers.flag(json, false);
+      acceptsTokens = ApiTypes.flag(json, false);
     }
   }
 

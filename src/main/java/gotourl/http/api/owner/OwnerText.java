@@ -2,8 +2,8 @@ package gotourl.http.api.owner;
 
 import gotourl.access.Ownership;
 import gotourl.access.UserProfile;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.FieldError;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
@@ -21,7 +21,7 @@ public record OwnerText(OwnerDirectory directory, Ownership caller) {
 
   /** Parses an owner. An ID need not exist, so that the links of a deleted user can be named. */
   public Owner parse(@Nullable Object json) throws InvalidValueException {
-    String text = json == null ? NONE : FieldParsers.text(json);
+    String text = json == null ? NONE : ApiTypes.text(json);
     if (text.equals(NONE)) {
       return Owner.NONE;
     }

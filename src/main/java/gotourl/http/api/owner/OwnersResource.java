@@ -9,10 +9,10 @@ import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
@@ -130,7 +130,7 @@ public record OwnersResource(
         fields,
         faults,
         (field, json) -> {
-          if (FieldParsers.text(json).isEmpty()) {
+          if (ApiTypes.text(json).isEmpty()) {
             throw InvalidValueException.value("must not be empty; use \"none\" for no owner");
           }
           given.put(field, owners.parse(json));

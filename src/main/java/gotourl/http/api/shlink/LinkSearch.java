@@ -1,8 +1,8 @@
 package gotourl.http.api.shlink;
 
 import gotourl.click.ClickStore;
-import gotourl.http.api.compat.ListResults;
 import gotourl.http.api.message.ApiException;
+import gotourl.http.api.message.ListResults;
 import gotourl.http.api.message.Problem;
 import gotourl.link.Cursor;
 import gotourl.link.Link;

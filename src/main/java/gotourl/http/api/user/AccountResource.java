@@ -15,10 +15,10 @@ import gotourl.access.UserSessions;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.PasswordAttempts;
 import gotourl.http.api.message.Problem;
@@ -56,11 +56,10 @@ public record AccountResource(UserService users, UserSessions sessions) {
       throws ApiException {
     BodyReader body = new BodyReader(json, new FieldErrors());
     boolean isInvited = json.containsKey(INVITATION);
-    Optional<String> identity = body.required(isInvited ? INVITATION : EMAIL, FieldParsers::text);
+    Optional<String> identity = body.required(isInvited ? INVITATION : EMAIL, ApiTypes::text);
     Optional<String> password =
-        body.required(PASSWORD, isInvited ? BodyReader::newPassword : FieldParsers::text);
-    boolean remember =
-        body.optional("remember", each -> FieldParsers.flag(each, false)).orElse(false);
+        body.required(PASSWORD, isInvited ? BodyReader::newPassword : ApiTypes::text);
+    boolean remember = body.optional("remember", each -> ApiTypes.flag(each, false)).orElse(false);
     body.finish();
     return attempt(() -> {
       User user =
@@ -146,7 +145,7 @@ public record AccountResource(UserService users, UserSessions sessions) {
   /** Changes the password, which ends all sessions, and starts a new one for this browser. */
   public ApiResponse changePassword(ApiRequest call, Credential caller) throws ApiException {
     BodyReader body = BodyReader.of(call, ContentTypes.JSON);
-    Optional<String> current = body.required(CURRENT_PASSWORD, FieldParsers::text);
+    Optional<String> current = body.required(CURRENT_PASSWORD, ApiTypes::text);
     Optional<String> password = body.required(NEW_PASSWORD, BodyReader::newPassword);
     body.finish();
     try {
@@ -180,8 +179,8 @@ public record AccountResource(UserService users, UserSessions sessions) {
     Instant expires = body.optional("expiresAt", this::expiry).flatMap(time -> time).orElse(null);
     Optional<String> password =
         user.hasPassword()
-            ? body.required(CURRENT_PASSWORD, FieldParsers::text)
-            : body.optional(CURRENT_PASSWORD, FieldParsers::text);
+            ? body.required(CURRENT_PASSWORD, ApiTypes::text)
+            : body.optional(CURRENT_PASSWORD, ApiTypes::text);
     body.finish();
     NewCredential request =
         new NewCredential(name.orElseThrow(), scopes.orElseThrow(), CredentialLimits.NONE, expires);
@@ -198,7 +197,7 @@ public record AccountResource(UserService users, UserSessions sessions) {
 
   private static Set<Scope> scopes(@Nullable Object json, Credential caller)
       throws InvalidValueException {
-    Set<Scope> scopes = FieldParsers.scopes(json);
+    Set<Scope> scopes = ApiTypes.scopes(json);
     if (scopes.isEmpty()) {
       throw InvalidValueException.value("must include at least one scope");
     }
@@ -209,7 +208,7 @@ public record AccountResource(UserService users, UserSessions sessions) {
   }
 
   private Optional<Instant> expiry(@Nullable Object json) throws InvalidValueException {
-    Optional<Instant> time = FieldParsers.timeOrNothing(json);
+    Optional<Instant> time = ApiTypes.timeOrNothing(json);
     if (time.isPresent() && !time.get().isAfter(users.now())) {
       throw InvalidValueException.value("must be in the future");
     }

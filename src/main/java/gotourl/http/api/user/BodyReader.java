@@ -5,10 +5,10 @@ import gotourl.access.UserPasswords;
 import gotourl.access.UserProfile;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +68,7 @@ final class BodyReader {
   }
 
   static String name(@Nullable Object json) throws InvalidValueException {
-    String name = FieldParsers.text(json).strip();
+    String name = ApiTypes.text(json).strip();
     if (!UserProfile.isName(name)) {
       throw InvalidValueException.value(
           "must be 1 to %d characters long, without control characters"
@@ -78,7 +78,7 @@ final class BodyReader {
   }
 
   static String newPassword(@Nullable Object json) throws InvalidValueException {
-    String password = FieldParsers.text(json);
+    String password = ApiTypes.text(json);
     if (!UserPasswords.isAcceptable(password)) {
       throw InvalidValueException.value(
           "must be %d to %d characters long"

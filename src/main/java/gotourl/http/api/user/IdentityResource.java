@@ -8,8 +8,8 @@ import gotourl.access.UserException;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.Problem;
 import gotourl.link.url.BaseUrl;
 import gotourl.outbound.oidc.SingleSignOn;
@@ -42,7 +42,7 @@ public record IdentityResource(
   /** Asks for the password, so that a stolen session cannot become a permanent way to sign in. */
   public ApiResponse connect(ApiRequest call, Credential caller) throws ApiException {
     BodyReader body = BodyReader.of(call, ContentTypes.JSON);
-    Optional<String> password = body.required(PASSWORD, FieldParsers::text);
+    Optional<String> password = body.required(PASSWORD, ApiTypes::text);
     body.finish();
     if (signOn == null) {
       return Problem.of(

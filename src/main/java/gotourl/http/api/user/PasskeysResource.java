@@ -11,11 +11,11 @@ import gotourl.access.UserSessions;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.PasswordAttempts;
 import gotourl.http.api.message.Problem;
 import gotourl.link.url.BaseUrl;
@@ -57,8 +57,7 @@ public record PasskeysResource(PasskeyService passkeys, AccountResource account,
       throws ApiException {
     BodyReader body = new BodyReader(json, new FieldErrors());
     Optional<Assertion> assertion = body.required(PASSKEY, PasskeyJson::assertion);
-    boolean remember =
-        body.optional("remember", each -> FieldParsers.flag(each, false)).orElse(false);
+    boolean remember = body.optional("remember", each -> ApiTypes.flag(each, false)).orElse(false);
     body.finish();
     spend(call, PasswordAttempts.NO_ACCOUNT);
     return attempt(() -> {
@@ -82,7 +81,7 @@ public record PasskeysResource(PasskeyService passkeys, AccountResource account,
   /** Requires the password, so that a stolen session cannot be turned into lasting access. */
   public ApiResponse creationOptions(ApiRequest call, Credential caller) throws ApiException {
     BodyReader body = BodyReader.of(call, ContentTypes.JSON);
-    Optional<String> password = body.required(CURRENT_PASSWORD, FieldParsers::text);
+    Optional<String> password = body.required(CURRENT_PASSWORD, ApiTypes::text);
     body.finish();
     try {
       User known = account.users().get(caller.number());

@@ -12,11 +12,11 @@ import gotourl.access.UserService.Reset;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
@@ -229,7 +229,7 @@ public record UsersResource(UserService users, BaseUrl base) {
   }
 
   private static String email(@Nullable Object json) throws InvalidValueException {
-    String email = FieldParsers.text(json).strip();
+    String email = ApiTypes.text(json).strip();
     if (!UserProfile.isEmail(email)) {
       throw InvalidValueException.value("must be an email address such as ada@example.org");
     }
@@ -237,7 +237,7 @@ public record UsersResource(UserService users, BaseUrl base) {
   }
 
   private static Role role(@Nullable Object json) throws InvalidValueException {
-    return Role.parse(FieldParsers.text(json))
+    return Role.parse(ApiTypes.text(json))
         .orElseThrow(() -> InvalidValueException.value("must be viewer, member, editor or admin"));
   }
 

@@ -5,8 +5,8 @@ import gotourl.access.VisitPasses;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
 import gotourl.link.ShortUrls;
@@ -59,10 +59,9 @@ public record VisitTokensResource(VisitPasses passes, ShortUrls urls) {
 
   private Handoff read(ApiRequest call, Credential caller) throws ApiException {
     BodyReader body = BodyReader.of(call, ContentTypes.JSON);
-    Optional<String> name = body.required("domain", FieldParsers::text);
+    Optional<String> name = body.required("domain", ApiTypes::text);
     Optional<String> challenge = body.required("challenge", VisitTokensResource::challenge);
-    boolean isSecure =
-        body.optional("secure", json -> FieldParsers.flag(json, false)).orElse(false);
+    boolean isSecure = body.optional("secure", json -> ApiTypes.flag(json, false)).orElse(false);
     body.finish();
     NamedDomain domain =
         name.flatMap(urls.domains().current()::named)
@@ -72,7 +71,7 @@ public record VisitTokensResource(VisitPasses passes, ShortUrls urls) {
   }
 
   private static String challenge(@Nullable Object json) throws InvalidValueException {
-    String text = FieldParsers.text(json);
+    String text = ApiTypes.text(json);
     if (!VisitPasses.isChallenge(text)) {
       throw InvalidValueException.value("must be 64 hexadecimal digits");
     }

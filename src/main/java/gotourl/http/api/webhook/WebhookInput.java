@@ -2,10 +2,10 @@ package gotourl.http.api.webhook;
 
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.FieldParsers;
 import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
 import gotourl.link.LinkService;
@@ -86,11 +86,11 @@ final class WebhookInput {
 
   private void parse(WebhookField field, @Nullable Object json) throws InvalidValueException {
     switch (field) {
-      case URL -> url = Optional.of(FieldParsers.text(json));
-      case DESCRIPTION -> description = Optional.of(json == null ? "" : FieldParsers.text(json));
+      case URL -> url = Optional.of(ApiTypes.text(json));
+      case DESCRIPTION -> description = Optional.of(json == null ? "" : ApiTypes.text(json));
       case EVENTS -> events = Optional.of(parseEvents(json));
       case DOMAINS -> domains = Optional.of(parseDomains(json));
-      case TAGS -> tags = Optional.of(Set.copyOf(FieldParsers.tags(json).names()));
+      case TAGS -> tags = Optional.of(Set.copyOf(ApiTypes.tags(json).names()));
       case ENABLED -> enabled = Optional.of(parseEnabled(json));
       case SECRET -> secret = json == null ? Optional.empty() : Optional.of(parseSecret(json));
     }
@@ -149,7 +149,7 @@ final class WebhookInput {
   }
 
   private static SigningSecret parseSecret(Object json) throws InvalidValueException {
-    return SigningSecret.parse(FieldParsers.text(json))
+    return SigningSecret.parse(ApiTypes.text(json))
         .orElseThrow(() ->
             InvalidValueException.value(
                 "must be whsec_ followed by %d to %d bytes in base64"

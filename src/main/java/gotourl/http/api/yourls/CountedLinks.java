@@ -2,9 +2,9 @@ package gotourl.http.api.yourls;
 
 import gotourl.click.QueryBudget;
 import gotourl.http.api.Api;
-import gotourl.http.api.compat.ListResults;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
+import gotourl.http.api.message.ListResults;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;

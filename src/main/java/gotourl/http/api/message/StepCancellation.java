@@ -1,20 +1,19 @@
-package gotourl.http.api.compat;
+package gotourl.http.api.message;
 
-import gotourl.http.api.message.ApiRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Cancels the current step of a request when its client stops waiting. */
-final class StepCancellation {
+public final class StepCancellation {
   private final ApiRequest request;
   private volatile @Nullable Runnable current;
   private volatile boolean isGivenUp;
 
-  StepCancellation(ApiRequest request) {
+  public StepCancellation(ApiRequest request) {
     this.request = request;
   }
 
   /** Replaces the previous step's action, which may run twice. Call it on the request's thread. */
-  void set(Runnable cancel) {
+  public void set(Runnable cancel) {
     boolean isFirst = current == null;
     current = cancel;
     if (isFirst) {

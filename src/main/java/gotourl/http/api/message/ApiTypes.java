@@ -20,14 +20,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts parsed JSON values to Java types, and throws if a value has the wrong type. */
-public final class FieldParsers {
+public final class ApiTypes {
 
   /** An RFC 3339 timestamp with a four-digit year, an offset and up to nine fractional digits. */
   private static final Pattern DATE_TIME =
       Pattern.compile(
           "\\d{4}-\\d{2}-\\d{2}[Tt]\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,9})?([Zz]|[+-]\\d{2}:\\d{2})");
 
-  private FieldParsers() {}
+  private ApiTypes() {}
 
   public static String text(@Nullable Object json) throws InvalidValueException {
     if (json instanceof String text) {

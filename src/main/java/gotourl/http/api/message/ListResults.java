@@ -1,10 +1,8 @@
-package gotourl.http.api.compat;
+package gotourl.http.api.message;
 
-import gotourl.http.api.message.ApiException;
-import gotourl.http.api.message.Problem;
 import gotourl.link.LinkStore;
 
-/** Converts the results of link searches for an adapter. */
+/** Converts the results of link searches. */
 public final class ListResults {
   private ListResults() {}
 
@@ -16,6 +14,7 @@ public final class ListResults {
     };
   }
 
+  /** Returns the 503 error for a search that has failed. */
   public static ApiException failure(LinkStore.Unlisted why) {
     return new ApiException(
         Problem.later(
