@@ -97,14 +97,6 @@ public record AuditChange(String field, @Nullable Object from, @Nullable Object 
     return text.substring(0, MAX_VALUE_CHARS - (splitsPair ? 1 : 0)) + "…";
   }
 
-  Map<String, @Nullable Object> json() {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("field", field);
-    json.put("from", from);
-    json.put("to", to);
-    return json;
-  }
-
   static AuditChange parse(@Nullable Object json) {
     if (json instanceof Map<?, ?> members && members.get("field") instanceof String field) {
       return new AuditChange(field, members.get("from"), members.get("to"));

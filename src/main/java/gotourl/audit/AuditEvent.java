@@ -1,9 +1,16 @@
 package gotourl.audit;
 
+import static gotourl.json.JsonType.ANY;
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.INTEGER;
+import static gotourl.json.JsonType.OBJECT;
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.TIME;
+
+import gotourl.json.JsonObject;
 import gotourl.json.JsonTree;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -47,21 +54,7 @@ public record AuditEvent(
 
   /** Returns the JSON form on one line. It starts with the ID. */
   public String text() {
-    return JsonTree.write(json());
-  }
-
-  public Map<String, @Nullable Object> json() {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("id", id);
-    json.put("time", time());
-    json.put("action", action);
-    json.put("actor", actor.json());
-    json.put("ip", ip.isEmpty() ? null : ip);
-    json.put("target", target == null ? null : target.json());
-    json.put("changes", changes.stream().map(AuditChange::json).toList());
-    json.put("details", details);
-    json.put("imported", isImported);
-    return json;
+    return Json.EVENT.toText(this);
   }
 
   /**
@@ -88,5 +81,42 @@ public record AuditEvent(
     }
     throw new IllegalArgumentException(
         "an event must have a valid id, action, changes and details");
+  }
+
+  public static final class Json {
+    private static final JsonObject<AuditParty> PARTY =
+        new JsonObject<AuditParty>()
+            .field("type", TEXT, AuditParty::type)
+            .doc("One of user, key, domain, webhook, server, cli or anonymous.")
+            .field("number", INTEGER.nullFor(0), AuditParty::number)
+            .doc("The number of the user or API key.")
+            .field("name", TEXT, AuditParty::name)
+            .doc("The name at the time of the event. It may be empty.");
+
+    private static final JsonObject<AuditChange> CHANGE =
+        new JsonObject<AuditChange>()
+            .field("field", TEXT, AuditChange::field)
+            .field("from", ANY, AuditChange::from)
+            .doc("The old value, or null.")
+            .field("to", ANY, AuditChange::to)
+            .doc("The new value, or null.");
+
+    public static final JsonObject<AuditEvent> EVENT =
+        new JsonObject<AuditEvent>()
+            .field("id", TEXT, AuditEvent::id)
+            .field("time", TIME, AuditEvent::time)
+            .field("action", TEXT, AuditEvent::action)
+            .doc("What happened, such as user.updated. Later versions may add actions.")
+            .field("actor", PARTY, AuditEvent::actor)
+            .field("ip", TEXT.nullFor(""), AuditEvent::ip)
+            .doc("The IP address of the actor.")
+            .field("target", PARTY.orNull(), AuditEvent::target)
+            .field("changes", CHANGE.list(), AuditEvent::changes)
+            .field("details", OBJECT, AuditEvent::details)
+            .doc("Further facts that depend on the action, such as the method of a sign-in.")
+            .field("imported", FLAG, AuditEvent::isImported)
+            .doc("Whether the event was imported from a file.");
+
+    private Json() {}
   }
 }

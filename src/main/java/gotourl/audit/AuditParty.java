@@ -3,7 +3,6 @@ package gotourl.audit;
 import gotourl.access.Credential;
 import gotourl.access.Ownership;
 import gotourl.json.JsonTree;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -52,14 +51,6 @@ public record AuditParty(String type, int number, String name) {
     return filter.chars().allMatch(c -> c >= '0' && c <= '9')
         ? number > 0 && filter.equals(Integer.toString(number))
         : filter.equalsIgnoreCase(name) || filter.equalsIgnoreCase(type);
-  }
-
-  Map<String, @Nullable Object> json() {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("type", type);
-    json.put("number", number == 0 ? null : number);
-    json.put("name", name);
-    return json;
   }
 
   static AuditParty parse(@Nullable Object json) {

@@ -1,4 +1,7 @@
-/** Reads and writes JSON, and formats the timestamps in it. */
+/**
+ * Reads and writes JSON. A {@link gotourl.json.JsonObject} declares an object once, and provides
+ * its schema, writer and reader.
+ */
 @NullMarked
 package gotourl.json;
 

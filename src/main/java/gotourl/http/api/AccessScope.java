@@ -8,6 +8,7 @@ import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.message.StepCancellation;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.OfDomain;
@@ -20,17 +21,15 @@ import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.field.LinkAttribute;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Restricts links to those that a credential can access, and checks write permission. */
 record AccessScope(LinkService links) {
@@ -74,7 +73,7 @@ record AccessScope(LinkService links) {
   static void requireOwnTag(Credential credential, Tags tags, FieldErrors faults) {
     Set<TagName> own = tags(credential);
     if (!own.isEmpty() && !tags.hasAnyOf(own)) {
-      faults.add(FieldError.value(LinkField.TAGS.label(), mustHaveOneOf(credential)));
+      faults.add(FieldError.value(LinkAttribute.TAGS.label(), mustHaveOneOf(credential)));
     }
   }
 
@@ -116,23 +115,18 @@ record AccessScope(LinkService links) {
    * callback behind for each.
    */
   static Consumer<PendingPage> endAllWith(ApiRequest call) {
-    AtomicBoolean isGivenUp = new AtomicBoolean();
-    AtomicReference<@Nullable WeakReference<PendingPage>> running = new AtomicReference<>();
-    call.whenGivenUp(() -> {
-      isGivenUp.set(true);
-      cancel(running.get());
-    });
+    StepCancellation steps = new StepCancellation(call);
+    // Register now, so that a search does not replace an action that the caller registers later.
+    steps.set(() -> {});
     return search -> {
-      running.set(new WeakReference<>(search));
-      if (isGivenUp.get()) {
-        cancel(running.get());
-      }
+      WeakReference<PendingPage> running = new WeakReference<>(search);
+      steps.set(() -> cancel(running));
     };
   }
 
   /** The reference is weak so that a request does not keep a search result alive. */
-  private static void cancel(@Nullable WeakReference<PendingPage> search) {
-    PendingPage page = search == null ? null : search.get();
+  private static void cancel(WeakReference<PendingPage> search) {
+    PendingPage page = search.get();
     if (page != null) {
       boolean _ = page.cancel(true);
     }

@@ -25,12 +25,12 @@ import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
-import gotourl.http.api.message.Schemas;
 import gotourl.http.api.openapi.Operation.Content;
 import gotourl.http.api.owner.OwnersResource;
 import gotourl.http.api.parameter.QrParameter;
 import gotourl.http.api.parameter.RemoveParameter;
 import gotourl.http.api.route.RouteTable;
+import gotourl.json.JsonType;
 import gotourl.transfer.export.ExportFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,13 +55,13 @@ final class ApiRoutes extends RouteGroup {
       new Spec(
           "If-Match",
           "The ETag that the link must have, a list of ETags, or *. Otherwise the response is 412.",
-          Schemas.TEXT);
+          JsonType.TEXT);
 
   private static final Spec IF_NONE_MATCH =
       new Spec(
           "If-None-Match",
           "The ETag of the client's cached copy, a list of ETags, or *. On a match the response is 304.",
-          Schemas.TEXT);
+          JsonType.TEXT);
 
   private static final List<String> ICON_TYPES =
       List.of("image/png", "image/jpeg", "image/gif", "image/webp", "image/x-icon");

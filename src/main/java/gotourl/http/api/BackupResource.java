@@ -34,7 +34,8 @@ public final class BackupResource {
       JobSummary job =
           jobs.startBackup(
               configured.copier(), configured.directory().toString(), call.credential().number());
-      return JobJson.response(202, job).with("Location", JobsResource.location(job.id()));
+      return ApiResponse.json(202, JobJson.JOB, job)
+          .with("Location", JobsResource.location(job.id()));
     } catch (Jobs.BusyException e) {
       throw JobsResource.busy(e);
     }

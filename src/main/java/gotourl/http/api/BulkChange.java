@@ -1,5 +1,8 @@
 package gotourl.http.api;
 
+import static gotourl.json.JsonObject.Order.AS_SENT;
+import static gotourl.json.JsonType.TEXT;
+
 import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.http.api.AccessScope.LinkName;
@@ -12,6 +15,10 @@ import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.StreamingApiRequest;
 import gotourl.http.api.owner.OwnerText;
 import gotourl.http.api.parameter.RemoveParameter;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Deleted;
@@ -21,8 +28,10 @@ import gotourl.link.ShortUrls;
 import gotourl.link.Shortener;
 import gotourl.link.VersionMatch;
 import gotourl.link.code.Key;
+import gotourl.link.field.LinkAttribute;
 import gotourl.owner.OwnerDirectory;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,15 +51,10 @@ import org.jspecify.annotations.Nullable;
 final class BulkChange {
 
   /** The field of a row that selects how the link is deleted. */
-  static final String REMOVE = "remove";
-
-  static final String REMOVE_SCHEMA =
-      """
-      {"type": "string", "enum": ["bin", "release", "purge"], "description": "Moves the link to the trash (bin), deletes it and frees its code (release), or also erases its history (purge). Cannot be combined with fields to change."}
-      """;
+  private static final String REMOVE = "remove";
 
   /** The field with the new short code. The {@code shortCode} field identifies the link. */
-  static final String NEW_CODE = "newShortCode";
+  private static final String NEW_CODE = "newShortCode";
 
   private static final String BIN = "bin";
 
@@ -100,11 +104,11 @@ final class BulkChange {
     public BulkCall.PendingRow begin(Map<String, @Nullable Object> row, FieldErrors faults)
         throws ApiException {
       Map<String, @Nullable Object> fields = new LinkedHashMap<>(row);
-      Optional<String> code = take(fields, LinkField.SHORT_CODE.label(), faults);
+      Optional<String> code = take(fields, LinkAttribute.SHORT_CODE.label(), faults);
       Optional<String> domain = take(fields, RoutedCall.DOMAIN.name(), faults);
       Optional<String> remove = take(fields, REMOVE, faults);
       if (code.isEmpty()) {
-        faults.add(FieldError.shape(LinkField.SHORT_CODE.label(), "is required"));
+        faults.add(FieldError.shape(LinkAttribute.SHORT_CODE.label(), "is required"));
       }
       faults.throwIfAny();
       Key key = access.key(credential, new LinkName(code.get(), domain));
@@ -113,7 +117,7 @@ final class BulkChange {
         return remove(key, remove.get(), fields, faults);
       }
       if (fields.containsKey(NEW_CODE)) {
-        fields.put(LinkField.SHORT_CODE.label(), fields.remove(NEW_CODE));
+        fields.put(LinkAttribute.SHORT_CODE.label(), fields.remove(NEW_CODE));
       }
       return edit(key, fields, faults);
     }
@@ -236,10 +240,28 @@ final class BulkChange {
     if (value == null) {
       return Optional.empty();
     }
-    if (value instanceof String text) {
-      return Optional.of(text);
+    try {
+      return Optional.of(TEXT.parse(value));
+    } catch (InvalidValueException reason) {
+      reason.addTo(name, faults);
+      return Optional.empty();
     }
-    faults.add(FieldError.shape(name, "must be a string"));
-    return Optional.empty();
+  }
+
+  /** The schema of a row. Its link fields are read as those of {@link LinkField#CHANGE}. */
+  static JsonType<?> row() {
+    List<JsonField<?>> fields = new ArrayList<>();
+    fields.add(JsonField.of(LinkAttribute.SHORT_CODE.label(), TEXT).required());
+    fields.add(JsonField.of(RoutedCall.DOMAIN.name(), TEXT.orNull()));
+    fields.add(
+        JsonField.of(
+            REMOVE,
+            JsonType.oneOf(BIN, RemoveParameter.RELEASE.label(), RemoveParameter.PURGE.label()),
+            "Moves the link to the trash (bin), deletes it and frees its code (release), or also erases its history (purge). Cannot be combined with fields to change."));
+    fields.add(JsonField.of(NEW_CODE, TEXT, "The new short code."));
+    LinkAttribute.ALL.stream()
+        .filter(row -> row.access().allowsEdit() && row != LinkAttribute.SHORT_CODE)
+        .forEach(row -> fields.add(LinkField.input(row, Purpose.EDIT)));
+    return JsonObject.request(AS_SENT, fields).named("LinkRow");
   }
 }

@@ -1,5 +1,7 @@
 package gotourl.http.api;
 
+import static gotourl.json.JsonType.COUNT;
+
 import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.click.ClickFilter;
@@ -29,7 +31,7 @@ import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.StreamingApiRequest;
 import gotourl.http.api.message.WriteFailures;
-import gotourl.json.JsonWriter;
+import gotourl.json.JsonObject;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unsaved;
@@ -50,12 +52,6 @@ import java.util.function.Predicate;
  * access.
  */
 final class ClicksResource {
-
-  static final String DELETED_SCHEMA =
-      """
-      {"type": "object", "required": ["deleted"], "properties": {
-        "deleted": {"type": "integer", "minimum": 0, "description": "The number of deleted clicks."}}}
-      """;
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
@@ -93,13 +89,11 @@ final class ClicksResource {
     try (Reservation memory = queries.reservation()) {
       ClickFilter chosen = filter.on(scope.links(call, call.credential(), choice, memory));
       return statistics(
-          call, call.credential(), chosen, options, result -> result.json(labels, _ -> {}));
+          call, call.credential(), chosen, options, result -> result.json(labels, null));
     }
   }
 
-  /**
-   * Runs the validated query of a share. {@code subject} writes a further member of the response.
-   */
+  /** Runs the validated query of a share. */
   ApiResponse sharedStatistics(
       ApiRequest call,
       Credential reader,
@@ -107,7 +101,7 @@ final class ClicksResource {
       Predicate<Link> isShareable,
       ClickFilter filter,
       StatisticsOptions options,
-      JsonWriter.Content subject)
+      StatisticsResponse.Subject subject)
       throws ApiException {
     try (Reservation memory = queries.reservation()) {
       Links chosen =
@@ -242,14 +236,7 @@ final class ClicksResource {
       deleted = queries.run(call, () -> purge(filters));
     }
     return credential.allows(Scope.READ)
-        ? ApiResponse.json(
-                200,
-                JsonWriter.bytes(out -> {
-                  out.writeStartObject();
-                  out.writeNumberProperty("deleted", deleted);
-                  out.writeEndObject();
-                }))
-            .uncached()
+        ? ApiResponse.json(200, Json.DELETED, deleted)
         : ApiResponse.empty(204).uncached();
   }
 
@@ -309,5 +296,13 @@ final class ClicksResource {
     }
     return new LiveClicks(
         () -> clicks.count(chosen), chosen instanceof LinkNumbers numbers ? numbers.size() : 1);
+  }
+
+  static final class Json {
+    static final JsonObject<Number> DELETED =
+        JsonObject.of("deleted", COUNT.describe("The number of deleted clicks."))
+            .named("DeletedClicks");
+
+    private Json() {}
   }
 }

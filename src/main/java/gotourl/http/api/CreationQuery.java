@@ -10,7 +10,7 @@ import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
-import gotourl.http.api.message.Schemas;
+import gotourl.json.JsonType;
 import gotourl.link.AddOptions;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.LinkStore;
@@ -28,7 +28,7 @@ final class CreationQuery {
       new Spec(
           "reuse",
           "If true and an identical link exists, that link is returned with status 200.",
-          Schemas.FLAG);
+          JsonType.FLAG.withDefault(false));
 
   /** The maximum length of an idempotency key, which is longer than any common random ID. */
   static final int MAX_RETRY_KEY_CHARS = 255;
@@ -37,7 +37,7 @@ final class CreationQuery {
       new Spec(
           "Idempotency-Key",
           "For one day, a retry with the same key and body does not create a second link.",
-          Schemas.text(0, MAX_RETRY_KEY_CHARS));
+          JsonType.text(0, MAX_RETRY_KEY_CHARS));
 
   private static final int LOADING_SECONDS = 5;
 

@@ -8,21 +8,19 @@ import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.WriteFailures;
-import gotourl.json.JsonWriter;
 import gotourl.link.Domains;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.code.DomainKey;
-import gotourl.link.domain.Fallbacks;
+import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.privacy.DomainWithholding;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,15 +51,7 @@ final class DomainsResource {
   }
 
   ApiResponse list(RoutedCall call) {
-    byte[] body =
-        JsonWriter.bytes(out -> {
-          out.writeStartObject();
-          out.writeArrayPropertyStart("domains");
-          access.all(call.credential()).forEach(domain -> DomainJsonField.write(out, domain));
-          out.writeEndArray();
-          out.writeEndObject();
-        });
-    return ApiResponse.json(200, body).uncached();
+    return ApiResponse.json(200, DomainJson.LIST, access.all(call.credential()));
   }
 
   ApiResponse show(RoutedCall call) throws ApiException {
@@ -71,11 +61,11 @@ final class DomainsResource {
   ApiResponse create(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
-    DomainJsonField.Input input = DomainJsonField.read(body, links, true, faults);
+    DomainJson.Input input = DomainJson.NEW_DOMAIN.read(body, new DomainJson.Input(links), faults);
     if (urls.isDefaultHost(input.name())) {
       faults.add(
           FieldError.value(
-              DomainJsonField.NAME.label(), "is already the host of the default domain (-host)"));
+              DomainJson.NAME.name(), "is already the host of the default domain (-host)"));
     }
     NamedDomain requested = input.applyTo(NamedDomain.ofDefault(links.domain()));
     if (!input.name().isEmpty()) {
@@ -95,8 +85,7 @@ final class DomainsResource {
               Problem.DOMAIN_EXISTS,
               "The domain " + domain.name() + " already exists.",
               List.of(
-                  FieldError.value(
-                      DomainJsonField.NAME.label(), "is already used by another domain")));
+                  FieldError.value(DomainJson.NAME.name(), "is already used by another domain")));
       case Domains.Full _ ->
           Problem.of(
               Problem.TOO_MANY_DOMAINS,
@@ -113,20 +102,17 @@ final class DomainsResource {
    */
   private static void rejectLoops(NamedDomain domain, BaseUrl own, FieldErrors faults) {
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(own, Set.of()));
-    Fallbacks fallbacks = domain.fallbacks();
-    Map<DomainJsonField, String> targets = new EnumMap<>(DomainJsonField.class);
-    fallbacks.base().ifPresent(url -> targets.put(DomainJsonField.BASE_URL_REDIRECT, url));
-    fallbacks
-        .unknown()
-        .or(() -> domain.options().unknownTemplate().map(UrlTemplate::directory))
-        .ifPresent(url -> targets.put(DomainJsonField.UNKNOWN_REDIRECT, url));
-    fallbacks.expired().ifPresent(url -> targets.put(DomainJsonField.EXPIRED_REDIRECT, url));
-    targets.forEach((field, url) -> {
-      if (policy.recheck(url) instanceof UrlPolicy.Refused(String reason, UrlPolicy.Fault fault)
-          && fault == UrlPolicy.Fault.LOOP) {
-        faults.add(FieldError.value(field.label(), "is not allowed: " + reason));
+    for (DomainOption option : DomainOption.ALL) {
+      Object target = option.kind() == DomainOption.Kind.TARGET ? option.get(domain) : null;
+      if (target == null && option == DomainOption.UNKNOWN_REDIRECT) {
+        target = domain.options().unknownTemplate().map(UrlTemplate::directory).orElse(null);
       }
-    });
+      if (target instanceof String url
+          && policy.recheck(url) instanceof UrlPolicy.Refused(String reason, UrlPolicy.Fault fault)
+          && fault == UrlPolicy.Fault.LOOP) {
+        faults.add(FieldError.value(option.label(), "is not allowed: " + reason));
+      }
+    }
   }
 
   private static ApiResponse noRoom() {
@@ -139,10 +125,9 @@ final class DomainsResource {
 
   ApiResponse change(RoutedCall call) throws ApiException {
     NamedDomain before = find(call);
-    FieldErrors faults = new FieldErrors();
-    Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.MERGE_PATCH, faults);
-    DomainJsonField.Input input = DomainJsonField.read(body, links, false, faults);
-    faults.throwIfAny();
+    DomainJson.Input input =
+        ContentTypes.read(
+            call, ContentTypes.MERGE_PATCH, DomainJson.CHANGE, new DomainJson.Input(links));
     return switch (domains.update(before.number(), input::applyTo).toCompletableFuture().join()) {
       case Domains.Saved(NamedDomain domain) ->
           before.isPrivate() || domain.isPrivate() ? afterWithholding(domain) : shown(200, domain);
@@ -189,8 +174,7 @@ final class DomainsResource {
   }
 
   private static ApiResponse shown(int status, NamedDomain domain) {
-    byte[] body = JsonWriter.bytes(out -> DomainJsonField.write(out, domain));
-    return ApiResponse.json(status, body).uncached();
+    return ApiResponse.json(status, DomainJson.DOMAIN, domain);
   }
 
   private static ApiResponse noSuchDomain() {

@@ -4,52 +4,50 @@ import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
-import gotourl.http.api.message.Schemas;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonType;
 import gotourl.link.url.PathSuffix;
 import gotourl.link.url.PercentEncoding;
 import gotourl.visitor.CountryLookup;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The query parameters that describe a simulated visit. */
 @SuppressWarnings("ImmutableEnumChecker") // The lambdas are stateless.
-enum ExplainParameter implements RequestField {
+enum ExplainParameter implements RequestField.OfQuery<ExplainParameter.Query> {
   UA(
       "ua",
       (text, query) -> query.userAgent = text,
       "The visitor's User-Agent header. Defaults to none.",
-      Schemas.TEXT),
+      JsonType.TEXT),
   LANG(
       "lang",
       (text, query) -> query.languages = text,
       "The visitor's Accept-Language header. Defaults to none.",
-      Schemas.TEXT),
+      JsonType.TEXT),
   COUNTRY(
       "country",
       (text, query) -> query.country = Optional.of(country(text)),
       "The visitor's country, as a two-letter ISO 3166 code in upper case. Defaults to unknown.",
-      Schemas.text(2, 2)),
+      JsonType.text(2, 2)),
   QUERY(
       "query",
       (text, query) -> query.query = query(text),
       "The visit's query string, without the question mark. Percent-encode the whole value.",
-      Schemas.TEXT),
+      JsonType.TEXT),
   AT(
       "at",
       (text, query) -> query.at = Optional.of(ApiTypes.timeInUrl(text)),
       "The time of the simulated visit. Defaults to now.",
-      Schemas.TIME),
+      JsonType.TIME),
   PATH(
       "path",
       (text, query) -> query.suffix = suffix(text),
       "The visit's path after the short code, such as api/v2. Percent-encode the whole value.",
-      Schemas.TEXT);
+      JsonType.TEXT);
 
   static final class Query {
     String userAgent = "";
@@ -60,16 +58,12 @@ enum ExplainParameter implements RequestField {
     Optional<Instant> at = Optional.empty();
   }
 
-  private interface Reads {
-    void read(String text, Query query) throws InvalidValueException;
-  }
-
   private final Spec spec;
-  private final Reads reads;
+  private final Setter<Query> setter;
 
-  ExplainParameter(String name, Reads reads, String description, String schema) {
-    this.spec = new Spec(name, description, schema);
-    this.reads = reads;
+  ExplainParameter(String name, Setter<Query> setter, String description, JsonType<?> type) {
+    this.spec = new Spec(name, description, type);
+    this.setter = setter;
   }
 
   @Override
@@ -77,18 +71,15 @@ enum ExplainParameter implements RequestField {
     return spec;
   }
 
+  @Override
+  public Setter<Query> setter() {
+    return setter;
+  }
+
   static Query read(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Query query = new Query();
-    Set<ExplainParameter> read = EnumSet.noneOf(ExplainParameter.class);
-    RequestField.read(
-        call,
-        List.of(values()),
-        faults,
-        (parameter, text) -> {
-          RequestField.requireOnce(read.add(parameter));
-          parameter.reads.read(text, query);
-        });
+    RequestField.readInto(query, call, List.of(values()), faults);
     faults.throwIfAny();
     return query;
   }

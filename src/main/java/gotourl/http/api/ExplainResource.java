@@ -1,9 +1,13 @@
 package gotourl.http.api;
 
+import static gotourl.json.JsonType.COUNT;
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.TIME;
+
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
-import gotourl.json.JsonWriter;
-import gotourl.json.Timestamp;
+import gotourl.json.JsonObject;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.redirect.Explainer;
@@ -15,37 +19,15 @@ import gotourl.link.redirect.Redirector.Follow;
 import gotourl.link.redirect.Redirector.FollowWithSettings;
 import gotourl.link.redirect.Redirector.Locked;
 import gotourl.link.redirect.Redirector.Unknown;
-import gotourl.link.rule.Explanation;
+import gotourl.link.rule.Explanation.OfCondition;
+import gotourl.link.rule.Explanation.OfRule;
+import gotourl.link.rule.Rules;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalInt;
-import tools.jackson.core.JsonGenerator;
 
 /** Serves {@code links/{code}/explain}: shows where a visitor would be redirected, and why. */
 final class ExplainResource {
-
-  /** The response schema, with placeholders for the maximum numbers of rules and conditions. */
-  static final String SCHEMA =
-      """
-      {"type": "object", "required": ["shortCode", "at", "leadsTo", "needsPassword", "obstacle", "decidedBy", "rules"], "properties": {
-        "shortCode": {"type": "string"},
-        "at": {"type": "string", "format": "date-time", "description": "The time of the simulated visit."},
-        "leadsTo": {"type": ["string", "null"], "description": "The target for this visitor. Null if there is no redirect."},
-        "needsPassword": {"type": "boolean", "description": "Whether the visitor must enter a password."},
-        "obstacle": {"type": ["string", "null"], "description": "Why the link does not redirect. Null if it does."},
-        "obstacleCode": {"type": ["string", "null"], "description": "The same reason for programs: disabled, binned, not-yet-valid, expired, moved, path-not-taken or refused."},
-        "decidedBy": {"type": ["integer", "null"], "minimum": 0, "description": "The zero-based index of the matching rule. Null if the link's own longUrl applies."},
-        "rules": {"type": "array", "maxItems": %s, "items": {"type": "object", "required": ["longUrl", "holds", "conditions"], "properties": {
-          "longUrl": {"type": "string"},
-          "holds": {"type": "boolean"},
-          "conditions": {"type": "array", "maxItems": %s, "items": {"type": "object", "required": ["type", "value", "holds", "fact"], "properties": {
-            "type": {"type": "string"},
-            "name": {"type": "string"},
-            "value": {"type": ["string", "null"]},
-            "holds": {"type": "boolean"},
-            "fact": {"type": "string", "description": "The visitor's value that the condition was compared with."}}}}}}}}}
-      """;
 
   private final Explainer explainer;
   private final AccessScope access;
@@ -66,37 +48,7 @@ final class ExplainResource {
             new Explainer.SimulatedVisitor(
                 query.userAgent, query.languages, query.country, query.query, query.suffix),
             at);
-    return ApiResponse.json(200, JsonWriter.bytes(out -> write(out, link, at, explained)))
-        .uncached();
-  }
-
-  private static void write(JsonGenerator out, Link link, Instant at, Explained explained) {
-    out.writeStartObject();
-    out.writeStringProperty("shortCode", link.key().code());
-    out.writeStringProperty("at", Timestamp.of(at));
-    out.writeStringProperty("leadsTo", leadsTo(explained.decision()).orElse(null));
-    out.writeBooleanProperty("needsPassword", explained.decision() instanceof Locked);
-    out.writeStringProperty(
-        "obstacle", explained.obstacle().map(InactiveReason::message).orElse(null));
-    out.writeStringProperty(
-        "obstacleCode",
-        explained
-            .obstacle()
-            .map(reason -> reason.name().toLowerCase(Locale.ROOT).replace('_', '-'))
-            .orElse(null));
-    out.writeName("decidedBy");
-    OptionalInt decisive = explained.rules().decisive();
-    if (decisive.isPresent()) {
-      out.writeNumber(decisive.getAsInt());
-    } else {
-      out.writeNull();
-    }
-    out.writeArrayPropertyStart("rules");
-    for (Explanation.OfRule rule : explained.rules().rules()) {
-      write(out, rule);
-    }
-    out.writeEndArray();
-    out.writeEndObject();
+    return ApiResponse.json(200, Json.EXPLANATION, new Visit(link, at, explained));
   }
 
   private static Optional<String> leadsTo(Decision decision) {
@@ -109,19 +61,59 @@ final class ExplainResource {
     };
   }
 
-  private static void write(JsonGenerator out, Explanation.OfRule rule) {
-    out.writeStartObject();
-    out.writeStringProperty("longUrl", rule.target());
-    out.writeBooleanProperty("holds", rule.holds());
-    out.writeArrayPropertyStart("conditions");
-    for (Explanation.OfCondition condition : rule.conditions()) {
-      out.writeStartObject();
-      RuleJson.write(out, condition.condition());
-      out.writeBooleanProperty("holds", condition.holds());
-      out.writeStringProperty("fact", condition.fact());
-      out.writeEndObject();
-    }
-    out.writeEndArray();
-    out.writeEndObject();
+  private static String code(InactiveReason reason) {
+    return reason.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  record Visit(Link link, Instant at, Explained explained) {}
+
+  static final class Json {
+    private static final JsonObject<OfCondition> CONDITION =
+        new JsonObject<OfCondition>()
+            .field("type", TEXT, each -> each.condition().type())
+            .optional("name", TEXT, each -> each.condition().name())
+            .field("value", TEXT.orNull(), each -> each.condition().value())
+            .field("holds", FLAG, OfCondition::holds)
+            .field("fact", TEXT, OfCondition::fact)
+            .doc("The visitor's value that the condition was compared with.");
+
+    private static final JsonObject<OfRule> RULE =
+        new JsonObject<OfRule>()
+            .field("longUrl", TEXT, OfRule::target)
+            .field("holds", FLAG, OfRule::holds)
+            .field(
+                "conditions",
+                CONDITION.list().with("maxItems", Rules.MAX_CONDITIONS),
+                OfRule::conditions);
+
+    private static final JsonObject<Explained> OUTCOME =
+        new JsonObject<Explained>()
+            .field("leadsTo", TEXT.asOptional(), each -> leadsTo(each.decision()))
+            .doc("The target for this visitor. Null if there is no redirect.")
+            .field("needsPassword", FLAG, each -> each.decision() instanceof Locked)
+            .doc("Whether the visitor must enter a password.")
+            .field("obstacle", TEXT.from(InactiveReason::message).asOptional(), Explained::obstacle)
+            .doc("Why the link does not redirect. Null if it does.")
+            .optional(
+                "obstacleCode", TEXT.from(ExplainResource::code).asOptional(), Explained::obstacle)
+            .doc(
+                "The same reason for programs: disabled, binned, not-yet-valid, expired, moved, path-not-taken or refused.")
+            .field("decidedBy", COUNT.nullFor(-1), each -> each.rules().decisive().orElse(-1))
+            .doc(
+                "The zero-based index of the matching rule. Null if the link's own longUrl applies.")
+            .field(
+                "rules",
+                RULE.list().with("maxItems", Rules.MAX_RULES),
+                each -> each.rules().rules());
+
+    static final JsonObject<Visit> EXPLANATION =
+        new JsonObject<Visit>()
+            .field("shortCode", TEXT, visit -> visit.link.key().code())
+            .field("at", TIME, Visit::at)
+            .doc("The time of the simulated visit.")
+            .include(OUTCOME, Visit::explained)
+            .named("LinkExplanation");
+
+    private Json() {}
   }
 }

@@ -3,8 +3,8 @@ package gotourl.http.api;
 import gotourl.access.Credential;
 import gotourl.http.api.AccessScope.DomainAccess;
 import gotourl.http.api.message.ApiException;
-import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
+import gotourl.json.InvalidValueException;
 import gotourl.link.LinkService;
 import gotourl.link.PasswordHash;
 import gotourl.link.Passwords;
@@ -46,14 +46,18 @@ record FieldValidation(
     return links.check(texts);
   }
 
-  /** Validates and hashes a password. Blocks, because hashing is slow. */
-  PasswordHash password(String password) throws InvalidValueException, ApiException {
+  static String password(String password) throws InvalidValueException {
     if (!PasswordHash.isPassword(password)) {
       throw InvalidValueException.value(
           "must be 1 to " + PasswordHash.MAX_PASSWORD_CHARS + " characters long",
           "invalid-length",
           Integer.toString(PasswordHash.MAX_PASSWORD_CHARS));
     }
+    return password;
+  }
+
+  /** Hashes a valid password. Blocks, because hashing is slow. */
+  PasswordHash hash(String password) throws ApiException {
     return passwords
         .hash(password)
         .orElseThrow(() ->

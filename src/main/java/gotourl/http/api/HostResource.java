@@ -1,17 +1,19 @@
 package gotourl.http.api;
 
+import static gotourl.json.JsonType.COUNT;
+
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.json.JsonWriter;
+import gotourl.json.JsonObject;
 import gotourl.link.Cursor;
 import gotourl.link.DisableHostLinks;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.url.TargetHost;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Serves {@code hosts/{host}/disable}: disables all links to a host at once. */
@@ -37,20 +39,20 @@ final class HostResource {
     call.whenGivenUp(() -> wanted.set(false));
     TargetHost host = ((TargetHost.Valid) parsed).host();
     return switch (disabling.disable(host, from, call.credential().number(), wanted::get)) {
-      case DisableHostLinks.Disabled(long count, Optional<Cursor> next) -> disabled(count, next);
+      case DisableHostLinks.Disabled disabled -> ApiResponse.json(200, Json.DISABLED, disabled);
       case Unlisted unlisted -> ResultMapper.of(unlisted);
       case Unsaved unsaved -> ResultMapper.of(unsaved);
     };
   }
 
-  private static ApiResponse disabled(long count, Optional<Cursor> next) {
-    byte[] body =
-        JsonWriter.bytes(out -> {
-          out.writeStartObject();
-          out.writeNumberProperty("disabled", count);
-          out.writeStringProperty("next", next.map(Cursor::text).orElse(null));
-          out.writeEndObject();
-        });
-    return ApiResponse.json(200, body).uncached();
+  static final class Json {
+    static final JsonObject<DisableHostLinks.Disabled> DISABLED =
+        new JsonObject<DisableHostLinks.Disabled>()
+            .field("disabled", COUNT, DisableHostLinks.Disabled::count)
+            .doc("The number of links that this request disabled.")
+            .field(ApiTypes.NEXT, disabled -> disabled.next().map(Cursor::text).orElse(null))
+            .named("DisabledLinks");
+
+    private Json() {}
   }
 }

@@ -65,7 +65,7 @@ final class ImportResource {
 
   private static ApiResponse response(JobSummary job, StreamingApiRequest call) {
     if (job.state() == JobSummary.State.DONE) {
-      return JobJson.response(200, job);
+      return ApiResponse.json(200, JobJson.JOB, job);
     }
     return call.isAccessLost() ? Api.accessLost() : Problem.of(Problem.NOT_FINISHED, sentence(job));
   }

@@ -49,7 +49,7 @@ final class JobsResource {
   }
 
   ApiResponse list() throws IOException {
-    return JobJson.list(jobs.all());
+    return ApiResponse.json(200, JobJson.LIST, jobs.all());
   }
 
   /**
@@ -64,12 +64,12 @@ final class JobsResource {
   }
 
   ApiResponse show(RoutedCall call) throws ApiException {
-    return JobJson.response(200, find(call));
+    return ApiResponse.json(200, JobJson.JOB, find(call));
   }
 
   ApiResponse cancel(RoutedCall call) throws ApiException {
     jobs.requestCancel(find(call).id());
-    return JobJson.response(202, find(call));
+    return ApiResponse.json(202, JobJson.JOB, find(call));
   }
 
   /** Starts undoing a job in the background and returns 202. */
@@ -78,7 +78,7 @@ final class JobsResource {
     UndoOptions options = ImportParameter.readUndo(call);
     try {
       JobSummary job = jobs.startUndo(transfer, undone, options, call.credential().number());
-      return JobJson.response(202, job).with("Location", location(job.id()));
+      return ApiResponse.json(202, JobJson.JOB, job).with("Location", location(job.id()));
     } catch (Jobs.NotUndoableException e) {
       throw new ApiException(
           Problem.NOT_UNDOABLE,

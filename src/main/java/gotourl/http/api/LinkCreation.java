@@ -17,6 +17,7 @@ import gotourl.link.Passwords;
 import gotourl.link.Shortener;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.DomainKey;
+import gotourl.link.field.LinkAttribute;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
 import java.time.Duration;
@@ -62,7 +63,7 @@ final class LinkCreation {
     if (input.domain == null && !credential.limits().allowsDomain(DomainKey.DEFAULT_NAME)) {
       faults.add(
           FieldError.value(
-              LinkField.DOMAIN.label(), "must be a domain that this API key can access"));
+              LinkAttribute.DOMAIN.label(), "must be a domain that this API key can access"));
     }
     AccessScope.requireOwnTag(credential, input.tags(), faults);
     boolean acceptsUnowned =
@@ -87,7 +88,8 @@ final class LinkCreation {
         .of(credential)
         .ownerRules()
         .checkNewLink(owner)
-        .ifPresent(reason -> faults.add(OwnerText.error(LinkField.OWNER.label(), owner, reason)));
+        .ifPresent(
+            reason -> faults.add(OwnerText.error(LinkAttribute.OWNER.label(), owner, reason)));
   }
 
   private CompletionStage<Shortened> create(

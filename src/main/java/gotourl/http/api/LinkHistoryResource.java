@@ -5,6 +5,7 @@ import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.EntityTags;
+import gotourl.http.api.message.PositiveInteger;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.PendingPage;
@@ -52,7 +53,7 @@ final class LinkHistoryResource {
   ApiResponse restore(RoutedCall call) throws ApiException {
     Credential credential = call.credential();
     Key key = access.key(credential, call.link());
-    OptionalInt number = EntityTags.version(call.variable("version"));
+    OptionalInt number = PositiveInteger.parse(call.variable("version"));
     if (number.isEmpty()) {
       throw AccessDenied.notFound();
     }

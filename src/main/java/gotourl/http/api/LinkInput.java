@@ -26,6 +26,9 @@ final class LinkInput {
   OptionalInt codeLength = OptionalInt.empty();
   @Nullable String codePrefix;
 
+  /** The new password, which is hashed after all fields have been read. */
+  @Nullable String password;
+
   /** The new owner, or {@code null} if the request does not name one. */
   @Nullable Owner owner;
 

@@ -8,7 +8,6 @@ import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.RequestField;
 import gotourl.http.api.owner.OwnerText;
 import gotourl.link.AddOptions;
 import gotourl.link.IdempotencyKey;
@@ -40,32 +39,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves {@code links}: lists links page by page, and creates new ones. */
 final class LinksResource {
-
-  static final String ORDER_EXACT = "orderExact";
-
-  /** The fields that only some pages have. */
-  static final RequestField.Spec[] OPTIONAL_FIELDS = {
-    new RequestField.Spec(
-        ResultMapper.TOTAL,
-        """
-        {"type": "integer", "minimum": 0, "description": "The number of matching links on all pages. Present only with total=true."}
-        """),
-    new RequestField.Spec(
-        ResultMapper.TOTAL_EXACT,
-        """
-        {"type": "boolean", "description": "False if counting reached its time limit or the search is not exact, in which case total is a lower bound. Present only with total=true."}
-        """),
-    new RequestField.Spec(
-        ResultMapper.SEARCH_EXACT,
-        """
-        {"type": "boolean", "description": "Present and false if a cluster searched its older links only by short code, tag, and the beginnings of words in the title, code and target host."}
-        """),
-    new RequestField.Spec(
-        ORDER_EXACT,
-        """
-        {"type": "boolean", "description": "False if a cluster has too many matching links to sort them all by clicks or visits. The top links then come first, and the others follow, newest first. Absent if the order is exact."}
-        """)
-  };
 
   /**
    * The maximum number of result pages built concurrently; further requests wait. It is twice the

@@ -1,14 +1,11 @@
 package gotourl.http.api;
 
 import gotourl.http.api.click.ClickDays;
-import gotourl.http.api.message.ApiException;
-import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiTypes;
-import gotourl.http.api.message.EntityTags;
-import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
+import gotourl.http.api.message.PositiveInteger;
 import gotourl.http.api.message.RequestField;
-import gotourl.http.api.message.Schemas;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonType;
 import gotourl.link.LinkState;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
@@ -20,24 +17,19 @@ import gotourl.link.code.Key;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
-import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The query parameters for filtering, sorting and paginating list endpoints. */
 @SuppressWarnings("ImmutableEnumChecker") // The lambdas are stateless.
-enum ListParameter implements RequestField {
+enum ListParameter implements RequestField.OfQuery<ListQuery> {
   LIMIT(
       "limit",
       (text, query) -> query.limit = ClickDays.positiveInteger(text, ListRequest.MAX_LIMIT),
       "The maximum number of results per page.",
-      Schemas.integer(1, ListRequest.MAX_LIMIT, ListParameter.DEFAULT_LIMIT)),
-  CURSOR(
-      "cursor",
-      (text, query) -> query.cursor = text,
-      "The value of \"next\" from the previous response. Omit it to start at the beginning.",
-      Schemas.TEXT),
+      JsonType.integer(1, ListRequest.MAX_LIMIT).withDefault(ListParameter.DEFAULT_LIMIT)),
+  CURSOR("cursor", (text, query) -> query.cursor = text, CURSOR_DESCRIPTION, JsonType.TEXT),
   ORDER(
       "order",
       ListParameter::readOrder,
@@ -46,7 +38,7 @@ enum ListParameter implements RequestField {
           + "and renamed links. \"clicks\" sorts by clicks without bots, highest first, and "
           + "\"visits\" also counts importedVisits. In those two orders, links with a count of 0 "
           + "come last, newest first. If a cluster sorts only the top links, orderExact is false.",
-      Schemas.oneOf(List.of("newest", "oldest", "clicks", "visits", "created"), "newest")),
+      JsonType.oneOf("newest", "oldest", "clicks", "visits", "created").withDefault("newest")),
   SEARCH(
       "search",
       (text, query) -> query.search = search(text),
@@ -54,93 +46,86 @@ enum ListParameter implements RequestField {
           + "longUrl, title, note or tags, or be its short URL. Tags match by a part of their name. More than "
           + TextFilter.MAX_WORDS
           + " different words are matched as one phrase. See searchExact for the limits of a cluster.",
-      Schemas.text(1, TextFilter.MAX_CHARS)),
+      JsonType.text(1, TextFilter.MAX_CHARS)),
   CODE_PREFIX(
       "codePrefix",
       (text, query) -> query.codePrefix = codePrefix(text),
       "Filters by the start of the short code, ignoring case.",
-      Schemas.text(1, Key.MAX_CODE_BYTES)),
+      JsonType.text(1, Key.MAX_CODE_BYTES)),
   DOMAIN(
       "domain",
       (text, query) -> query.domain = text,
       "Filters by domain name. Use DEFAULT for the default domain.",
-      Schemas.TEXT),
+      JsonType.TEXT),
   TAG(
       "tag",
       (text, query) -> query.tags.add(tag(text, query)),
       "Filters by tag. Repeat the parameter for several tags.",
-      "{\"type\": \"array\", \"maxItems\": %s, \"items\": %s}"
-          .formatted(Tags.MAX_COUNT, Schemas.text(1, TagName.MAX_CHARS))),
+      JsonType.text(1, TagName.MAX_CHARS).list().with("maxItems", Tags.MAX_COUNT)),
   TAGS_MODE(
       "tagsMode",
       (text, query) -> query.allTags = isAll(text),
       "Whether a link must have any of the tags or all of them.",
-      Schemas.oneOf(List.of("any", "all"), "any")),
+      JsonType.oneOf("any", "all").withDefault("any")),
   AUTHOR(
       "author",
       (text, query) -> query.authors = authors(text),
       "Filters by the number of the API key that last changed the link. Separate numbers "
           + "with commas.",
-      """
-      {"type": "string", "pattern": "^[1-9][0-9]{0,9}(,[1-9][0-9]{0,9})*$"}
-      """),
+      JsonType.TEXT.with("pattern", "^[1-9][0-9]{0,9}(,[1-9][0-9]{0,9})*$")),
   CREATED_AFTER(
       "createdAfter",
       (text, query) -> query.createdAfter = ApiTypes.timeInUrl(text),
       "Returns only links created at or after this time.",
-      Schemas.TIME),
+      JsonType.TIME),
   CREATED_BEFORE(
       "createdBefore",
       (text, query) -> query.createdBefore = ApiTypes.timeInUrl(text),
       "Returns only links created before this time.",
-      Schemas.TIME),
+      JsonType.TIME),
   DAYS(
       "days",
       (text, query) -> query.days = ClickDays.positiveInteger(text, ClickDays.MAX_DAYS),
       "Adds the daily click counts, without bots, for this many days up to and including today.",
-      Schemas.integer(1, ClickDays.MAX_DAYS)),
+      JsonType.integer(1, ClickDays.MAX_DAYS)),
   ZONE(
       "zone",
       (text, query) -> query.zone = ClickDays.zone(text),
       ClickDays.ZONE_DESCRIPTION,
-      Schemas.text("UTC")),
+      JsonType.TEXT.withDefault("UTC")),
   STATE(
       "state",
       (text, query) -> query.states = states(text),
       "Filters by state. Separate states with commas. By default, all links outside the "
           + "trash are listed.",
-      "{\"type\": \"string\", \"pattern\": \"^(%1$s)(,(%1$s))*$\"}".formatted(stateLabels("|"))),
+      JsonType.TEXT.with("pattern", "^(%1$s)(,(%1$s))*$".formatted(stateLabels("|")))),
   TOTAL(
       "total",
       (text, query) -> query.wantsTotal = flag(text),
       "Adds total and totalExact, which count the matching links on all pages.",
-      Schemas.FLAG),
+      JsonType.FLAG.withDefault(false)),
   BROKEN(
       "broken",
       (text, query) -> query.isBroken = flag(text),
       "If true, lists only links whose target has failed several checks. If false, lists all others.",
-      "{\"type\": \"boolean\"}"),
+      JsonType.FLAG),
   OWNER(
       "owner",
       (text, query) -> query.owner = text,
       "Filters by owner: user:ID, group:NAME, an email address, me, none, or mine for the caller and their groups.",
-      Schemas.TEXT);
+      JsonType.TEXT);
 
   static final int DEFAULT_LIMIT = 100;
 
   /** The maximum number of authors in a filter, enough for all API keys of one person. */
   private static final int MAX_AUTHORS = 100;
 
-  private interface Reads {
-    void read(String text, ListQuery query) throws InvalidValueException;
-  }
-
   private final Spec spec;
-  private final Reads reads;
+  private final Setter<ListQuery> setter;
 
-  ListParameter(String name, Reads reads, String description, String schema) {
-    this.spec = new Spec(name, description, schema);
-    this.reads = reads;
+  ListParameter(String name, Setter<ListQuery> setter, String description, JsonType<?> type) {
+    this.spec = new Spec(name, description, type);
+    this.setter = setter;
   }
 
   @Override
@@ -148,17 +133,9 @@ enum ListParameter implements RequestField {
     return spec;
   }
 
-  static void read(ApiRequest call, Set<ListParameter> allowed, ListQuery query, FieldErrors faults)
-      throws ApiException {
-    Set<ListParameter> read = EnumSet.noneOf(ListParameter.class);
-    RequestField.read(
-        call,
-        allowed,
-        faults,
-        (parameter, text) -> {
-          RequestField.requireOnce(read.add(parameter) || parameter == TAG);
-          parameter.reads.read(text, query);
-        });
+  @Override
+  public Setter<ListQuery> setter() {
+    return setter;
   }
 
   private static void readOrder(String text, ListQuery query) throws InvalidValueException {
@@ -188,7 +165,7 @@ enum ListParameter implements RequestField {
   private static Set<Integer> authors(String text) throws InvalidValueException {
     Set<Integer> authors = new HashSet<>();
     for (String number : text.split(",", -1)) {
-      OptionalInt read = EntityTags.version(number);
+      OptionalInt read = PositiveInteger.parse(number);
       if (read.isEmpty() || authors.size() == MAX_AUTHORS) {
         throw InvalidValueException.shape(
             "must be a comma-separated list of up to " + MAX_AUTHORS + " API key numbers");

@@ -6,8 +6,9 @@ import gotourl.http.api.click.ClickDays;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
+import gotourl.http.api.message.RequestField;
 import gotourl.http.api.owner.OwnerText;
+import gotourl.json.InvalidValueException;
 import gotourl.link.Cursor;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.CreatedBetween;
@@ -110,7 +111,7 @@ final class ListQuery {
           : LinkFilter.of(new LinkFilter.OwnedBy(owners.parseFilter(owner)));
     } catch (InvalidValueException invalid) {
       String name = ListParameter.OWNER.label();
-      faults.add(FieldError.shape(name, invalid.toFieldError(name).reason()));
+      faults.add(FieldError.shape(name, invalid.reason()));
       return LinkFilter.ALL;
     }
   }
@@ -131,7 +132,7 @@ final class ListQuery {
 
   static ListQuery read(RoutedCall call, FieldErrors faults) throws ApiException {
     ListQuery query = new ListQuery();
-    ListParameter.read(call, call.declared(ListParameter.class), query, faults);
+    RequestField.readInto(query, call, call.declared(ListParameter.class), faults);
     return query;
   }
 

@@ -10,13 +10,13 @@ import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
-import gotourl.http.api.message.Schemas;
 import gotourl.http.api.parameter.QrParameter;
 import gotourl.http.api.parameter.QrParameter.Options;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonType;
 import gotourl.link.LinkService;
 import gotourl.link.Passwords;
 import gotourl.link.ShortUrls;
@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 final class QrCodeResource {
 
   private static final Spec CODE =
-      new Spec("code", "The short code that the link will have. It is required.", Schemas.TEXT);
+      new Spec("code", "The short code that the link will have. It is required.", JsonType.TEXT);
 
   static final List<RequestField> PREVIEW_PARAMETERS =
       Stream.<RequestField>concat(

@@ -11,11 +11,11 @@ import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
+import gotourl.http.api.message.ListResults;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.WriteFailures;
 import gotourl.http.api.owner.OwnerText;
-import gotourl.json.JsonWriter;
+import gotourl.json.InvalidValueException;
 import gotourl.link.Aliases;
 import gotourl.link.Cursor;
 import gotourl.link.DocumentStore;
@@ -44,6 +44,8 @@ import gotourl.link.click.LinkClicks;
 import gotourl.link.click.LinkRanking;
 import gotourl.link.click.RankCursor;
 import gotourl.link.code.Key;
+import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkValues;
 import gotourl.owner.OwnerDirectory;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -53,10 +55,6 @@ import java.util.function.Predicate;
 
 /** Maps the results of domain operations to HTTP responses. */
 final class ResultMapper {
-
-  static final String TOTAL = "total";
-  static final String TOTAL_EXACT = "totalExact";
-  static final String SEARCH_EXACT = "searchExact";
 
   /** The retry delay when no unused short code was found. A retry is likely to succeed. */
   private static final int NO_CODE_RETRY_SECONDS = 1;
@@ -79,8 +77,9 @@ final class ResultMapper {
     this.owners = owners;
   }
 
-  private LinkView view(List<Link> shown, Optional<ClickDays> days) {
-    return LinkView.of(shown, urls, links.states(), links.brokenLinks(), owners, totals, days);
+  private List<LinkView> views(List<Link> shown, Optional<ClickDays> days) {
+    LinkValues values = new LinkValues(urls, links.states());
+    return LinkView.of(shown, values, links.brokenLinks(), owners, totals, days);
   }
 
   ApiResponse of(Link link, Optional<ClickDays> days) {
@@ -100,11 +99,12 @@ final class ResultMapper {
     return switch (shortened) {
       case Saved(Link link) -> created(link);
       case Existing(Link link) -> shown(200, link).with("Location", location(link));
-      case LinkService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
-      case Shortener.CodeRefused(Key.Fault fault) -> refused(LinkField.SHORT_CODE, fault.message());
+      case LinkService.TargetRefused(String reason) -> refused(LinkAttribute.LONG_URL, reason);
+      case Shortener.CodeRefused(Key.Fault fault) ->
+          refused(LinkAttribute.SHORT_CODE, fault.message());
       case Taken(Link holder) -> taken(holder, mayRead);
       case Reserved(Key key) -> reserved(key);
-      case Aliases.Refused(String reason) -> faulty(LinkField.ALIASES, reason);
+      case Aliases.Refused(String reason) -> faulty(LinkAttribute.ALIASES, reason);
       case Aliases.Taken(Key alias) -> aliasTaken(alias);
       case Shortener.NoFreeCode _ ->
           Problem.later(
@@ -135,17 +135,19 @@ final class ResultMapper {
     return Problem.of(
         Problem.CODE_TAKEN,
         "The code " + key.code() + " " + reason,
-        List.of(FieldError.value(LinkField.SHORT_CODE.label(), "is already used by another link")));
+        List.of(
+            FieldError.value(LinkAttribute.SHORT_CODE.label(), "is already used by another link")));
   }
 
   private static ApiResponse aliasTaken(Key alias) {
     String code = alias.code();
     FieldError error =
-        InvalidValueException.value(
+        FieldError.of(
+            LinkAttribute.ALIASES.label(),
+            InvalidValueException.value(
                 "must not include \"" + code + "\": it is already used by another link",
                 "alias-taken",
-                code)
-            .toFieldError(LinkField.ALIASES.label());
+                code));
     return Problem.of(
         Problem.CODE_TAKEN,
         "The code " + code + " is already used by another link, so it cannot be an alias.",
@@ -192,15 +194,16 @@ final class ResultMapper {
     boolean mayRead = credential.allows(Scope.READ);
     return switch (edited) {
       case Saved(Link link) -> mayRead ? shown(200, link) : ApiResponse.empty(204).uncached();
-      case LinkService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
-      case Shortener.CodeRefused(Key.Fault fault) -> refused(LinkField.SHORT_CODE, fault.message());
+      case LinkService.TargetRefused(String reason) -> refused(LinkAttribute.LONG_URL, reason);
+      case Shortener.CodeRefused(Key.Fault fault) ->
+          refused(LinkAttribute.SHORT_CODE, fault.message());
       case Taken(Link holder) -> taken(holder, seesOtherLinks(credential));
       case Reserved(Key key) -> reserved(key);
-      case Aliases.Refused(String reason) -> faulty(LinkField.ALIASES, reason);
+      case Aliases.Refused(String reason) -> faulty(LinkAttribute.ALIASES, reason);
       case Aliases.Taken(Key alias) -> aliasTaken(alias);
       case TooManyCodes _ ->
           faulty(
-              LinkField.SHORT_CODE,
+              LinkAttribute.SHORT_CODE,
               "cannot be changed, because the link has "
                   + LinkMetadata.MAX_PREVIOUS_CODES
                   + " previous codes and aliases; permanently delete one of them first");
@@ -219,16 +222,17 @@ final class ResultMapper {
       case LinkService.InTrash _ ->
           Problem.of(Problem.IN_BIN, "The link is in the trash. Restore it before you edit it.");
       case LinkService.WouldLoseAccess _ ->
-          faulty(LinkField.TAGS, AccessScope.mustHaveOneOf(credential));
+          faulty(LinkAttribute.TAGS, AccessScope.mustHaveOneOf(credential));
       case LinkService.NotOwner _ -> notOwner(mayRead);
       case LinkService.OwnerRefused refused ->
-          OwnerText.error(LinkField.OWNER.label(), refused.owner(), refused.reason()).response();
+          OwnerText.error(LinkAttribute.OWNER.label(), refused.owner(), refused.reason())
+              .response();
       case LinkService.NeverValid _ -> {
         FieldErrors faults = new FieldErrors();
         LinkField.addTimeFaults(faults);
         yield faults.response();
       }
-      case LinkService.TooDeepForPaths _ -> faulty(LinkField.SHORT_CODE, LinkField.TOO_DEEP);
+      case LinkService.TooDeepForPaths _ -> faulty(LinkAttribute.SHORT_CODE, LinkField.TOO_DEEP);
       case LinkService.TooManyConflicts _ -> outrun();
       case Unsaved unsaved -> of(unsaved);
     };
@@ -281,10 +285,7 @@ final class ResultMapper {
           Problem.NOT_SUPPORTED,
           "The links cannot be listed: " + unlisted.reason().message() + ".");
     }
-    return Problem.later(
-        Problem.BUSY,
-        "The links cannot be listed: " + unlisted.reason().message() + ".",
-        unlisted.retryAfter().toSeconds());
+    return ListResults.failure(unlisted).response();
   }
 
   /**
@@ -297,26 +298,15 @@ final class ResultMapper {
     return switch (listed) {
       case Page page when page.links().isEmpty() || !reaches.test(page.links().getFirst()) ->
           noSuchLink();
-      case Page page -> ApiResponse.json(200, versions(page)).uncached();
+      case Page page ->
+          ApiResponse.json(
+              200,
+              LinkField.HISTORY,
+              new LinkField.History(
+                  views(page.links(), Optional.empty()),
+                  page.hasReached(LinkStore.MAX_VERSIONS_BYTES)));
       case Unlisted unlisted -> of(unlisted);
     };
-  }
-
-  private byte[] versions(Page page) {
-    List<Link> versions = page.links();
-    LinkView now = view(versions, Optional.empty());
-    return JsonWriter.bytes(out -> {
-      out.writeStartObject();
-      out.writeArrayPropertyStart("versions");
-      for (Link version : versions) {
-        LinkField.write(out, version, now);
-      }
-      out.writeEndArray();
-      if (page.hasReached(LinkStore.MAX_VERSIONS_BYTES)) {
-        out.writeBooleanProperty("truncated", true);
-      }
-      out.writeEndObject();
-    });
   }
 
   private ApiResponse page(
@@ -325,31 +315,15 @@ final class ResultMapper {
       boolean isSearchExact,
       boolean isOrderExact,
       PageExtras extras) {
-    LinkView now = view(page, extras.days());
-    byte[] body =
-        JsonWriter.bytes(out -> {
-          out.writeStartObject();
-          out.writeArrayPropertyStart("links");
-          for (Link link : page) {
-            LinkField.write(out, link, now);
-          }
-          out.writeEndArray();
-          out.writeStringProperty("next", next.orElse(null));
-          if (!isSearchExact) {
-            out.writeBooleanProperty(SEARCH_EXACT, false);
-          }
-          if (!isOrderExact) {
-            out.writeBooleanProperty(LinksResource.ORDER_EXACT, false);
-          }
-          extras
-              .total()
-              .ifPresent(total -> {
-                out.writeNumberProperty(TOTAL, total.links());
-                out.writeBooleanProperty(TOTAL_EXACT, total.isExact());
-              });
-          out.writeEndObject();
-        });
-    return ApiResponse.json(200, body).uncached();
+    return ApiResponse.json(
+        200,
+        LinkField.PAGE,
+        new LinkField.Listing(
+            views(page, extras.days()),
+            next.orElse(null),
+            isSearchExact,
+            isOrderExact,
+            extras.total()));
   }
 
   static ApiResponse quotaUsedUp(Credential credential, Duration wait) {
@@ -375,9 +349,8 @@ final class ResultMapper {
   }
 
   private ApiResponse shown(int status, Link link, Optional<ClickDays> days) {
-    LinkView now = view(List.of(link), days);
-    ApiResponse response =
-        ApiResponse.json(status, JsonWriter.bytes(out -> LinkField.write(out, link, now)));
+    LinkView view = views(List.of(link), days).getFirst();
+    ApiResponse response = ApiResponse.json(status, LinkField.LINK.toBytes(view));
     // Click counts change while the link's version stays the same, so a cached response would be
     // stale.
     return isClicked(link)
@@ -409,11 +382,11 @@ final class ResultMapper {
             : "The link's version does not match the If-Match header.");
   }
 
-  private static ApiResponse refused(LinkField field, String reason) {
+  private static ApiResponse refused(LinkAttribute field, String reason) {
     return faulty(field, "is not allowed: " + reason);
   }
 
-  private static ApiResponse faulty(LinkField field, String reason) {
+  private static ApiResponse faulty(LinkAttribute field, String reason) {
     return FieldError.value(field.label(), reason).response();
   }
 
@@ -443,7 +416,7 @@ final class ResultMapper {
   /** Returns the response to a failed change. The advice is given if its outcome is unknown. */
   private static ApiResponse of(Unsaved unsaved, String advice) {
     if (unsaved.cause() == Unsaved.Cause.TOO_MANY_TAGS) {
-      return refused(LinkField.TAGS, unsaved.cause().message());
+      return refused(LinkAttribute.TAGS, unsaved.cause().message());
     }
     return unsaved.mayBeSaved()
         ? WriteFailures.outcomeUnknown(unsaved.cause().message(), advice, unsaved.retryAfter())

@@ -12,8 +12,8 @@ import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.PasswordAttempts;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
-import gotourl.http.api.message.Schemas;
 import gotourl.http.api.route.RouteTable.Match;
+import gotourl.json.JsonType;
 import gotourl.link.code.DomainKey;
 import java.util.List;
 import java.util.Objects;
@@ -30,7 +30,7 @@ final class RoutedCall implements ApiRequest {
       new Spec(
           "domain",
           "The domain of the link. Omit it or use DEFAULT for the default domain.",
-          Schemas.text(DomainKey.DEFAULT_NAME));
+          JsonType.TEXT.withDefault(DomainKey.DEFAULT_NAME));
 
   static final String SHORT_CODE = "shortCode";
 

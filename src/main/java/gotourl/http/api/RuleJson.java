@@ -1,8 +1,14 @@
 package gotourl.http.api;
 
-import gotourl.http.api.message.FieldError;
-import gotourl.http.api.message.InvalidValueException;
-import gotourl.json.JsonTree;
+import static gotourl.json.JsonObject.Order.UNKNOWN_FIRST;
+import static gotourl.json.JsonType.TEXT;
+
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.json.RequestValues;
+import gotourl.link.field.LinkAttribute;
 import gotourl.link.rule.Condition;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule;
@@ -10,166 +16,125 @@ import gotourl.link.rule.Rule.RuleFault;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.UrlPolicy;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
 
-/**
- * Reads and writes the redirect rules of a link as JSON: {@code [{"longUrl": …, "conditions":
- * [{"type": …, "name": …, "value": …}]}]}. Each validation error includes the JSON path of the
- * invalid value.
- */
+/** The JSON form of a link's redirect rules. Each error includes the path of the invalid value. */
 final class RuleJson {
-
-  private static final String LONG_URL = "longUrl";
-  private static final String CONDITIONS = "conditions";
-  private static final String TYPE = "type";
-  private static final String NAME = "name";
-  private static final String VALUE = "value";
 
   /** The name that {@link RuleFault} uses for the {@link #LONG_URL} field. */
   private static final String TARGET = "target";
 
-  static final String SCHEMA =
-      """
-      {"type": ["array", "null"], "maxItems": %s, "description": "Redirect rules. The first rule whose conditions all match replaces the link's target.", "items": {
-        "type": "object", "required": ["longUrl", "conditions"], "additionalProperties": false, "properties": {
-          "longUrl": {"type": "string", "minLength": 1, "maxLength": %s},
-          "conditions": {"type": "array", "minItems": 1, "maxItems": %s, "items": {
-            "type": "object", "required": ["type"], "additionalProperties": false, "properties": {
-              "type": {"type": "string", "enum": ["device", "browser", "language", "preferredLanguage", "country", "address", "query", "date", "share"]},
-              "name": {"type": ["string", "null"], "description": "The name of the query parameter, for conditions of type query."},
-              "value": {"type": ["string", "null"]}}}}}}}
-      """
-          .formatted(Rules.MAX_RULES, UrlPolicy.MAX_TARGET_LENGTH, Rules.MAX_CONDITIONS);
+  private static final JsonType<String> TEXT_OR_NULL =
+      TEXT.parsedBy(
+              json -> {
+                if (json instanceof String text) {
+                  return text;
+                }
+                throw InvalidValueException.shape("must be a string or null");
+              })
+          .orNull();
 
-  private final List<FieldError> faults = new ArrayList<>();
+  private static final JsonField<String> LONG_URL =
+      JsonField.of("longUrl", JsonType.text(1, UrlPolicy.MAX_TARGET_LENGTH))
+          .required()
+          .ignoringNull();
+  private static final JsonField<String> TYPE =
+      JsonField.of(
+              "type",
+              JsonType.oneOf(
+                  "device",
+                  "browser",
+                  "language",
+                  "preferredLanguage",
+                  "country",
+                  "address",
+                  "query",
+                  "date",
+                  "share"))
+          .required()
+          .ignoringNull();
+  private static final JsonField<String> NAME =
+      JsonField.of(
+              "name",
+              TEXT_OR_NULL,
+              "The name of the query parameter, for conditions of type query.")
+          .ignoringNull();
+  private static final JsonField<String> VALUE = JsonField.of("value", TEXT_OR_NULL).ignoringNull();
+
+  private static final JsonObject<ConditionText> CONDITION =
+      new JsonObject<ConditionText>()
+          .field(TYPE, ConditionText::type)
+          .optional(NAME, ConditionText::name)
+          .optional(VALUE.name(), TEXT.asOptional(), text -> Optional.ofNullable(text.value()));
+
+  private static final JsonObject<Rule> RULE =
+      new JsonObject<Rule>()
+          .field(LONG_URL, Rule::target)
+          .field(conditions(CONDITION.from(Condition::text)), Rule::conditions);
+
+  static final JsonType<Rules> RULES = rules(RULE).from(Rules::rules);
+
+  private static final JsonField<List<ConditionText>> NEW_CONDITIONS =
+      conditions(
+          JsonObject.request(UNKNOWN_FIRST, TYPE, NAME, VALUE)
+              .nested(
+                  "must be an object with a type and a name or value",
+                  RequestValues::new,
+                  values ->
+                      new ConditionText(
+                          values.get(TYPE),
+                          values.find(NAME).orElse(null),
+                          values.find(VALUE).orElse(null))));
+
+  static final JsonType<List<RuleText>> NEW_RULES =
+      rules(
+          JsonObject.request(UNKNOWN_FIRST, LONG_URL, NEW_CONDITIONS)
+              .nested(
+                  "must be an object with longUrl and conditions",
+                  RequestValues::new,
+                  values -> new RuleText(values.get(LONG_URL), values.get(NEW_CONDITIONS))));
 
   private RuleJson() {}
+
+  private static <C> JsonField<List<C>> conditions(JsonType<C> condition) {
+    return JsonField.of(
+            "conditions",
+            condition.list().with("minItems", 1).with("maxItems", Rules.MAX_CONDITIONS))
+        .required()
+        .ignoringNull();
+  }
+
+  private static <R> JsonType<List<R>> rules(JsonType<R> rule) {
+    return rule.list("must be an array of rules")
+        .orNull()
+        .with("maxItems", Rules.MAX_RULES)
+        .describe(
+            "Redirect rules. The first rule whose conditions all match replaces the link's target.");
+  }
 
   /** Reads rules. A JSON null means no rules. */
   static Rules read(@Nullable Object json, FieldValidation rules) throws InvalidValueException {
     if (json == null) {
       return Rules.NONE;
     }
-    if (!(json instanceof List<?> items)) {
-      throw InvalidValueException.shape("must be an array of rules");
-    }
-    RuleJson reading = new RuleJson();
-    List<RuleText> texts = reading.rules(items);
-    reading.refuseIfAny();
-    return switch (rules.rules(texts)) {
+    return switch (rules.rules(NEW_RULES.parse(json))) {
       case Rules.Valid(Rules valid) -> valid;
-      case Rules.Invalid(List<RuleFault> refused) ->
-          throw InvalidValueException.within(refused.stream().map(RuleJson::fault).toList());
+      case Rules.Invalid(List<RuleFault> faults) -> throw refused(faults);
     };
   }
 
-  private void refuseIfAny() throws InvalidValueException {
-    if (!faults.isEmpty()) {
-      throw InvalidValueException.within(faults);
+  private static InvalidValueException refused(List<RuleFault> faults) {
+    InvalidValueException.Nested errors = new InvalidValueException.Nested();
+    for (RuleFault fault : faults) {
+      String path = fault.place().substring(LinkAttribute.RULES.label().length());
+      errors.add(
+          path.endsWith("." + TARGET)
+              ? path.substring(0, path.length() - TARGET.length()) + LONG_URL.name()
+              : path,
+          InvalidValueException.value("is not allowed: " + fault.reason()));
     }
-  }
-
-  private static FieldError fault(RuleFault refused) {
-    String path = refused.place();
-    return FieldError.value(
-        path.endsWith("." + TARGET)
-            ? path.substring(0, path.length() - TARGET.length()) + LONG_URL
-            : path,
-        "is not allowed: " + refused.reason());
-  }
-
-  private List<RuleText> rules(List<?> items) {
-    List<RuleText> rules = new ArrayList<>();
-    for (int i = 0; i < items.size(); i++) {
-      String path = "rules[" + i + "]";
-      if (items.get(i) instanceof Map<?, ?> members) {
-        rejectUnknown(path, members, LONG_URL, CONDITIONS);
-        rules.add(
-            new RuleText(
-                required(path + "." + LONG_URL, members.get(LONG_URL)),
-                conditions(path + "." + CONDITIONS, members.get(CONDITIONS))));
-      } else {
-        faults.add(FieldError.shape(path, "must be an object with longUrl and conditions"));
-      }
-    }
-    return rules;
-  }
-
-  private List<ConditionText> conditions(String path, @Nullable Object json) {
-    List<ConditionText> conditions = new ArrayList<>();
-    if (!(json instanceof List<?> items)) {
-      faults.add(FieldError.shape(path, json == null ? "is required" : "must be an array"));
-      return conditions;
-    }
-    for (int i = 0; i < items.size(); i++) {
-      String at = path + "[" + i + "]";
-      if (items.get(i) instanceof Map<?, ?> members) {
-        rejectUnknown(at, members, TYPE, NAME, VALUE);
-        conditions.add(
-            new ConditionText(
-                required(at + "." + TYPE, members.get(TYPE)),
-                optional(at + "." + NAME, members.get(NAME)),
-                optional(at + "." + VALUE, members.get(VALUE))));
-      } else {
-        faults.add(FieldError.shape(at, "must be an object with a type and a name or value"));
-      }
-    }
-    return conditions;
-  }
-
-  private void rejectUnknown(String path, Map<?, ?> members, String... names) {
-    List<String> known = List.of(names);
-    for (String name : JsonTree.members(members).keySet()) {
-      if (!known.contains(name)) {
-        faults.add(FieldError.shape(path + "." + name, "is unknown"));
-      }
-    }
-  }
-
-  private String required(String path, @Nullable Object json) {
-    if (json instanceof String text) {
-      return text;
-    }
-    faults.add(FieldError.shape(path, json == null ? "is required" : "must be a string"));
-    return "";
-  }
-
-  private @Nullable String optional(String path, @Nullable Object json) {
-    if (json instanceof String text) {
-      return text;
-    }
-    if (json != null) {
-      faults.add(FieldError.shape(path, "must be a string or null"));
-    }
-    return null;
-  }
-
-  static void write(JsonGenerator out, Rules rules) {
-    out.writeStartArray();
-    for (Rule rule : rules.rules()) {
-      out.writeStartObject();
-      out.writeStringProperty(LONG_URL, rule.target());
-      out.writeArrayPropertyStart(CONDITIONS);
-      for (Condition condition : rule.conditions()) {
-        out.writeStartObject();
-        write(out, condition.text());
-        out.writeEndObject();
-      }
-      out.writeEndArray();
-      out.writeEndObject();
-    }
-    out.writeEndArray();
-  }
-
-  static void write(JsonGenerator out, ConditionText condition) {
-    out.writeStringProperty(TYPE, condition.type());
-    if (condition.name() != null) {
-      out.writeStringProperty(NAME, condition.name());
-    }
-    out.writeStringProperty(VALUE, condition.value());
+    return errors.toException();
   }
 }

@@ -4,7 +4,6 @@ import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
-import gotourl.access.RevokedCredential;
 import gotourl.access.Secret;
 import gotourl.access.SecretService;
 import gotourl.access.StoredCredential;
@@ -15,13 +14,11 @@ import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ContentTypes;
-import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.message.PositiveInteger;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.WriteFailures;
-import gotourl.json.JsonWriter;
-import gotourl.json.Timestamp;
 import gotourl.link.DocumentStore;
 import gotourl.link.LinkService;
 import gotourl.link.domain.NamedDomain;
@@ -33,28 +30,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
 
 /** Serves {@code secrets}: lists, creates and revokes API keys. */
 final class SecretsResource {
-
-  static final String VALUE = "secret";
-
-  static final String VALUE_SCHEMA =
-      """
-      {"type": "string", "readOnly": true, "description": "The API key, which is only shown once. It is empty if you registered an existing key."}
-      """;
-
-  static final String LIST_SCHEMA =
-      """
-      {"type": "object", "required": ["secrets"], "properties": {
-        "secrets": {"type": "array", "items": {"$ref": "#/components/schemas/Secret"}},
-        "revoked": {"type": "array", "description": "The names and numbers of revoked API keys.", "items": {"type": "object", "required": ["number", "name", "createdAt", "revokedAt"], "properties": {
-          "number": {"type": "integer", "minimum": 1},
-          "name": {"type": "string"},
-          "createdAt": {"type": "string", "format": "date-time"},
-          "revokedAt": {"type": "string", "format": "date-time"}}}}}}
-      """;
 
   private final SecretService secrets;
   private final DomainAccess access;
@@ -71,29 +49,9 @@ final class SecretsResource {
   }
 
   ApiResponse list() {
-    byte[] body =
-        JsonWriter.bytes(out -> {
-          out.writeStartObject();
-          out.writeArrayPropertyStart("secrets");
-          for (StoredCredential stored : secrets.list()) {
-            out.writeStartObject();
-            write(out, stored);
-            out.writeEndObject();
-          }
-          out.writeEndArray();
-          out.writeArrayPropertyStart("revoked");
-          for (RevokedCredential revoked : secrets.revoked()) {
-            out.writeStartObject();
-            out.writeNumberProperty("number", revoked.number());
-            out.writeStringProperty("name", revoked.name());
-            out.writeStringProperty("createdAt", Timestamp.of(revoked.created()));
-            out.writeStringProperty("revokedAt", Timestamp.of(revoked.revoked()));
-            out.writeEndObject();
-          }
-          out.writeEndArray();
-          out.writeEndObject();
-        });
-    return ApiResponse.json(200, body).uncached();
+    List<SecretField.View> keys = secrets.list().stream().map(key -> view(key, null)).toList();
+    return ApiResponse.json(
+        200, SecretField.LIST, new SecretField.Listing(keys, secrets.revoked()));
   }
 
   ApiResponse create(RoutedCall call) throws ApiException {
@@ -128,9 +86,8 @@ final class SecretsResource {
     };
   }
 
-  private void write(JsonGenerator out, StoredCredential stored) {
-    SecretField.write(out, stored);
-    registeredKeys().write(out, stored);
+  private SecretField.View view(StoredCredential stored, @Nullable String value) {
+    return new SecretField.View(stored, registeredKeys().acceptsTokens(stored), value);
   }
 
   private static ApiResponse notCreated(CredentialStore.NotAdded reason) {
@@ -159,7 +116,7 @@ final class SecretsResource {
       domain.ifPresent(found -> names.add(found.name()));
       if (domain.isEmpty()) {
         faults.add(
-            FieldError.value(SecretField.DOMAINS.label(), "contains a domain that does not exist"));
+            FieldError.value(SecretField.DOMAINS.name(), "contains a domain that does not exist"));
       }
     }
     CredentialLimits limits =
@@ -171,14 +128,7 @@ final class SecretsResource {
 
   /** Returns the response for a new API key. No other response contains the key's value. */
   private ApiResponse shown(StoredCredential stored, String value) {
-    byte[] body =
-        JsonWriter.bytes(out -> {
-          out.writeStartObject();
-          write(out, stored);
-          out.writeStringProperty(VALUE, value);
-          out.writeEndObject();
-        });
-    return ApiResponse.json(201, body).uncached();
+    return ApiResponse.json(201, SecretField.CREATED, view(stored, value));
   }
 
   private static ApiResponse refused(List<NewCredential.Fault> wrong) {
@@ -188,7 +138,7 @@ final class SecretsResource {
   }
 
   ApiResponse revoke(RoutedCall call) throws ApiException {
-    OptionalInt named = EntityTags.version(call.variable("number"));
+    OptionalInt named = PositiveInteger.parse(call.variable("number"));
     if (named.isEmpty()) {
       throw AccessDenied.notFound();
     }

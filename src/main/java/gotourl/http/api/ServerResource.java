@@ -1,107 +1,77 @@
 package gotourl.http.api;
 
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.TIME;
+import static gotourl.json.JsonType.URL;
+
 import gotourl.http.api.ServerReport.Finding;
 import gotourl.http.api.ServerReport.Flag;
 import gotourl.http.api.ServerReport.HostCertificate;
 import gotourl.http.api.ServerReport.State;
 import gotourl.http.api.message.ApiResponse;
-import gotourl.json.JsonWriter;
-import gotourl.json.Timestamp;
-import java.time.Instant;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
-import tools.jackson.core.JsonGenerator;
 
 /** Serves {@code server}: reports the health and settings of the server to administrators. */
-final class ServerResource {
-
-  static final String SCHEMA =
-      """
-      {"type": "object", "required": ["name", "version", "baseUrl", "startedAt", "health", "certificates", "settings", "backupDirectory"], "properties": {
-        "name": {"type": "string", "description": "The name that the server shows on its pages."},
-        "version": {"type": "string"},
-        "baseUrl": {"type": "string", "format": "uri", "description": "The base of short URLs, without a trailing slash."},
-        "startedAt": {"type": "string", "format": "date-time"},
-        "health": {"type": "array", "items": {"type": "object", "required": ["what", "state", "words"], "properties": {
-          "what": {"type": "string", "description": "The name of the check: saving, sync, disk, damage, newer, clicks, backup, standby or certificates. Later versions may add more."},
-          "state": {"$ref": "#/components/schemas/State"},
-          "words": {"type": "string", "description": "A human-readable explanation."}}}},
-        "certificates": {"type": "array", "description": "Up to 100 TLS certificates, starting with the one that expires first.", "items": {"type": "object", "required": ["host", "expiresAt", "state"], "properties": {
-          "host": {"type": "string"},
-          "expiresAt": {"type": ["string", "null"], "format": "date-time", "description": "Null if no certificate has been issued yet."},
-          "state": {"$ref": "#/components/schemas/State"}}}},
-        "settings": {"type": "array", "description": "The settings that differ from their defaults, and the most commonly needed ones. Only the operator can change them.", "items": {"type": "object", "required": ["name", "flag", "value", "isDefault", "words"], "properties": {
-          "name": {"type": "string"},
-          "flag": {"type": "string"},
-          "value": {"type": "string", "description": "The value. Secret values are masked as •••."},
-          "isDefault": {"type": "boolean"},
-          "words": {"type": "string", "description": "A human-readable explanation."}}}},
-        "backupDirectory": {"type": ["string", "null"], "description": "The directory that POST /backup writes to. Null if none is configured."}}}
-      """;
-
-  static final String STATE_SCHEMA =
-      """
-      {"type": "string", "enum": ["ok", "warning", "error"]}
-      """;
-
-  private final Supplier<ServerReport> server;
-
-  ServerResource(Supplier<ServerReport> server) {
-    this.server = server;
-  }
+record ServerResource(Supplier<ServerReport> server) {
 
   ApiResponse show() {
-    ServerReport report = server.get();
-    return ApiResponse.json(200, JsonWriter.bytes(out -> write(out, report))).uncached();
+    return ApiResponse.json(200, Json.SERVER, server.get());
   }
 
-  private static void write(JsonGenerator out, ServerReport report) {
-    out.writeStartObject();
-    out.writeStringProperty("name", report.name());
-    out.writeStringProperty("version", report.version());
-    out.writeStringProperty("baseUrl", report.baseUrl());
-    out.writeStringProperty("startedAt", Timestamp.of(report.startedAt()));
-    out.writeArrayPropertyStart("health");
-    report.health().forEach(finding -> write(out, finding));
-    out.writeEndArray();
-    out.writeArrayPropertyStart("certificates");
-    report.certificates().forEach(certificate -> write(out, certificate));
-    out.writeEndArray();
-    out.writeArrayPropertyStart("settings");
-    report.flags().forEach(flag -> write(out, flag));
-    out.writeEndArray();
-    out.writeStringProperty("backupDirectory", report.backupDirectory());
-    out.writeEndObject();
-  }
+  static final class Json {
+    static final JsonType<State> STATE =
+        JsonType.oneOf(List.of(State.values()), state -> state.name().toLowerCase(Locale.ROOT))
+            .named("State");
 
-  private static void write(JsonGenerator out, Finding finding) {
-    out.writeStartObject();
-    out.writeStringProperty("what", finding.what());
-    write(out, finding.state());
-    out.writeStringProperty("words", finding.message());
-    out.writeEndObject();
-  }
+    private static final JsonObject<Finding> FINDING =
+        new JsonObject<Finding>()
+            .field("what", TEXT, Finding::what)
+            .doc(
+                "The name of the check: saving, sync, disk, damage, newer, clicks, backup, standby or certificates. Later versions may add more.")
+            .field("state", STATE, Finding::state)
+            .field("words", TEXT, Finding::message)
+            .doc("A human-readable explanation.");
 
-  private static void write(JsonGenerator out, HostCertificate certificate) {
-    Instant end = certificate.expiresAt();
-    out.writeStartObject();
-    out.writeStringProperty("host", certificate.host());
-    out.writeStringProperty("expiresAt", end == null ? null : Timestamp.of(end));
-    write(out, certificate.state());
-    out.writeEndObject();
-  }
+    private static final JsonObject<HostCertificate> CERTIFICATE =
+        new JsonObject<HostCertificate>()
+            .field("host", TEXT, HostCertificate::host)
+            .field("expiresAt", TIME.orNull(), HostCertificate::expiresAt)
+            .doc("Null if no certificate has been issued yet.")
+            .field("state", STATE, HostCertificate::state);
 
-  private static void write(JsonGenerator out, Flag flag) {
-    out.writeStartObject();
-    out.writeStringProperty("name", flag.name());
-    out.writeStringProperty("flag", "-" + flag.name());
-    out.writeStringProperty("value", flag.value());
-    out.writeBooleanProperty("isDefault", flag.isDefault());
-    out.writeStringProperty("words", flag.message());
-    out.writeEndObject();
-  }
+    private static final JsonObject<Flag> SETTING =
+        new JsonObject<Flag>()
+            .field("name", TEXT, Flag::name)
+            .field("flag", TEXT, flag -> "-" + flag.name())
+            .field("value", TEXT, Flag::value)
+            .doc("The value. Secret values are masked as •••.")
+            .field("isDefault", FLAG, Flag::isDefault)
+            .field("words", TEXT, Flag::message)
+            .doc("A human-readable explanation.");
 
-  private static void write(JsonGenerator out, State state) {
-    out.writeStringProperty("state", state.name().toLowerCase(Locale.ROOT));
+    static final JsonObject<ServerReport> SERVER =
+        new JsonObject<ServerReport>()
+            .field("name", TEXT, ServerReport::name)
+            .doc("The name that the server shows on its pages.")
+            .field("version", TEXT, ServerReport::version)
+            .field("baseUrl", URL, ServerReport::baseUrl)
+            .doc("The base of short URLs, without a trailing slash.")
+            .field("startedAt", TIME, ServerReport::startedAt)
+            .field("health", FINDING.list(), ServerReport::health)
+            .field("certificates", CERTIFICATE.list(), ServerReport::certificates)
+            .doc("Up to 100 TLS certificates, starting with the one that expires first.")
+            .field("settings", SETTING.list(), ServerReport::flags)
+            .doc(
+                "The settings that differ from their defaults, and the most commonly needed ones. Only the operator can change them.")
+            .field("backupDirectory", TEXT.orNull(), ServerReport::backupDirectory)
+            .doc("The directory that POST /backup writes to. Null if none is configured.")
+            .named("Server");
+
+    private Json() {}
   }
 }

@@ -10,20 +10,15 @@ import gotourl.http.api.Caller.Proof;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
-import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
-import gotourl.http.api.message.RequestField.Spec;
-import gotourl.http.api.owner.OwnerJson;
 import gotourl.http.api.user.AccountResource;
 import gotourl.http.api.user.PasskeysResource;
-import gotourl.json.JsonWriter;
+import gotourl.json.RequestValues;
 import gotourl.link.url.BaseUrl;
 import gotourl.visitor.UserAgent;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,50 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves {@code session}: signs a browser in and out, and identifies the caller. */
 final class SessionResource {
-
-  static final String SIGN_IN_SCHEMA =
-      """
-      {"type": "object", "additionalProperties": false, "description": "Send an API key, a sign-in token, a passkey, or a password with either an email address or an invitation.", "properties": {
-        "email": {"type": "string", "description": "The email address of a user."},
-        "invitation": {"type": "string", "description": "The one-time token that follows invitation= in an invitation link."},
-        "passkey": {"type": "object", "description": "The result of navigator.credentials.get, as WebAuthn's AuthenticationResponseJSON."},
-        "password": {"type": "string", "description": "The user's password. With an invitation, it is the new password."},
-        "remember": {"type": "boolean", "description": "Whether a user stays signed in for 30 days, even across restarts."},
-        "secret": {"type": "string", "description": "An API key."},
-        "token": {"type": "string", "description": "The one-time token that follows signin= in a sign-in link."}}}
-      """;
-
-  static final String PROOF = "signedInBy";
-
-  static final String PROOF_SCHEMA =
-      """
-      {"type": "string", "enum": ["secret", "session", "proxy"], "description": "How the caller was authenticated. Users who were authenticated by a proxy must sign out through that proxy."}
-      """;
-
-  static final Spec BASE_URL =
-      new Spec(
-          "baseUrl",
-          """
-          {"type": "string", "format": "uri", "description": "The start of the default domain's short URLs."}
-          """);
-
-  static final Spec USER =
-      new Spec(
-          "user",
-          """
-          {"type": "boolean", "description": "Present and true if the caller is a user who has signed in as a person rather than with an API key, and who can therefore call the account routes."}
-          """);
-
-  static final String FEATURES = "features";
-  static final String CLUSTER = "cluster";
-
-  static final String CLUSTER_SCHEMA =
-      """
-      {"type": "boolean", "description": "Present and true if the server is part of a cluster, where some queries return 501."}
-      """;
-
-  private static final String SECRET = "secret";
-  private static final String TOKEN = "token";
 
   private final Authenticator credentials;
   private final SignInTokens tokens;
@@ -113,21 +64,22 @@ final class SessionResource {
     if (AccountResource.isUserSignIn(body) || PasskeysResource.isSignIn(body)) {
       return beginForUser(call, body);
     }
-    Map.Entry<String, String> proof = proof(body);
+    RequestValues proof = proof(body);
+    Optional<String> token = proof.find(SessionJson.TOKEN);
     if (call.sessionCookie("").isEmpty()) {
       throw crossSiteError(); // Fail before the one-time token is consumed.
     }
     Optional<SecretHash> secret =
-        proof.getKey().equals(TOKEN)
-            ? tokens.redeem(proof.getValue())
-            : Optional.of(SecretHash.ofText(proof.getValue()));
+        token.isPresent()
+            ? tokens.redeem(token.get())
+            : Optional.of(SecretHash.ofText(proof.get(SessionJson.SECRET)));
     Credential credential =
         secret
             .flatMap(credentials::authenticate)
             .orElseThrow(() ->
                 new ApiException(
                     Problem.UNAUTHENTICATED,
-                    proof.getKey().equals(TOKEN)
+                    token.isPresent()
                         ? "This sign-in link has expired or has already been used."
                         : "The API key is invalid or has been revoked."));
     endReplacedSession(call);
@@ -169,31 +121,16 @@ final class SessionResource {
     return identity(credential, Proof.SESSION, 201).with(cookie.name(), cookie.value());
   }
 
-  /**
-   * Returns the name and value of the body's only member, which is an API key or a sign-in token.
-   */
-  private static Map.Entry<String, String> proof(Map<String, @Nullable Object> body)
-      throws ApiException {
+  /** Reads a body whose only member is an API key or a sign-in token. */
+  private static RequestValues proof(Map<String, @Nullable Object> body) throws ApiException {
     FieldErrors faults = new FieldErrors();
-    String name = SECRET;
-    String value = "";
-    for (var member : body.entrySet()) {
-      if (member.getKey().equals(SECRET) || member.getKey().equals(TOKEN)) {
-        name = member.getKey();
-        try {
-          value = ApiTypes.text(member.getValue());
-        } catch (InvalidValueException reason) {
-          reason.addTo(name, faults);
-        }
-      } else {
-        faults.add(FieldError.shape(member.getKey(), "is unknown"));
-      }
-    }
-    if (body.containsKey(SECRET) == body.containsKey(TOKEN)) {
-      faults.add(FieldError.shape(SECRET, "or token is required, but not both"));
+    RequestValues proof = SessionJson.KEY_SIGN_IN.read(body, new RequestValues(), faults);
+    String secret = SessionJson.SECRET.name();
+    if (body.containsKey(secret) == body.containsKey(SessionJson.TOKEN.name())) {
+      faults.add(FieldError.shape(secret, "or token is required, but not both"));
     }
     faults.throwIfAny();
-    return Map.entry(name, value);
+    return proof;
   }
 
   private static ApiException crossSiteError() {
@@ -212,22 +149,9 @@ final class SessionResource {
   }
 
   private ApiResponse identity(Credential credential, Proof proof, int status) {
-    byte[] body =
-        JsonWriter.bytes(out -> {
-          out.writeStartObject();
-          SecretField.write(out, credential);
-          OwnerJson.writeSession(out, credential.ownership());
-          out.writeStringProperty(PROOF, proof.name().toLowerCase(Locale.ROOT));
-          out.writeStringProperty(BASE_URL.label(), base.url());
-          features.write(out.writeName(FEATURES));
-          if (credential.isSignedInUser()) {
-            out.writeBooleanProperty(USER.label(), true);
-          }
-          if (isInCluster) {
-            out.writeBooleanProperty(CLUSTER, true);
-          }
-          out.writeEndObject();
-        });
-    return ApiResponse.json(status, body).uncached();
+    return ApiResponse.json(
+        status,
+        SessionJson.SESSION,
+        new SessionJson.Identity(credential, proof, base, features, isInCluster));
   }
 }

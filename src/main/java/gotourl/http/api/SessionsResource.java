@@ -10,33 +10,15 @@ import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.user.UserProblems;
-import gotourl.json.JsonWriter;
-import gotourl.json.Timestamp;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import tools.jackson.core.JsonGenerator;
 
 /**
  * Serves {@code sessions}: lists and ends browser sessions. A caller can access the sessions of its
  * own API key or account. An admin can access every session that is not remembered.
  */
 final class SessionsResource {
-
-  static final String SCHEMA =
-      """
-      {"type": "object", "required": ["sessions"], "properties": {
-        "sessions": {"type": "array", "description": "The sessions, most recently used first.", "items": {"type": "object",
-          "required": ["id", "number", "name", "createdAt", "lastUsedAt", "browser", "system", "current"], "properties": {
-          "id": {"type": "string", "description": "The ID used to end the session. It cannot be used to sign in."},
-          "number": {"type": "integer", "description": "The number of the API key or user that the session belongs to."},
-          "name": {"type": "string", "description": "The name of that API key or user."},
-          "createdAt": {"type": "string", "format": "date-time", "description": "When the session started."},
-          "lastUsedAt": {"type": "string", "format": "date-time"},
-          "browser": {"type": "string", "description": "The browser as statistics name it, such as chrome, firefox, brave or other. Empty if unknown."},
-          "system": {"type": "string", "description": "One of android, ios, windows, macos, linux, chromeos or other. Empty if unknown."},
-          "current": {"type": "boolean", "description": "Whether this is the caller's own session."}}}}}}
-      """;
 
   private final UserSessions sessions;
 
@@ -67,28 +49,7 @@ final class SessionsResource {
   }
 
   ApiResponse list(RoutedCall call) {
-    byte[] body =
-        JsonWriter.bytes(out -> {
-          out.writeStartObject();
-          out.writeArrayPropertyStart("sessions");
-          visible(call, call.credential()).forEach(session -> write(out, session));
-          out.writeEndArray();
-          out.writeEndObject();
-        });
-    return ApiResponse.json(200, body).uncached();
-  }
-
-  private static void write(JsonGenerator out, SessionStore.SessionInfo session) {
-    out.writeStartObject();
-    out.writeStringProperty("id", session.id());
-    out.writeNumberProperty("number", session.credential().number());
-    out.writeStringProperty("name", session.credential().name());
-    out.writeStringProperty("createdAt", Timestamp.of(session.started()));
-    out.writeStringProperty("lastUsedAt", Timestamp.of(session.lastUsed()));
-    out.writeStringProperty("browser", session.browser().browser());
-    out.writeStringProperty("system", session.browser().system());
-    out.writeBooleanProperty("current", session.isCurrent());
-    out.writeEndObject();
+    return ApiResponse.json(200, SessionJson.LIST, visible(call, call.credential()));
   }
 
   ApiResponse end(RoutedCall call) throws ApiException {

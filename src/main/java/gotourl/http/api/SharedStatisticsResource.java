@@ -9,25 +9,22 @@ import gotourl.http.api.click.ClickQuery;
 import gotourl.http.api.click.ClickQuery.Selection;
 import gotourl.http.api.click.ClickQuery.StatisticsOptions;
 import gotourl.http.api.click.QueryPool;
+import gotourl.http.api.click.StatisticsResponse;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField.Spec;
-import gotourl.http.api.message.Schemas;
-import gotourl.json.JsonTree;
+import gotourl.json.JsonType;
 import gotourl.link.Link;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code shared-stats} to anyone who has the token of a share. It offers no filters and no
@@ -37,7 +34,7 @@ final class SharedStatisticsResource {
 
   /** A header rather than a parameter, so that the token appears in no access log. */
   static final Spec TOKEN =
-      new Spec("Share-Token", "The token from the URL of a share.", Schemas.TEXT);
+      new Spec("Share-Token", "The token from the URL of a share.", JsonType.TEXT);
 
   static final Set<ClickParameter> PARAMETERS =
       EnumSet.of(
@@ -46,14 +43,6 @@ final class SharedStatisticsResource {
           ClickParameter.INTERVAL,
           ClickParameter.BY,
           ClickParameter.TOP);
-
-  static final String SUBJECT_SCHEMA =
-      """
-      {"type": "object", "required": ["shortUrl", "title", "tag"], "description": "The shared link or tag. Only in shared statistics.", "properties": {
-        "shortUrl": {"type": ["string", "null"]},
-        "title": {"type": ["string", "null"]},
-        "tag": {"type": ["string", "null"]}}}
-      """;
 
   private static final Set<Dimension> DIMENSIONS =
       EnumSet.of(
@@ -94,16 +83,15 @@ final class SharedStatisticsResource {
       throw QueryPool.busy();
     }
     try {
-      Map<String, @Nullable Object> subject = new LinkedHashMap<>();
-      Selection selection = select(share.subject(), subject);
+      Shared shared = select(share.subject());
       return clicks.sharedStatistics(
           call,
-          reader(selection),
-          selection,
+          reader(shared.clicks),
+          shared.clicks,
           shares::isShareable,
           query.filter(),
           options,
-          out -> JsonTree.write(out.writeName("subject"), subject));
+          shared.subject);
     } finally {
       queries.release();
     }
@@ -119,28 +107,29 @@ final class SharedStatisticsResource {
         new CredentialLimits(Set.of(), tags, CredentialLimits.NO_QUOTA));
   }
 
-  /** Returns the clicks to count, and describes them in {@code description}. */
-  private Selection select(Share.Subject subject, Map<String, @Nullable Object> description)
-      throws ApiException {
-    description.put("shortUrl", null);
-    description.put("title", null);
-    description.put("tag", null);
+  /** The clicks to count, and their description. */
+  private record Shared(Selection clicks, StatisticsResponse.Subject subject) {}
+
+  private Shared select(Share.Subject subject) throws ApiException {
     return switch (subject) {
-      case Share.OfTag(TagName tag) -> {
-        description.put("tag", tag.text());
-        yield new Selection(Optional.empty(), Optional.empty(), Optional.of(tag), false);
-      }
+      case Share.OfTag(TagName tag) ->
+          new Shared(
+              new Selection(Optional.empty(), Optional.empty(), Optional.of(tag), false),
+              new StatisticsResponse.Subject(null, "", tag.text()));
       case Share.OfLink shared -> {
         Link link =
             shares
                 .link(shared)
                 .filter(found -> !found.settings().trashed() && shares.isShareable(found))
                 .orElseThrow(SharedStatisticsResource::notShared);
-        String title = link.metadata().title();
-        description.put("shortUrl", urls.shortUrl(link.key()));
-        description.put("title", title.isEmpty() ? null : title);
-        yield new Selection(
-            Optional.of(link.key().code()), Optional.of(shared.domain()), Optional.empty(), false);
+        yield new Shared(
+            new Selection(
+                Optional.of(link.key().code()),
+                Optional.of(shared.domain()),
+                Optional.empty(),
+                false),
+            new StatisticsResponse.Subject(
+                urls.shortUrl(link.key()), link.metadata().title(), null));
       }
     };
   }

@@ -1,35 +1,39 @@
 package gotourl.http.api;
 
+import static gotourl.json.JsonObject.Order.AS_SENT;
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.TIME;
+import static gotourl.json.JsonType.URL;
+
 import gotourl.access.Credential;
 import gotourl.http.api.AccessScope.LinkName;
 import gotourl.http.api.click.ClickDays;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
-import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
-import gotourl.http.api.message.Schemas;
-import gotourl.json.JsonTree;
-import gotourl.json.JsonWriter;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.json.RequestValues;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
+import gotourl.link.code.Key;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.owner.Owner;
 import java.security.SecureRandom;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,31 +44,12 @@ import org.jspecify.annotations.Nullable;
 final class SharesResource {
 
   private static final Spec CODE =
-      new Spec("code", "Selects the shares of the link with this short code.", Schemas.TEXT);
-  private static final Spec SHORT_CODE =
-      new Spec("shortCode", nullable("The short code of the link."));
-  private static final Spec DOMAIN =
-      new Spec("domain", nullable("The domain of the link. Null means the default domain."));
-  private static final Spec TAG = new Spec("tag", nullable("The tag, if no link is shared."));
-  private static final Spec ZONE =
-      new Spec("zone", nullable("The IANA time zone of the shared days. Defaults to UTC."));
+      new Spec("code", "Selects the shares of the link with this short code.", JsonType.TEXT);
+
   private static final Spec TAG_PARAMETER =
-      new Spec("tag", "Selects the shares of this tag.", Schemas.TEXT);
+      new Spec("tag", "Selects the shares of this tag.", JsonType.TEXT);
 
   static final List<Spec> PARAMETERS = List.of(CODE, RoutedCall.DOMAIN, TAG_PARAMETER);
-  static final List<Spec> REQUEST_FIELDS = List.of(SHORT_CODE, DOMAIN, TAG, ZONE);
-  static final List<Spec> RESPONSE_FIELDS =
-      List.of(
-          new Spec("id", Schemas.TEXT),
-          new Spec(
-              "url",
-              "{\"type\": \"string\", \"format\": \"uri\", \"description\": \"The public page. Anyone who has this URL can see the statistics.\"}"),
-          SHORT_CODE,
-          DOMAIN,
-          new Spec("shortUrl", nullable("The short URL of the link.")),
-          TAG,
-          new Spec("zone", Schemas.TEXT),
-          new Spec("createdAt", Schemas.TIME));
 
   /** Keeps one link or tag from using up the storage limit for all shares. */
   private static final int MAX_PER_SUBJECT = 20;
@@ -79,17 +64,14 @@ final class SharesResource {
     this.urls = urls;
   }
 
-  private static String nullable(String description) {
-    return "{\"type\": [\"string\", \"null\"], \"description\": \"" + description + "\"}";
-  }
-
   ApiResponse list(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<Spec, String> given = RequestField.texts(call, PARAMETERS, faults);
     faults.throwIfAny();
     if (given.keySet().equals(Set.of(TAG_PARAMETER))
         && call.credential().ownership().changesOnlyOwnLinks()) {
-      return json(200, Map.of("shares", List.of())); // A member must not learn which tags exist.
+      return ApiResponse.json(
+          200, Json.LIST, List.of()); // A member must not learn which tags exist.
     }
     Optional<Share.Subject> wanted =
         given.isEmpty()
@@ -97,17 +79,17 @@ final class SharesResource {
             : Optional.of(
                 subject(
                     call.credential(),
-                    CODE,
+                    CODE.name(),
                     given.get(CODE),
                     given.get(RoutedCall.DOMAIN),
                     given.get(TAG_PARAMETER)));
-    List<Map<String, @Nullable Object>> found = new ArrayList<>();
+    List<View> found = new ArrayList<>();
     for (Share share : shares.all()) {
       if (wanted.isEmpty() || isSame(wanted.get(), share.subject())) {
-        members(call.credential(), share).ifPresent(found::add);
+        view(call.credential(), share).ifPresent(found::add);
       }
     }
-    return json(200, Map.of("shares", found));
+    return ApiResponse.json(200, Json.LIST, found);
   }
 
   /** Compares the creation times first, so that most shares need no lookup. */
@@ -121,25 +103,18 @@ final class SharesResource {
 
   ApiResponse create(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
-    Map<Spec, String> given = new HashMap<>();
-    RequestField.read(
-        ContentTypes.read(call, ContentTypes.JSON, faults),
-        REQUEST_FIELDS,
-        faults,
-        (field, json) -> {
-          if (json != null) {
-            given.put(field, ApiTypes.text(json));
-          }
-        });
-    ZoneId zone = zone(given.get(ZONE), faults);
+    RequestValues body =
+        Json.NEW_SHARE.read(
+            ContentTypes.read(call, ContentTypes.JSON, faults), new RequestValues(), faults);
+    ZoneId zone = zone(body.find(Json.ZONE).orElse(null), faults);
     faults.throwIfAny();
     Share.Subject subject =
         subject(
             call.credential(),
-            SHORT_CODE,
-            given.get(SHORT_CODE),
-            given.get(DOMAIN),
-            given.get(TAG));
+            Json.SHORT_CODE.name(),
+            body.find(Json.SHORT_CODE).orElse(null),
+            body.find(Json.DOMAIN).orElse(null),
+            body.find(Json.TAG).orElse(null));
     if (subject instanceof Share.OfLink shared
         && shares.link(shared).filter(link -> !mayManage(call.credential(), link)).isPresent()) {
       throw AccessDenied.notOwner();
@@ -148,7 +123,7 @@ final class SharesResource {
         && shares.link(shared).filter(shares::isShareable).isEmpty()) {
       throw new ApiException(
           FieldError.value(
-                  SHORT_CODE.label(), "is a private link, whose statistics cannot be shared")
+                  Json.SHORT_CODE.name(), "is a private link, whose statistics cannot be shared")
               .response());
     }
     if (shares.all().stream().filter(each -> isSame(subject, each.subject())).count()
@@ -159,9 +134,10 @@ final class SharesResource {
     }
     Share share = Share.create(subject, zone, links.states().at(), new SecureRandom());
     ResultMapper.requireDone(shares.save(share));
-    return json(
+    return ApiResponse.json(
         201,
-        members(call.credential(), share)
+        Json.SHARE,
+        view(call.credential(), share)
             .orElseThrow(() -> new ApiException(ResultMapper.noSuchLink())));
   }
 
@@ -169,7 +145,7 @@ final class SharesResource {
     try {
       return text == null ? ClickDays.DEFAULT_ZONE : ClickDays.zone(text);
     } catch (InvalidValueException reason) {
-      reason.addTo(ZONE.label(), faults);
+      reason.addTo(Json.ZONE.name(), faults);
       return ClickDays.DEFAULT_ZONE;
     }
   }
@@ -181,7 +157,7 @@ final class SharesResource {
             .filter(found ->
                 (ClickScope.isUnlimited(call.credential())
                         && !call.credential().ownership().changesOnlyOwnLinks())
-                    || members(call.credential(), found).isPresent())
+                    || view(call.credential(), found).isPresent())
             .orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such share."));
     ResultMapper.requireDone(shares.revoke(share));
     return ApiResponse.empty(204).uncached();
@@ -190,7 +166,7 @@ final class SharesResource {
   /** Finds the link or tag that a request names. Throws unless the caller can see all of it. */
   private Share.Subject subject(
       Credential credential,
-      Spec codeField,
+      String codeField,
       @Nullable String code,
       @Nullable String domain,
       @Nullable String tag)
@@ -209,8 +185,7 @@ final class SharesResource {
     }
     if (tag == null || code != null || domain != null) {
       throw new ApiException(
-          FieldError.shape(
-                  codeField.label(), "or tag is required, but not both, and a tag takes no domain")
+          FieldError.shape(codeField, "or tag is required, but not both, and a tag takes no domain")
               .response());
     }
     if (!(TagName.parse(tag) instanceof TagName.Valid(TagName name))) {
@@ -247,35 +222,68 @@ final class SharesResource {
         && (own.isEmpty() || own.contains(tag));
   }
 
-  /** Returns a share as JSON, or empty if its subject is deleted or the caller cannot share it. */
-  private Optional<Map<String, @Nullable Object>> members(Credential credential, Share share) {
-    Map<String, @Nullable Object> members = new LinkedHashMap<>();
-    RESPONSE_FIELDS.forEach(field -> members.put(field.label(), null));
-    members.put("id", share.id());
-    // The token is in the fragment, which browsers send neither to servers nor in a Referer.
-    members.put("url", urls.base().url() + "/-/#/shared?token=" + share.token());
-    members.put("zone", share.zone().getId());
-    members.put("createdAt", share.created());
+  /** Returns a share to show, or empty if its subject is deleted or the caller cannot share it. */
+  private Optional<View> view(Credential credential, Share share) {
     return switch (share.subject()) {
-      case Share.OfTag(TagName tag) -> {
-        members.put(TAG.label(), tag.text());
-        yield canSee(credential, tag) ? Optional.of(members) : Optional.empty();
-      }
-      case Share.OfLink shared -> {
-        Optional<Link> link = shares.link(shared).filter(found -> mayManage(credential, found));
-        link.map(Link::key)
-            .ifPresent(key -> {
-              members.put(SHORT_CODE.label(), key.code());
-              members.put(
-                  DOMAIN.label(), urls.isInDefaultDomain(key) ? null : urls.domainName(key));
-              members.put("shortUrl", urls.shortUrl(key));
-            });
-        yield link.map(_ -> members);
-      }
+      case Share.OfTag(TagName tag) ->
+          Optional.of(new View(share, urls, null, tag.text())).filter(_ -> canSee(credential, tag));
+      case Share.OfLink shared ->
+          shares
+              .link(shared)
+              .filter(link -> mayManage(credential, link))
+              .map(link -> new View(share, urls, link.key(), null));
     };
   }
 
-  private static ApiResponse json(int status, Object tree) {
-    return ApiResponse.json(status, JsonWriter.bytes(out -> JsonTree.write(out, tree))).uncached();
+  /** A share, with either the current key of its link or the name of its tag. */
+  record View(Share share, ShortUrls urls, @Nullable Key key, @Nullable String tag) {
+
+    /** The token is in the fragment, which browsers send neither to servers nor in a Referer. */
+    String url() {
+      return urls.base().url() + "/-/#/shared?token=" + share.token();
+    }
+
+    @Nullable String domain() {
+      return key == null || urls.isInDefaultDomain(key) ? null : urls.domainName(key);
+    }
+  }
+
+  static final class Json {
+    private static final JsonField<String> SHORT_CODE =
+        text("shortCode", "The short code of the link.");
+    private static final JsonField<String> DOMAIN =
+        text("domain", "The domain of the link. Null means the default domain.");
+    private static final JsonField<String> TAG = text("tag", "The tag, if no link is shared.");
+    private static final JsonField<String> ZONE =
+        text("zone", "The IANA time zone of the shared days. Defaults to UTC.");
+
+    static final JsonObject<RequestValues> NEW_SHARE =
+        JsonObject.request(AS_SENT, SHORT_CODE, DOMAIN, TAG, ZONE).named("NewShare");
+
+    static final JsonObject<View> SHARE =
+        new JsonObject<View>()
+            .field("id", TEXT, view -> view.share.id())
+            .field("url", URL, View::url)
+            .doc("The public page. Anyone who has this URL can see the statistics.")
+            .field(SHORT_CODE, view -> view.key == null ? null : view.key.code())
+            .field(DOMAIN, View::domain)
+            .field(
+                "shortUrl",
+                TEXT.orNull(),
+                view -> view.key == null ? null : view.urls.shortUrl(view.key))
+            .doc("The short URL of the link.")
+            .field(TAG, View::tag)
+            .field(ZONE.name(), TEXT, view -> view.share.zone().getId())
+            .field("createdAt", TIME, view -> view.share.created())
+            .named("Share");
+
+    static final JsonObject<List<View>> LIST =
+        JsonObject.of("shares", SHARE.list()).named("ShareList");
+
+    private static JsonField<String> text(String name, String description) {
+      return JsonField.of(name, TEXT.orNull(), description).ignoringNull();
+    }
+
+    private Json() {}
   }
 }

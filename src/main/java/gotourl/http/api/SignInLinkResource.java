@@ -5,9 +5,8 @@ import gotourl.access.SignInTokens;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.Problem;
-import gotourl.json.JsonWriter;
-import gotourl.json.Timestamp;
 import gotourl.link.url.BaseUrl;
+import java.time.Instant;
 import java.time.InstantSource;
 
 /**
@@ -16,13 +15,6 @@ import java.time.InstantSource;
  * display a sign-in link.
  */
 final class SignInLinkResource {
-
-  static final String SCHEMA =
-      """
-      {"type": "object", "required": ["url", "expiresAt"], "properties": {
-        "url": {"type": "string", "format": "uri", "description": "The sign-in URL. The first browser to open it is signed in with the permissions of the API key that created the link."},
-        "expiresAt": {"type": "string", "format": "date-time", "description": "When the link expires if it has not been used."}}}
-      """;
 
   private final SignInTokens tokens;
   private final BaseUrl base;
@@ -52,14 +44,8 @@ final class SignInLinkResource {
                     "Send an API key with the admin scope in the \"Authorization: "
                         + "Bearer\" header. A session cannot create sign-in links."));
     String token = tokens.issue(SecretHash.ofText(secret));
-    byte[] body =
-        JsonWriter.bytes(out -> {
-          out.writeStartObject();
-          out.writeStringProperty("url", url(base, token));
-          out.writeStringProperty(
-              "expiresAt", Timestamp.of(clock.instant().plus(SignInTokens.LIFE)));
-          out.writeEndObject();
-        });
-    return ApiResponse.json(201, body).uncached();
+    Instant expires = clock.instant().plus(SignInTokens.LIFE);
+    return ApiResponse.json(
+        201, SessionJson.SIGN_IN_LINK, new SessionJson.SignInLink(url(base, token), expires));
   }
 }

@@ -1,5 +1,9 @@
 package gotourl.http.api;
 
+import static gotourl.json.JsonObject.Order.AS_SENT;
+import static gotourl.json.JsonType.COUNT;
+import static gotourl.json.JsonType.TEXT;
+
 import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.http.api.message.AccessDenied;
@@ -9,9 +13,12 @@ import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
-import gotourl.json.JsonWriter;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.json.RequestValues;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.TagName;
@@ -23,17 +30,12 @@ import gotourl.link.owner.AccessibleTags;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
 
 /** Serves {@code tags}: lists tags with their link counts, and renames and deletes them. */
 final class TagsResource {
-
-  /** The JSON field for a tag's name, which is the only field that a client can change. */
-  static final String NAME = "name";
 
   private final TagStore tags;
 
@@ -63,7 +65,9 @@ final class TagsResource {
             .filter(tag -> tag.name().folded().compareTo(after) > 0)
             .limit(query.limit + 1L)
             .toList();
-    return page(rest.subList(0, Math.min(query.limit, rest.size())), rest.size() > query.limit);
+    List<Tag> page = rest.subList(0, Math.min(query.limit, rest.size()));
+    String next = rest.size() > query.limit ? encodeCursor(page.getLast()) : null;
+    return ApiResponse.json(200, Json.PAGE, new ApiTypes.Page<>(page, next));
   }
 
   private List<Tag> visible(RoutedCall call) throws ApiException {
@@ -94,38 +98,15 @@ final class TagsResource {
     }
   }
 
-  private static ApiResponse page(List<Tag> page, boolean hasMore) {
-    byte[] body =
-        JsonWriter.bytes(out -> {
-          out.writeStartObject();
-          out.writeArrayPropertyStart("tags");
-          page.forEach(tag -> write(out, tag));
-          out.writeEndArray();
-          out.writeName("next");
-          if (hasMore) {
-            byte[] last = page.getLast().name().folded().getBytes(StandardCharsets.UTF_8);
-            out.writeString(Base64.getUrlEncoder().withoutPadding().encodeToString(last));
-          } else {
-            out.writeNull();
-          }
-          out.writeEndObject();
-        });
-    return ApiResponse.json(200, body).uncached();
-  }
-
-  private static void write(JsonGenerator out, Tag tag) {
-    out.writeStartObject();
-    out.writeStringProperty(NAME, tag.name().text());
-    out.writeNumberProperty("links", tag.links());
-    out.writeEndObject();
+  private static String encodeCursor(Tag last) {
+    byte[] name = last.name().folded().getBytes(StandardCharsets.UTF_8);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(name);
   }
 
   ApiResponse rename(RoutedCall call) throws ApiException {
     TagName name = name(call);
-    FieldErrors faults = new FieldErrors();
-    Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.MERGE_PATCH, faults);
-    Optional<TagName> wanted = wanted(body, faults);
-    faults.throwIfAny();
+    Optional<TagName> wanted =
+        ContentTypes.read(call, ContentTypes.MERGE_PATCH, Json.CHANGE).find(Json.NAME);
     if (wanted.isEmpty()) {
       return find(name)
           .map(tag -> shown(tag, call.credential()))
@@ -140,7 +121,7 @@ final class TagsResource {
           Problem.of(
               Problem.TAG_TAKEN,
               "A tag named " + holder.name() + " already exists.",
-              List.of(FieldError.value(NAME, "is already used by another tag")));
+              List.of(FieldError.value(Json.NAME.name(), "is already used by another tag")));
       case TagStore.NoSuchTag _ -> noSuchTag();
       case Unsaved unsaved -> ResultMapper.of(unsaved);
     };
@@ -148,24 +129,16 @@ final class TagsResource {
 
   private static ApiResponse shown(Tag tag, Credential credential) {
     return credential.allows(Scope.READ)
-        ? ApiResponse.json(200, JsonWriter.bytes(out -> write(out, tag))).uncached()
+        ? ApiResponse.json(200, Json.TAG, tag)
         : ApiResponse.empty(204).uncached();
   }
 
-  private static Optional<TagName> wanted(Map<String, @Nullable Object> body, FieldErrors faults) {
-    Optional<TagName> wanted = Optional.empty();
-    for (String member : body.keySet()) {
-      if (!member.equals(NAME)) {
-        faults.add(FieldError.shape(member, "is unknown"));
-        continue;
-      }
-      try {
-        wanted = Optional.of(ApiTypes.tagName(body.get(member)));
-      } catch (InvalidValueException reason) {
-        faults.add(reason.toFieldError(NAME));
-      }
-    }
-    return wanted;
+  private static TagName parseName(String text) throws InvalidValueException {
+    return switch (TagName.parse(text)) {
+      case TagName.Valid(TagName name) -> name;
+      case TagName.Invalid(TagName.Fault fault) ->
+          throw InvalidValueException.value(fault.message());
+    };
   }
 
   ApiResponse delete(RoutedCall call) throws ApiException {
@@ -217,5 +190,23 @@ final class TagsResource {
    */
   private static boolean reachesAllDomains(Credential credential) {
     return credential.limits().domains().isEmpty();
+  }
+
+  static final class Json {
+    private static final JsonField<TagName> NAME =
+        JsonField.of("name", JsonType.text(1, TagName.MAX_CHARS).to(TagsResource::parseName));
+
+    static final JsonObject<Tag> TAG =
+        new JsonObject<Tag>()
+            .field(NAME.name(), TEXT, tag -> tag.name().text())
+            .field("links", COUNT, Tag::links)
+            .doc("The number of links with this tag, excluding the trash.")
+            .named("Tag");
+
+    static final JsonObject<ApiTypes.Page<Tag>> PAGE = ApiTypes.page("tags", TAG).named("TagPage");
+    static final JsonObject<RequestValues> CHANGE =
+        JsonObject.request(AS_SENT, NAME).named("TagChange");
+
+    private Json() {}
   }
 }

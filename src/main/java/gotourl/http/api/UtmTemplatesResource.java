@@ -1,18 +1,17 @@
 package gotourl.http.api;
 
+import static gotourl.json.JsonType.TEXT;
+
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
-import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.Problem;
-import gotourl.http.api.message.RequestField;
-import gotourl.http.api.message.RequestField.Spec;
-import gotourl.json.JsonTree;
-import gotourl.json.JsonWriter;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
 import gotourl.link.DocumentStore;
 import gotourl.link.document.UtmTemplate;
 import java.util.HashMap;
@@ -22,19 +21,8 @@ import java.util.Map;
 /** Serves {@code utm-templates}: the sets of UTM parameters that all users share. */
 record UtmTemplatesResource(DocumentStore documents) {
 
-  static final List<Spec> PARAMETERS =
-      UtmTemplate.PARAMETERS.stream()
-          .map(name ->
-              new Spec(
-                  name,
-                  "{\"type\": [\"string\", \"null\"], \"maxLength\": %d, \"description\": \"The value of utm_%s.\"}"
-                      .formatted(UtmTemplate.MAX_VALUE_LENGTH, name)))
-          .toList();
-
   ApiResponse list() {
-    return json(
-        Map.of(
-            "templates", UtmTemplate.all(documents).stream().map(UtmTemplate::members).toList()));
+    return ApiResponse.json(200, Json.LIST, UtmTemplate.all(documents));
   }
 
   ApiResponse save(RoutedCall call) throws ApiException {
@@ -44,22 +32,14 @@ record UtmTemplatesResource(DocumentStore documents) {
     if (!UtmTemplate.isLine(name, UtmTemplate.MAX_NAME_LENGTH)) {
       faults.add(FieldError.value(UtmTemplate.NAME, mustBeLine(UtmTemplate.MAX_NAME_LENGTH)));
     }
-    Map<String, String> values = new HashMap<>();
-    RequestField.read(
-        ContentTypes.read(call, ContentTypes.JSON, faults),
-        PARAMETERS,
-        faults,
-        (field, json) -> {
-          String value = json == null ? "" : ApiTypes.text(json);
-          if (UtmTemplate.isLine(value, UtmTemplate.MAX_VALUE_LENGTH)) {
-            values.put(field.label(), value);
-          } else if (!value.isEmpty()) {
-            throw InvalidValueException.value(mustBeLine(UtmTemplate.MAX_VALUE_LENGTH));
-          }
-        });
+    Map<String, String> values =
+        Json.PARAMETERS.read(
+            ContentTypes.read(call, ContentTypes.JSON, faults), new HashMap<>(), faults);
+    values.values().removeIf(String::isEmpty);
     if (values.isEmpty() && faults.isEmpty()) {
       faults.add(
-          FieldError.value(PARAMETERS.getFirst().label(), "or another UTM parameter is required"));
+          FieldError.value(
+              UtmTemplate.PARAMETERS.getFirst(), "or another UTM parameter is required"));
     }
     faults.throwIfAny();
     UtmTemplate template = new UtmTemplate(name, values);
@@ -68,7 +48,7 @@ record UtmTemplatesResource(DocumentStore documents) {
             .put(UtmTemplate.documentName(name), template.body())
             .toCompletableFuture()
             .join());
-    return json(template.members());
+    return ApiResponse.json(200, Json.TEMPLATE, template);
   }
 
   ApiResponse delete(RoutedCall call) throws ApiException {
@@ -96,7 +76,33 @@ record UtmTemplatesResource(DocumentStore documents) {
     return "must be one line of 1 to " + maxLength + " characters";
   }
 
-  private static ApiResponse json(Object tree) {
-    return ApiResponse.json(200, JsonWriter.bytes(out -> JsonTree.write(out, tree))).uncached();
+  static final class Json {
+    private static final JsonType<String> VALUE =
+        TEXT.orNull()
+            .with("maxLength", UtmTemplate.MAX_VALUE_LENGTH)
+            .ifNull("")
+            .check(
+                value -> value.isEmpty() || UtmTemplate.isLine(value, UtmTemplate.MAX_VALUE_LENGTH),
+                mustBeLine(UtmTemplate.MAX_VALUE_LENGTH));
+
+    static final JsonObject<UtmTemplate> TEMPLATE;
+    static final JsonObject<Map<String, String>> PARAMETERS;
+
+    static {
+      var template = new JsonObject<UtmTemplate>().field(UtmTemplate.NAME, TEXT, UtmTemplate::name);
+      var parameters = new JsonObject<Map<String, String>>();
+      for (String name : UtmTemplate.PARAMETERS) {
+        JsonField<String> field = JsonField.of(name, VALUE, "The value of utm_" + name + ".");
+        template = template.field(field, each -> each.values().get(name));
+        parameters = parameters.input(field, (values, value) -> values.put(name, value));
+      }
+      TEMPLATE = template.named("UtmTemplate");
+      PARAMETERS = parameters.named("UtmParameters");
+    }
+
+    static final JsonObject<List<UtmTemplate>> LIST =
+        JsonObject.of("templates", TEMPLATE.list()).named("UtmTemplateList");
+
+    private Json() {}
   }
 }

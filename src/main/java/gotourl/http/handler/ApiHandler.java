@@ -61,11 +61,14 @@ public final class ApiHandler {
   private static final Executor PLATFORM_THREADS =
       task -> Thread.ofPlatform().daemon().name("goto-stream").start(task);
 
-  private static final ApiResponse BUSY = Api.busy();
-  private static final ApiResponse FAILED = problem(StandardResponses.FAILED);
+  /** The fixed error responses. They are created on first use, to keep the server's start fast. */
+  private static final class Failures {
+    static final ApiResponse BUSY = Api.busy();
+    static final ApiResponse FAILED = problem(StandardResponses.FAILED);
 
-  /** The last resort if even the conversion of an error fails. */
-  private static final Response UNCONVERTED_FAILURE = reply(FAILED);
+    /** The last resort if even the conversion of an error fails. */
+    static final Response UNCONVERTED = reply(FAILED);
+  }
 
   /**
    * The maximum number of concurrent streamed calls. The store's write queue can hold the pending
@@ -139,11 +142,11 @@ public final class ApiHandler {
   HandlerResult answer(Request request) {
     ApiCall call = new ApiCall(request, endpoint(request));
     if (!permits.tryAcquire()) {
-      return call.fail(BUSY);
+      return call.fail(Failures.BUSY);
     }
     if (!requestBytes.tryAcquire(request.footprint())) {
       permits.release();
-      return call.fail(BUSY);
+      return call.fail(Failures.BUSY);
     }
     CompletableFuture<HandlerResult.Now> response = new CompletableFuture<>();
     call.whenAccessLost(() -> response.complete(call.fail(Api.accessLost())));
@@ -151,7 +154,7 @@ public final class ApiHandler {
         response.completeAsync(() -> answer(request, call), VIRTUAL_THREADS),
         answer -> answer,
         call::cancel,
-        UNCONVERTED_FAILURE);
+        Failures.UNCONVERTED);
   }
 
   private HandlerResult.Now answer(Request request, ApiCall call) {
@@ -161,7 +164,7 @@ public final class ApiHandler {
       return endpoint(request).handle(call);
     } catch (RuntimeException e) {
       LOG.log(Level.ERROR, "a request failed", e);
-      return call.fail(FAILED);
+      return call.fail(Failures.FAILED);
     } finally {
       call.stopWatch();
       permits.release();
@@ -181,7 +184,7 @@ public final class ApiHandler {
     boolean isLive = endpoint.isLive(call);
     Semaphore slots = isLive ? livePermits : streamPermits;
     if (!slots.tryAcquire()) {
-      exchange.answer(call.fail(BUSY));
+      exchange.answer(call.fail(Failures.BUSY));
       return;
     }
     exchange.onEnd(call::cancel);
@@ -216,7 +219,7 @@ public final class ApiHandler {
       if (call.isBegun()) {
         exchange.abort();
       } else {
-        exchange.answer(call.fail(FAILED));
+        exchange.answer(call.fail(Failures.FAILED));
       }
     }
   }

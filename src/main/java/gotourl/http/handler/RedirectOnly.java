@@ -13,8 +13,6 @@ final class RedirectOnly {
       "This server only redirects short links. To create or manage links, use a server that runs"
           + " without -redirect-only.";
 
-  private static final Response FOR_API = ApiHandler.reply(Api.notSupported(MESSAGE));
-
   private static final Response FOR_PAGES =
       Response.plain(Status.NOT_IMPLEMENTED, MESSAGE).with("Cache-Control", "no-store");
 
@@ -25,7 +23,7 @@ final class RedirectOnly {
     if (ApiTarget.isApiRequest(request)
         || ApiTarget.isShlinkRequest(request)
         || ApiTarget.isYourlsRequest(request)) {
-      return FOR_API;
+      return ApiHandler.reply(Api.notSupported(MESSAGE));
     }
     String path = request.path();
     return path != null && (Dashboard.has(path) || path.equals(AddPage.PATH)) ? FOR_PAGES : null;

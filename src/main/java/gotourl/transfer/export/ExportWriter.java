@@ -109,7 +109,9 @@ public final class ExportWriter {
   }
 
   void auditEvent(AuditEvent event) throws IOException {
-    row(ExportNames.AUDIT, () -> JsonTree.write(json.writeName(ExportNames.EVENT), event.json()));
+    row(
+        ExportNames.AUDIT,
+        () -> AuditEvent.Json.EVENT.write(json.writeName(ExportNames.EVENT), event));
   }
 
   void generator(Generator generator, int nextSecret) throws IOException {

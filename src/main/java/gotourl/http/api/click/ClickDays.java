@@ -1,6 +1,6 @@
 package gotourl.http.api.click;
 
-import gotourl.http.api.message.InvalidValueException;
+import gotourl.json.InvalidValueException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 

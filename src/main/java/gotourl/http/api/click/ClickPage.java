@@ -1,9 +1,19 @@
 package gotourl.http.api.click;
 
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.INTEGER;
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.TIME;
+
+import gotourl.click.Click;
 import gotourl.click.ClickCursor;
 import gotourl.click.ClickStore.ListedClick;
+import gotourl.click.Dimension;
+import gotourl.click.Orphan;
 import gotourl.http.api.click.LinkLabels.Label;
-import gotourl.json.JsonWriter;
+import gotourl.http.api.message.ApiTypes;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HashMap;
@@ -25,11 +35,67 @@ public final class ClickPage {
   private static final int BYTES = CHECK_AT + Integer.BYTES;
   private static final int TEXT_CHARS = BYTES / 3 * 4;
 
-  private ClickPage() {}
+  /** A string that is null if it is unknown. */
+  private static final JsonType<String> KNOWN = TEXT.nullFor("");
 
-  public static String clicksSchema() {
-    return "{\"type\": \"array\", \"items\": " + ClickField.schema() + "}";
+  /** Click files use the same names. */
+  private static final JsonObject<Click> DETAILS =
+      new JsonObject<Click>()
+          .field("target", INTEGER.orNull(), Click::target)
+          .doc("0 for the link's own target, or n for the target of its nth rule.")
+          .field("bot", FLAG.orNull(), Click::isBot)
+          .field("referrer", KNOWN, Click::referrer)
+          .doc("The host of the referring page.")
+          .field("referrerPage", KNOWN, Click::referrerPage)
+          .doc("The host and path of the referring page.")
+          .field("country", KNOWN, Click::country)
+          .field("language", KNOWN, Click::language)
+          .field("browser", KNOWN, Click::browser)
+          .field("system", KNOWN, Click::system)
+          .field("device", KNOWN, Click::device)
+          .field("visitor", INTEGER.nullFor(0L), click -> Integer.toUnsignedLong(click.visitor()))
+          .doc("An anonymous number that identifies a visitor for one UTC day.")
+          .field("rule", KNOWN, Click::rule)
+          .doc("The ID of the rule that chose the target, or `default` if no rule matched.")
+          .field("utmSource", KNOWN, click -> click.campaign().source())
+          .field("utmMedium", KNOWN, click -> click.campaign().medium())
+          .field("utmCampaign", KNOWN, click -> click.campaign().name())
+          .field("qr", FLAG.orNull(), Click::isQr)
+          .doc("Whether a tracked QR code was scanned.")
+          .field("region", KNOWN, Click::region)
+          .field("city", KNOWN, Click::city)
+          .field("path", KNOWN, Click::path)
+          .doc("The requested path, for an orphan visit of the kind `unknown`.")
+          .field("source", KNOWN, click -> Dimension.SOURCE.of(click))
+          .doc("Where the click came from, such as Facebook. Files do not include it.")
+          .field("channel", KNOWN, click -> Dimension.CHANNEL.of(click))
+          .doc("The kind of source, such as `social`. Files do not include it.");
+
+  private record Row(Click click, Label label) {
+    boolean isOrphan() {
+      return Orphan.isOrphan(click.link());
+    }
   }
+
+  private static final JsonObject<Row> CLICK =
+      new JsonObject<Row>()
+          .field("time", TIME.orNull(), row -> row.click.time())
+          .doc("Accurate to the second, or to 15 minutes for old clicks.")
+          .field("shortCode", KNOWN, row -> row.isOrphan() ? "" : row.label.value())
+          .doc("The short code that was visited. Null if the link has been deleted.")
+          .field("domain", KNOWN, row -> row.label.domain())
+          .doc("The domain of the link. Null for the default domain.")
+          .field("orphan", KNOWN, row -> row.isOrphan() ? row.label.value() : "")
+          .doc(
+              "Why the visit matched no active link: `base` (the base URL), `unknown` (no such short code) or `inactive`. Null for a normal click.")
+          .include(DETAILS, Row::click);
+
+  private static final JsonObject<ApiTypes.Page<Row>> ROWS =
+      ApiTypes.page("clicks", CLICK).named("ClickPage");
+
+  public static final JsonType<?> PAGE = ROWS;
+
+  private ClickPage() {}
 
   /**
    * Returns a page as JSON.
@@ -38,22 +104,14 @@ public final class ClickPage {
    */
   public static byte[] json(List<ListedClick> clicks, int limit, LinkLabels labels) {
     Map<Long, Label> known = new HashMap<>();
-    return JsonWriter.bytes(out -> {
-      out.writeStartObject();
-      out.writeArrayPropertyStart("clicks");
-      clicks.stream()
-          .limit(limit)
-          .map(ListedClick::click)
-          .forEach(click -> {
-            out.writeStartObject();
-            ClickField.write(out, click, known.computeIfAbsent(click.link(), labels::of));
-            out.writeEndObject();
-          });
-      out.writeEndArray();
-      ClickField.writeText(
-          out, "next", clicks.size() > limit ? text(clicks.get(limit - 1).cursor()) : "");
-      out.writeEndObject();
-    });
+    List<Row> rows =
+        clicks.stream()
+            .limit(limit)
+            .map(ListedClick::click)
+            .map(click -> new Row(click, known.computeIfAbsent(click.link(), labels::of)))
+            .toList();
+    String next = clicks.size() > limit ? text(clicks.get(limit - 1).cursor()) : null;
+    return ROWS.toBytes(new ApiTypes.Page<>(rows, next));
   }
 
   private static String text(ClickCursor cursor) {

@@ -4,9 +4,8 @@ import gotourl.click.Dimension;
 import gotourl.click.Interval;
 import gotourl.click.StatisticsQuery;
 import gotourl.http.api.message.RequestField;
-import gotourl.http.api.message.Schemas;
+import gotourl.json.JsonType;
 import gotourl.link.click.TagClicks;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,50 +16,49 @@ import org.jspecify.annotations.Nullable;
 /** The query parameters of all requests about clicks. */
 @SuppressWarnings("ImmutableEnumChecker") // A Spec is immutable.
 public enum ClickParameter implements RequestField {
-  CODE("code", "Selects the clicks on the link with this short code.", Schemas.TEXT),
+  CODE("code", "Selects the clicks on the link with this short code.", JsonType.TEXT),
   DOMAIN(
       "domain",
       "Selects the clicks on this domain. Use DEFAULT for the default domain. If \"code\""
           + " is set, this is the link's domain and defaults to DEFAULT.",
-      Schemas.TEXT),
-  TAG("tag", "Selects the clicks on links that currently have this tag.", Schemas.TEXT),
+      JsonType.TEXT),
+  TAG("tag", "Selects the clicks on links that currently have this tag.", JsonType.TEXT),
   ORPHANS(
       "orphans",
       "If true, selects orphan visits, which matched no active link, instead of clicks.",
-      Schemas.FLAG),
+      JsonType.FLAG.withDefault(false)),
   FROM(
       "from",
       "The start of the time range: a date in the given time zone, such as 2026-01-31, or"
           + " a timestamp, such as 2026-01-31T08:00:00Z. By default, statistics cover the last "
           + Timespan.DEFAULT_DAYS
           + " days including today, and lists cover all clicks.",
-      Schemas.TEXT),
+      JsonType.TEXT),
   TO(
       "to",
       "The end of the time range: a date (inclusive) or a timestamp (exclusive). Defaults"
           + " to the end of today.",
-      Schemas.TEXT),
-  ZONE("zone", ClickDays.ZONE_DESCRIPTION, Schemas.text("UTC")),
+      JsonType.TEXT),
+  ZONE("zone", ClickDays.ZONE_DESCRIPTION, JsonType.TEXT.withDefault("UTC")),
   INTERVAL(
       "interval",
       "The length of each period in the time series. Weeks start on Monday.",
-      Schemas.oneOf(
-          Arrays.stream(Interval.values()).map(Interval::apiName).toList(),
-          Interval.DAY.apiName())),
+      JsonType.oneOf(List.of(Interval.values()), Interval::apiName)
+          .withDefault(Interval.DAY.apiName())),
   BY(
       "by",
       "Adds a breakdown by each of these comma-separated properties: "
           + String.join(", ", TagClicks.BREAKDOWNS)
           + ".",
-      Schemas.TEXT),
+      JsonType.TEXT),
   TOP(
       "top",
       "The maximum number of values in each breakdown.",
-      Schemas.integer(1, StatisticsQuery.MAX_TOP, ClickQuery.DEFAULT_TOP)),
+      JsonType.integer(1, StatisticsQuery.MAX_TOP).withDefault(ClickQuery.DEFAULT_TOP)),
   BOTS(
       "bots",
       "Whether clicks by known bots and tools are included.",
-      Schemas.oneOf(List.of("exclude", "include", "only"), "exclude")),
+      JsonType.oneOf("exclude", "include", "only").withDefault("exclude")),
   REFERRER(Dimension.REFERRER, "Filters by the host of the referring page."),
   REFERRER_PAGE(Dimension.REFERRER_PAGE, "Filters by the host and path of one referring page."),
   COUNTRY(Dimension.COUNTRY, "Filters by ISO 3166 country code, such as DE."),
@@ -79,26 +77,23 @@ public enum ClickParameter implements RequestField {
   QR(
       Dimension.QR,
       "If true, selects only scans of tracked QR codes. If false, selects all other clicks.",
-      "{\"type\": \"boolean\"}"),
+      JsonType.FLAG),
   REGION(Dimension.REGION, "Filters by one region, exactly as the statistics name it."),
   CITY(Dimension.CITY, "Filters by one city, exactly as the statistics name it."),
   PATH(Dimension.PATH, "Filters orphan visits by one unknown path, without the leading slash."),
   LIMIT(
       "limit",
       "The maximum number of clicks per page.",
-      Schemas.integer(1, ClickQuery.MAX_LIMIT, ClickQuery.DEFAULT_LIMIT)),
-  CURSOR(
-      "cursor",
-      "The value of \"next\" from the previous response. Omit it to start at the beginning.",
-      Schemas.TEXT),
+      JsonType.integer(1, ClickQuery.MAX_LIMIT).withDefault(ClickQuery.DEFAULT_LIMIT)),
+  CURSOR("cursor", CURSOR_DESCRIPTION, JsonType.TEXT),
   VISITOR(
       "visitor",
       "Selects the clicks of the visitor with this number. Requires \"day\".",
-      Schemas.integer(1, 0xffff_ffffL)),
+      JsonType.integer(1, 0xffff_ffffL)),
   DAY(
       "day",
       "The UTC day that the visitor number applies to.",
-      "{\"type\": \"string\", \"format\": \"date\"}");
+      JsonType.TEXT.with("format", "date"));
 
   public static final Set<ClickParameter> OF_STATISTICS =
       Collections.unmodifiableSet(EnumSet.range(CODE, PATH));
@@ -114,8 +109,8 @@ public enum ClickParameter implements RequestField {
   private final Spec spec;
   private final @Nullable Dimension dimension;
 
-  ClickParameter(String name, String description, String schema) {
-    this.spec = new Spec(name, description, schema);
+  ClickParameter(String name, String description, JsonType<?> type) {
+    this.spec = new Spec(name, description, type);
     this.dimension = null;
   }
 
@@ -125,11 +120,11 @@ public enum ClickParameter implements RequestField {
         description
             + (dimension.mayContainCommas() ? "" : " Separate values with commas.")
             + " An empty value matches unknown values.",
-        Schemas.TEXT);
+        JsonType.TEXT);
   }
 
-  ClickParameter(Dimension dimension, String description, String schema) {
-    this.spec = new Spec(dimension.apiName(), description, schema);
+  ClickParameter(Dimension dimension, String description, JsonType<?> type) {
+    this.spec = new Spec(dimension.apiName(), description, type);
     this.dimension = dimension;
   }
 

@@ -4,7 +4,7 @@ import gotourl.click.Attribution;
 import gotourl.click.Channel;
 import gotourl.click.Click;
 import gotourl.click.Dimension;
-import gotourl.http.api.message.InvalidValueException;
+import gotourl.json.InvalidValueException;
 import gotourl.visitor.Referrer;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -1,6 +1,9 @@
 package gotourl.http.api.click;
 
-import static java.util.stream.Collectors.joining;
+import static gotourl.json.JsonType.COUNT;
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.URL;
 
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
@@ -13,17 +16,21 @@ import gotourl.click.Statistics.Value;
 import gotourl.click.StatisticsQuery;
 import gotourl.http.api.click.ClickQuery.StatisticsOptions;
 import gotourl.http.api.click.LinkLabels.Label;
-import gotourl.json.JsonWriter;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
 import gotourl.link.LinkService;
 import gotourl.link.click.TagClicks;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import tools.jackson.core.JsonGenerator;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The click statistics for a time range, and for the preceding range as a comparison.
@@ -38,17 +45,133 @@ public record StatisticsResponse(
     Statistics before,
     LinkService accessible) {
 
-  public static final String BREAKDOWN_SCHEMA =
-      """
-      {"type": "object", "required": ["values", "others"], "properties": {
-        "values": {"type": "array", "description": "The values, most frequent first.", "items": {"type": "object", "required": ["value", "clicks"], "properties": {
-          "value": {"type": "string", "description": "Empty if the value is unknown. In the breakdown by link, an empty value represents all deleted links. In the breakdown by tag, it represents clicks without a tag."},
-          "domain": {"type": ["string", "null"], "description": "The domain, in the breakdown by link. Null for the default domain."},
-          "shortUrl": {"type": "string", "format": "uri", "description": "The short URL, in the breakdown by link."},
-          "title": {"type": ["string", "null"], "description": "The link's title, in the breakdown by link. Null if it has none, or if the API key cannot access the link."},
-          "clicks": {"type": "integer", "minimum": 0}}}},
-        "others": {"type": "integer", "minimum": 0, "description": "The number of clicks with any other value. In the breakdown by tag, a click counts once for each tag, so this is the sum of the rows that are not listed."}}}
-      """;
+  /** The link or tag of shared statistics. */
+  public record Subject(@Nullable String shortUrl, String title, @Nullable String tag) {}
+
+  private record View(StatisticsResponse result, LinkLabels labels, @Nullable Subject subject) {}
+
+  private record Period(ZonedDateTime start, Statistics.Count count) {}
+
+  /** A row of a breakdown. A null member is omitted. */
+  private record Row(
+      String value,
+      @Nullable String shortUrl,
+      @Nullable String title,
+      @Nullable String domain,
+      long clicks) {}
+
+  /** The rows that are listed, of a breakdown that may have more. */
+  private record Top(List<Row> rows, Breakdown all) {
+    long others() {
+      return all.values().stream().mapToLong(Value::clicks).sum()
+          + all.others()
+          - rows.stream().mapToLong(Row::clicks).sum();
+    }
+  }
+
+  private static final JsonType<ZonedDateTime> LOCAL_TIME =
+      TEXT.with("format", "date-time").from(Timespan::text);
+
+  private static final JsonObject<Subject> SUBJECT =
+      new JsonObject<Subject>()
+          .field("shortUrl", TEXT.orNull(), Subject::shortUrl)
+          .field("title", TEXT.nullFor(""), Subject::title)
+          .field("tag", TEXT.orNull(), Subject::tag);
+
+  private static final JsonObject<Row> ROW =
+      new JsonObject<Row>()
+          .field("value", TEXT, Row::value)
+          .doc(
+              "Empty if the value is unknown. In the breakdown by link, an empty value represents all deleted links. In the breakdown by tag, it represents clicks without a tag.")
+          .optional("shortUrl", URL, Row::shortUrl)
+          .doc("The short URL, in the breakdown by link.")
+          .optional("title", TEXT.nullFor(""), Row::title)
+          .doc(
+              "The link's title, in the breakdown by link. Null if it has none, or if the API key cannot access the link.")
+          .optional("domain", TEXT.nullFor(""), Row::domain)
+          .doc("The domain, in the breakdown by link. Null for the default domain.")
+          .field("clicks", COUNT, Row::clicks);
+
+  private static final JsonObject<Top> TOP =
+      new JsonObject<Top>()
+          .field("values", ROW.list(), Top::rows)
+          .doc("The values, most frequent first.")
+          .field("others", COUNT, Top::others)
+          .doc(
+              "The number of clicks with any other value. In the breakdown by tag, a click counts once for each tag, so this is the sum of the rows that are not listed.")
+          .named("ClickBreakdown");
+
+  private static final JsonObject<Period> PERIOD =
+      new JsonObject<Period>()
+          .field("from", LOCAL_TIME, Period::start)
+          .field("clicks", COUNT, period -> period.count.clicks())
+          .field("visitors", COUNT, period -> period.count.visitors());
+
+  private static final JsonObject<StatisticsResponse> PREVIOUS =
+      new JsonObject<StatisticsResponse>()
+          .field("from", LOCAL_TIME, result -> result.previous.from())
+          .field("to", LOCAL_TIME, result -> result.previous.until())
+          .include(totals(_ -> ""), StatisticsResponse::before);
+
+  private static final JsonObject<View> RESPONSE =
+      new JsonObject<View>()
+          .optional("subject", SUBJECT, View::subject)
+          .doc("The shared link or tag. Only in shared statistics.")
+          .field("from", LOCAL_TIME, view -> view.result.query.time().from())
+          .doc("The start of the time range.")
+          .field("to", LOCAL_TIME, view -> view.result.query.time().until())
+          .doc("The end of the time range (exclusive).")
+          .field("zone", TEXT, view -> view.result.query.time().from().getZone().getId())
+          .doc("The time zone of the periods.")
+          .field("interval", TEXT, view -> view.result.query.interval().apiName())
+          .include(totals(description -> description), view -> view.result.statistics)
+          .field("previous", PREVIOUS, View::result)
+          .doc("The totals for the preceding time range of the same length.")
+          .field("periods", PERIOD.list(), view -> view.result.periods())
+          .field("by", breakdowns(), view -> view)
+          .doc("One breakdown for each requested property.")
+          .named("Statistics");
+
+  public static final JsonType<?> BREAKDOWN = TOP;
+  public static final JsonType<?> STATISTICS = RESPONSE;
+
+  /** Returns the totals of a time range. {@code doc} keeps or drops their descriptions. */
+  private static JsonObject<Statistics> totals(UnaryOperator<String> doc) {
+    return new JsonObject<Statistics>()
+        .field("clicks", COUNT, Statistics::clicks)
+        .doc(
+            doc.apply(
+                "The number of matching clicks. Bots are excluded unless the bots parameter includes them."))
+        .field("bots", COUNT, Statistics::bots)
+        .doc(
+            doc.apply(
+                "The number of clicks by known bots and tools, regardless of the bots parameter."))
+        .field("visitors", COUNT, Statistics::visitors)
+        .doc(
+            doc.apply(
+                "The number of visitors whose first matching click of a UTC day is in the time range. This is the sum of the periods."))
+        .field("uniqueVisitors", COUNT, Statistics::uniqueVisitors)
+        .doc(
+            doc.apply(
+                "The number of visitors with a matching click in the time range. A visitor counts once per UTC day."))
+        .field("clicksWithoutVisitor", COUNT, Statistics::clicksWithoutVisitor)
+        .doc(
+            doc.apply(
+                "The number of matching clicks that have no visitor ID, for example because of Do Not Track. Months whose details have expired are not counted."))
+        .field("visitorsEstimated", FLAG, Statistics::areVisitorsEstimated)
+        .doc(
+            doc.apply(
+                "Whether the visitor counts may be inexact, because visitor IDs have expired or a cluster used a sample."));
+  }
+
+  private static JsonObject<View> breakdowns() {
+    JsonObject<View> by = new JsonObject<>();
+    for (Dimension dimension : Dimension.values()) {
+      by = by.optional(dimension.apiName(), TOP, view -> view.result.top(dimension, view.labels));
+    }
+    return by.optional(
+        TagClicks.API_NAME, TOP, view -> view.result.tags.map(view.result::topValues).orElse(null));
+  }
 
   /** Queries the store for both time ranges. This is CPU-intensive. */
   public static StatisticsResponse compute(
@@ -73,139 +196,47 @@ public record StatisticsResponse(
         tags.accessible());
   }
 
-  public static String schema(String subjectSchema) {
-    return """
-    {"type": "object", "required": ["from", "to", "zone", "interval", "clicks", "bots", "visitors", "uniqueVisitors", "clicksWithoutVisitor", "visitorsEstimated", "previous", "periods", "by"], "properties": {
-      "subject": %s,
-      "from": {"type": "string", "format": "date-time", "description": "The start of the time range."},
-      "to": {"type": "string", "format": "date-time", "description": "The end of the time range (exclusive)."},
-      "zone": {"type": "string", "description": "The time zone of the periods."},
-      "interval": {"type": "string"},
-      "clicks": {"type": "integer", "minimum": 0, "description": "The number of matching clicks. Bots are excluded unless the bots parameter includes them."},
-      "bots": {"type": "integer", "minimum": 0, "description": "The number of clicks by known bots and tools, regardless of the bots parameter."},
-      "visitors": {"type": "integer", "minimum": 0, "description": "The number of visitors whose first matching click of a UTC day is in the time range. This is the sum of the periods."},
-      "uniqueVisitors": {"type": "integer", "minimum": 0, "description": "The number of visitors with a matching click in the time range. A visitor counts once per UTC day."},
-      "clicksWithoutVisitor": {"type": "integer", "minimum": 0, "description": "The number of matching clicks that have no visitor ID, for example because of Do Not Track. Months whose details have expired are not counted."},
-      "visitorsEstimated": {"type": "boolean", "description": "Whether the visitor counts may be inexact, because visitor IDs have expired or a cluster used a sample."},
-      "previous": {"type": "object", "description": "The totals for the preceding time range of the same length.", "required": ["from", "to", "clicks", "bots", "visitors", "uniqueVisitors", "clicksWithoutVisitor", "visitorsEstimated"], "properties": {
-        "from": {"type": "string", "format": "date-time"},
-        "to": {"type": "string", "format": "date-time"},
-        "clicks": {"type": "integer", "minimum": 0},
-        "bots": {"type": "integer", "minimum": 0},
-        "visitors": {"type": "integer", "minimum": 0},
-        "uniqueVisitors": {"type": "integer", "minimum": 0},
-        "clicksWithoutVisitor": {"type": "integer", "minimum": 0},
-        "visitorsEstimated": {"type": "boolean"}}},
-      "periods": {"type": "array", "items": {"type": "object", "required": ["from", "clicks", "visitors"], "properties": {
-        "from": {"type": "string", "format": "date-time"},
-        "clicks": {"type": "integer", "minimum": 0},
-        "visitors": {"type": "integer", "minimum": 0}}}},
-      "by": {"type": "object", "description": "One breakdown for each requested property.", "properties": {%s}}}}
-    """
-        .formatted(
-            subjectSchema.strip(),
-            TagClicks.BREAKDOWNS.stream()
-                .map(name -> '"' + name + "\": {\"$ref\": \"#/components/schemas/ClickBreakdown\"}")
-                .collect(joining(", ")));
+  /** Returns the response body. Only shared statistics have a subject. */
+  public byte[] json(LinkLabels labels, @Nullable Subject subject) {
+    return RESPONSE.toBytes(new View(this, labels, subject));
   }
 
-  /** Returns the response body. {@code more} writes further members. */
-  public byte[] json(LinkLabels labels, JsonWriter.Content more) {
-    return JsonWriter.bytes(out -> {
-      out.writeStartObject();
-      more.to(out);
-      writeTotals(
-          out,
-          query.time(),
-          statistics,
-          () -> {
-            out.writeStringProperty("zone", query.time().from().getZone().getId());
-            out.writeStringProperty("interval", query.interval().apiName());
-          });
-      out.writeObjectPropertyStart("previous");
-      writeTotals(out, previous, before, () -> {});
-      out.writeEndObject();
-      writePeriods(out);
-      out.writeObjectPropertyStart("by");
-      for (Dimension dimension : Dimension.values()) {
-        Breakdown breakdown = statistics.by().get(dimension);
-        if (breakdown != null) {
-          out.writeObjectPropertyStart(dimension.apiName());
-          if (dimension == Dimension.LINK) {
-            writeLinks(out, breakdown, labels);
-          } else {
-            writeValues(out, breakdown);
-          }
-          out.writeEndObject();
-        }
-      }
-      tags.ifPresent(breakdown -> {
-        out.writeObjectPropertyStart(TagClicks.API_NAME);
-        writeValues(out, breakdown);
-        out.writeEndObject();
-      });
-      out.writeEndObject();
-      out.writeEndObject();
-    });
-  }
-
-  private static void writeTotals(
-      JsonGenerator out, Timespan time, Statistics totals, Runnable afterTime) {
-    out.writeStringProperty("from", Timespan.text(time.from()));
-    out.writeStringProperty("to", Timespan.text(time.until()));
-    afterTime.run();
-    out.writeNumberProperty("clicks", totals.clicks());
-    out.writeNumberProperty("bots", totals.bots());
-    out.writeNumberProperty("visitors", totals.visitors());
-    out.writeNumberProperty("uniqueVisitors", totals.uniqueVisitors());
-    out.writeNumberProperty("clicksWithoutVisitor", totals.clicksWithoutVisitor());
-    out.writeBooleanProperty("visitorsEstimated", totals.areVisitorsEstimated());
-  }
-
-  private void writePeriods(JsonGenerator out) {
+  private List<Period> periods() {
     ZoneId zone = query.time().from().getZone();
-    out.writeArrayPropertyStart("periods");
-    for (int i = 0; i < query.periods().count(); i++) {
-      Statistics.Count count = statistics.periods().get(i);
-      out.writeStartObject();
-      out.writeStringProperty("from", Timespan.text(query.periods().start(i).atZone(zone)));
-      out.writeNumberProperty("clicks", count.clicks());
-      out.writeNumberProperty("visitors", count.visitors());
-      out.writeEndObject();
-    }
-    out.writeEndArray();
+    return IntStream.range(0, query.periods().count())
+        .mapToObj(
+            i -> new Period(query.periods().start(i).atZone(zone), statistics.periods().get(i)))
+        .toList();
   }
 
-  private void writeValues(JsonGenerator out, Breakdown breakdown) {
-    List<Value> values = breakdown.values();
-    List<Value> named = values.subList(0, Math.min(query.top(), values.size()));
-    out.writeArrayPropertyStart("values");
-    for (Value value : named) {
-      out.writeStartObject();
-      out.writeStringProperty("value", value.value());
-      out.writeNumberProperty("clicks", value.clicks());
-      out.writeEndObject();
+  private @Nullable Top top(Dimension dimension, LinkLabels labels) {
+    Breakdown breakdown = statistics.by().get(dimension);
+    if (breakdown == null) {
+      return null;
     }
-    out.writeEndArray();
-    writeOthers(out, breakdown, named.stream().mapToLong(Value::clicks).sum());
+    return dimension == Dimension.LINK ? topLinks(breakdown, labels) : topValues(breakdown);
   }
 
-  private static void writeOthers(JsonGenerator out, Breakdown breakdown, long named) {
-    long all = breakdown.values().stream().mapToLong(Value::clicks).sum() + breakdown.others();
-    out.writeNumberProperty("others", all - named);
+  private Top topValues(Breakdown breakdown) {
+    return new Top(
+        breakdown.values().stream()
+            .limit(query.top())
+            .map(value -> new Row(value.value(), null, null, null, value.clicks()))
+            .toList(),
+        breakdown);
   }
 
   /**
-   * Writes the click count of each link. Clicks on a link's previous short codes count toward that
+   * Returns the click count of each link. Clicks on a link's previous short codes count toward that
    * link. All deleted links are combined into one row.
    */
-  private void writeLinks(JsonGenerator out, Breakdown breakdown, LinkLabels labels) {
+  private Top topLinks(Breakdown breakdown, LinkLabels labels) {
     Map<Label, Long> links = new HashMap<>();
     for (Value value : breakdown.values()) {
       Label label = labels.ofCurrentCode(Long.parseLong(value.value()), accessible::canAccess);
       links.merge(label, value.clicks(), Long::sum);
     }
-    List<Map.Entry<Label, Long>> named =
+    List<Row> rows =
         links.entrySet().stream()
             .sorted(
                 Map.Entry.<Label, Long>comparingByValue()
@@ -214,23 +245,18 @@ public record StatisticsResponse(
                         entry -> entry.getKey(),
                         Comparator.comparing(Label::value).thenComparing(Label::domain)))
             .limit(query.top())
+            .map(entry -> row(entry.getKey(), entry.getValue()))
             .toList();
-    out.writeArrayPropertyStart("values");
-    for (Map.Entry<Label, Long> entry : named) {
-      Label label = entry.getKey();
-      out.writeStartObject();
-      out.writeStringProperty("value", label.value());
-      if (!label.shortUrl().isEmpty()) {
-        out.writeStringProperty("shortUrl", label.shortUrl());
-        ClickField.writeText(out, "title", label.title());
-      }
-      if (!label.value().isEmpty()) {
-        ClickField.writeText(out, "domain", label.domain());
-      }
-      out.writeNumberProperty("clicks", entry.getValue());
-      out.writeEndObject();
-    }
-    out.writeEndArray();
-    writeOthers(out, breakdown, named.stream().mapToLong(Map.Entry::getValue).sum());
+    return new Top(rows, breakdown);
+  }
+
+  private static Row row(Label label, long clicks) {
+    boolean isLink = !label.shortUrl().isEmpty();
+    return new Row(
+        label.value(),
+        isLink ? label.shortUrl() : null,
+        isLink ? label.title() : null,
+        label.value().isEmpty() ? null : label.domain(),
+        clicks);
   }
 }

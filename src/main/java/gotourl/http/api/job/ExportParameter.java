@@ -5,7 +5,7 @@ import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.RequestField;
-import gotourl.http.api.message.Schemas;
+import gotourl.json.JsonType;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import java.util.List;
@@ -14,17 +14,20 @@ import java.util.Optional;
 
 @SuppressWarnings("ImmutableEnumChecker") // A Spec is immutable.
 public enum ExportParameter implements RequestField {
-  FORM("form", "The export format, one of: " + ExportFormat.names() + ".", Schemas.text("goto")),
+  FORM(
+      "form",
+      "The export format, one of: " + ExportFormat.names() + ".",
+      JsonType.TEXT.withDefault("goto")),
   SENSITIVE(
       "sensitive",
       "If true, the export includes the hashes of API keys and passwords, the tokens of shares, and the state "
           + "of the code generator. Requires the admin scope.",
-      Schemas.FLAG);
+      JsonType.FLAG.withDefault(false));
 
   private final Spec spec;
 
-  ExportParameter(String name, String description, String schema) {
-    this.spec = new Spec(name, description, schema);
+  ExportParameter(String name, String description, JsonType<?> type) {
+    this.spec = new Spec(name, description, type);
   }
 
   @Override

@@ -5,7 +5,7 @@ import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.RequestField;
-import gotourl.http.api.message.Schemas;
+import gotourl.json.JsonType;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportOptionsParser;
 import gotourl.transfer.ImportOptionsParser.Option;
@@ -28,71 +28,71 @@ public enum ImportParameter implements RequestField {
       "The format of the body, one of: "
           + ImportOptionsParser.formats()
           + ". It is detected by default.",
-      Schemas.TEXT),
+      JsonType.TEXT),
   ON_CONFLICT(
       "onConflict",
       Option.ON_CONFLICT,
       "How to handle a row whose short code already has a different target.",
-      Schemas.oneOf(List.of("keep", "replace", "rename", "fail"), "keep")),
+      JsonType.oneOf("keep", "replace", "rename", "fail").withDefault("keep")),
   DOMAIN(
       "domain",
       Option.DOMAIN,
       "The domain to import into. Use \"default\" for the default domain, or \"own\" to "
           + "keep the domains of the source.",
-      Schemas.TEXT),
-  CHARSET("charset", Option.CHARSET, "The character encoding of a text file.", Schemas.TEXT),
+      JsonType.TEXT),
+  CHARSET("charset", Option.CHARSET, "The character encoding of a text file.", JsonType.TEXT),
   ZONE(
       "zone",
       Option.ZONE,
       "The time zone of timestamps that do not specify one.",
-      Schemas.text("UTC")),
+      JsonType.TEXT.withDefault("UTC")),
   COLUMNS(
       "columns",
       Option.COLUMNS,
       "Maps fields to the columns of a table, by name or number. Example: "
           + "code=Alias,url=Target.",
-      Schemas.TEXT),
+      JsonType.TEXT),
   DATES(
       "dates",
       Option.DATES,
       "Whether 1/2/2024 in a table is 1 February (dmy) or 2 January (mdy).",
-      "{\"type\": \"string\", \"enum\": [\"dmy\", \"mdy\"]}"),
+      JsonType.oneOf("dmy", "mdy")),
   INACTIVE(
       "inactive",
       Option.INACTIVE,
       "How to handle links that a table marks as deleted, disabled, archived or expired.",
-      Schemas.oneOf(List.of("disable", "skip"), "disable")),
+      JsonType.oneOf("disable", "skip").withDefault("disable")),
   VISITS(
       "visits",
       Option.VISITS,
       "Whether past visits are imported as individual clicks or as one total per link.",
-      Schemas.oneOf(List.of("clicks", "sum"), "clicks")),
+      JsonType.oneOf("clicks", "sum").withDefault("clicks")),
   DRY_RUN(
       "dryRun",
       null,
       "If true, nothing is changed, and the report shows what would happen.",
-      Schemas.FLAG),
+      JsonType.FLAG.withDefault(false)),
   ALL_ROWS(
       "allRows",
       null,
       "If true, the report lists every row, not only the skipped ones.",
-      Schemas.FLAG),
+      JsonType.FLAG.withDefault(false)),
   SITE(
       "site",
       Option.SITE,
       "The URL of the website that relative targets such as /new-page belong to.",
-      Schemas.TEXT),
+      JsonType.TEXT),
   EXPIRY(
       "expiry",
       Option.EXPIRY,
       "Whether a link with an expiry date but no time expires at the start or the end of that day.",
-      Schemas.oneOf(List.of("start", "end"), "start"));
+      JsonType.oneOf("start", "end").withDefault("start"));
 
   private final Spec spec;
   private final @Nullable Option part;
 
-  ImportParameter(String name, @Nullable Option part, String description, String schema) {
-    this.spec = new Spec(name, description, schema);
+  ImportParameter(String name, @Nullable Option part, String description, JsonType<?> type) {
+    this.spec = new Spec(name, description, type);
     this.part = part;
   }
 

@@ -1,14 +1,18 @@
 package gotourl.http.api.key;
 
+import static gotourl.json.JsonObject.Order.AS_DECLARED;
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.TEXT;
+
 import gotourl.access.CompatibilityKey;
 import gotourl.access.Secret.SecretHash;
-import gotourl.http.api.message.ApiException;
-import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
-import gotourl.http.api.message.RequestField;
-import gotourl.http.api.message.RequestField.Spec;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.json.RequestValues;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,80 +23,64 @@ import org.jspecify.annotations.Nullable;
 
 /** The request fields that make a new API key a {@link CompatibilityKey}. */
 public final class KeyRegistration {
-  static final Spec VALUE =
-      new Spec(
+  private static final JsonType<String> SECRET_TEXT = TEXT.orNull().with("writeOnly", true);
+
+  private static final JsonField<String> VALUE =
+      JsonField.of(
           "value",
-          """
-          {"type": ["string", "null"], "writeOnly": true, "description": "An existing Shlink API key or YOURLS signature to register, with %d to %d characters. It implies compatibilityOnly."}
-          """
+          SECRET_TEXT.check(
+              CompatibilityKey::isValid,
+              "must be a Shlink API key or a YOURLS signature, with %d to %d ASCII characters and no spaces"
+                  .formatted(CompatibilityKey.MIN_LENGTH, CompatibilityKey.MAX_LENGTH)),
+          "An existing Shlink API key or YOURLS signature to register, with %d to %d characters. It implies compatibilityOnly."
               .formatted(CompatibilityKey.MIN_LENGTH, CompatibilityKey.MAX_LENGTH));
-
-  static final Spec VALUE_SHA256 =
-      new Spec(
+  private static final JsonField<SecretHash> VALUE_SHA256 =
+      JsonField.of(
           "valueSha256",
-          """
-          {"type": ["string", "null"], "writeOnly": true, "description": "The hexadecimal SHA-256 hash of an existing key, as Shlink stores it. Use it instead of value."}
-          """);
-
-  static final Spec COMPATIBILITY_ONLY =
-      new Spec(
+          SECRET_TEXT.to(KeyRegistration::parseHash),
+          "The hexadecimal SHA-256 hash of an existing key, as Shlink stores it. Use it instead of value.");
+  public static final JsonField<Boolean> COMPATIBILITY_ONLY =
+      JsonField.of(
           "compatibilityOnly",
-          """
-          {"type": "boolean", "description": "Whether the key works only with the Shlink and YOURLS APIs. Such a key cannot have the admin scope. Without a value, it is a new UUID."}
-          """);
-
-  static final Spec TIME_LIMITED_TOKENS =
-      new Spec(
+          FLAG,
+          "Whether the key works only with the Shlink and YOURLS APIs. Such a key cannot have the admin scope. Without a value, it is a new UUID.");
+  public static final JsonField<Boolean> TIME_LIMITED_TOKENS =
+      JsonField.of(
           "timeLimitedTokens",
-          """
-          {"type": "boolean", "description": "Whether the server stores the key's value, so that it can accept the time-limited tokens of YOURLS. It implies compatibilityOnly."}
-          """);
+          FLAG,
+          "Whether the server stores the key's value, so that it can accept the time-limited tokens of YOURLS. It implies compatibilityOnly.");
 
-  public static final List<Spec> REQUEST_FIELDS =
+  public static final List<JsonField<?>> FIELDS =
       List.of(VALUE, VALUE_SHA256, COMPATIBILITY_ONLY, TIME_LIMITED_TOKENS);
 
+  private static final JsonObject<RequestValues> REQUEST = JsonObject.request(AS_DECLARED, FIELDS);
+
   private @Nullable String value;
-  private @Nullable SecretHash hash;
-  private @Nullable Boolean isCompatibilityOnly;
-  private boolean acceptsTokens;
+  private final @Nullable SecretHash hash;
+  private final @Nullable Boolean isCompatibilityOnly;
+  private final boolean acceptsTokens;
   private boolean isGenerated;
 
-  private KeyRegistration() {}
+  private KeyRegistration(RequestValues body) {
+    value = body.find(VALUE).orElse(null);
+    hash = body.find(VALUE_SHA256).orElse(null);
+    isCompatibilityOnly = body.find(COMPATIBILITY_ONLY).orElse(null);
+    acceptsTokens = body.find(TIME_LIMITED_TOKENS).orElse(false);
+  }
 
   /** Removes these fields from a request body and reads them. Returns empty for an ordinary key. */
   public static Optional<KeyRegistration> takeFrom(
-      Map<String, @Nullable Object> body, FieldErrors faults) throws ApiException {
+      Map<String, @Nullable Object> body, FieldErrors faults) {
     Map<String, @Nullable Object> own = new LinkedHashMap<>();
-    for (Spec field : REQUEST_FIELDS) {
+    for (JsonField<?> field : FIELDS) {
       Object json = body.remove(field.name());
       if (json != null) {
         own.put(field.name(), json);
       }
     }
-    KeyRegistration registration = new KeyRegistration();
-    RequestField.read(own, REQUEST_FIELDS, faults, registration::read);
+    KeyRegistration registration =
+        new KeyRegistration(REQUEST.read(own, new RequestValues(), faults));
     return registration.complete(faults) ? Optional.of(registration) : Optional.empty();
-  }
-
-  private void read(Spec field, @Nullable Object json) throws InvalidValueException {
-    if (field.equals(VALUE)) {
-      value = parseValue(ApiTypes.text(json));
-    } else if (field.equals(VALUE_SHA256)) {
-      hash = parseHash(ApiTypes.text(json));
-    } else if (field.equals(COMPATIBILITY_ONLY)) {
-      isCompatibilityOnly = ApiTypes.flag(json, false);
-    } else {
-      acceptsTokens = ApiTypes.flag(json, false);
-    }
-  }
-
-  private static String parseValue(String text) throws InvalidValueException {
-    if (!CompatibilityKey.isValid(text)) {
-      throw InvalidValueException.value(
-          "must be a Shlink API key or a YOURLS signature, with %d to %d ASCII characters and no spaces"
-              .formatted(CompatibilityKey.MIN_LENGTH, CompatibilityKey.MAX_LENGTH));
-    }
-    return text;
   }
 
   private static SecretHash parseHash(String text) throws InvalidValueException {

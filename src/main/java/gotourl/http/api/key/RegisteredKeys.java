@@ -10,20 +10,14 @@ import gotourl.access.StoredCredential;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.Problem;
-import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.WriteFailures;
 import gotourl.link.DocumentStore;
 import gotourl.link.LinkStore;
 import gotourl.link.document.StoredSignatures;
-import java.util.List;
 import java.util.Optional;
-import tools.jackson.core.JsonGenerator;
 
 /** Keeps compatibility keys and the stored values of some of them in step. Changes may block. */
 public final class RegisteredKeys {
-  /** The fields that {@link #write} adds to an API key. */
-  public static final List<Spec> RESPONSE_FIELDS =
-      List.of(KeyRegistration.COMPATIBILITY_ONLY, KeyRegistration.TIME_LIMITED_TOKENS);
 
   private final CompatibilityKeys keys;
   private final StoredSignatures signatures;
@@ -110,11 +104,9 @@ public final class RegisteredKeys {
     }
   }
 
-  public void write(JsonGenerator out, StoredCredential stored) {
-    boolean isCompatibilityKey = stored.isCompatibilityKey();
-    out.writeBooleanProperty(KeyRegistration.COMPATIBILITY_ONLY.name(), isCompatibilityKey);
-    out.writeBooleanProperty(
-        KeyRegistration.TIME_LIMITED_TOKENS.name(),
-        isCompatibilityKey && signatures.contains(CompatibilityKey.fingerprint(stored.hash())));
+  /** Returns whether the key's value is stored, so that its time-limited tokens are accepted. */
+  public boolean acceptsTokens(StoredCredential stored) {
+    return stored.isCompatibilityKey()
+        && signatures.contains(CompatibilityKey.fingerprint(stored.hash()));
   }
 }

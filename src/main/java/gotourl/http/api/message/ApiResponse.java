@@ -1,5 +1,6 @@
 package gotourl.http.api.message;
 
+import gotourl.json.JsonType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,6 +23,11 @@ public record ApiResponse(int status, List<Field> fields, byte[] body) {
 
   public static ApiResponse json(int status, byte[] body) {
     return of(status, JSON, body);
+  }
+
+  /** Creates an {@linkplain #uncached uncached} response with a value as its body. */
+  public static <V> ApiResponse json(int status, JsonType<V> type, V value) {
+    return json(status, type.toBytes(value)).uncached();
   }
 
   public static ApiResponse of(int status, String type, byte[] body) {

@@ -1,8 +1,13 @@
 package gotourl.http.api.message;
 
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.TIME;
+
 import gotourl.access.Scope;
-import gotourl.json.JsonInteger;
-import gotourl.json.JsonReader;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
 import gotourl.link.LinkSettings;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
@@ -14,12 +19,11 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Converts parsed JSON values to Java types, and throws if a value has the wrong type. */
+/** The JSON types and parsers that several resources share. */
 public final class ApiTypes {
 
   /** An RFC 3339 timestamp with a four-digit year, an offset and up to nine fractional digits. */
@@ -27,24 +31,33 @@ public final class ApiTypes {
       Pattern.compile(
           "\\d{4}-\\d{2}-\\d{2}[Tt]\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,9})?([Zz]|[+-]\\d{2}:\\d{2})");
 
+  /** A timestamp in a request, which is truncated to milliseconds. */
+  public static final JsonType<Instant> TIMESTAMP = TIME.parsedBy(ApiTypes::timestamp);
+
+  public static final JsonType<Set<Scope>> SCOPES =
+      JsonType.oneOf(List.of(Scope.values()), Scope::label)
+          .list()
+          .<Set<Scope>>from(scopes -> scopes.stream().sorted().toList())
+          .parsedBy(ApiTypes::scopes);
+
+  /** The member of a page that holds the cursor of the next one. */
+  public static final JsonField<String> NEXT =
+      JsonField.of(
+          "next",
+          TEXT.orNull(),
+          "The cursor for the next request. Null if there are no more results.");
+
+  /** The items of one response, and the cursor for the next request if there are more. */
+  public record Page<T>(List<T> items, @Nullable String next) {}
+
   private ApiTypes() {}
 
-  public static String text(@Nullable Object json) throws InvalidValueException {
-    if (json instanceof String text) {
-      return text;
-    }
-    throw InvalidValueException.shape("must be a string");
+  /** Returns the type of a page, whose items are in the member with this name. */
+  public static <T> JsonObject<Page<T>> page(String name, JsonType<T> item) {
+    return new JsonObject<Page<T>>().field(name, item.list(), Page::items).field(NEXT, Page::next);
   }
 
-  public static TagName tagName(@Nullable Object json) throws InvalidValueException {
-    return switch (TagName.parse(text(json))) {
-      case TagName.Valid(TagName name) -> name;
-      case TagName.Invalid(TagName.Fault fault) ->
-          throw InvalidValueException.value(fault.message());
-    };
-  }
-
-  public static Set<Scope> scopes(@Nullable Object json) throws InvalidValueException {
+  private static Set<Scope> scopes(@Nullable Object json) throws InvalidValueException {
     String expected = "must be an array of these scopes: create, read, write, admin";
     if (!(json instanceof List<?> items)) {
       throw InvalidValueException.shape(expected);
@@ -93,42 +106,16 @@ public final class ApiTypes {
                 "must be a timestamp like 2026-01-31T08:00:00Z (write + as %2B in a URL)"));
   }
 
-  public static int integer(@Nullable Object json) throws InvalidValueException {
-    if (json instanceof JsonReader.Numeral(String digits)) {
-      OptionalLong number = JsonInteger.parse(digits);
-      if (number.isPresent() && number.getAsLong() == (int) number.getAsLong()) {
-        return (int) number.getAsLong();
-      }
-    }
-    throw InvalidValueException.shape("must be a whole number");
-  }
-
-  /** Parses a boolean. Returns the default value {@code usual} for a JSON null. */
-  public static boolean flag(@Nullable Object json, boolean usual) throws InvalidValueException {
-    if (json == null) {
-      return usual;
-    }
-    if (json instanceof Boolean value) {
-      return value;
-    }
-    throw InvalidValueException.shape("must be true or false");
-  }
-
-  /** Parses a timestamp and truncates it to milliseconds. Returns empty for JSON null. */
-  public static Optional<Instant> timeOrNothing(@Nullable Object json)
-      throws InvalidValueException {
-    if (json == null) {
-      return Optional.empty();
-    }
+  private static Instant timestamp(@Nullable Object json) throws InvalidValueException {
     Instant time =
-        time(text(json))
+        time(TEXT.parse(json))
             .orElseThrow(
                 () -> InvalidValueException.shape("must be a timestamp like 2026-01-31T08:00:00Z"))
             .truncatedTo(ChronoUnit.MILLIS);
     if (!LinkSettings.isTime(time)) {
       throw InvalidValueException.value("must be in a year from 1970 to 9999");
     }
-    return Optional.of(time);
+    return time;
   }
 
   /** Parses an RFC 3339 timestamp. Returns empty if the format or the date is invalid. */

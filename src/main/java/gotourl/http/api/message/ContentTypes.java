@@ -1,6 +1,8 @@
 package gotourl.http.api.message;
 
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.json.JsonObject;
+import gotourl.json.RequestValues;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,6 +23,20 @@ public final class ContentTypes {
       ApiRequest call, List<String> types, FieldErrors faults) throws ApiException {
     requireReadable(call, types);
     return JsonBody.read(call.body(), faults);
+  }
+
+  /** Reads a request's body, and throws if it has any errors. */
+  public static RequestValues read(
+      ApiRequest call, List<String> types, JsonObject<RequestValues> request) throws ApiException {
+    return read(call, types, request, new RequestValues());
+  }
+
+  public static <T> T read(ApiRequest call, List<String> types, JsonObject<T> request, T target)
+      throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    request.read(read(call, types, faults), target, faults);
+    faults.throwIfAny();
+    return target;
   }
 
   public static boolean isOf(String contentType, String type) {

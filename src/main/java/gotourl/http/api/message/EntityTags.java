@@ -3,7 +3,6 @@ package gotourl.http.api.message;
 import gotourl.link.Link;
 import gotourl.link.VersionMatch;
 import java.util.HashSet;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,9 +24,6 @@ public record EntityTags(boolean any, Set<String> strong, Set<String> weak) {
       Pattern.compile("[ \\t,]*+(W/)?+\"([\\x21\\x23-\\x7E\\x80-\\xFF]*+)\"[ \\t]*+(?:,|$)");
 
   private static final Pattern REST = Pattern.compile("[ \\t,]*+");
-
-  /** Matches a version in canonical form, so that tags such as "03" and "+3" are ignored. */
-  private static final Pattern VERSION = Pattern.compile("[1-9][0-9]{0,9}");
 
   public static String of(Link link) {
     return '"' + Integer.toString(link.version()) + '"';
@@ -64,15 +60,9 @@ public record EntityTags(boolean any, Set<String> strong, Set<String> weak) {
     }
     Set<Integer> versions = new HashSet<>();
     for (String tag : strong) {
-      version(tag).ifPresent(versions::add);
+      PositiveInteger.parse(tag).ifPresent(versions::add);
     }
     return VersionMatch.of(versions);
-  }
-
-  public static OptionalInt version(String text) {
-    return VERSION.matcher(text).matches() && Long.parseLong(text) <= Integer.MAX_VALUE
-        ? OptionalInt.of(Integer.parseInt(text))
-        : OptionalInt.empty();
   }
 
   public static boolean ifNoneMatchHas(ApiRequest call, Link link) throws ApiException {

@@ -1,5 +1,6 @@
 package gotourl.http.api.message;
 
+import gotourl.json.InvalidValueException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,8 +32,9 @@ public record FieldError(String field, String reason, Kind kind, String code, St
     return new FieldError(shown(field), reason, Kind.VALUE, "", "");
   }
 
-  FieldError withCode(String otherCode, String otherValue) {
-    return new FieldError(field, reason, kind, otherCode, otherValue);
+  public static FieldError of(String field, InvalidValueException reason) {
+    Kind kind = reason.isShape() ? Kind.SHAPE : Kind.VALUE;
+    return new FieldError(shown(field), reason.reason(), kind, reason.code(), reason.value());
   }
 
   public ApiResponse response() {
@@ -50,13 +52,18 @@ public record FieldError(String field, String reason, Kind kind, String code, St
   }
 
   /** Collects all errors of a request, to report them together. */
-  public static final class FieldErrors {
+  public static final class FieldErrors implements InvalidValueException.Errors {
 
     /** The maximum number of errors reported. No request object has this many fields. */
     public static final int MAX_LISTED = 32;
 
     private final List<FieldError> faults = new ArrayList<>();
     private boolean more;
+
+    @Override
+    public void add(String field, InvalidValueException reason) {
+      add(of(field, reason));
+    }
 
     public void add(FieldError fault) {
       if (faults.size() < MAX_LISTED) {

@@ -3,8 +3,10 @@ package gotourl.http.api.message;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.json.JsonObject;
 import gotourl.json.JsonReader;
 import gotourl.json.JsonTree;
+import gotourl.json.RequestValues;
 import gotourl.memory.Footprint;
 import gotourl.text.Utf16;
 import java.nio.ByteBuffer;
@@ -68,6 +70,15 @@ public final class JsonBody {
           "The body is not valid JSON: syntax error at line %d, column %d."
               .formatted(notJson.getLocation().getLineNr(), notJson.getLocation().getColumnNr()));
     }
+  }
+
+  /** Reads the members of a parsed body, and throws if any is invalid. */
+  public static RequestValues values(
+      Map<String, @Nullable Object> body, JsonObject<RequestValues> request) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    RequestValues values = request.read(body, new RequestValues(), faults);
+    faults.throwIfAny();
+    return values;
   }
 
   private static String text(byte[] body) throws ApiException {

@@ -1,6 +1,11 @@
 package gotourl.http.api.message;
 
-import gotourl.json.JsonWriter;
+import static gotourl.json.JsonType.INT32;
+import static gotourl.json.JsonType.TEXT;
+
+import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
 import java.util.List;
 import java.util.Locale;
 
@@ -104,31 +109,7 @@ public enum Problem {
    * Creates an error response that also lists the errors of individual fields, if there are any.
    */
   public static ApiResponse of(Problem problem, String detail, List<FieldError> faults) {
-    byte[] body =
-        JsonWriter.bytes(out -> {
-          out.writeStartObject();
-          out.writeStringProperty("type", problem.type());
-          out.writeStringProperty("title", problem.title());
-          out.writeNumberProperty("status", problem.status());
-          out.writeStringProperty("detail", detail);
-          if (!faults.isEmpty()) {
-            out.writeArrayPropertyStart("errors");
-            for (FieldError fault : faults) {
-              out.writeStartObject();
-              out.writeStringProperty("field", fault.field());
-              out.writeStringProperty("reason", fault.reason());
-              if (!fault.code().isEmpty()) {
-                out.writeStringProperty("code", fault.code());
-              }
-              if (!fault.value().isEmpty()) {
-                out.writeStringProperty("value", fault.value());
-              }
-              out.writeEndObject();
-            }
-            out.writeEndArray();
-          }
-          out.writeEndObject();
-        });
+    byte[] body = Json.PROBLEM.toBytes(new Details(problem, detail, faults));
     return new ApiResponse(
             problem.status(), List.of(new ApiResponse.Field("Content-Type", TYPE)), body)
         .uncached();
@@ -136,5 +117,37 @@ public enum Problem {
 
   public static ApiResponse later(Problem problem, String detail, long seconds) {
     return of(problem, detail).with("Retry-After", Long.toString(Math.max(1, seconds)));
+  }
+
+  private record Details(Problem problem, String detail, List<FieldError> faults) {}
+
+  /** The JSON form of an error response. */
+  public static final class Json {
+    private static final JsonObject<FieldError> ERROR =
+        new JsonObject<FieldError>()
+            .field("field", TEXT, FieldError::field)
+            .field("reason", TEXT, FieldError::reason)
+            .optional("code", TEXT, error -> error.code().isEmpty() ? null : error.code())
+            .doc(
+                "Identifies the reason, such as invalid-character or reserved-code, for clients that translate it. Codes never change, but later versions may add more.")
+            .optional("value", TEXT, error -> error.value().isEmpty() ? null : error.value())
+            .doc("The character or the limit that the code refers to.");
+
+    private static final JsonObject<Details> PROBLEM =
+        new JsonObject<Details>()
+            .field("type", JsonType.oneOf(List.of(values()), Problem::type), Details::problem)
+            .field("title", TEXT, details -> details.problem.title)
+            .field("status", INT32, details -> details.problem.status)
+            .field("detail", TEXT, Details::detail)
+            .optional(
+                "errors",
+                ERROR.list().with("maxItems", FieldErrors.MAX_LISTED),
+                details -> details.faults.isEmpty() ? null : details.faults)
+            .named("Problem");
+
+    /** The schema of the body that {@link Problem#of} writes. */
+    public static final JsonType<?> BODY = PROBLEM;
+
+    private Json() {}
   }
 }

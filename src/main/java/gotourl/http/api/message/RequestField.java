@@ -1,13 +1,16 @@
 package gotourl.http.api.message;
 
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonType;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
- * A field of a JSON body, or a query parameter. An enum lists all fields of one kind of request, in
+ * A query parameter or a request header. An enum lists all parameters of one kind of request, in
  * order. Parsing, the access log and the OpenAPI document use these enums.
  */
 public interface RequestField {
@@ -15,22 +18,11 @@ public interface RequestField {
   /** The error for a parameter that may only appear once. */
   String REPEATED = "appears more than once";
 
-  /**
-   * The name and documentation of a field.
-   *
-   * @param description the description of a parameter; a JSON field has its description in its
-   *     schema
-   * @param schema the JSON schema
-   */
-  record Spec(String name, String description, String schema) implements RequestField {
+  String CURSOR_DESCRIPTION =
+      "The value of \"next\" from the previous response. Omit it to start at the beginning.";
 
-    public Spec {
-      schema = schema.strip();
-    }
-
-    public Spec(String name, String schema) {
-      this(name, "", schema);
-    }
+  /** The name and documentation of a parameter. Only the schema of its type is used. */
+  record Spec(String name, String description, JsonType<?> type) implements RequestField {
 
     @Override
     public Spec spec() {
@@ -38,8 +30,18 @@ public interface RequestField {
     }
   }
 
-  interface Reader<F, V extends @Nullable Object> {
-    void read(F field, V value) throws InvalidValueException, ApiException;
+  /** Parses the value of a parameter, and stores it in a query. */
+  interface Setter<Q> {
+    void set(String text, Q query) throws InvalidValueException;
+  }
+
+  /** A parameter that has its own {@link Setter}. */
+  interface OfQuery<Q> extends RequestField {
+    Setter<Q> setter();
+  }
+
+  interface Reader<P> {
+    void read(P parameter, String text) throws InvalidValueException, ApiException;
   }
 
   Spec spec();
@@ -48,44 +50,38 @@ public interface RequestField {
     return spec().name();
   }
 
-  default String schema() {
-    return spec().schema();
-  }
-
-  default boolean isRequired() {
-    return false;
-  }
-
-  /** Reads the known fields of a body, and collects errors for invalid and unknown ones. */
-  static <F extends RequestField> void read(
-      Map<String, @Nullable Object> body,
-      Collection<F> known,
-      FieldErrors faults,
-      Reader<F, @Nullable Object> reader)
+  /** Reads the known query parameters, and collects errors for invalid and unknown ones. */
+  static <P extends RequestField> void read(
+      ApiRequest call, Collection<P> known, FieldErrors faults, Reader<P> reader)
       throws ApiException {
-    for (Map.Entry<String, @Nullable Object> member : body.entrySet()) {
-      read(member.getKey(), member.getValue(), known, faults, reader);
-    }
-  }
-
-  static void requireAll(
-      Map<String, @Nullable Object> body,
-      Collection<? extends RequestField> known,
-      FieldErrors faults) {
-    for (RequestField field : known) {
-      if (field.isRequired() && !body.containsKey(field.label())) {
-        faults.add(FieldError.shape(field.label(), "is required"));
+    for (ApiRequest.Parameter parameter : AccessDenied.parameters(call)) {
+      String name = parameter.name();
+      try {
+        P declared =
+            known.stream()
+                .filter(each -> each.label().equals(name))
+                .findFirst()
+                .orElseThrow(() -> InvalidValueException.shape("is unknown"));
+        reader.read(declared, parameter.value());
+      } catch (InvalidValueException reason) {
+        reason.addTo(name, faults);
       }
     }
   }
 
-  /** Reads the known query parameters, and collects errors for invalid and unknown ones. */
-  static <P extends RequestField> void read(
-      ApiRequest call, Collection<P> known, FieldErrors faults, Reader<P, String> reader)
+  /** Reads the query parameters into a query. Only an array may appear more than once. */
+  static <Q> void readInto(
+      Q query, ApiRequest call, Collection<? extends OfQuery<Q>> known, FieldErrors faults)
       throws ApiException {
-    for (ApiRequest.Parameter parameter : AccessDenied.parameters(call)) {
-      read(parameter.name(), parameter.value(), known, faults, reader);
-    }
+    Set<RequestField> seen = new HashSet<>();
+    read(
+        call,
+        known,
+        faults,
+        (parameter, text) -> {
+          requireOnce(seen.add(parameter) || parameter.spec().type().schema().containsKey("items"));
+          parameter.setter().set(text, query);
+        });
   }
 
   /** Reads the query parameters as strings. Each may appear only once. */
@@ -110,21 +106,5 @@ public interface RequestField {
     if (!isFirst) {
       throw InvalidValueException.shape(REPEATED);
     }
-  }
-
-  private static <F extends RequestField, V extends @Nullable Object> void read(
-      String name, V value, Collection<F> known, FieldErrors faults, Reader<F, V> reader)
-      throws ApiException {
-    for (F field : known) {
-      if (field.label().equals(name)) {
-        try {
-          reader.read(field, value);
-        } catch (InvalidValueException reason) {
-          reason.addTo(name, faults);
-        }
-        return;
-      }
-    }
-    faults.add(FieldError.shape(name, "is unknown"));
   }
 }

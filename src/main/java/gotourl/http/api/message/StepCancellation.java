@@ -12,7 +12,10 @@ public final class StepCancellation {
     this.request = request;
   }
 
-  /** Replaces the previous step's action, which may run twice. Call it on the request's thread. */
+  /**
+   * Replaces the previous step's action, which may run twice. The first call registers with the
+   * request, and must be made on its thread.
+   */
   public void set(Runnable cancel) {
     boolean isFirst = current == null;
     current = cancel;

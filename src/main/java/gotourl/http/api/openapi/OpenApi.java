@@ -1,5 +1,6 @@
 package gotourl.http.api.openapi;
 
+import static gotourl.json.JsonType.TEXT;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
@@ -7,9 +8,10 @@ import static java.util.stream.Collectors.toList;
 import gotourl.access.Scope;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField.Spec;
-import gotourl.http.api.message.Schemas;
 import gotourl.http.api.openapi.Operation.Content;
 import gotourl.http.api.openapi.Operation.Success;
+import gotourl.json.JsonTree;
+import gotourl.json.JsonType;
 import gotourl.json.JsonWriter;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -38,25 +40,21 @@ public final class OpenApi {
       {"secret": {"type": "http", "scheme": "bearer", "description": "An API key. The dashboard uses a session cookie instead."}}\
       """;
 
-  /** The description, schema and example of each path variable, as a JSON fragment. */
-  private static final Map<String, String> VARIABLES =
+  /** A variable in a path. */
+  private record Variable(String description, JsonType<?> type, Object example) {}
+
+  private static final JsonType<?> NUMBER = JsonType.integer(1, Integer.MAX_VALUE);
+
+  private static final Map<String, Variable> VARIABLES =
       Map.of(
-          "shortCode",
-          variable("The short code of the link.", Schemas.TEXT, "\"docs\""),
-          "version",
-          variable("The version of the link.", Schemas.integer(1, Integer.MAX_VALUE), "2"),
-          "tag",
-          variable("The name of the tag.", Schemas.TEXT, "\"manuals\""),
-          "host",
-          variable("The host name in the target URLs.", Schemas.TEXT, "\"spam.example\""),
-          "name",
-          variable("The host name of the domain, or DEFAULT.", Schemas.TEXT, "\"go.example\""),
-          "id",
-          variable("The ID of the resource.", Schemas.TEXT, "\"7\""),
-          "delivery",
-          variable("The ID of the delivery.", Schemas.TEXT, "\"b3a90c5e17f2d846\""),
-          "number",
-          variable("The number of the API key.", Schemas.integer(1, Integer.MAX_VALUE), "2"));
+          "shortCode", new Variable("The short code of the link.", TEXT, "docs"),
+          "version", new Variable("The version of the link.", NUMBER, 2),
+          "tag", new Variable("The name of the tag.", TEXT, "manuals"),
+          "host", new Variable("The host name in the target URLs.", TEXT, "spam.example"),
+          "name", new Variable("The host name of the domain, or DEFAULT.", TEXT, "go.example"),
+          "id", new Variable("The ID of the resource.", TEXT, "7"),
+          "delivery", new Variable("The ID of the delivery.", TEXT, "b3a90c5e17f2d846"),
+          "number", new Variable("The number of the API key.", NUMBER, 2));
 
   private final JsonGenerator out;
 
@@ -68,14 +66,14 @@ public final class OpenApi {
    * Returns the document as JSON.
    *
    * @param server the absolute URL that the paths are relative to
-   * @param schemas the JSON schemas that the operations refer to, by name
+   * @param schemas the named types that the operations refer to
    */
   public static byte[] document(
-      String server, List<Operation> operations, Map<String, String> schemas) {
+      String server, List<Operation> operations, List<JsonType<?>> schemas) {
     return JsonWriter.bytes(out -> new OpenApi(out).write(server, operations, schemas));
   }
 
-  private void write(String server, List<Operation> operations, Map<String, String> schemas) {
+  private void write(String server, List<Operation> operations, List<JsonType<?>> schemas) {
     out.writeStartObject();
     out.writeStringProperty("openapi", "3.1.0");
     raw("info", INFO);
@@ -89,7 +87,7 @@ public final class OpenApi {
     out.writeEndObject();
     out.writeObjectPropertyStart("components");
     raw("securitySchemes", SECURITY_SCHEMES);
-    object("schemas", () -> schemas.forEach(this::schema));
+    object("schemas", () -> schemas.forEach(type -> tree(type.name(), type.definition())));
     raw("examples", Examples.json());
     out.writeEndObject();
     out.writeEndObject();
@@ -98,7 +96,7 @@ public final class OpenApi {
   private void operation(Operation operation) {
     out.writeObjectPropertyStart(operation.method().toLowerCase(Locale.ROOT));
     out.writeStringProperty("operationId", operation.id());
-    raw("tags", Schemas.array(List.of(operation.tag())));
+    tree("tags", List.of(operation.tag()));
     out.writeStringProperty("summary", operation.summary());
     out.writeStringProperty(
         "description", (operation.description() + " " + access(operation)).strip());
@@ -194,7 +192,7 @@ public final class OpenApi {
   private void header(ResponseHeader header) {
     out.writeObjectPropertyStart(header.label);
     out.writeStringProperty("description", header.description);
-    raw("schema", Schemas.TEXT);
+    tree("schema", TEXT.schema());
     out.writeStringProperty("example", header.example);
     out.writeEndObject();
   }
@@ -204,7 +202,7 @@ public final class OpenApi {
     for (Content each : content) {
       out.writeObjectPropertyStart(each.type());
       if (each.schema() == null) {
-        raw("schema", "{\"type\": \"string\", \"format\": \"binary\"}");
+        tree("schema", TEXT.with("format", "binary").schema());
       } else {
         reference("schema", "schemas/" + each.schema());
       }
@@ -217,15 +215,15 @@ public final class OpenApi {
   }
 
   private void pathParameter(String name) {
-    String members = Objects.requireNonNull(VARIABLES.get(name), name);
-    IntegerFormats.write(
-        out,
-        "{\"name\": \"%s\", \"in\": \"path\", \"required\": true, %s}".formatted(name, members));
-  }
-
-  private static String variable(String description, String schema, String example) {
-    return "\"description\": \"%s\", \"schema\": %s, \"example\": %s"
-        .formatted(description, schema, example);
+    Variable variable = Objects.requireNonNull(VARIABLES.get(name), name);
+    out.writeStartObject();
+    out.writeStringProperty("name", name);
+    out.writeStringProperty("in", "path");
+    out.writeBooleanProperty("required", true);
+    out.writeStringProperty("description", variable.description());
+    tree("schema", variable.type().schema());
+    tree("example", variable.example());
+    out.writeEndObject();
   }
 
   private void parameter(String location, Spec spec) {
@@ -233,13 +231,12 @@ public final class OpenApi {
     out.writeStringProperty("name", spec.name());
     out.writeStringProperty("in", location);
     out.writeStringProperty("description", spec.description());
-    schema("schema", spec.schema());
+    tree("schema", spec.type().schema());
     out.writeEndObject();
   }
 
-  private void schema(String name, String json) {
-    out.writeName(name);
-    IntegerFormats.write(out, json);
+  private void tree(String name, Object value) {
+    JsonTree.write(out.writeName(name), value);
   }
 
   private void reference(String name, String component) {

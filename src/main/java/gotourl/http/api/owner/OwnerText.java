@@ -1,10 +1,11 @@
 package gotourl.http.api.owner;
 
+import static gotourl.json.JsonType.TEXT;
+
 import gotourl.access.Ownership;
 import gotourl.access.UserProfile;
-import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.FieldError;
-import gotourl.http.api.message.InvalidValueException;
+import gotourl.json.InvalidValueException;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
 import gotourl.owner.OwnerRules;
@@ -21,7 +22,7 @@ public record OwnerText(OwnerDirectory directory, Ownership caller) {
 
   /** Parses an owner. An ID need not exist, so that the links of a deleted user can be named. */
   public Owner parse(@Nullable Object json) throws InvalidValueException {
-    String text = json == null ? NONE : ApiTypes.text(json);
+    String text = json == null ? NONE : TEXT.parse(json);
     if (text.equals(NONE)) {
       return Owner.NONE;
     }
@@ -81,7 +82,7 @@ public record OwnerText(OwnerDirectory directory, Ownership caller) {
               InvalidValueException.value(
                   "of a new link must be you or one of your groups", "foreign-owner", "");
         };
-    return error.toFieldError(field);
+    return FieldError.of(field, error);
   }
 
   private static InvalidValueException unknownUser(String text) {

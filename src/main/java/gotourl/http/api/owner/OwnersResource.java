@@ -1,6 +1,8 @@
 package gotourl.http.api.owner;
 
-import static java.util.Objects.requireNonNull;
+import static gotourl.json.JsonType.COUNT;
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.TEXT;
 
 import gotourl.access.Credential;
 import gotourl.access.Scope;
@@ -9,20 +11,19 @@ import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
-import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
-import gotourl.http.api.message.Schemas;
-import gotourl.json.JsonWriter;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
 import gotourl.link.LinkService;
 import gotourl.link.owner.Handover;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,14 +49,15 @@ public record OwnersResource(
 
   private static final Spec SEARCH =
       new Spec(
-          "search", "Filters by a part of the name or email address, ignoring case.", Schemas.TEXT);
+          "search",
+          "Filters by a part of the name or email address, ignoring case.",
+          JsonType.TEXT);
   private static final Spec LIMIT =
       new Spec(
-          "limit", "The maximum number of results.", Schemas.integer(1, MAX_LIMIT, DEFAULT_LIMIT));
+          "limit",
+          "The maximum number of results.",
+          JsonType.integer(1, MAX_LIMIT).withDefault(DEFAULT_LIMIT));
   public static final List<Spec> PARAMETERS = List.of(SEARCH, LIMIT);
-
-  private static final Spec FROM = new Spec("from", Schemas.TEXT);
-  private static final Spec TO = new Spec("to", Schemas.TEXT);
 
   /** Admits callers who can set an owner, except keys that are limited to domains or tags. */
   public static void requireDirectoryAccess(Credential credential) throws ApiException {
@@ -73,17 +75,7 @@ public record OwnersResource(
     int limit = limit(given.get(LIMIT), faults);
     faults.throwIfAny();
     List<OwnerDirectory.Entry> found = directory.search(given.getOrDefault(SEARCH, ""), limit);
-    return json(out -> {
-      out.writeArrayPropertyStart("owners");
-      for (OwnerDirectory.Entry entry : found) {
-        out.writeStartObject();
-        out.writeStringProperty("owner", entry.owner().text());
-        out.writeStringProperty("name", entry.name());
-        out.writeStringProperty("email", entry.email().isEmpty() ? null : entry.email());
-        out.writeEndObject();
-      }
-      out.writeEndArray();
-    });
+    return ApiResponse.json(200, Json.LIST, found);
   }
 
   private static int limit(@Nullable String text, FieldErrors faults) {
@@ -96,59 +88,75 @@ public record OwnersResource(
   }
 
   public ApiResponse handOver(ApiRequest call, Credential credential) throws ApiException {
-    Map<Spec, Owner> given = readOwners(call, credential);
-    Owner from = requireNonNull(given.get(FROM));
-    Owner to = requireNonNull(given.get(TO));
+    OwnerText owners = new OwnerText(directory, credential.ownership());
+    Parties parties =
+        ContentTypes.read(call, ContentTypes.JSON, Json.HANDOVER, new Parties(owners));
+    Owner from = parties.from;
+    Owner to = parties.to;
     if (from.equals(to)) {
-      return FieldError.value(TO.label(), "must differ from the current owner").response();
+      return FieldError.value(Json.TO.name(), "must differ from the current owner").response();
     }
     AtomicBoolean isWanted = new AtomicBoolean(true);
     call.whenGivenUp(() -> isWanted.set(false));
     Handover handover =
         new Handover(linksOf.apply(credential), from, to, credential.number(), System::nanoTime);
     return switch (handover.run(isWanted::get)) {
-      case Handover.Step(long changed, boolean isDone) ->
-          json(out -> {
-            out.writeNumberProperty("changed", changed);
-            out.writeBooleanProperty("done", isDone);
-          });
+      case Handover.Step step -> ApiResponse.json(200, Json.STEP, step);
       case Handover.Failed(LinkService.OwnerRefused refused) ->
-          OwnerText.error(TO.label(), to, refused.reason()).response();
+          OwnerText.error(Json.TO.name(), to, refused.reason()).response();
       case Handover.Failed(LinkService.Edited reason) -> failures.apply(reason, credential);
     };
   }
 
-  private Map<Spec, Owner> readOwners(ApiRequest call, Credential credential) throws ApiException {
-    FieldErrors faults = new FieldErrors();
-    OwnerText owners = new OwnerText(directory, credential.ownership());
-    Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
-    Map<Spec, Owner> given = new HashMap<>();
-    List<Spec> fields = List.of(FROM, TO);
-    // An empty value is rejected, because an unset variable in a script must not mean "none".
-    RequestField.read(
-        body,
-        fields,
-        faults,
-        (field, json) -> {
-          if (ApiTypes.text(json).isEmpty()) {
-            throw InvalidValueException.value("must not be empty; use \"none\" for no owner");
-          }
-          given.put(field, owners.parse(json));
-        });
-    fields.stream()
-        .filter(field -> !body.containsKey(field.label()))
-        .forEach(field -> faults.add(FieldError.shape(field.label(), "is required")));
-    faults.throwIfAny();
-    return given;
+  /** The owners in a handover request. */
+  public static final class Parties {
+    private final OwnerText owners;
+    private Owner from = Owner.NONE;
+    private Owner to = Owner.NONE;
+
+    private Parties(OwnerText owners) {
+      this.owners = owners;
+    }
   }
 
-  private static ApiResponse json(JsonWriter.Content members) {
-    byte[] body =
-        JsonWriter.bytes(out -> {
-          out.writeStartObject();
-          members.to(out);
-          out.writeEndObject();
-        });
-    return ApiResponse.json(200, body).uncached();
+  public static final class Json {
+    /** An empty value is rejected, because an unset variable in a script must not mean "none". */
+    private static final JsonType<String> OWNER =
+        TEXT.check(text -> !text.isEmpty(), "must not be empty; use \"none\" for no owner");
+
+    private static final JsonField<String> FROM =
+        JsonField.of(
+            "from",
+            OWNER,
+            "The current owner: user:ID, group:NAME, an email address, me or none. The user may have been deleted.");
+    private static final JsonField<String> TO =
+        JsonField.of("to", OWNER, "The new owner, in the same form.");
+
+    public static final JsonObject<Parties> HANDOVER =
+        new JsonObject<Parties>()
+            .input(FROM.required(), (parties, text) -> parties.from = parties.owners.parse(text))
+            .input(TO.required(), (parties, text) -> parties.to = parties.owners.parse(text))
+            .named("Handover");
+
+    public static final JsonObject<Handover.Step> STEP =
+        new JsonObject<Handover.Step>()
+            .field("changed", COUNT, Handover.Step::changed)
+            .doc("The number of links that this request changed.")
+            .field("done", FLAG, Handover.Step::isDone)
+            .doc("False if the request must be repeated.")
+            .named("HandoverStep");
+
+    private static final JsonObject<OwnerDirectory.Entry> ENTRY =
+        new JsonObject<OwnerDirectory.Entry>()
+            .field("owner", TEXT, entry -> entry.owner().text())
+            .doc("user:ID or group:NAME.")
+            .field("name", TEXT, OwnerDirectory.Entry::name)
+            .field("email", TEXT.nullFor(""), OwnerDirectory.Entry::email)
+            .doc("Null for a group, and for a user without an email address.");
+
+    public static final JsonObject<List<OwnerDirectory.Entry>> LIST =
+        JsonObject.of("owners", ENTRY.list()).named("OwnerList");
+
+    private Json() {}
   }
 }

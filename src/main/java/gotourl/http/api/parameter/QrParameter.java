@@ -5,7 +5,7 @@ import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.RequestField;
-import gotourl.http.api.message.Schemas;
+import gotourl.json.JsonType;
 import gotourl.qr.ImageStyle;
 import java.util.List;
 import java.util.Map;
@@ -20,42 +20,44 @@ public enum QrParameter implements RequestField {
       "size",
       "The width and height in pixels, including the margin. A PNG needs at least one "
           + "pixel per module.",
-      Schemas.integer(ImageStyle.MIN_SIZE, ImageStyle.MAX_SIZE, 300)),
+      JsonType.integer(ImageStyle.MIN_SIZE, ImageStyle.MAX_SIZE).withDefault(300)),
   MARGIN(
       "margin",
       "The width of the quiet zone, in modules. The standard requires 4, but most "
           + "scanners work with 2.",
-      Schemas.integer(0, ImageStyle.MAX_MARGIN, 4)),
+      JsonType.integer(0, ImageStyle.MAX_MARGIN).withDefault(4)),
   COLOR(
       "color",
       "The foreground color, as three or six hex digits. It must be clearly darker than "
           + "the background.",
-      Schemas.text("000000")),
+      JsonType.TEXT.withDefault("000000")),
   BACKGROUND(
-      "background", "The background color, as three or six hex digits.", Schemas.text("ffffff")),
+      "background",
+      "The background color, as three or six hex digits.",
+      JsonType.TEXT.withDefault("ffffff")),
   ERROR_CORRECTION(
       "errorCorrection",
       "The minimum error correction level: 7, 15, 25 or 30 percent. A higher level is "
           + "used if it fits into the same size. A code with a logo always uses H.",
-      Schemas.oneOf(List.of("L", "M", "Q", "H"), "M")),
+      JsonType.oneOf("L", "M", "Q", "H").withDefault("M")),
   DPI(
       "dpi",
       "The print resolution to record in a PNG, such as 300. Layout programs derive the printed"
           + " size from it. It has no effect on an SVG.",
-      Schemas.integer(ImageStyle.MIN_DPI, ImageStyle.MAX_DPI)),
+      JsonType.integer(ImageStyle.MIN_DPI, ImageStyle.MAX_DPI)),
   TRACK(
       "track",
       "If true, adds ?qr=1 to the short URL, so that statistics count scans separately. The marker"
           + " is not forwarded to the target.",
-      Schemas.FLAG);
+      JsonType.FLAG.withDefault(false));
 
   /** The values of all parameters. */
   public record Options(ImageStyle.Valid image, boolean isTracked) {}
 
   private final Spec spec;
 
-  QrParameter(String name, String description, String schema) {
-    this.spec = new Spec(name, description, schema);
+  QrParameter(String name, String description, JsonType<?> type) {
+    this.spec = new Spec(name, description, type);
   }
 
   @Override

@@ -4,7 +4,7 @@ import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.RequestField;
-import gotourl.http.api.message.Schemas;
+import gotourl.json.JsonType;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public enum RemoveParameter implements RequestField {
   private final Spec spec;
 
   RemoveParameter(String name, String description) {
-    this.spec = new Spec(name, description, Schemas.FLAG);
+    this.spec = new Spec(name, description, JsonType.FLAG.withDefault(false));
   }
 
   @Override

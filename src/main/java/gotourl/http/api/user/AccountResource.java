@@ -1,5 +1,12 @@
 package gotourl.http.api.user;
 
+import static gotourl.http.api.user.AccountJson.CURRENT_PASSWORD;
+import static gotourl.http.api.user.AccountJson.EMAIL;
+import static gotourl.http.api.user.AccountJson.EXPIRES_AT;
+import static gotourl.http.api.user.AccountJson.INVITATION;
+import static gotourl.http.api.user.AccountJson.NEW_PASSWORD;
+import static gotourl.http.api.user.AccountJson.PASSWORD;
+import static gotourl.http.api.user.AccountJson.SCOPES;
 import static gotourl.http.api.user.UserProblems.attempt;
 
 import gotourl.access.Credential;
@@ -15,13 +22,13 @@ import gotourl.access.UserSessions;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
-import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
-import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
+import gotourl.http.api.message.JsonBody;
 import gotourl.http.api.message.PasswordAttempts;
 import gotourl.http.api.message.Problem;
+import gotourl.json.InvalidValueException;
+import gotourl.json.RequestValues;
 import gotourl.visitor.UserAgent;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -35,12 +42,6 @@ import org.jspecify.annotations.Nullable;
 /** Signs users in, and serves {@code account}: their own password and API keys. */
 public record AccountResource(UserService users, UserSessions sessions) {
 
-  private static final String EMAIL = "email";
-  private static final String INVITATION = "invitation";
-  private static final String PASSWORD = "password";
-  private static final String CURRENT_PASSWORD = "currentPassword";
-  private static final String NEW_PASSWORD = "newPassword";
-
   /** See {@link UserService#onlyWhile}. */
   public AccountResource onlyWhile(BooleanSupplier isAuthorized) {
     return new AccountResource(users.onlyWhile(isAuthorized), sessions);
@@ -48,27 +49,26 @@ public record AccountResource(UserService users, UserSessions sessions) {
 
   /** Returns whether a sign-in request has a user's fields rather than an API key or token. */
   public static boolean isUserSignIn(Map<String, @Nullable Object> body) {
-    return body.containsKey(EMAIL) || body.containsKey(INVITATION) || body.containsKey(PASSWORD);
+    return body.containsKey(EMAIL.name())
+        || body.containsKey(INVITATION.name())
+        || body.containsKey(PASSWORD.name());
   }
 
   /** Signs a user in with their password, or with an invitation and the password to set. */
   public UserSessions.Started signIn(ApiRequest call, Map<String, @Nullable Object> json)
       throws ApiException {
-    BodyReader body = new BodyReader(json, new FieldErrors());
-    boolean isInvited = json.containsKey(INVITATION);
-    Optional<String> identity = body.required(isInvited ? INVITATION : EMAIL, ApiTypes::text);
-    Optional<String> password =
-        body.required(PASSWORD, isInvited ? BodyReader::newPassword : ApiTypes::text);
-    boolean remember = body.optional("remember", each -> ApiTypes.flag(each, false)).orElse(false);
-    body.finish();
+    boolean isInvited = json.containsKey(INVITATION.name());
+    RequestValues body =
+        JsonBody.values(
+            json, isInvited ? AccountJson.INVITATION_SIGN_IN : AccountJson.PASSWORD_SIGN_IN);
+    String identity = body.get(isInvited ? INVITATION : EMAIL);
+    String password = body.get(PASSWORD);
+    boolean remember = body.find(AccountJson.REMEMBER).orElse(false);
     return attempt(() -> {
       User user =
           isInvited
-              ? users.accept(identity.orElseThrow(), password.orElseThrow())
-              : limited(
-                  call,
-                  accountOf(identity.orElseThrow()),
-                  () -> users.verify(identity.orElseThrow(), password.orElseThrow()));
+              ? users.accept(identity, password)
+              : limited(call, accountOf(identity), () -> users.verify(identity, password));
       return sessions.signIn(user, browser(call), remember);
     });
   }
@@ -94,7 +94,7 @@ public record AccountResource(UserService users, UserSessions sessions) {
 
   /** Avoids status 401, which would tell the dashboard that the session has ended. */
   private static ApiException wrongCurrentPassword() {
-    return new ApiException(FieldError.value(CURRENT_PASSWORD, "is wrong").response());
+    return new ApiException(FieldError.value(CURRENT_PASSWORD.name(), "is wrong").response());
   }
 
   /** Runs a password check within the limits on wrong passwords. */
@@ -139,22 +139,19 @@ public record AccountResource(UserService users, UserSessions sessions) {
   }
 
   public ApiResponse show(Credential caller) throws ApiException {
-    return UserJson.response(200, UserJson.of(attempt(() -> users.get(caller.number()))));
+    return UserJson.response(attempt(() -> users.get(caller.number())));
   }
 
   /** Changes the password, which ends all sessions, and starts a new one for this browser. */
   public ApiResponse changePassword(ApiRequest call, Credential caller) throws ApiException {
-    BodyReader body = BodyReader.of(call, ContentTypes.JSON);
-    Optional<String> current = body.required(CURRENT_PASSWORD, ApiTypes::text);
-    Optional<String> password = body.required(NEW_PASSWORD, BodyReader::newPassword);
-    body.finish();
+    RequestValues body = ContentTypes.read(call, ContentTypes.JSON, AccountJson.PASSWORD_CHANGE);
     try {
       if (!users.get(caller.number()).hasPassword()) {
         throw new ApiException(
             Problem.REFUSED, "You sign in through single sign-on, so you have no password here.");
       }
-      User user = confirm(call, caller, current.orElseThrow());
-      User changed = users.changePassword(user, password.orElseThrow());
+      User user = confirm(call, caller, body.get(CURRENT_PASSWORD));
+      User changed = users.changePassword(user, body.get(NEW_PASSWORD));
       String token =
           sessions
               .signIn(changed, browser(call), UserSessions.isRemembered(call.session()))
@@ -164,7 +161,7 @@ public record AccountResource(UserService users, UserSessions sessions) {
     } catch (UserException e) {
       return switch (e.reason()) {
         case WRONG_PASSWORD -> wrongCurrentPassword().response();
-        case WEAK_PASSWORD -> UserProblems.weakPassword(NEW_PASSWORD);
+        case WEAK_PASSWORD -> UserProblems.weakPassword(NEW_PASSWORD.name());
         default -> UserProblems.response(e);
       };
     }
@@ -173,43 +170,43 @@ public record AccountResource(UserService users, UserSessions sessions) {
   /** Asks for the password, so that a stolen session cannot be turned into a permanent key. */
   public ApiResponse createKey(ApiRequest call, Credential caller) throws ApiException {
     User user = attempt(() -> users.get(caller.number()));
-    BodyReader body = BodyReader.of(call, ContentTypes.JSON);
-    Optional<String> name = body.required("name", BodyReader::name);
-    Optional<Set<Scope>> scopes = body.required("scopes", json -> scopes(json, caller));
-    Instant expires = body.optional("expiresAt", this::expiry).flatMap(time -> time).orElse(null);
-    Optional<String> password =
-        user.hasPassword()
-            ? body.required(CURRENT_PASSWORD, ApiTypes::text)
-            : body.optional(CURRENT_PASSWORD, ApiTypes::text);
-    body.finish();
+    RequestValues body =
+        ContentTypes.read(
+            call,
+            ContentTypes.JSON,
+            user.hasPassword() ? AccountJson.CONFIRMED_NEW_KEY : AccountJson.NEW_KEY,
+            new RequestValues()
+                .checking(SCOPES, scopes -> requireHeld(scopes, caller))
+                .checking(EXPIRES_AT, this::requireFuture));
+    Optional<String> password = body.find(CURRENT_PASSWORD);
     NewCredential request =
-        new NewCredential(name.orElseThrow(), scopes.orElseThrow(), CredentialLimits.NONE, expires);
+        new NewCredential(
+            body.get(AccountJson.NAME),
+            body.get(SCOPES),
+            CredentialLimits.NONE,
+            body.find(EXPIRES_AT).orElse(null));
     return attempt(() -> {
       if (password.isPresent()) {
         var _ = confirm(call, caller, password.get());
       }
       UserService.CreatedKey created = users.createKey(caller.number(), request);
-      Map<String, @Nullable Object> json = UserJson.of(created.key(), user.profile().role());
-      json.put("secret", created.secret().reveal());
-      return UserJson.response(201, json);
+      return ApiResponse.json(
+          201,
+          UserJson.KEY,
+          new UserJson.KeyView(created.key(), user.profile().role(), created.secret().reveal()));
     });
   }
 
-  private static Set<Scope> scopes(@Nullable Object json, Credential caller)
+  private static Set<Scope> requireHeld(Set<Scope> scopes, Credential caller)
       throws InvalidValueException {
-    Set<Scope> scopes = ApiTypes.scopes(json);
-    if (scopes.isEmpty()) {
-      throw InvalidValueException.value("must include at least one scope");
-    }
     if (!scopes.stream().allMatch(caller::allows)) {
       throw InvalidValueException.value("must not include scopes that your role lacks");
     }
     return scopes;
   }
 
-  private Optional<Instant> expiry(@Nullable Object json) throws InvalidValueException {
-    Optional<Instant> time = ApiTypes.timeOrNothing(json);
-    if (time.isPresent() && !time.get().isAfter(users.now())) {
+  private Instant requireFuture(Instant time) throws InvalidValueException {
+    if (!time.isAfter(users.now())) {
       throw InvalidValueException.value("must be in the future");
     }
     return time;

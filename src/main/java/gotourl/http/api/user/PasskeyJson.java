@@ -1,10 +1,18 @@
 package gotourl.http.api.user;
 
-import gotourl.access.NewCredential;
+import static gotourl.json.JsonObject.Order.AS_DECLARED;
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.OBJECT;
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.TIME;
+
 import gotourl.access.Passkey;
 import gotourl.access.PasskeyService;
 import gotourl.access.User;
-import gotourl.http.api.message.InvalidValueException;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.RequestValues;
 import gotourl.webauthn.AuthenticatorResponse.Assertion;
 import gotourl.webauthn.AuthenticatorResponse.Attestation;
 import gotourl.webauthn.RelyingParty;
@@ -14,71 +22,51 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON form of passkeys and its schemas. Options and credentials follow WebAuthn Level 3. */
+/** The JSON form of passkeys. Options and credentials follow WebAuthn Level 3. */
 public final class PasskeyJson {
 
   private static final String PUBLIC_KEY = "public-key";
   private static final String REQUIRED = "required";
   private static final Pattern BASE64URL = Pattern.compile("[A-Za-z0-9_-]*");
 
+  public static final JsonObject<Passkey> PASSKEY =
+      new JsonObject<Passkey>()
+          .field("id", TEXT, Passkey::shortId)
+          .doc("The ID used to rename or remove the passkey. It is not the WebAuthn credential ID.")
+          .field("name", TEXT, Passkey::name)
+          .field("synced", FLAG, Passkey::isBackupEligible)
+          .doc("Whether the passkey can be synced between devices.")
+          .field("createdAt", TIME, Passkey::created)
+          .field("lastUsedAt", TIME.asOptional(), Passkey::lastUsed)
+          .named("Passkey");
+
+  static final JsonField<Attestation> CREDENTIAL =
+      JsonField.of(
+          "credential",
+          OBJECT.readBy(PasskeyJson::attestation),
+          "The result of navigator.credentials.create, as WebAuthn's RegistrationResponseJSON.");
+  public static final JsonField<Assertion> ASSERTION =
+      JsonField.of(
+          "passkey",
+          OBJECT.readBy(PasskeyJson::assertion),
+          "The result of navigator.credentials.get, as WebAuthn's AuthenticationResponseJSON.");
+
+  public static final JsonObject<RequestValues> NEW_PASSKEY =
+      JsonObject.request(AS_DECLARED, AccountJson.NAME.required(), CREDENTIAL.required())
+          .named("NewPasskey");
+  public static final JsonObject<RequestValues> CHANGE =
+      JsonObject.request(AS_DECLARED, AccountJson.NAME.required()).named("PasskeyChange");
+  static final JsonObject<RequestValues> SIGN_IN =
+      JsonObject.request(AS_DECLARED, ASSERTION.required(), AccountJson.REMEMBER);
+
+  public static final JsonObject<Object> OPTIONS =
+      JsonObject.of(
+              "publicKey",
+              OBJECT.describe(
+                  "WebAuthn's PublicKeyCredentialCreationOptionsJSON for a new passkey, or PublicKeyCredentialRequestOptionsJSON for a sign-in. The challenge expires after ten minutes."))
+          .named("PasskeyOptions");
+
   private PasskeyJson() {}
-
-  /** Returns the schemas for the OpenAPI document, by name. */
-  public static Map<String, String> schemas() {
-    String name =
-        """
-        "name": {"type": "string", "minLength": 1, "maxLength": %d}\
-        """
-            .formatted(NewCredential.MAX_NAME_LENGTH);
-    Map<String, String> schemas = new LinkedHashMap<>();
-    schemas.put(
-        "Passkey",
-        """
-        {"type": "object", "required": ["id", "name", "synced", "createdAt", "lastUsedAt"], "properties": {
-          "id": {"type": "string", "description": "The ID used to rename or remove the passkey. It is not the WebAuthn credential ID."},
-          "name": {"type": "string"},
-          "synced": {"type": "boolean", "description": "Whether the passkey can be synced between devices."},
-          "createdAt": {"type": "string", "format": "date-time"},
-          "lastUsedAt": {"type": ["string", "null"], "format": "date-time"}}}
-        """);
-    schemas.put(
-        "NewPasskey",
-        """
-        {"type": "object", "additionalProperties": false, "required": ["name", "credential"], "properties": {
-          %s,
-          "credential": {"type": "object", "description": "The result of navigator.credentials.create, as WebAuthn's RegistrationResponseJSON."}}}
-        """
-            .formatted(name));
-    schemas.put(
-        "PasskeyChange",
-        """
-        {"type": "object", "additionalProperties": false, "required": ["name"], "properties": {%s}}
-        """
-            .formatted(name));
-    schemas.put(
-        "PasswordConfirmation",
-        """
-        {"type": "object", "additionalProperties": false, "required": ["currentPassword"], "properties": {
-          "currentPassword": {"type": "string"}}}
-        """);
-    schemas.put(
-        "PasskeyOptions",
-        """
-        {"type": "object", "required": ["publicKey"], "properties": {
-          "publicKey": {"type": "object", "description": "WebAuthn's PublicKeyCredentialCreationOptionsJSON for a new passkey, or PublicKeyCredentialRequestOptionsJSON for a sign-in. The challenge expires after ten minutes."}}}
-        """);
-    return schemas;
-  }
-
-  static Map<String, @Nullable Object> of(Passkey passkey) {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("id", passkey.shortId());
-    json.put("name", passkey.name());
-    json.put("synced", passkey.isBackupEligible());
-    json.put("createdAt", passkey.created());
-    json.put("lastUsedAt", passkey.lastUsed().orElse(null));
-    return json;
-  }
 
   static Map<String, Object> creationOptions(RelyingParty party, User user, String challenge) {
     Map<String, Object> options = options(challenge);
@@ -103,14 +91,14 @@ public final class PasskeyJson {
         "authenticatorSelection",
         Map.of("residentKey", REQUIRED, "requireResidentKey", true, "userVerification", REQUIRED));
     options.put("attestation", "none");
-    return Map.of("publicKey", options);
+    return options;
   }
 
   static Map<String, Object> requestOptions(RelyingParty party, String challenge) {
     Map<String, Object> options = options(challenge);
     options.put("rpId", party.id());
     options.put("userVerification", REQUIRED);
-    return Map.of("publicKey", options);
+    return options;
   }
 
   private static Map<String, Object> options(String challenge) {
@@ -121,14 +109,14 @@ public final class PasskeyJson {
   }
 
   /** Parses a new credential. Unknown members are ignored, because browsers keep adding some. */
-  static Attestation attestation(@Nullable Object json) throws InvalidValueException {
+  private static Attestation attestation(@Nullable Object json) throws InvalidValueException {
     Object response = member(json, "response");
     return new Attestation(
         binary(response, "clientDataJSON"), binary(response, "attestationObject"));
   }
 
   /** Parses the credential of a sign-in. Unknown members are ignored. */
-  static Assertion assertion(@Nullable Object json) throws InvalidValueException {
+  private static Assertion assertion(@Nullable Object json) throws InvalidValueException {
     Object response = member(json, "response");
     return new Assertion(
         binary(json, "id"),

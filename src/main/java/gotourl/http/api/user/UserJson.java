@@ -1,180 +1,186 @@
 package gotourl.http.api.user;
 
+import static gotourl.json.JsonObject.Order.AS_DECLARED;
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.POSITIVE;
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.TIME;
+import static gotourl.json.JsonType.URL;
+
 import gotourl.access.ExternalIdentity;
-import gotourl.access.NewCredential;
 import gotourl.access.Role;
-import gotourl.access.Scope;
 import gotourl.access.User;
 import gotourl.access.User.PersonalKey;
-import gotourl.access.UserPasswords;
 import gotourl.access.UserProfile;
 import gotourl.http.api.message.ApiResponse;
-import gotourl.json.JsonTree;
-import gotourl.json.JsonWriter;
+import gotourl.http.api.message.ApiTypes;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.json.RequestValues;
 import gotourl.owner.Owner;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON form of users and their API keys, and its schemas. */
+/** The JSON forms of users and their API keys. */
 public final class UserJson {
 
-  private static final String ROLE =
-      """
-      {"type": "string", "enum": ["viewer", "member", "editor", "admin"], "description": "A viewer reads links and statistics. A member also creates links, and changes their own and their groups' links. An editor changes all links, and an admin also manages the server. For a proxy user, this is the lowest role that includes the scopes of their last request, and it cannot be edited."}\
-      """;
+  /** A user in a response. Only the response that creates an invitation has its URL. */
+  public record View(User user, @Nullable String invitationUrl) {
+    View(User user) {
+      this(user, null);
+    }
+  }
 
-  private static final String PROFILE =
-      """
-      "name": {"type": "string", "minLength": 1, "maxLength": %d},
-      "email": {"type": "string", "maxLength": %d, "description": "The address that the user signs in with. It is unique regardless of case. It is empty if single sign-on provided none."},
-      "role": %s,
-      "groups": {"type": "array", "maxItems": %d, "items": {"type": "string", "minLength": 1, "maxLength": %d}, "description": "The names of the user's groups, which are case-sensitive. A change replaces the whole list. Single sign-on overwrites it."}\
-      """
-          .formatted(
-              NewCredential.MAX_NAME_LENGTH,
-              UserProfile.MAX_EMAIL_LENGTH,
-              ROLE,
-              UserProfile.MAX_GROUPS,
-              Owner.MAX_GROUP_LENGTH);
+  /** A user's API key in a response. Only the response that creates it has its value. */
+  public record KeyView(PersonalKey key, Role role, @Nullable String value) {}
 
-  private static final String DISABLED =
-      """
-      "disabled": {"type": "boolean", "description": "Disabling a user ends their sessions, API keys and invitation. Enabling the user does not bring them back."}\
-      """;
+  static final JsonField<String> NAME = AccountJson.NAME;
+  static final JsonField<String> EMAIL =
+      JsonField.of(
+          "email",
+          TEXT.with("maxLength", UserProfile.MAX_EMAIL_LENGTH)
+              .parsedBy(json -> TEXT.parse(json).strip())
+              .check(UserProfile::isEmail, "must be an email address such as ada@example.org"),
+          "The address that the user signs in with. It is unique regardless of case. It is empty if single sign-on provided none.");
+  static final JsonField<Role> ROLE =
+      JsonField.of(
+          "role",
+          JsonType.oneOf(List.of(Role.values()), Role::label).parsedBy(UserJson::role),
+          "A viewer reads links and statistics. A member also creates links, and changes their own and their groups' links. An editor changes all links, and an admin also manages the server. For a proxy user, this is the lowest role that includes the scopes of their last request, and it cannot be edited.");
+  static final JsonField<List<String>> GROUPS =
+      JsonField.of(
+          "groups",
+          JsonType.text(1, Owner.MAX_GROUP_LENGTH)
+              .list()
+              .with("maxItems", UserProfile.MAX_GROUPS)
+              .parsedBy(UserJson::groups)
+              .ifNull(List.of()),
+          "The names of the user's groups, which are case-sensitive. A change replaces the whole list. Single sign-on overwrites it.");
 
-  private static final String SCOPES =
-      """
-      "scopes": {"type": "array", "items": {"type": "string", "enum": ["create", "read", "write", "admin"]}, "description": "The permissions of the key, which never exceed the user's current role."}\
-      """;
+  /** Null is an error, because it must not enable a user by accident. */
+  static final JsonField<Boolean> DISABLED =
+      JsonField.of(
+          "disabled",
+          FLAG,
+          "Disabling a user ends their sessions, API keys and invitation. Enabling the user does not bring them back.");
 
-  private static final String NEW_PASSWORD =
-      """
-      {"type": "string", "minLength": %d, "maxLength": %d}\
-      """
-          .formatted(UserPasswords.MIN_LENGTH, UserPasswords.MAX_LENGTH);
+  static final JsonField<Boolean> HAS_PASSWORD =
+      JsonField.of(
+          "hasPassword",
+          FLAG.check(has -> !has, "can only be set to false; create a link to set a password"),
+          "Only false is allowed. It revokes the user's password, passkeys, sessions, API keys and invitation.");
+
+  public static final JsonObject<RequestValues> NEW_USER =
+      JsonObject.request(AS_DECLARED, NAME.required(), EMAIL.required(), ROLE.required(), GROUPS)
+          .named("NewUser");
+  public static final JsonObject<RequestValues> CHANGE =
+      JsonObject.request(AS_DECLARED, NAME, EMAIL, ROLE, DISABLED, GROUPS, HAS_PASSWORD)
+          .named("UserChange");
+
+  public static final JsonObject<KeyView> KEY =
+      new JsonObject<KeyView>()
+          .field("id", TEXT, view -> view.key.id())
+          .doc("The ID used to revoke the key. It cannot be used to authenticate.")
+          .field("name", TEXT, view -> view.key.name())
+          .field(AccountJson.SCOPES, view -> view.role.limit(view.key.scopes()))
+          .field("createdAt", TIME, view -> view.key.created())
+          .field("expiresAt", TIME.asOptional(), view -> view.key.expires())
+          .field("lastUsedAt", TIME.asOptional(), view -> view.key.lastUsed())
+          .doc("When the key was last used, accurate to about an hour.")
+          .optional("secret", TEXT, KeyView::value)
+          .doc("The API key. Only the response that creates it has this field.")
+          .named("PersonalKey");
+
+  private static final JsonObject<User> STORED =
+      new JsonObject<User>()
+          .field("number", POSITIVE, User::number)
+          .doc(
+              "The number of the user. It appears as the author in link histories, and no API key has the same number.")
+          .field("id", TEXT, user -> user.id().text())
+          .doc(
+              "The ID by which the user's links refer to their owner. An export and import keeps it.")
+          .field(NAME, user -> user.profile().name())
+          .field(EMAIL, user -> user.profile().email())
+          .field(ROLE, user -> user.profile().role())
+          .field(GROUPS, user -> user.profile().groups())
+          .field(DISABLED, user -> user.profile().isDisabled())
+          .field(
+              "signIn",
+              JsonType.oneOf("password", "oidc", "proxy"),
+              user -> user.identity().map(UserJson::signInMethod).orElse("password"))
+          .doc("How the user signs in.")
+          .field(
+              "subject", TEXT.asOptional(), user -> user.identity().map(ExternalIdentity::subject))
+          .doc(
+              "The user's name at the proxy, or their ID at the OpenID Connect provider. Null for other users.")
+          .field("hasPassword", FLAG, User::hasPassword)
+          .doc(
+              "False until the user has accepted an invitation, after the password has been revoked, and for users of single sign-on.")
+          .field("createdAt", TIME, User::created)
+          .field("lastSignInAt", TIME.asOptional(), User::lastSignIn)
+          .field(
+              "invitationExpiresAt",
+              TIME.asOptional(),
+              user -> user.invitation().map(User.Invitation::expires))
+          .doc("When the user's unused invitation expires or has expired. Null if there is none.")
+          .field("passkeys", PasskeyJson.PASSKEY.list(), User::passkeys)
+          .field("keys", KEY.list(), UserJson::keys);
+
+  public static final JsonObject<View> USER =
+      new JsonObject<View>()
+          .include(STORED, View::user)
+          .optional("invitationUrl", URL, View::invitationUrl)
+          .doc(
+              "The one-time link with which the user chooses a password. Only the response that creates the invitation has it.")
+          .named("User");
+
+  public static final JsonObject<ApiTypes.Page<View>> PAGE =
+      ApiTypes.page("users", USER).named("UserPage");
+
+  private static final JsonObject<Map.Entry<String, Integer>> GROUP =
+      new JsonObject<Map.Entry<String, Integer>>()
+          .field("name", TEXT, Map.Entry::getKey)
+          .field("users", POSITIVE, Map.Entry::getValue)
+          .doc("The number of users in the group.");
+
+  public static final JsonObject<List<Map.Entry<String, Integer>>> GROUP_LIST =
+      JsonObject.of("groups", GROUP.list().describe("The groups that have users, sorted by name."))
+          .named("GroupList");
 
   private UserJson() {}
 
-  /** Returns the schemas for the OpenAPI document, by name. */
-  public static Map<String, String> schemas() {
-    Map<String, String> schemas = new LinkedHashMap<>();
-    schemas.put(
-        "User",
-        """
-        {"type": "object", "required": ["number", "id", "name", "email", "role", "groups", "disabled", "signIn", "subject", "hasPassword", "createdAt", "lastSignInAt", "invitationExpiresAt", "passkeys", "keys"], "properties": {
-          "number": {"type": "integer", "minimum": 1, "description": "The number of the user. It appears as the author in link histories, and no API key has the same number."},
-          "id": {"type": "string", "description": "The ID by which the user's links refer to their owner. An export and import keeps it."},
-          %s, %s,
-          "signIn": {"type": "string", "enum": ["password", "oidc", "proxy"], "description": "How the user signs in."},
-          "subject": {"type": ["string", "null"], "description": "The user's name at the proxy, or their ID at the OpenID Connect provider. Null for other users."},
-          "hasPassword": {"type": "boolean", "description": "False until the user has accepted an invitation, after the password has been revoked, and for users of single sign-on."},
-          "createdAt": {"type": "string", "format": "date-time"},
-          "lastSignInAt": {"type": ["string", "null"], "format": "date-time"},
-          "invitationExpiresAt": {"type": ["string", "null"], "format": "date-time", "description": "When the user's unused invitation expires or has expired. Null if there is none."},
-          "passkeys": {"type": "array", "items": {"$ref": "#/components/schemas/Passkey"}},
-          "keys": {"type": "array", "items": {"$ref": "#/components/schemas/PersonalKey"}},
-          "invitationUrl": {"type": "string", "format": "uri", "description": "The one-time link with which the user chooses a password. Only the response that creates the invitation has it."}}}
-        """
-            .formatted(PROFILE, DISABLED));
-    schemas.put(
-        "UserPage",
-        """
-        {"type": "object", "required": ["users", "next"], "properties": {
-          "users": {"type": "array", "items": {"$ref": "#/components/schemas/User"}},
-          "next": {"type": ["string", "null"], "description": "The cursor for the next request. Null if there are no more results."}}}
-        """);
-    schemas.put(
-        "NewUser",
-        """
-        {"type": "object", "additionalProperties": false, "required": ["name", "email", "role"], "properties": {%s}}
-        """
-            .formatted(PROFILE));
-    schemas.put(
-        "UserChange",
-        """
-        {"type": "object", "additionalProperties": false, "properties": {%s, %s,
-          "hasPassword": {"type": "boolean", "description": "Only false is allowed. It revokes the user's password, passkeys, sessions, API keys and invitation."}}}
-        """
-            .formatted(PROFILE, DISABLED));
-    schemas.put(
-        "GroupList",
-        """
-        {"type": "object", "required": ["groups"], "properties": {
-          "groups": {"type": "array", "description": "The groups that have users, sorted by name.", "items": {"type": "object", "required": ["name", "users"], "properties": {
-            "name": {"type": "string"},
-            "users": {"type": "integer", "minimum": 1, "description": "The number of users in the group."}}}}}}
-        """);
-    schemas.put(
-        "PersonalKey",
-        """
-        {"type": "object", "required": ["id", "name", "scopes", "createdAt", "expiresAt", "lastUsedAt"], "properties": {
-          "id": {"type": "string", "description": "The ID used to revoke the key. It cannot be used to authenticate."},
-          "name": {"type": "string"},
-          %s,
-          "createdAt": {"type": "string", "format": "date-time"},
-          "expiresAt": {"type": ["string", "null"], "format": "date-time"},
-          "lastUsedAt": {"type": ["string", "null"], "format": "date-time", "description": "When the key was last used, accurate to about an hour."},
-          "secret": {"type": "string", "description": "The API key. Only the response that creates it has this field."}}}
-        """
-            .formatted(SCOPES));
-    schemas.put(
-        "NewPersonalKey",
-        """
-        {"type": "object", "additionalProperties": false, "required": ["name", "scopes"], "properties": {
-          "name": {"type": "string", "minLength": 1, "maxLength": %d},
-          %s,
-          "currentPassword": {"type": "string", "description": "Required if the user has a password."},
-          "expiresAt": {"type": ["string", "null"], "format": "date-time", "description": "When the key expires. Null means never."}}}
-        """
-            .formatted(NewCredential.MAX_NAME_LENGTH, SCOPES));
-    schemas.put(
-        "PasswordChange",
-        """
-        {"type": "object", "additionalProperties": false, "required": ["currentPassword", "newPassword"], "properties": {
-          "currentPassword": {"type": "string"},
-          "newPassword": %s}}
-        """
-            .formatted(NEW_PASSWORD));
-    return schemas;
-  }
-
-  static Map<String, @Nullable Object> of(User user) {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("number", user.number());
-    json.put("id", user.id().text());
-    json.put("name", user.profile().name());
-    json.put("email", user.profile().email());
-    json.put("role", user.profile().role().label());
-    json.put("groups", user.profile().groups());
-    json.put("disabled", user.profile().isDisabled());
-    json.put("signIn", user.identity().map(UserJson::signInMethod).orElse("password"));
-    json.put("subject", user.identity().map(ExternalIdentity::subject).orElse(null));
-    json.put("hasPassword", user.hasPassword());
-    json.put("createdAt", user.created());
-    json.put("lastSignInAt", user.lastSignIn().orElse(null));
-    json.put("invitationExpiresAt", user.invitation().map(User.Invitation::expires).orElse(null));
-    json.put("passkeys", user.passkeys().stream().map(PasskeyJson::of).toList());
-    json.put("keys", user.keys().stream().map(key -> of(key, user.profile().role())).toList());
-    return json;
+  static ApiResponse response(User user) {
+    return ApiResponse.json(200, USER, new View(user));
   }
 
   private static String signInMethod(ExternalIdentity identity) {
     return identity.isProxy() ? "proxy" : "oidc";
   }
 
-  static Map<String, @Nullable Object> of(PersonalKey key, Role role) {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("id", key.id());
-    json.put("name", key.name());
-    json.put("scopes", role.limit(key.scopes()).stream().sorted().map(Scope::label).toList());
-    json.put("createdAt", key.created());
-    json.put("expiresAt", key.expires().orElse(null));
-    json.put("lastUsedAt", key.lastUsed().orElse(null));
-    return json;
+  private static List<KeyView> keys(User user) {
+    return user.keys().stream().map(key -> new KeyView(key, user.profile().role(), null)).toList();
   }
 
-  static ApiResponse response(int status, Object tree) {
-    return ApiResponse.json(status, JsonWriter.bytes(out -> JsonTree.write(out, tree))).uncached();
+  private static Role role(@Nullable Object json) throws InvalidValueException {
+    return Role.parse(TEXT.parse(json))
+        .orElseThrow(() -> InvalidValueException.value("must be viewer, member, editor or admin"));
+  }
+
+  private static List<String> groups(@Nullable Object json) throws InvalidValueException {
+    Set<String> groups = new HashSet<>();
+    JsonType.texts("must be an array of strings")
+        .parse(json)
+        .forEach(name -> groups.add(name.strip()));
+    if (groups.size() > UserProfile.MAX_GROUPS || !groups.stream().allMatch(Owner::isGroupName)) {
+      throw InvalidValueException.value(
+          "must have at most %d names, each 1 to %d characters long, without control characters"
+              .formatted(UserProfile.MAX_GROUPS, Owner.MAX_GROUP_LENGTH));
+    }
+    return List.copyOf(groups);
   }
 }

@@ -4,7 +4,6 @@ import static gotourl.http.api.user.UserProblems.attempt;
 
 import gotourl.access.ExternalIdentity;
 import gotourl.access.PackedUser;
-import gotourl.access.Role;
 import gotourl.access.User;
 import gotourl.access.UserProfile;
 import gotourl.access.UserService;
@@ -14,30 +13,25 @@ import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.ContentTypes;
-import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.InvalidValueException;
+import gotourl.http.api.message.PositiveInteger;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
-import gotourl.http.api.message.Schemas;
+import gotourl.json.JsonType;
+import gotourl.json.RequestValues;
 import gotourl.link.url.BaseUrl;
-import gotourl.owner.Owner;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Serves {@code users}: admins invite, list, edit and delete users. */
 public record UsersResource(UserService users, BaseUrl base) {
@@ -51,24 +45,24 @@ public record UsersResource(UserService users, BaseUrl base) {
       new Spec(
           "search",
           "Text that the name, the email address or the subject contains, in any case, or the whole ID.",
-          Schemas.TEXT);
+          JsonType.TEXT);
   private static final Spec LIMIT =
       new Spec(
           "limit",
           "The maximum number of users in the response.",
-          Schemas.integer(1, MAX_LIMIT, DEFAULT_LIMIT));
+          JsonType.integer(1, MAX_LIMIT).withDefault(DEFAULT_LIMIT));
   private static final Spec CURSOR =
-      new Spec("cursor", "The value of next in the previous response.", Schemas.TEXT);
+      new Spec("cursor", "The value of next in the previous response.", JsonType.TEXT);
 
   private static final Spec GROUP =
-      new Spec("group", "The exact name of a group that the users are in.", Schemas.TEXT);
+      new Spec("group", "The exact name of a group that the users are in.", JsonType.TEXT);
   private static final Spec GROUP_SEARCH =
-      new Spec("search", "Text that the group's name contains, in any case.", Schemas.TEXT);
+      new Spec("search", "Text that the group's name contains, in any case.", JsonType.TEXT);
   private static final Spec MODE =
       new Spec(
           "mode",
           "With keep, the current password works until the link is used. revoke immediately ends the user's password, passkeys, sessions and API keys. recover does the same, enables the user and makes them an admin. reconnect is like revoke, but also removes their OpenID Connect identity and invites them as if they were new. For a user who has only single sign-on, keep and revoke are refused.",
-          Schemas.oneOf(Stream.of(Reset.values()).map(UsersResource::label).toList(), "keep"));
+          JsonType.oneOf(List.of(Reset.values()), UsersResource::label).withDefault("keep"));
 
   public static final List<Spec> PARAMETERS = List.of(SEARCH, LIMIT, CURSOR, GROUP);
   public static final List<Spec> GROUP_PARAMETERS = List.of(GROUP_SEARCH);
@@ -82,12 +76,12 @@ public record UsersResource(UserService users, BaseUrl base) {
   public ApiResponse list(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<Spec, String> query = RequestField.texts(call, PARAMETERS, faults);
-    int limit = EntityTags.version(query.getOrDefault(LIMIT, "" + DEFAULT_LIMIT)).orElse(0);
+    int limit = PositiveInteger.parse(query.getOrDefault(LIMIT, "" + DEFAULT_LIMIT)).orElse(0);
     if (limit < 1 || limit > MAX_LIMIT) {
       faults.add(FieldError.shape(LIMIT.name(), "must be a number from 1 to " + MAX_LIMIT));
     }
     String cursor = query.get(CURSOR);
-    int after = cursor == null ? 0 : EntityTags.version(cursor).orElse(-1);
+    int after = cursor == null ? 0 : PositiveInteger.parse(cursor).orElse(-1);
     if (after < 0) {
       faults.add(
           FieldError.shape(CURSOR.name(), "must be the value of next in a previous response"));
@@ -104,10 +98,11 @@ public record UsersResource(UserService users, BaseUrl base) {
             .filter(user -> group == null || user.profile().groups().contains(group))
             .limit(limit + 1L)
             .toList();
-    Map<String, @Nullable Object> page = new LinkedHashMap<>();
-    page.put("users", found.stream().limit(limit).map(UserJson::of).toList());
-    page.put("next", found.size() > limit ? Integer.toString(found.get(limit - 1).number()) : null);
-    return UserJson.response(200, page);
+    String next = found.size() > limit ? Integer.toString(found.get(limit - 1).number()) : null;
+    return ApiResponse.json(
+        200,
+        UserJson.PAGE,
+        new ApiTypes.Page<>(found.stream().limit(limit).map(UserJson.View::new).toList(), next));
   }
 
   private static boolean matches(User user, String search) {
@@ -139,22 +134,18 @@ public record UsersResource(UserService users, BaseUrl base) {
             sizes.pollLastEntry();
           }
         });
-    List<?> groups =
-        sizes.entrySet().stream()
-            .map(group -> new TreeMap<>(Map.of("name", group.getKey(), "users", group.getValue())))
-            .toList();
-    return UserJson.response(200, Map.of("groups", groups));
+    return ApiResponse.json(200, UserJson.GROUP_LIST, List.copyOf(sizes.entrySet()));
   }
 
   public ApiResponse create(ApiRequest call) throws ApiException {
-    BodyReader body = BodyReader.of(call, ContentTypes.JSON);
-    Optional<String> name = body.required("name", BodyReader::name);
-    Optional<String> email = body.required("email", UsersResource::email);
-    Optional<Role> role = body.required("role", UsersResource::role);
-    List<String> groups = body.optional("groups", UsersResource::groups).orElse(List.of());
-    body.finish();
+    RequestValues body = ContentTypes.read(call, ContentTypes.JSON, UserJson.NEW_USER);
     UserProfile profile =
-        new UserProfile(name.orElseThrow(), email.orElseThrow(), role.orElseThrow(), groups, false);
+        new UserProfile(
+            body.get(UserJson.NAME),
+            body.get(UserJson.EMAIL),
+            body.get(UserJson.ROLE),
+            body.find(UserJson.GROUPS).orElse(List.of()),
+            false);
     return invited(attempt(() -> users.invite(profile)));
   }
 
@@ -179,34 +170,26 @@ public record UsersResource(UserService users, BaseUrl base) {
   /** The token is in the URL's fragment, which browsers never send to a server. */
   private ApiResponse invited(UserService.Invited invited) {
     String email = URLEncoder.encode(invited.user().profile().email(), StandardCharsets.UTF_8);
-    Map<String, @Nullable Object> json = UserJson.of(invited.user());
-    json.put("invitationUrl", base.url() + "/-/#invitation=" + invited.token() + "&email=" + email);
-    return UserJson.response(201, json);
+    String url = base.url() + "/-/#invitation=" + invited.token() + "&email=" + email;
+    return ApiResponse.json(201, UserJson.USER, new UserJson.View(invited.user(), url));
   }
 
   public ApiResponse show(String number) throws ApiException {
-    return UserJson.response(200, UserJson.of(attempt(() -> users.get(number(number)))));
+    return UserJson.response(attempt(() -> users.get(number(number))));
   }
 
   public ApiResponse edit(ApiRequest call, String number) throws ApiException {
-    BodyReader body = BodyReader.of(call, ContentTypes.MERGE_PATCH);
-    Optional<String> name = body.patched("name", BodyReader::name);
-    Optional<String> email = body.patched("email", UsersResource::email);
-    Optional<Role> role = body.patched("role", UsersResource::role);
-    Optional<Boolean> disabled = body.patched("disabled", UsersResource::flag);
-    Optional<List<String>> groups = body.patched("groups", UsersResource::groups);
-    boolean revokesPassword = body.patched("hasPassword", UsersResource::onlyFalse).isPresent();
-    body.finish();
+    RequestValues body = ContentTypes.read(call, ContentTypes.MERGE_PATCH, UserJson.CHANGE);
+    boolean revokesPassword = body.find(UserJson.HAS_PASSWORD).isPresent();
     UnaryOperator<UserProfile> change =
         old ->
             new UserProfile(
-                name.orElse(old.name()),
-                email.orElse(old.email()),
-                role.orElse(old.role()),
-                groups.orElse(old.groups()),
-                disabled.orElse(old.isDisabled()));
-    return UserJson.response(
-        200, UserJson.of(attempt(() -> users.edit(number(number), change, revokesPassword))));
+                body.find(UserJson.NAME).orElse(old.name()),
+                body.find(UserJson.EMAIL).orElse(old.email()),
+                body.find(UserJson.ROLE).orElse(old.role()),
+                body.find(UserJson.GROUPS).orElse(old.groups()),
+                body.find(UserJson.DISABLED).orElse(old.isDisabled()));
+    return UserJson.response(attempt(() -> users.edit(number(number), change, revokesPassword)));
   }
 
   public ApiResponse delete(String number) throws ApiException {
@@ -225,58 +208,6 @@ public record UsersResource(UserService users, BaseUrl base) {
 
   /** Parses a user's number. Any other text yields 0, which no user has. */
   private static int number(String text) {
-    return EntityTags.version(text).orElse(0);
-  }
-
-  private static String email(@Nullable Object json) throws InvalidValueException {
-    String email = ApiTypes.text(json).strip();
-    if (!UserProfile.isEmail(email)) {
-      throw InvalidValueException.value("must be an email address such as ada@example.org");
-    }
-    return email;
-  }
-
-  private static Role role(@Nullable Object json) throws InvalidValueException {
-    return Role.parse(ApiTypes.text(json))
-        .orElseThrow(() -> InvalidValueException.value("must be viewer, member, editor or admin"));
-  }
-
-  /** Parses the names of groups. As in any merge patch, null removes them. */
-  private static List<String> groups(@Nullable Object json) throws InvalidValueException {
-    if (json == null) {
-      return List.of();
-    }
-    if (!(json instanceof List<?> items)) {
-      throw InvalidValueException.shape("must be an array of strings");
-    }
-    Set<String> groups = new HashSet<>();
-    for (Object item : items) {
-      if (!(item instanceof String name)) {
-        throw InvalidValueException.shape("must be an array of strings");
-      }
-      groups.add(name.strip());
-    }
-    if (groups.size() > UserProfile.MAX_GROUPS || !groups.stream().allMatch(Owner::isGroupName)) {
-      throw InvalidValueException.value(
-          "must have at most %d names, each 1 to %d characters long, without control characters"
-              .formatted(UserProfile.MAX_GROUPS, Owner.MAX_GROUP_LENGTH));
-    }
-    return List.copyOf(groups);
-  }
-
-  private static boolean onlyFalse(@Nullable Object json) throws InvalidValueException {
-    if (flag(json)) {
-      throw InvalidValueException.value(
-          "can only be set to false; create a link to set a password");
-    }
-    return false;
-  }
-
-  /** Rejects null, which must not enable a user by accident. */
-  private static boolean flag(@Nullable Object json) throws InvalidValueException {
-    if (json instanceof Boolean value) {
-      return value;
-    }
-    throw InvalidValueException.shape("must be true or false");
+    return PositiveInteger.parse(text).orElse(0);
   }
 }

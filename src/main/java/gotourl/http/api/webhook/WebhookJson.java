@@ -1,120 +1,212 @@
 package gotourl.http.api.webhook;
 
-import gotourl.http.api.message.RequestField;
-import gotourl.http.api.message.RequestField.Spec;
-import gotourl.http.api.message.Schemas;
+import static gotourl.json.JsonObject.Order.AS_SENT;
+import static gotourl.json.JsonObject.Order.MISSING_FIRST;
+import static gotourl.json.JsonType.COUNT;
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.INT32;
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.TIME;
+
+import gotourl.http.api.message.ApiTypes;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.json.RequestValues;
 import gotourl.link.TagName;
 import gotourl.webhook.Delivery;
-import gotourl.webhook.Webhook;
+import gotourl.webhook.SigningSecret;
+import gotourl.webhook.WebhookAdministration.State;
 import gotourl.webhook.WebhookAdministration.View;
 import gotourl.webhook.WebhookEventType;
 import gotourl.webhook.WebhookSettings;
 import gotourl.webhook.WebhookStatus;
-import java.util.LinkedHashMap;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Webhooks and their deliveries in responses. */
+/** The JSON forms of webhooks and their deliveries. */
 public final class WebhookJson {
 
-  private static final String COUNT = "\"type\": \"integer\", \"minimum\": 0";
-  private static final String TEXT = "\"type\": \"string\"";
-  private static final String FLAG = "\"type\": \"boolean\"";
-  private static final String TEXT_OR_NULL = "\"type\": [\"string\", \"null\"]";
-  private static final String TIME_OR_NULL = TEXT_OR_NULL + ", \"format\": \"date-time\"";
-  private static final String INTEGER_OR_NULL =
-      "\"type\": [\"integer\", \"null\"], \"format\": \"int32\"";
+  /** A delivery with the request body that it has sent. */
+  public record Details(Delivery delivery, Optional<String> request) {}
 
-  private static final Spec ID = new Spec("id", Schemas.TEXT);
+  static final JsonField<String> TARGET =
+      JsonField.of(
+          "url",
+          TEXT.with("maxLength", WebhookSettings.MAX_URL_LENGTH),
+          "The http or https URL that receives the events.");
+  static final JsonField<String> DESCRIPTION =
+      JsonField.of(
+          "description",
+          TEXT.orNull().ifNull("").with("maxLength", WebhookSettings.MAX_DESCRIPTION_LENGTH),
+          "What the webhook is for. It may be empty.");
+  static final JsonField<Set<WebhookEventType>> EVENTS =
+      JsonField.of(
+          "events",
+          JsonType.oneOf(List.copyOf(WebhookEventType.SUBSCRIBABLE), WebhookEventType::label)
+              .list()
+              .orNull()
+              .with("minItems", 1)
+              .<Set<WebhookEventType>>from(events -> events.stream().sorted().toList())
+              .parsedBy(WebhookJson::events)
+              .ifNull(WebhookEventType.DEFAULTS),
+          "The events to send. The default is all except link.clicked.");
+  static final JsonField<Set<String>> DOMAINS =
+      JsonField.of(
+          "domains",
+          filter(JsonType.texts("must be a list of domain names"))
+              .<Set<String>>map(Set::copyOf, names -> names.stream().sorted().toList())
+              .ifNull(Set.of()),
+          "Limits the events to the links of these domains. Use DEFAULT for the default domain. An empty array allows all domains.");
+  static final JsonField<Set<TagName>> TAGS =
+      JsonField.of(
+          "tags",
+          filter(TEXT.from(TagName::text).list())
+              .<Set<TagName>>from(tags -> tags.stream().sorted(TagName.ORDER).toList())
+              .parsedBy(json -> Set.copyOf(ApiTypes.tags(json).names())),
+          "Limits the events to links with one of these tags. An empty array allows all links.");
 
-  private static final List<Spec> READ_ONLY_FIELDS =
-      List.of(
-          new Spec("createdAt", Schemas.TIME),
-          field(
-              "state",
-              TEXT + ", \"enum\": [\"active\", \"failing\", \"paused\", \"disabled\"]",
-              "A webhook is paused after a restore or an import, until it is enabled again."),
-          field("gone", FLAG, "Whether the receiver has disabled the webhook with status 410."),
-          field("pendingEvents", COUNT, "The number of events that are being sent or retried."),
-          field("backlogBytes", COUNT, "The size of the events that wait behind the pending ones."),
-          field("droppedEvents", COUNT, "The number of events that have expired undelivered."),
-          field("failingSince", TIME_OR_NULL, "The first failure since the last success."),
-          field("lastError", TEXT_OR_NULL, "The reason for the last failure since then."),
-          field("lastSuccessAt", TIME_OR_NULL, "The time of the last successful delivery."));
+  /** Null is an error in an edit, where it would be unclear whether a paused webhook resumes. */
+  static final JsonField<Boolean> ENABLED =
+      JsonField.of(
+          "enabled",
+          FLAG,
+          "Whether the webhook gets events. A new webhook is enabled by default. Setting it to true also resumes a paused webhook.");
 
-  public static final List<RequestField> WEBHOOK_FIELDS =
-      Stream.of(List.of(ID), WebhookField.SETTINGS, READ_ONLY_FIELDS)
-          .<RequestField>flatMap(List::stream)
-          .toList();
+  static final JsonField<SigningSecret> SECRET =
+      JsonField.of(
+              "secret",
+              TEXT.orNull().map(WebhookJson::secret, SigningSecret::reveal),
+              "The signing secret: whsec_ followed by %s to %s bytes in base64. It is random by default, and is only shown once."
+                  .formatted(SigningSecret.MIN_BYTES, SigningSecret.MAX_BYTES))
+          .ignoringNull();
 
-  public static final List<Spec> DELIVERY_FIELDS =
-      List.of(
-          ID,
-          field("eventId", TEXT, "The webhook-id header, which all attempts of an event share."),
-          field("type", TEXT, "The type of the event, such as link.created or webhook.test."),
-          new Spec("time", Schemas.TIME),
-          field("attempt", INTEGER_OR_NULL, "Starts at 1. Null for a test or a redelivery."),
-          field("succeeded", FLAG, "Whether the receiver has responded with a 2xx status."),
-          field("status", INTEGER_OR_NULL, "The HTTP status. Null if there was no response."),
-          field("error", TEXT_OR_NULL, "Why there was no response. Null if there was one."),
-          field("response", TEXT_OR_NULL, "The start of the response body, if there was one."),
-          field("durationMillis", COUNT, "How long the attempt took."));
+  public static final JsonObject<RequestValues> NEW_WEBHOOK =
+      JsonObject.request(
+              MISSING_FIRST,
+              TARGET.required(),
+              DESCRIPTION,
+              EVENTS,
+              DOMAINS,
+              TAGS,
+              ENABLED.ignoringNull(),
+              SECRET)
+          .named("NewWebhook");
+  public static final JsonObject<RequestValues> CHANGE =
+      JsonObject.request(AS_SENT, TARGET, DESCRIPTION, EVENTS, DOMAINS, TAGS, ENABLED)
+          .named("WebhookChange");
 
-  public static final Spec REQUEST =
-      field("request", TEXT_OR_NULL, "The request body. Null for a test or an expired event.");
+  private static final JsonObject<WebhookSettings> SETTINGS =
+      new JsonObject<WebhookSettings>()
+          .field(TARGET, WebhookSettings::url)
+          .field(DESCRIPTION, WebhookSettings::description)
+          .field(EVENTS, WebhookSettings::events)
+          .field(DOMAINS, WebhookSettings::domains)
+          .field(TAGS, WebhookSettings::tags)
+          .field(ENABLED, WebhookSettings::isEnabled);
+
+  private static final JsonObject<WebhookStatus> STATUS =
+      new JsonObject<WebhookStatus>()
+          .field("pendingEvents", COUNT, WebhookStatus::pending)
+          .doc("The number of events that are being sent or retried.")
+          .field("backlogBytes", COUNT, WebhookStatus::backlogBytes)
+          .doc("The size of the events that wait behind the pending ones.")
+          .field("droppedEvents", COUNT, WebhookStatus::dropped)
+          .doc("The number of events that have expired undelivered.")
+          .field("failingSince", TIME.asOptional(), WebhookStatus::failingSince)
+          .doc("The first failure since the last success.")
+          .field("lastError", TEXT.nullFor(""), WebhookStatus::lastError)
+          .doc("The reason for the last failure since then.")
+          .field("lastSuccessAt", TIME.asOptional(), WebhookStatus::lastSuccess)
+          .doc("The time of the last successful delivery.");
+
+  public static final JsonObject<View> WEBHOOK =
+      new JsonObject<View>()
+          .field("id", TEXT, view -> view.webhook().id())
+          .include(SETTINGS, view -> view.webhook().settings())
+          .field("createdAt", TIME, view -> view.webhook().created())
+          .field("state", JsonType.oneOf(List.of(State.values()), State::label), View::state)
+          .doc("A webhook is paused after a restore or an import, until it is enabled again.")
+          .field("gone", FLAG, view -> view.webhook().isGone())
+          .doc("Whether the receiver has disabled the webhook with status 410.")
+          .include(STATUS, View::status)
+          .named("Webhook");
+
+  public static final JsonObject<View> WITH_SECRET =
+      WEBHOOK.optional(SECRET, view -> view.webhook().secret()).named("WebhookWithSecret");
+  public static final JsonObject<List<View>> LIST =
+      JsonObject.of("webhooks", WEBHOOK.list()).named("WebhookList");
+
+  public static final JsonObject<Delivery> DELIVERY =
+      new JsonObject<Delivery>()
+          .field("id", TEXT, Delivery::id)
+          .field("eventId", TEXT, Delivery::eventId)
+          .doc("The webhook-id header, which all attempts of an event share.")
+          .field("type", TEXT, delivery -> delivery.type().label())
+          .doc("The type of the event, such as link.created or webhook.test.")
+          .field("time", TIME, Delivery::time)
+          .field("attempt", INT32.nullFor(0), Delivery::attempt)
+          .doc("Starts at 1. Null for a test or a redelivery.")
+          .field("succeeded", FLAG, Delivery::isSuccess)
+          .doc("Whether the receiver has responded with a 2xx status.")
+          .field("status", INT32.nullFor(0), Delivery::status)
+          .doc("The HTTP status. Null if there was no response.")
+          .field(
+              "error", TEXT.orNull(), delivery -> delivery.status() == 0 ? delivery.detail() : null)
+          .doc("Why there was no response. Null if there was one.")
+          .field(
+              "response",
+              TEXT.orNull(),
+              delivery -> delivery.status() == 0 ? null : delivery.detail())
+          .doc("The start of the response body, if there was one.")
+          .field("durationMillis", COUNT, delivery -> delivery.duration().toMillis())
+          .doc("How long the attempt took.")
+          .named("Delivery");
+
+  public static final JsonObject<Details> DETAILS =
+      new JsonObject<Details>()
+          .include(DELIVERY, Details::delivery)
+          .optional("request", TEXT.asOptional(), Details::request)
+          .doc("The request body. Null for a test or an expired event.")
+          .named("DeliveryDetails");
+
+  public static final JsonObject<List<Delivery>> DELIVERIES =
+      JsonObject.of("deliveries", DELIVERY.list()).named("DeliveryList");
 
   private WebhookJson() {}
 
-  private static Spec field(String name, String keywords, String description) {
-    return new Spec(name, "{%s, \"description\": \"%s\"}".formatted(keywords, description));
+  private static <V> JsonType<List<V>> filter(JsonType<List<V>> values) {
+    return values.orNull().with("maxItems", WebhookSettings.MAX_FILTER_VALUES);
   }
 
-  /** Returns a webhook without its secret. */
-  static Map<String, @Nullable Object> of(View view) {
-    Webhook webhook = view.webhook();
-    WebhookSettings settings = webhook.settings();
-    WebhookStatus status = view.status();
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("id", webhook.id());
-    json.put("url", settings.url());
-    json.put("description", settings.description());
-    json.put("events", settings.events().stream().sorted().map(WebhookEventType::label).toList());
-    json.put("domains", settings.domains().stream().sorted().toList());
-    json.put("tags", settings.tags().stream().sorted(TagName.ORDER).map(TagName::text).toList());
-    json.put("enabled", settings.isEnabled());
-    json.put("createdAt", webhook.created());
-    json.put("state", view.state().label());
-    json.put("gone", webhook.isGone());
-    json.put("pendingEvents", status.pending());
-    json.put("backlogBytes", status.backlogBytes());
-    json.put("droppedEvents", status.dropped());
-    json.put("failingSince", status.failingSince().orElse(null));
-    json.put("lastError", status.lastError().isEmpty() ? null : status.lastError());
-    json.put("lastSuccessAt", status.lastSuccess().orElse(null));
-    return json;
+  private static Set<WebhookEventType> events(@Nullable Object json) throws InvalidValueException {
+    Set<WebhookEventType> types = EnumSet.noneOf(WebhookEventType.class);
+    for (String label : JsonType.texts("must be a list of event names").parse(json)) {
+      types.add(
+          WebhookEventType.ofLabel(label)
+              .filter(WebhookEventType.SUBSCRIBABLE::contains)
+              .orElseThrow(WebhookJson::unknownEvent));
+    }
+    return types;
   }
 
-  static Map<String, @Nullable Object> withSecret(View view) {
-    Map<String, @Nullable Object> json = of(view);
-    json.put(WebhookField.SECRET.label(), view.webhook().secret().reveal());
-    return json;
+  private static InvalidValueException unknownEvent() {
+    return InvalidValueException.value(
+        WebhookEventType.SUBSCRIBABLE.stream()
+            .map(WebhookEventType::label)
+            .collect(Collectors.joining(", ", "contains an unknown event; use ", "")));
   }
 
-  static Map<String, @Nullable Object> of(Delivery delivery) {
-    boolean hasResponse = delivery.status() != 0;
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("id", delivery.id());
-    json.put("eventId", delivery.eventId());
-    json.put("type", delivery.type().label());
-    json.put("time", delivery.time());
-    json.put("attempt", delivery.attempt() == 0 ? null : delivery.attempt());
-    json.put("succeeded", delivery.isSuccess());
-    json.put("status", hasResponse ? delivery.status() : null);
-    json.put("error", hasResponse ? null : delivery.detail());
-    json.put("response", hasResponse ? delivery.detail() : null);
-    json.put("durationMillis", delivery.duration().toMillis());
-    return json;
+  private static SigningSecret secret(String text) throws InvalidValueException {
+    return SigningSecret.parse(text)
+        .orElseThrow(() ->
+            InvalidValueException.value(
+                "must be whsec_ followed by %d to %d bytes in base64"
+                    .formatted(SigningSecret.MIN_BYTES, SigningSecret.MAX_BYTES)));
   }
 }

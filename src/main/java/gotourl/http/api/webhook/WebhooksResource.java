@@ -7,8 +7,6 @@ import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.WriteFailures;
-import gotourl.json.JsonTree;
-import gotourl.json.JsonWriter;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.UnreachableException;
@@ -22,9 +20,8 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /** Serves {@code webhooks}. The routes check the admin scope. */
 public record WebhooksResource(WebhookAdministration webhooks, LinkService links) {
@@ -37,16 +34,16 @@ public record WebhooksResource(WebhookAdministration webhooks, LinkService links
   }
 
   public ApiResponse list() throws ApiException {
-    List<Object> items = new ArrayList<>();
+    List<View> items = new ArrayList<>();
     for (Webhook webhook : webhooks.all()) {
-      items.add(WebhookJson.of(fromStore(() -> webhooks.view(webhook))));
+      items.add(fromStore(() -> webhooks.view(webhook)));
     }
-    return json(200, Map.of("webhooks", items));
+    return ApiResponse.json(200, WebhookJson.LIST, items);
   }
 
   public ApiResponse show(String id) throws ApiException {
     Webhook webhook = find(id);
-    return json(200, WebhookJson.of(fromStore(() -> webhooks.view(webhook))));
+    return ApiResponse.json(200, WebhookJson.WEBHOOK, fromStore(() -> webhooks.view(webhook)));
   }
 
   public ApiResponse create(ApiRequest call) throws ApiException {
@@ -54,19 +51,21 @@ public record WebhooksResource(WebhookAdministration webhooks, LinkService links
     Outcome outcome =
         fromStore(() -> webhooks.create(input.applyTo(WebhookInput.DEFAULTS), input.secret()));
     String advice = "If the webhook is in the list of webhooks, rotate its secret.";
-    return json(201, WebhookJson.withSecret(viewSaved(outcome, advice)));
+    return ApiResponse.json(201, WebhookJson.WITH_SECRET, viewSaved(outcome, advice));
   }
 
   public ApiResponse update(ApiRequest call, String id) throws ApiException {
     WebhookInput input = WebhookInput.ofChange(call, links, find(id).settings());
     Outcome outcome =
         fromStore(() -> webhooks.update(id, input::applyTo, input.enablesExplicitly()));
-    return json(200, WebhookJson.of(viewSaved(outcome, "Repeat the request to make sure.")));
+    return ApiResponse.json(
+        200, WebhookJson.WEBHOOK, viewSaved(outcome, "Repeat the request to make sure."));
   }
 
   public ApiResponse rotateSecret(String id) throws ApiException {
     String advice = "Rotate the secret again, and update the receiver at once.";
-    return json(200, WebhookJson.withSecret(viewSaved(webhooks.rotateSecret(id), advice)));
+    return ApiResponse.json(
+        200, WebhookJson.WITH_SECRET, viewSaved(webhooks.rotateSecret(id), advice));
   }
 
   public ApiResponse delete(String id) throws ApiException {
@@ -76,27 +75,26 @@ public record WebhooksResource(WebhookAdministration webhooks, LinkService links
 
   public ApiResponse test(String id) throws ApiException {
     Webhook webhook = find(id);
-    return json(200, WebhookJson.of(fromStore(() -> webhooks.test(webhook))));
+    return ApiResponse.json(200, WebhookJson.DELIVERY, fromStore(() -> webhooks.test(webhook)));
   }
 
   public ApiResponse listDeliveries(String id) throws ApiException {
     Webhook webhook = find(id);
     List<Delivery> deliveries = fromStore(() -> webhooks.deliveries(webhook));
-    return json(200, Map.of("deliveries", deliveries.stream().map(WebhookJson::of).toList()));
+    return ApiResponse.json(200, WebhookJson.DELIVERIES, deliveries);
   }
 
   public ApiResponse showDelivery(String id, String deliveryId) throws ApiException {
     Delivery delivery = findDelivery(find(id), deliveryId);
-    Map<String, @Nullable Object> json = WebhookJson.of(delivery);
-    json.put(WebhookJson.REQUEST.name(), fromStore(() -> webhooks.body(delivery)).orElse(null));
-    return json(200, json);
+    Optional<String> request = fromStore(() -> webhooks.body(delivery));
+    return ApiResponse.json(200, WebhookJson.DETAILS, new WebhookJson.Details(delivery, request));
   }
 
   public ApiResponse redeliver(String id, String deliveryId) throws ApiException {
     Webhook webhook = find(id);
     Delivery earlier = findDelivery(webhook, deliveryId);
     return fromStore(() -> webhooks.redeliver(webhook, earlier))
-        .map(delivery -> json(200, WebhookJson.of(delivery)))
+        .map(delivery -> ApiResponse.json(200, WebhookJson.DELIVERY, delivery))
         .orElseThrow(() ->
             new ApiException(
                 Problem.NOT_FOUND, "The event has expired, so it cannot be sent again."));
@@ -179,9 +177,5 @@ public record WebhooksResource(WebhookAdministration webhooks, LinkService links
             problem,
             "The delivery state of webhooks cannot be accessed (" + reason + "). " + advice,
             RETRY_SECONDS));
-  }
-
-  private static ApiResponse json(int status, Map<String, ? extends @Nullable Object> body) {
-    return ApiResponse.json(status, JsonWriter.bytes(out -> JsonTree.write(out, body))).uncached();
   }
 }

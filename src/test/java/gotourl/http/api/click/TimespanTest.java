@@ -3,7 +3,7 @@ package gotourl.http.api.click;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gotourl.http.api.message.InvalidValueException;
+import gotourl.json.InvalidValueException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

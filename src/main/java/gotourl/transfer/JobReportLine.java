@@ -1,0 +1,85 @@
+package gotourl.transfer;
+
+import static gotourl.json.JsonType.COUNT;
+import static gotourl.json.JsonType.TEXT;
+
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.transfer.row.Diagnostic;
+import gotourl.transfer.row.RowLink;
+import gotourl.transfer.row.RowReport.Outcome;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A line in the report of a job. A warning or a message has no outcome. */
+public record JobReportLine(
+    String position,
+    String shortCode,
+    @Nullable Outcome outcome,
+    String message,
+    Diagnostic diagnostic,
+    @Nullable RowLink link) {
+
+  /** The estimated size of a row without its message and other texts. */
+  private static final int ESTIMATED_ROW_BYTES = 256;
+
+  private static final List<Outcome> OUTCOMES =
+      Stream.of(Outcome.values()).filter(outcome -> outcome != Outcome.WARNING).toList();
+
+  private static final JsonObject<RowLink> LINK =
+      new JsonObject<RowLink>()
+          .field("domain", TEXT, RowLink::domain)
+          .doc("The domain that the link is imported into. DEFAULT is the default domain.")
+          .optional("sourceDomain", TEXT, link -> unlessEmpty(link.sourceDomain()))
+          .doc("The host of the link's short URL in the source, if it is known.")
+          .field("longUrl", TEXT, RowLink::target)
+          .optional("title", TEXT, link -> unlessEmpty(link.title()))
+          .field("tags", TEXT.list(), RowLink::tags)
+          .field("importedVisits", COUNT, RowLink::visits)
+          .doc("The number of clicks that the source has counted.");
+
+  public static final JsonObject<JobReportLine> JSON =
+      new JsonObject<JobReportLine>()
+          .optional("row", TEXT, line -> unlessEmpty(line.position))
+          .doc("The position of the row in the source.")
+          .optional("shortCode", TEXT, line -> unlessEmpty(line.shortCode))
+          .doc("The short code in the source.")
+          .optional("outcome", JsonType.oneOf(OUTCOMES, Outcome::word), JobReportLine::outcome)
+          .field("words", TEXT, JobReportLine::message)
+          .optional("code", TEXT, line -> unlessEmpty(line.diagnostic.code().word()))
+          .doc(
+              "Identifies a common message, such as invalid-url or second-code. Codes never change, but later versions may add more.")
+          .optional(
+              "values",
+              TEXT.list(),
+              line -> line.diagnostic.values().isEmpty() ? null : line.diagnostic.values())
+          .doc("The parts of the source that the code refers to, such as the invalid URL.")
+          .optional("link", LINK, JobReportLine::link)
+          .doc("The link in a valid row of an import.")
+          .named(
+              "JobRow",
+              "The outcome of one row or link. If the report reaches its size limit, the last line says how many entries were omitted.");
+
+  JobReportLine(String shortCode, @Nullable Outcome outcome, String message) {
+    this("", shortCode, outcome, message, Diagnostic.NONE, null);
+  }
+
+  int estimatedBytes() {
+    int chars = message.length();
+    for (String value : diagnostic.values()) {
+      chars += value.length();
+    }
+    if (link != null) {
+      chars += link.target().length() + link.title().length();
+      for (String tag : link.tags()) {
+        chars += tag.length();
+      }
+    }
+    return ESTIMATED_ROW_BYTES + chars;
+  }
+
+  private static @Nullable String unlessEmpty(String text) {
+    return text.isEmpty() ? null : text;
+  }
+}
