@@ -1,12 +1,13 @@
 package gotourl.webhook;
 
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to send an event.
@@ -29,6 +30,31 @@ public record Delivery(
   /** The number of automatic deliveries, and of manual ones, that are kept for each webhook. */
   public static final int MAX_KEPT = 50;
 
+  private static final JsonField<String> ID = StoredFields.text("id");
+  private static final JsonField<String> EVENT = StoredFields.text("event");
+  private static final JsonField<String> TYPE = StoredFields.text("type");
+  private static final JsonField<Instant> TIME = JsonField.of("time", JsonType.TIME);
+  private static final JsonField<Number> ATTEMPT = StoredFields.number("attempt");
+  private static final JsonField<Number> STATUS = StoredFields.number("status");
+  private static final JsonField<String> DETAIL = StoredFields.text("detail");
+  private static final JsonField<Number> MILLIS = StoredFields.number("millis");
+
+  private static final JsonObject<Delivery> JSON =
+      new JsonObject<Delivery>()
+          .field(ID, Delivery::id)
+          .field(EVENT, Delivery::eventId)
+          .field(TYPE, delivery -> delivery.type.label())
+          .includeOptional(EventPosition.JSON, delivery -> delivery.position.orElse(null))
+          .field(TIME, Delivery::time)
+          .field(ATTEMPT, Delivery::attempt)
+          .field(STATUS, Delivery::status)
+          .field(DETAIL, Delivery::detail)
+          .field(MILLIS, delivery -> delivery.duration.toMillis());
+
+  /** The deliveries in a stored state. */
+  static final JsonField<List<Delivery>> LIST =
+      StoredFields.objects("deliveries", JSON, Delivery::parse);
+
   public boolean isSuccess() {
     return status >= 200 && status < 300;
   }
@@ -38,37 +64,19 @@ public record Delivery(
     return status == 0 ? detail : "the receiver responded with status " + status;
   }
 
-  Map<String, @Nullable Object> toJson() {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("id", id);
-    json.put("event", eventId);
-    json.put("type", type.label());
-    position.ifPresent(found -> json.putAll(found.toJson()));
-    json.put("time", time);
-    json.put("attempt", attempt);
-    json.put("status", status);
-    json.put("detail", detail);
-    json.put("millis", duration.toMillis());
-    return json;
-  }
-
-  static List<Delivery> listIn(StoredJson state) {
-    return state.objects("deliveries").stream().flatMap(json -> parse(json).stream()).toList();
-  }
-
-  private static Optional<Delivery> parse(StoredJson json) {
-    return WebhookEventType.ofLabel(json.text("type"))
+  private static Optional<Delivery> parse(Map<?, ?> json) {
+    return WebhookEventType.ofLabel(TYPE.in(json))
         .map(type ->
             new Delivery(
-                json.text("id"),
-                json.text("event"),
+                ID.in(json),
+                EVENT.in(json),
                 type,
                 Optional.of(EventPosition.parse(json))
                     .filter(position -> !position.segment().isEmpty()),
-                json.time("time"),
-                (int) json.number("attempt"),
-                (int) json.number("status"),
-                json.text("detail"),
-                Duration.ofMillis(json.number("millis"))));
+                TIME.in(json),
+                ATTEMPT.in(json).intValue(),
+                STATUS.in(json).intValue(),
+                DETAIL.in(json),
+                Duration.ofMillis(MILLIS.in(json).longValue())));
   }
 }

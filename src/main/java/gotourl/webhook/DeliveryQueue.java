@@ -1,5 +1,7 @@
 package gotourl.webhook;
 
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -9,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,34 @@ final class DeliveryQueue {
     }
   }
 
+  private static final JsonField<Number> SUBJECT = StoredFields.number("subject");
+  private static final JsonField<Number> FAILURES = StoredFields.number("failures");
+
+  private static final JsonField<List<EventPosition>> READ =
+      StoredFields.objects(
+          "read", EventPosition.JSON, json -> Optional.of(EventPosition.parse(json)));
+
+  private static final JsonField<List<Pending>> PENDING =
+      StoredFields.objects(
+          "pending",
+          new JsonObject<Pending>()
+              .include(EventPosition.JSON, Pending::position)
+              .field(SUBJECT, event -> event.subject)
+              .field(FAILURES, event -> event.failures),
+          json ->
+              Optional.of(
+                  new Pending(
+                      EventPosition.parse(json),
+                      SUBJECT.in(json).longValue(),
+                      FAILURES.in(json).intValue())));
+
+  private static final JsonObject<DeliveryQueue> STATE =
+      new JsonObject<DeliveryQueue>()
+          .field(READ, DeliveryQueue::positions)
+          .field(PENDING, queue -> List.copyOf(queue.pending))
+          .field(WebhookStatus.STORED, DeliveryQueue::status)
+          .field(Delivery.LIST, queue -> List.copyOf(queue.deliveries));
+
   private final String webhook;
 
   /** The offset up to which each segment has been read. */
@@ -75,18 +104,12 @@ final class DeliveryQueue {
   private Instant retriesPausedUntil = Instant.MIN;
   private boolean isChanged;
 
-  DeliveryQueue(String webhook, StoredJson state) {
+  DeliveryQueue(String webhook, Map<?, ?> state) {
     this.webhook = webhook;
-    state.objects("read").stream()
-        .map(EventPosition::parse)
-        .forEach(read -> offsets.put(read.segment(), read.offset()));
-    for (StoredJson event : state.objects("pending")) {
-      pending.add(
-          new Pending(
-              EventPosition.parse(event), event.number("subject"), (int) event.number("failures")));
-    }
-    deliveries = new ArrayDeque<>(Delivery.listIn(state));
-    WebhookStatus status = WebhookStatus.in(state);
+    READ.in(state).forEach(read -> offsets.put(read.segment(), read.offset()));
+    pending.addAll(PENDING.in(state));
+    deliveries = new ArrayDeque<>(Delivery.LIST.in(state));
+    WebhookStatus status = WebhookStatus.STORED.in(state);
     dropped = status.dropped();
     failures = status.failures();
     failingSince = status.failingSince();
@@ -269,23 +292,13 @@ final class DeliveryQueue {
     if (!isChanged) {
       return;
     }
-    Map<String, Object> state = new LinkedHashMap<>();
-    state.put(
-        "read",
-        offsets.entrySet().stream()
-            .map(read -> new EventPosition(read.getKey(), read.getValue()).toJson())
-            .toList());
-    state.put("pending", pending.stream().map(DeliveryQueue::toJson).toList());
-    state.put("status", status().toJson());
-    state.put("deliveries", deliveries.stream().map(Delivery::toJson).toList());
-    states.saveQueue(webhook, state);
+    states.saveQueue(webhook, STATE.toText(this));
     isChanged = false;
   }
 
-  private static Map<String, Object> toJson(Pending event) {
-    Map<String, Object> json = new LinkedHashMap<>(event.position.toJson());
-    json.put("subject", event.subject);
-    json.put("failures", event.failures);
-    return json;
+  private List<EventPosition> positions() {
+    return offsets.entrySet().stream()
+        .map(read -> new EventPosition(read.getKey(), read.getValue()))
+        .toList();
   }
 }

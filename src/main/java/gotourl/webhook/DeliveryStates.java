@@ -1,6 +1,6 @@
 package gotourl.webhook;
 
-import gotourl.json.JsonTree;
+import gotourl.json.JsonObject;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Loads and saves the stored state of each webhook. Thread-safe, and its methods block. */
 final class DeliveryStates {
@@ -22,7 +21,8 @@ final class DeliveryStates {
   /** The deliveries that admins have asked for, which any server writes. */
   private static final String MANUAL = "manual-";
 
-  private static final StoredJson EMPTY = new StoredJson(Map.of());
+  private static final JsonObject<List<Delivery>> MANUAL_STATE =
+      new JsonObject<List<Delivery>>().field(Delivery.LIST, deliveries -> deliveries);
 
   private final WebhookStore store;
 
@@ -30,30 +30,29 @@ final class DeliveryStates {
     this.store = store;
   }
 
-  StoredJson loadQueue(String webhook) throws IOException {
+  Map<?, ?> loadQueue(String webhook) throws IOException {
     return load(QUEUE + webhook);
   }
 
-  void saveQueue(String webhook, Map<String, Object> state) throws IOException {
-    store.saveState(QUEUE + webhook, JsonTree.write(state));
+  void saveQueue(String webhook, String state) throws IOException {
+    store.saveState(QUEUE + webhook, state);
   }
 
   /** Returns the recent deliveries, newest first. */
   List<Delivery> deliveries(String webhook) throws IOException {
     return Stream.concat(
-            Delivery.listIn(load(MANUAL + webhook)).stream(),
-            Delivery.listIn(loadQueue(webhook)).stream())
+            Delivery.LIST.in(load(MANUAL + webhook)).stream(),
+            Delivery.LIST.in(loadQueue(webhook)).stream())
         .sorted(Comparator.comparing(Delivery::time).reversed())
         .toList();
   }
 
   synchronized void addManual(String webhook, Delivery delivery) throws IOException {
-    List<Map<String, @Nullable Object>> deliveries =
-        Stream.concat(Stream.of(delivery), Delivery.listIn(load(MANUAL + webhook)).stream())
+    List<Delivery> deliveries =
+        Stream.concat(Stream.of(delivery), Delivery.LIST.in(load(MANUAL + webhook)).stream())
             .limit(Delivery.MAX_KEPT)
-            .map(Delivery::toJson)
             .toList();
-    store.saveState(MANUAL + webhook, JsonTree.write(Map.of("deliveries", deliveries)));
+    store.saveState(MANUAL + webhook, MANUAL_STATE.toText(deliveries));
   }
 
   /** Deletes the states of the webhooks that pass a test. */
@@ -65,16 +64,16 @@ final class DeliveryStates {
     }
   }
 
-  private StoredJson load(String name) throws IOException {
+  private Map<?, ?> load(String name) throws IOException {
     Optional<String> text = store.loadState(name);
     try {
-      return text.map(StoredJson::parse).orElse(EMPTY);
+      return text.map(StoredFields::parse).orElse(Map.of());
     } catch (IllegalArgumentException e) {
       LOG.log(
           Level.WARNING,
           "the webhook state " + name + " is damaged, so some events may be sent again");
       store.deleteState(name);
-      return EMPTY;
+      return Map.of();
     }
   }
 }

@@ -175,7 +175,7 @@ final class Dispatcher {
       saved = now;
       Map<String, WebhookStatus> loaded = new HashMap<>();
       for (Webhook webhook : webhooks) {
-        loaded.put(webhook.id(), WebhookStatus.in(states.loadQueue(webhook.id())));
+        loaded.put(webhook.id(), WebhookStatus.STORED.in(states.loadQueue(webhook.id())));
       }
       statuses = loaded;
     }

@@ -1,14 +1,20 @@
 package gotourl.webhook;
 
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
 import java.util.Map;
 
 /** The place of a record in the event log. */
 public record EventPosition(String segment, long offset) {
-  static EventPosition parse(StoredJson json) {
-    return new EventPosition(json.text("segment"), json.number("offset"));
-  }
+  private static final JsonField<String> SEGMENT = StoredFields.text("segment");
+  private static final JsonField<Number> OFFSET = StoredFields.number("offset");
 
-  Map<String, Object> toJson() {
-    return Map.of("segment", segment, "offset", offset);
+  static final JsonObject<EventPosition> JSON =
+      new JsonObject<EventPosition>()
+          .field(SEGMENT, EventPosition::segment)
+          .field(OFFSET, EventPosition::offset);
+
+  static EventPosition parse(Map<?, ?> json) {
+    return new EventPosition(SEGMENT.in(json), OFFSET.in(json).longValue());
   }
 }

@@ -2,13 +2,15 @@ package gotourl.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
 import gotourl.json.JsonTree;
+import gotourl.json.JsonType;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -22,9 +24,6 @@ sealed interface EventRecord {
   /** The intent number of an event that has no intent. */
   long NO_INTENT = 0;
 
-  /** The member that holds the request body while a record is encoded or decoded. */
-  String BODY = "body";
-
   /** An intent, whose number is unique within its segment. */
   record Begun(long number, Intent intent) implements EventRecord {}
 
@@ -32,65 +31,19 @@ sealed interface EventRecord {
   record Finished(long number, Optional<WebhookEvent> event) implements EventRecord {}
 
   default byte[] encode() {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    char kind =
+    String text =
         switch (this) {
-          case Begun(long number, Intent intent) -> {
-            json.put("intent", number);
-            put(json, intent);
-            yield 'I';
-          }
-          case Finished(long number, Optional<WebhookEvent> event) -> {
-            json.put("intent", number);
-            event.ifPresent(found -> put(json, found));
-            yield event.isPresent() ? 'E' : 'N';
-          }
+          case Begun(long number, Intent intent) -> 'I' + Json.encode(number, intent);
+          case Finished(long number, Optional<WebhookEvent> event) ->
+              (event.isPresent() ? 'E' : 'N')
+                  + Json.encode(new Json.OfEvent(number, null, event.orElse(null)));
         };
-    Object body = Objects.requireNonNullElse(json.remove(BODY), "");
-    return (kind + JsonTree.write(json) + "\n" + body).getBytes(UTF_8);
-  }
-
-  private static void put(Map<String, @Nullable Object> json, Intent intent) {
-    switch (intent) {
-      case Intent.Creation(Key key, Instant time) -> put(json, "create", key, null, time);
-      case Intent.Change(Key key, LinkSnapshot before) -> put(json, "change", key, before, null);
-      case Intent.Deletion(Key key, LinkSnapshot last, Instant time) ->
-          put(json, "delete", key, last, time);
-      case Intent.Fallback(WebhookEvent event, String run) -> {
-        json.put("action", "send");
-        json.put("run", run);
-        put(json, event);
-      }
-    }
-  }
-
-  private static void put(
-      Map<String, @Nullable Object> json,
-      String action,
-      Key key,
-      @Nullable LinkSnapshot link,
-      @Nullable Instant time) {
-    json.put("action", action);
-    json.put("domain", key.domain());
-    json.put("code", key.code());
-    json.put("time", time);
-    if (link != null) {
-      json.put("number", link.number());
-      json.put("link", link.fields().members());
-    }
-  }
-
-  private static void put(Map<String, @Nullable Object> json, WebhookEvent event) {
-    json.put("id", event.id());
-    json.put("type", event.type().label());
-    json.put("subject", event.subject());
-    json.put("webhooks", event.recipients());
-    json.put(BODY, event.body());
+    return text.getBytes(UTF_8);
   }
 
   /** Returns the event in a record, without parsing records of other kinds. */
   static Optional<WebhookEvent> eventIn(byte[] bytes) {
-    return bytes[0] == 'E' ? event(json(bytes)) : Optional.empty();
+    return bytes[0] == 'E' ? new Json(bytes).event() : Optional.empty();
   }
 
   /**
@@ -101,47 +54,118 @@ sealed interface EventRecord {
   static Optional<EventRecord> decode(byte[] bytes, IntFunction<DomainKey> domains) {
     return switch (bytes[0]) {
       case 'I' -> {
-        StoredJson json = json(bytes);
-        yield intent(json, domains).map(intent -> new Begun(json.number("intent"), intent));
+        Json json = new Json(bytes);
+        yield json.intent(domains).map(intent -> new Begun(json.number(), intent));
       }
       case 'E', 'N' -> {
-        StoredJson json = json(bytes);
-        yield Optional.of(new Finished(json.number("intent"), event(json)));
+        Json json = new Json(bytes);
+        yield Optional.of(new Finished(json.number(), json.event()));
       }
       default -> Optional.empty();
     };
   }
 
-  private static StoredJson json(byte[] bytes) {
-    String text = new String(bytes, UTF_8);
-    int lineEnd = text.indexOf('\n');
-    StoredJson json = StoredJson.parse(text.substring(1, lineEnd));
-    json.members().put(BODY, text.substring(lineEnd + 1));
-    return json;
-  }
+  /** The part of a record that follows its kind. */
+  final class Json {
+    private record OfLink(
+        long number, String action, Key key, @Nullable LinkSnapshot link, @Nullable Instant time) {}
 
-  private static Optional<Intent> intent(StoredJson json, IntFunction<DomainKey> domains) {
-    Supplier<Key> key =
-        () -> Key.ofStored(domains.apply((int) json.number("domain")), json.text("code"));
-    Optional<LinkSnapshot> link =
-        json.object("link").map(fields -> new LinkSnapshot(json.number("number"), fields));
-    return switch (json.text("action")) {
-      case "create" -> Optional.of(new Intent.Creation(key.get(), json.time("time")));
-      case "change" -> link.map(before -> new Intent.Change(key.get(), before));
-      case "delete" -> link.map(last -> new Intent.Deletion(key.get(), last, json.time("time")));
-      case "send" -> event(json).map(event -> new Intent.Fallback(event, json.text("run")));
-      default -> Optional.empty();
-    };
-  }
+    /** Only a fallback has a run. */
+    private record OfEvent(long number, @Nullable String run, @Nullable WebhookEvent event) {}
 
-  private static Optional<WebhookEvent> event(StoredJson json) {
-    return WebhookEventType.ofLabel(json.text("type"))
-        .map(type ->
-            new WebhookEvent(
-                json.text("id"),
-                type,
-                json.number("subject"),
-                json.texts("webhooks"),
-                json.text(BODY)));
+    private static final JsonField<Number> INTENT = StoredFields.number("intent");
+    private static final JsonField<String> ACTION = StoredFields.text("action");
+    private static final JsonField<Number> DOMAIN = StoredFields.number("domain");
+    private static final JsonField<String> CODE = StoredFields.text("code");
+    private static final JsonField<Instant> TIME = JsonField.of("time", JsonType.TIME);
+    private static final JsonField<Number> NUMBER = StoredFields.number("number");
+    private static final JsonField<String> RUN = StoredFields.text("run");
+    private static final JsonField<String> ID = StoredFields.text("id");
+    private static final JsonField<String> TYPE = StoredFields.text("type");
+    private static final JsonField<Number> SUBJECT = StoredFields.number("subject");
+    private static final JsonField<List<String>> WEBHOOKS = StoredFields.texts("webhooks");
+    private static final String LINK = "link";
+
+    private static final JsonObject<OfLink> OF_LINK =
+        new JsonObject<OfLink>()
+            .field(INTENT, OfLink::number)
+            .field(ACTION, OfLink::action)
+            .field(DOMAIN, each -> each.key.domain())
+            .field(CODE, each -> each.key.code())
+            .field(TIME, OfLink::time)
+            .optional(NUMBER, each -> each.link == null ? null : each.link.number())
+            .optional(LINK, JsonType.OBJECT, each -> each.link == null ? null : each.link.fields());
+
+    private static final JsonObject<WebhookEvent> EVENT =
+        new JsonObject<WebhookEvent>()
+            .field(ID, WebhookEvent::id)
+            .field(TYPE, event -> event.type().label())
+            .field(SUBJECT, WebhookEvent::subject)
+            .field(WEBHOOKS, WebhookEvent::recipients);
+
+    private static final JsonObject<OfEvent> OF_EVENT =
+        new JsonObject<OfEvent>()
+            .field(INTENT, OfEvent::number)
+            .optional(ACTION, each -> each.run == null ? null : "send")
+            .optional(RUN, OfEvent::run)
+            .includeOptional(EVENT, OfEvent::event);
+
+    private final Map<?, ?> json;
+    private final String body;
+
+    private Json(byte[] bytes) {
+      String text = new String(bytes, UTF_8);
+      int lineEnd = text.indexOf('\n');
+      json = StoredFields.parse(text.substring(1, lineEnd));
+      body = text.substring(lineEnd + 1);
+    }
+
+    private static String encode(long number, Intent intent) {
+      return switch (intent) {
+        case Intent.Creation(Key key, Instant time) ->
+            encode(new OfLink(number, "create", key, null, time));
+        case Intent.Change(Key key, LinkSnapshot before) ->
+            encode(new OfLink(number, "change", key, before, null));
+        case Intent.Deletion(Key key, LinkSnapshot last, Instant time) ->
+            encode(new OfLink(number, "delete", key, last, time));
+        case Intent.Fallback(WebhookEvent event, String run) ->
+            encode(new OfEvent(number, run, event));
+      };
+    }
+
+    private static String encode(OfLink intent) {
+      return OF_LINK.toText(intent) + "\n";
+    }
+
+    private static String encode(OfEvent record) {
+      return OF_EVENT.toText(record) + "\n" + (record.event == null ? "" : record.event.body());
+    }
+
+    private long number() {
+      return INTENT.in(json).longValue();
+    }
+
+    private Optional<Intent> intent(IntFunction<DomainKey> domains) {
+      Supplier<Key> key =
+          () -> Key.ofStored(domains.apply(DOMAIN.in(json).intValue()), CODE.in(json));
+      Optional<LinkSnapshot> link =
+          json.get(LINK) instanceof Map<?, ?> fields
+              ? Optional.of(new LinkSnapshot(NUMBER.in(json).longValue(), JsonTree.members(fields)))
+              : Optional.empty();
+      return switch (ACTION.in(json)) {
+        case "create" -> Optional.of(new Intent.Creation(key.get(), TIME.in(json)));
+        case "change" -> link.map(before -> new Intent.Change(key.get(), before));
+        case "delete" -> link.map(last -> new Intent.Deletion(key.get(), last, TIME.in(json)));
+        case "send" -> event().map(event -> new Intent.Fallback(event, RUN.in(json)));
+        default -> Optional.empty();
+      };
+    }
+
+    private Optional<WebhookEvent> event() {
+      return WebhookEventType.ofLabel(TYPE.in(json))
+          .map(type ->
+              new WebhookEvent(
+                  ID.in(json), type, SUBJECT.in(json).longValue(), WEBHOOKS.in(json), body));
+    }
   }
 }

@@ -144,7 +144,7 @@ final class LinkEvents {
       return Optional.empty();
     }
     Map<String, Object> data = new LinkedHashMap<>();
-    data.put("link", link.fields().members());
+    data.put("link", link.fields());
     data.putAll(more);
     return Optional.of(WebhookEvent.of(type, identity, time, before.number(), recipients, data));
   }

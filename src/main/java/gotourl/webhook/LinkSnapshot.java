@@ -1,6 +1,8 @@
 package gotourl.webhook;
 
+import gotourl.json.JsonField;
 import gotourl.json.JsonTree;
+import gotourl.json.JsonType;
 import gotourl.json.Timestamp;
 import gotourl.link.Link;
 import gotourl.link.LinkState;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fields the link's fields as in the API, except for its rules and clicks
  */
-record LinkSnapshot(long number, StoredJson fields) {
+record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
   private static final List<LinkAttribute> SHOWN =
       LinkAttribute.ALL.stream()
           .filter(
@@ -41,13 +43,18 @@ record LinkSnapshot(long number, StoredJson fields) {
           .map(LinkAttribute::label)
           .collect(Collectors.toUnmodifiableSet());
 
+  private static final JsonField<Instant> CHANGED_AT =
+      JsonField.of(LinkAttribute.CHANGED_AT.label(), JsonType.TIME);
+  private static final JsonField<List<String>> TAGS =
+      StoredFields.texts(LinkAttribute.TAGS.label());
+
   static LinkSnapshot of(Link link, LinkValues values) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     for (LinkAttribute field : SHOWN) {
       Object value = values.get(field, link);
       fields.put(field.label(), value instanceof Instant time ? Timestamp.of(time) : value);
     }
-    return new LinkSnapshot(link.number(), new StoredJson(fields));
+    return new LinkSnapshot(link.number(), fields);
   }
 
   long version() {
@@ -55,7 +62,7 @@ record LinkSnapshot(long number, StoredJson fields) {
   }
 
   Instant changed() {
-    return fields.time(LinkAttribute.CHANGED_AT.label());
+    return CHANGED_AT.in(fields);
   }
 
   String code() {
@@ -80,26 +87,24 @@ record LinkSnapshot(long number, StoredJson fields) {
     String domain = text(LinkAttribute.DOMAIN);
     return settings.matches(
         domain.isEmpty() ? DomainKey.DEFAULT_NAME : domain,
-        fields.texts(LinkAttribute.TAGS.label()).stream().map(TagName::ofStored).toList());
+        TAGS.in(fields).stream().map(TagName::ofStored).toList());
   }
 
   /** Returns the fields of this version that a later one has changed. */
   Map<String, @Nullable Object> changedBy(LinkSnapshot later) {
     Map<String, @Nullable Object> changed = new LinkedHashMap<>();
-    fields
-        .members()
-        .forEach((name, value) -> {
-          // Comparing the JSON treats a number that was read from the log like any other.
-          if (!INCIDENTAL.contains(name)
-              && !Objects.equals(value, later.fields.members().get(name))
-              && !JsonTree.write(value).equals(JsonTree.write(later.fields.members().get(name)))) {
-            changed.put(name, value);
-          }
-        });
+    fields.forEach((name, value) -> {
+      // Comparing the JSON treats a number that was read from the log like any other.
+      if (!INCIDENTAL.contains(name)
+          && !Objects.equals(value, later.fields.get(name))
+          && !JsonTree.write(value).equals(JsonTree.write(later.fields.get(name)))) {
+        changed.put(name, value);
+      }
+    });
     return changed;
   }
 
   private String text(LinkAttribute field) {
-    return fields.text(field.label());
+    return JsonTree.text(fields, field.label());
   }
 }

@@ -1,11 +1,13 @@
 package gotourl.webhook;
 
-import gotourl.json.JsonTree;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
 import gotourl.link.DocumentStore;
 import gotourl.link.TagName;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +33,45 @@ public record Webhook(
   static final int ID_BYTES = 6;
 
   private static final Pattern ID = Pattern.compile("[0-9a-f]{" + 2 * ID_BYTES + "}");
+
+  private static final JsonField<String> URL = StoredFields.text("url");
+  private static final JsonField<String> DESCRIPTION = StoredFields.text("description");
+  private static final JsonField<List<String>> EVENTS = StoredFields.texts("events");
+  private static final JsonField<List<String>> DOMAINS = StoredFields.texts("domains");
+  private static final JsonField<List<String>> TAGS = StoredFields.texts("tags");
+  private static final JsonField<Boolean> ENABLED = StoredFields.flag("enabled");
+  private static final JsonField<Boolean> GONE = StoredFields.flag("gone");
+  private static final JsonField<String> SECRET = StoredFields.text("secret");
+  private static final JsonField<String> PREVIOUS = StoredFields.text("previousSecret");
+  private static final JsonField<Instant> PREVIOUS_EXPIRES =
+      JsonField.of("previousSecretExpiresAt", JsonType.TIME);
+  private static final JsonField<String> INSTALLATION = StoredFields.text("installation");
+  private static final JsonField<Instant> CREATED = JsonField.of("createdAt", JsonType.TIME);
+
+  private static final JsonObject<WebhookSettings> SETTINGS =
+      new JsonObject<WebhookSettings>()
+          .field(URL, WebhookSettings::url)
+          .field(DESCRIPTION, WebhookSettings::description)
+          .field(
+              EVENTS, each -> each.events().stream().sorted().map(WebhookEventType::label).toList())
+          .field(DOMAINS, each -> each.domains().stream().sorted().toList())
+          .field(
+              TAGS, each -> each.tags().stream().sorted(TagName.ORDER).map(TagName::text).toList())
+          .field(ENABLED, WebhookSettings::isEnabled);
+
+  private static final JsonObject<Webhook> JSON =
+      new JsonObject<Webhook>()
+          .include(SETTINGS, Webhook::settings)
+          .field(GONE, Webhook::isGone)
+          .field(SECRET, webhook -> webhook.secret.reveal())
+          .optional(
+              PREVIOUS,
+              webhook -> webhook.previousSecret.map(old -> old.secret.reveal()).orElse(null))
+          .optional(
+              PREVIOUS_EXPIRES,
+              webhook -> webhook.previousSecret.map(PreviousSecret::expires).orElse(null))
+          .field(INSTALLATION, Webhook::installation)
+          .field(CREATED, Webhook::created);
 
   /** A replaced secret, which still signs requests so that the receiver has time to switch. */
   public record PreviousSecret(SigningSecret secret, Instant expires) {
@@ -86,23 +127,7 @@ public record Webhook(
   }
 
   String body() {
-    Map<String, Object> members = new LinkedHashMap<>();
-    members.put("url", settings.url());
-    members.put("description", settings.description());
-    members.put(
-        "events", settings.events().stream().sorted().map(WebhookEventType::label).toList());
-    members.put("domains", settings.domains().stream().sorted().toList());
-    members.put("tags", settings.tags().stream().sorted(TagName.ORDER).map(TagName::text).toList());
-    members.put("enabled", settings.isEnabled());
-    members.put("gone", isGone);
-    members.put("secret", secret.reveal());
-    previousSecret.ifPresent(previous -> {
-      members.put("previousSecret", previous.secret().reveal());
-      members.put("previousSecretExpiresAt", previous.expires());
-    });
-    members.put("installation", installation);
-    members.put("createdAt", created);
-    return JsonTree.write(members);
+    return JSON.toText(this);
   }
 
   /**
@@ -111,21 +136,21 @@ public record Webhook(
   static Optional<Webhook> parse(String name, String body) {
     String id = name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : "";
     try {
-      StoredJson json = StoredJson.parse(body);
+      Map<?, ?> json = StoredFields.parse(body);
       WebhookSettings settings =
           new WebhookSettings(
-              json.text("url"),
-              json.text("description"),
-              json.texts("events").stream()
+              URL.in(json),
+              DESCRIPTION.in(json),
+              EVENTS.in(json).stream()
                   .flatMap(label -> WebhookEventType.ofLabel(label).stream())
                   .collect(Collectors.toSet()),
-              Set.copyOf(json.texts("domains")),
-              json.texts("tags").stream().map(TagName::ofStored).collect(Collectors.toSet()),
-              json.flag("enabled"));
+              Set.copyOf(DOMAINS.in(json)),
+              TAGS.in(json).stream().map(TagName::ofStored).collect(Collectors.toSet()),
+              ENABLED.in(json));
       Optional<PreviousSecret> previous =
-          SigningSecret.parse(json.text("previousSecret"))
-              .map(secret -> new PreviousSecret(secret, json.time("previousSecretExpiresAt")));
-      return SigningSecret.parse(json.text("secret"))
+          SigningSecret.parse(PREVIOUS.in(json))
+              .map(secret -> new PreviousSecret(secret, PREVIOUS_EXPIRES.in(json)));
+      return SigningSecret.parse(SECRET.in(json))
           .filter(_ -> ID.matcher(id).matches() && settings.faults().isEmpty())
           .map(secret ->
               new Webhook(
@@ -133,9 +158,9 @@ public record Webhook(
                   settings,
                   secret,
                   previous,
-                  json.text("installation"),
-                  json.flag("gone"),
-                  json.time("createdAt")));
+                  INSTALLATION.in(json),
+                  GONE.in(json),
+                  CREATED.in(json)));
     } catch (IllegalArgumentException invalid) {
       return Optional.empty();
     }

@@ -1,10 +1,11 @@
 package gotourl.webhook;
 
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How the deliveries to a webhook are going.
@@ -30,34 +31,44 @@ public record WebhookStatus(
   /** The number of failures in a row that is no longer a hiccup. */
   private static final int FAILURES_UNTIL_FAILING = 3;
 
+  private static final JsonField<Number> PENDING = StoredFields.number("pending");
+  private static final JsonField<Number> BACKLOG = StoredFields.number("backlogBytes");
+  private static final JsonField<Number> DROPPED = StoredFields.number("dropped");
+  private static final JsonField<Number> FAILURES = StoredFields.number("failures");
+  private static final JsonField<Optional<Instant>> FAILING_SINCE =
+      JsonField.of("failingSince", JsonType.TIME.asOptional());
+  private static final JsonField<String> LAST_ERROR = StoredFields.text("lastError");
+  private static final JsonField<Optional<Instant>> LAST_SUCCESS =
+      JsonField.of("lastSuccess", JsonType.TIME.asOptional());
+
+  private static final JsonObject<WebhookStatus> JSON =
+      new JsonObject<WebhookStatus>()
+          .field(PENDING, WebhookStatus::pending)
+          .field(BACKLOG, WebhookStatus::backlogBytes)
+          .field(DROPPED, WebhookStatus::dropped)
+          .field(FAILURES, WebhookStatus::failures)
+          .field(FAILING_SINCE, WebhookStatus::failingSince)
+          .field(LAST_ERROR, WebhookStatus::lastError)
+          .field(LAST_SUCCESS, WebhookStatus::lastSuccess);
+
+  /** The status in a stored state. */
+  static final JsonField<WebhookStatus> STORED =
+      JsonField.of(
+          "status",
+          JSON.parsedBy(json -> json instanceof Map<?, ?> members ? parse(members) : NEW));
+
   public boolean isFailing() {
     return failures >= FAILURES_UNTIL_FAILING;
   }
 
-  Map<String, @Nullable Object> toJson() {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("pending", pending);
-    json.put("backlogBytes", backlogBytes);
-    json.put("dropped", dropped);
-    json.put("failures", failures);
-    json.put("failingSince", failingSince.orElse(null));
-    json.put("lastError", lastError);
-    json.put("lastSuccess", lastSuccess.orElse(null));
-    return json;
-  }
-
-  static WebhookStatus in(StoredJson state) {
-    return state
-        .object("status")
-        .map(json ->
-            new WebhookStatus(
-                (int) json.number("pending"),
-                json.number("backlogBytes"),
-                json.number("dropped"),
-                (int) json.number("failures"),
-                json.optionalTime("failingSince"),
-                json.text("lastError"),
-                json.optionalTime("lastSuccess")))
-        .orElse(NEW);
+  private static WebhookStatus parse(Map<?, ?> json) {
+    return new WebhookStatus(
+        PENDING.in(json).intValue(),
+        BACKLOG.in(json).longValue(),
+        DROPPED.in(json).longValue(),
+        FAILURES.in(json).intValue(),
+        FAILING_SINCE.in(json),
+        LAST_ERROR.in(json),
+        LAST_SUCCESS.in(json));
   }
 }
