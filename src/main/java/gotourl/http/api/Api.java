@@ -22,6 +22,7 @@ import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.StreamingApiRequest;
+import gotourl.http.api.openapi.Examples;
 import gotourl.http.api.openapi.OpenApi;
 import gotourl.http.api.openapi.Operation;
 import gotourl.http.api.owner.OwnersResource;
@@ -456,7 +457,12 @@ public final class Api {
     }
     List<Operation> operations =
         ApiRoutes.TABLE.routes().stream().map(ApiRoute::operation).toList();
-    byte[] document = OpenApi.document(base.url() + "/" + ROOT, operations, ApiSchemas.all());
+    byte[] document =
+        OpenApi.document(
+            base.url() + "/" + ROOT,
+            operations,
+            ApiSchemas.all(),
+            Examples.json(DomainJson.example()));
     return ApiResponse.json(200, document).with("Cache-Control", "no-cache");
   }
 

@@ -13,9 +13,11 @@ import gotourl.json.JsonObject;
 import gotourl.json.JsonTree;
 import gotourl.json.JsonType;
 import gotourl.link.LinkService;
+import gotourl.link.code.DomainKey;
 import gotourl.link.domain.AppLinkFile;
 import gotourl.link.domain.DomainName;
 import gotourl.link.domain.DomainOption;
+import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
@@ -100,6 +102,12 @@ final class DomainJson {
           .named("DomainChange");
 
   private DomainJson() {}
+
+  /** Returns the example for the OpenAPI document, which must have every option. */
+  static String example() {
+    NamedDomain domain = new NamedDomain(new DomainKey(1, true), "go.example", Fallbacks.NONE);
+    return DOMAIN.toText(DomainOption.BASE_URL_REDIRECT.set(domain, "https://example.org/"));
+  }
 
   private static JsonObject<NamedDomain> showingOptions(JsonObject<NamedDomain> start) {
     JsonObject<NamedDomain> object = start;

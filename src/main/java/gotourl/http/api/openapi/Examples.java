@@ -1,7 +1,7 @@
 package gotourl.http.api.openapi;
 
 /** The example bodies in the OpenAPI document, each named after the schema that it illustrates. */
-final class Examples {
+public final class Examples {
 
   private static final String LINK =
       """
@@ -13,13 +13,6 @@ final class Examples {
        "visitsCounted": 0, "importedVisits": 0, "movedTo": null, "formerCodes": [],
        "ogTitle": null, "ogDescription": null, "ogImage": null, "extraPath": "none", "template": null,
        "aliases": [], "owner": null, "private": false, "ownerName": null, "authorName": null}\
-      """;
-
-  private static final String DOMAIN =
-      """
-      {"name": "go.example", "caseSensitive": false, "baseUrlRedirect": "https://example.org/", "unknownRedirect": null,
-       "expiredRedirect": null, "expiredStatus": 404, "ignoreSeparators": false, "private": false,
-       "appleAppSiteAssociation": null, "assetLinks": null}\
       """;
 
   private static final String JOB =
@@ -75,7 +68,8 @@ final class Examples {
 
   private Examples() {}
 
-  static String json() {
+  /** Returns all examples as a JSON object. {@code domain} is the example of a domain. */
+  public static String json(String domain) {
     return """
     {"Link": {"value": %1$s},
      "LinkPage": {"value": {"links": [%1$s], "next": null}},
@@ -170,7 +164,7 @@ final class Examples {
     """
         .formatted(
             LINK,
-            DOMAIN,
+            domain,
             JOB,
             IDENTITY,
             KEY_DETAILS,

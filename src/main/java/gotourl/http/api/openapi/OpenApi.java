@@ -67,13 +67,15 @@ public final class OpenApi {
    *
    * @param server the absolute URL that the paths are relative to
    * @param schemas the named types that the operations refer to
+   * @param examples the JSON object of {@link Examples}
    */
   public static byte[] document(
-      String server, List<Operation> operations, List<JsonType<?>> schemas) {
-    return JsonWriter.bytes(out -> new OpenApi(out).write(server, operations, schemas));
+      String server, List<Operation> operations, List<JsonType<?>> schemas, String examples) {
+    return JsonWriter.bytes(out -> new OpenApi(out).write(server, operations, schemas, examples));
   }
 
-  private void write(String server, List<Operation> operations, List<JsonType<?>> schemas) {
+  private void write(
+      String server, List<Operation> operations, List<JsonType<?>> schemas, String examples) {
     out.writeStartObject();
     out.writeStringProperty("openapi", "3.1.0");
     raw("info", INFO);
@@ -88,7 +90,7 @@ public final class OpenApi {
     out.writeObjectPropertyStart("components");
     raw("securitySchemes", SECURITY_SCHEMES);
     object("schemas", () -> schemas.forEach(type -> tree(type.name(), type.definition())));
-    raw("examples", Examples.json());
+    raw("examples", examples);
     out.writeEndObject();
     out.writeEndObject();
   }
