@@ -10,14 +10,6 @@ import org.jspecify.annotations.Nullable;
 /** {@code goto users handover FROM TO}: gives all links of one owner to another. */
 final class HandoverAction {
 
-  static final String SYNTAX = "handover FROM TO";
-
-  static final String HELP =
-      SYNTAX
-          + ": gives all links of one owner to another. Each is an email address, group:NAME, me, none, or"
-          + " a user:ID as \"goto get\" prints it, which also works for a deleted user. Editors can"
-          + " run this too.";
-
   private HandoverAction() {}
 
   static void run(ApiClient api, CommandInput input, ResultPrinter results)

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Base class of commands that call the API of a running server. */
-public abstract class RemoteCommand implements Command {
+public abstract class RemoteCommand implements Command, RemoteAction {
 
   /** The help paragraph that explains how the server is chosen. */
   public static final String SERVER_HELP =
@@ -36,31 +36,8 @@ public abstract class RemoteCommand implements Command {
   @Override
   public int run(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
-    ServerAccess access = new ServerLocator(configuration).find();
-    try (ServerClient server = new ServerClient(access)) {
-      ApiClient api = ApiClient.of(server);
-      access.warn(terminal);
-      execute(api, input, ResultPrinter.of(terminal, input));
-    }
+    connectAndExecute(configuration, input, terminal);
     return ExitCode.DONE;
-  }
-
-  public abstract void execute(ApiClient api, CommandInput input, ResultPrinter results)
-      throws CommandException;
-
-  /** Checks the command line against an action's syntax, such as {@code revoke USER KEY}. */
-  final void expect(CommandInput input, String syntax, CommandOption... allowed)
-      throws CommandException {
-    if (!input.isEmpty() && input.arguments().size() != syntax.split(" ", -1).length) {
-      throw CommandException.usageError(
-          "wrong number of arguments; use \"goto " + name() + " " + syntax + "\"");
-    }
-    for (CommandOption option : ownOptions()) {
-      if (input.last(option.name()).isPresent() && !List.of(allowed).contains(option)) {
-        throw CommandException.usageError(
-            "-" + option.name() + " does not apply to \"goto " + name() + " " + syntax + "\"");
-      }
-    }
   }
 
   public static final CommandOption IF_VERSION =

@@ -3,6 +3,7 @@ package gotourl.cli.client;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
+import gotourl.cli.command.Subcommands;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
@@ -14,9 +15,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto shares}: lists, creates and revokes the public URLs of statistics. */
-public final class SharesCommand extends RemoteCommand {
+public final class SharesCommand extends RemoteCommandGroup {
 
   private static final String PATH = "shares";
+  private static final String USAGE =
+      "\"goto shares\" expects \"list\", \"add LINK\", \"add -tag TAG\" or \"revoke ID\"";
 
   private static final CommandOption TAG =
       new CommandOption("tag", "TAG", "share all links with this tag instead of one link");
@@ -24,12 +27,9 @@ public final class SharesCommand extends RemoteCommand {
   @Override
   public CommandInfo info() {
     return CommandInfo.of(
-        "shares [list|add|revoke] [LINK|ID]",
+        "shares [LINK|ID]",
         Setting.Use.CLIENT,
         "Lists, creates and revokes read-only statistics pages.",
-        "list (default): prints the ID, the link or tag, and the URL of each share.",
-        "add LINK, or add -tag TAG: prints a new URL at which anyone can see the click totals. Days use the local time zone (TZ).",
-        "revoke ID: makes the URL of a share invalid.",
         SERVER_HELP,
         EXIT_CODES);
   }
@@ -40,39 +40,47 @@ public final class SharesCommand extends RemoteCommand {
   }
 
   @Override
-  public void execute(ApiClient api, CommandInput input, ResultPrinter results)
-      throws CommandException {
-    String argument = input.at(1);
-    Optional<String> tag = input.last(TAG.name());
-    switch (input.at(0)
-        + (argument.isEmpty() ? "" : " ARGUMENT")
-        + (tag.isEmpty() ? "" : " -tag")) {
-      case "", "list" ->
-          results.print(api.get(PATH), reply -> results.lines(table(reply.list(PATH))));
-      case "add ARGUMENT" -> {
-        LinkPath link = LinkResolver.resolve(api, argument);
-        Map<String, Object> subject = new LinkedHashMap<>(Map.of("shortCode", link.code()));
-        link.domain().ifPresent(domain -> subject.put("domain", domain));
-        add(api, subject, results);
-      }
-      case "add -tag" -> add(api, Map.of("tag", tag.orElseThrow()), results);
-      case "revoke ARGUMENT" -> {
-        var _ = api.delete(PATH + "/" + ApiClient.segment(argument), "");
-        results.print(
-            Map.of("revoked", argument), "revoked the share " + argument + api.locationSuffix());
-      }
-      default ->
-          throw CommandException.usageError(
-              "\"goto shares\" expects \"list\", \"add LINK\", \"add -tag TAG\" or \"revoke ID\"");
-    }
+  Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table) {
+    return table
+        .add("[list]: prints the ID, the link or tag, and the URL of each share.", this::list)
+        .add(
+            "add [LINK]: prints a new URL at which anyone can see the click totals. Days use the local time zone (TZ).",
+            this::add)
+        .accepting(List.of(TAG))
+        .shownAs("add LINK, or add -tag TAG")
+        .add("revoke ID: makes the URL of a share invalid.", this::revoke)
+        .withUsageError(_ -> USAGE);
   }
 
-  private static void add(ApiClient api, Map<String, Object> subject, ResultPrinter results)
+  private void list(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    Map<String, Object> body = new LinkedHashMap<>(subject);
+    results.print(api.get(PATH), reply -> results.lines(table(reply.list(PATH))));
+  }
+
+  private void add(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    Optional<String> tag = input.last(TAG.name());
+    if (tag.isEmpty() == input.at(1).isEmpty()) {
+      throw CommandException.usageError(USAGE);
+    }
+    Map<String, Object> body = new LinkedHashMap<>();
+    if (tag.isPresent()) {
+      body.put("tag", tag.get());
+    } else {
+      LinkPath link = LinkResolver.resolve(api, input.at(1));
+      body.put("shortCode", link.code());
+      link.domain().ifPresent(domain -> body.put("domain", domain));
+    }
     body.put("zone", ZoneId.systemDefault().getId());
     results.print(
         api.sendJson("POST", PATH, body), reply -> List.of(JsonTree.text(reply.object(), "url")));
+  }
+
+  private void revoke(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    String id = input.at(1);
+    var _ = api.delete(PATH + "/" + ApiClient.segment(id), "");
+    results.print(Map.of("revoked", id), "revoked the share " + id + api.locationSuffix());
   }
 
   private static Columns table(List<Map<String, @Nullable Object>> shares) {

@@ -2,6 +2,7 @@ package gotourl.cli.client;
 
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.Subcommands;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
@@ -11,49 +12,46 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto tags}: lists, renames and removes the tags of a running server. */
-public final class TagsCommand extends RemoteCommand {
+public final class TagsCommand extends RemoteCommandGroup {
 
   private static final String PAGE = "1000";
 
   @Override
   public CommandInfo info() {
     return CommandInfo.of(
-        "tags [list|rename|rm] [TAG] [NEW]",
+        "tags [TAG] [NEW]",
         Setting.Use.CLIENT,
         "Lists, renames and removes tags.",
-        "list (default): prints all tags with their link counts.",
-        "rename TAG NEW: renames a tag on all links.",
-        "rm TAG: removes a tag from all links.",
         SERVER_HELP,
         EXIT_CODES);
   }
 
   @Override
-  public void execute(ApiClient api, CommandInput input, ResultPrinter results)
+  Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table) {
+    return table
+        .add("[list]: prints all tags with their link counts.", this::list)
+        .add("rename TAG NEW: renames a tag on all links.", this::rename)
+        .add("rm TAG: removes a tag from all links.", this::remove)
+        .withUsageError(input ->
+            "\"goto tags\" expects \"list\", \"rename TAG NEW\" or \"rm TAG\", not "
+                + String.join(" ", input.arguments()));
+  }
+
+  private void remove(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     String tag = input.at(1);
-    String other = input.at(2);
-    switch (input.at(0) + (tag.isEmpty() ? "" : " TAG") + (other.isEmpty() ? "" : " NEW")) {
-      case "", "list" -> list(api, results);
-      case "rename TAG NEW" -> rename(api, tag, other, results);
-      case "rm TAG" -> {
-        var _ = api.delete(path(tag), "");
-        results.print(
-            Map.of("removed", tag),
-            "removed the tag " + tag + " from all links" + api.locationSuffix());
-      }
-      default ->
-          throw CommandException.usageError(
-              "\"goto tags\" expects \"list\", \"rename TAG NEW\" or \"rm TAG\", not "
-                  + String.join(" ", input.arguments()));
-    }
+    var _ = api.delete(path(tag), "");
+    results.print(
+        Map.of("removed", tag),
+        "removed the tag " + tag + " from all links" + api.locationSuffix());
   }
 
   private static String path(String tag) {
     return "tags/" + ApiClient.segment(tag);
   }
 
-  private static void list(ApiClient api, ResultPrinter results) throws CommandException {
+  private void list(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
     Map<String, List<String>> parameters = new LinkedHashMap<>();
     parameters.put("limit", List.of(PAGE));
     Object next;
@@ -73,12 +71,10 @@ public final class TagsCommand extends RemoteCommand {
     return columns;
   }
 
-  private static void rename(ApiClient api, String tag, String name, ResultPrinter results)
+  private void rename(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    Map<String, @Nullable Object> change = new LinkedHashMap<>();
-    change.put("name", name);
     results.print(
-        api.patch(path(tag), change, ""),
-        reply -> List.of(tag + " was renamed to " + name + api.locationSuffix()));
+        api.patch(path(input.at(1)), Map.of("name", input.at(2)), ""),
+        _ -> List.of(input.at(1) + " was renamed to " + input.at(2) + api.locationSuffix()));
   }
 }

@@ -4,6 +4,7 @@ import gotourl.cli.client.UserLookup.Account;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
+import gotourl.cli.command.Subcommands;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonReader.Numeral;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto users}: invites, lists, edits and deletes the users of a running server. */
-public final class UsersCommand extends RemoteCommand {
+public final class UsersCommand extends RemoteCommandGroup {
 
   private static final CommandOption SEARCH =
       new CommandOption(
@@ -39,22 +40,9 @@ public final class UsersCommand extends RemoteCommand {
   @Override
   public CommandInfo info() {
     return CommandInfo.of(
-        "users [list|show|invite|edit|disable|enable|reset|revoke|rm-passkey|handover|rm|recover] [USER] [KEY]",
+        "users [USER] [KEY]",
         Setting.Use.CLIENT,
         "Invites and manages users.",
-        "USER is a user's number, ID, email address or name. This command requires an API key with the admin scope.",
-        "list (default): lists all users, or those that match -search and -group.",
-        "show USER: prints a user, their personal API keys and their passkeys.",
-        "invite EMAIL -name NAME -role ROLE [-group GROUP]: creates a user and prints a one-time link with which they choose a password. Goto sends no email.",
-        "edit USER: changes a user's -name, -email, -role or groups. -group replaces all groups. -revoke removes their password.",
-        "disable USER: blocks a user, and permanently ends their sessions, API keys and invitation.",
-        "enable USER: lets a disabled user sign in again.",
-        "reset USER: prints a one-time link with which the user chooses a new password. The current password works until then, unless you add -revoke. -reconnect invites a user of single sign-on again, for a new provider or identity.",
-        "revoke USER KEY: revokes a personal API key, given by its ID or name.",
-        "rm-passkey USER KEY: removes a passkey, given by its ID or name.",
-        HandoverAction.HELP,
-        "rm USER: permanently deletes a user. Their links are kept.",
-        "recover USER: enables a user, makes them an admin and prints a link like reset -revoke, even if they use single sign-on. Run it on the server, where it uses the admin secret.",
         SERVER_HELP,
         EXIT_CODES);
   }
@@ -65,35 +53,46 @@ public final class UsersCommand extends RemoteCommand {
   }
 
   @Override
-  public void execute(ApiClient api, CommandInput input, ResultPrinter results)
-      throws CommandException {
-    switch (input.isEmpty() ? "list" : input.first()) {
-      case "list" -> list(api, input, results);
-      case "show" -> show(api, input, results);
-      case "invite" -> invite(api, input, results);
-      case "edit" -> edit(api, input, results);
-      case "disable" -> setDisabled(api, input, true, results);
-      case "enable" -> setDisabled(api, input, false, results);
-      case "reset" -> reset(api, input, results);
-      case "revoke" -> revoke(api, input, results);
-      case "rm-passkey" -> removePasskey(api, input, results);
-      case "handover" -> {
-        expect(input, HandoverAction.SYNTAX);
-        HandoverAction.run(api, input, results);
-      }
-      case "rm" -> remove(api, input, results);
-      case "recover" -> recover(api, input, results);
-      default ->
-          throw CommandException.usageError(
-              "\"goto users\" expects list, show, invite, edit, disable, enable, reset, revoke, rm-passkey, handover, rm or recover, not \""
-                  + input.first()
-                  + "\"");
-    }
+  Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table) {
+    return table
+        .paragraph(
+            "USER is a user's number, ID, email address or name. This command requires an API key with the admin scope.")
+        .add("[list]: lists all users, or those that match -search and -group.", this::list)
+        .accepting(List.of(SEARCH, GROUP))
+        .add("show USER: prints a user, their personal API keys and their passkeys.", this::show)
+        .add(
+            "invite EMAIL: creates a user and prints a one-time link with which they choose a password. Goto sends no email.",
+            this::invite)
+        .accepting(List.of(NAME, ROLE, GROUP))
+        .shownAs("invite EMAIL -name NAME -role ROLE [-group GROUP]")
+        .add(
+            "edit USER: changes a user's -name, -email, -role or groups. -group replaces all groups. -revoke removes their password.",
+            this::edit)
+        .accepting(List.of(NAME, EMAIL, ROLE, GROUP, REVOKE))
+        .add(
+            "disable USER: blocks a user, and permanently ends their sessions, API keys and invitation.",
+            setDisabled(true))
+        .add("enable USER: lets a disabled user sign in again.", setDisabled(false))
+        .add(
+            "reset USER: prints a one-time link with which the user chooses a new password. The current password works until then, unless you add -revoke. -reconnect invites a user of single sign-on again, for a new provider or identity.",
+            this::reset)
+        .accepting(List.of(REVOKE, RECONNECT))
+        .add("revoke USER KEY: revokes a personal API key, given by its ID or name.", this::revoke)
+        .add(
+            "rm-passkey USER KEY: removes a passkey, given by its ID or name.", this::removePasskey)
+        .add(
+            "handover FROM TO: gives all links of one owner to another. Each is an email address, group:NAME, me, none, or"
+                + " a user:ID as \"goto get\" prints it, which also works for a deleted user. Editors can"
+                + " run this too.",
+            HandoverAction::run)
+        .add("rm USER: permanently deletes a user. Their links are kept.", this::remove)
+        .add(
+            "recover USER: enables a user, makes them an admin and prints a link like reset -revoke, even if they use single sign-on. Run it on the server, where it uses the admin secret.",
+            this::recover);
   }
 
   private void list(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "list", SEARCH, GROUP);
     if (input.all(GROUP.name()).size() > 1) {
       throw CommandException.usageError("\"goto users list\" takes only one -group");
     }
@@ -117,13 +116,11 @@ public final class UsersCommand extends RemoteCommand {
 
   private void show(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "show USER");
     printDetails(api.get(user(api, input).path()), results);
   }
 
   private void invite(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "invite EMAIL", NAME, ROLE, GROUP);
     if (input.last(NAME.name()).isEmpty() || input.last(ROLE.name()).isEmpty()) {
       throw CommandException.usageError(
           "\"goto users invite\" requires -name and -role (viewer, member, editor or admin)");
@@ -135,7 +132,6 @@ public final class UsersCommand extends RemoteCommand {
 
   private void edit(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "edit USER", NAME, EMAIL, ROLE, GROUP, REVOKE);
     Map<String, @Nullable Object> change = profile(input);
     if (input.isOn(REVOKE)) {
       change.put("hasPassword", false);
@@ -153,20 +149,18 @@ public final class UsersCommand extends RemoteCommand {
     }
   }
 
-  private void setDisabled(
-      ApiClient api, CommandInput input, boolean isDisabled, ResultPrinter results)
-      throws CommandException {
-    expect(input, input.first() + " USER");
-    Account user = user(api, input);
-    String done = (isDisabled ? "disabled " : "enabled ") + user.description();
-    results.print(
-        api.patch(user.path(), Map.of("disabled", isDisabled), ""),
-        _ -> List.of(done + api.locationSuffix()));
+  private static RemoteAction setDisabled(boolean isDisabled) {
+    return (api, input, results) -> {
+      Account user = user(api, input);
+      String done = (isDisabled ? "disabled " : "enabled ") + user.description();
+      results.print(
+          api.patch(user.path(), Map.of("disabled", isDisabled), ""),
+          _ -> List.of(done + api.locationSuffix()));
+    };
   }
 
   private void reset(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "reset USER", REVOKE, RECONNECT);
     String mode = input.isOn(REVOKE) ? "?mode=revoke" : "";
     if (input.isOn(RECONNECT)) {
       mode = "?mode=reconnect";
@@ -176,7 +170,6 @@ public final class UsersCommand extends RemoteCommand {
 
   private void revoke(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "revoke USER KEY");
     Account user = user(api, input);
     String id = keyId(user, user.keys(), "API key", input.at(2));
     var _ = api.delete(user.path() + "/keys/" + ApiClient.segment(id), "");
@@ -187,7 +180,6 @@ public final class UsersCommand extends RemoteCommand {
 
   private void removePasskey(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "rm-passkey USER KEY");
     Account user = user(api, input);
     String id = keyId(user, user.passkeys(), "passkey", input.at(2));
     var _ = api.delete(user.path() + "/passkeys/" + ApiClient.segment(id), "");
@@ -198,7 +190,6 @@ public final class UsersCommand extends RemoteCommand {
 
   private void remove(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "rm USER");
     Account user = user(api, input);
     var _ = api.delete(user.path(), "");
     results.print(
@@ -214,7 +205,6 @@ public final class UsersCommand extends RemoteCommand {
 
   private void recover(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "recover USER");
     Account user = user(api, input);
     HttpReply invited = api.post(user.path() + "/invitation?mode=recover", "");
     if (!results.json()) {

@@ -3,6 +3,7 @@ package gotourl.cli.client;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
+import gotourl.cli.command.Subcommands;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
@@ -14,19 +15,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto utm}: lists, saves and removes UTM templates. */
-public final class UtmCommand extends RemoteCommand {
+public final class UtmCommand extends RemoteCommandGroup {
 
   private static final String PATH = "utm-templates";
+  private static final String USAGE =
+      "\"goto utm\" expects \"list\", \"rm NAME\", or \"set NAME\" with options such as -source";
 
   @Override
   public CommandInfo info() {
     return CommandInfo.of(
-        "utm [list|set|rm] [NAME]",
+        "utm [NAME]",
         Setting.Use.CLIENT,
         "Lists, saves and removes the dashboard's UTM templates.",
-        "list (default): prints all templates with their parameters.",
-        "set NAME: creates or replaces a template with the parameters in the options.",
-        "rm NAME: removes a template. Links that were created with it do not change.",
         SERVER_HELP,
         EXIT_CODES);
   }
@@ -39,30 +39,43 @@ public final class UtmCommand extends RemoteCommand {
   }
 
   @Override
-  public void execute(ApiClient api, CommandInput input, ResultPrinter results)
+  Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table) {
+    return table
+        .add("[list]: prints all templates with their parameters.", this::list)
+        .add(
+            "set NAME: creates or replaces a template with the parameters in the options.",
+            this::set)
+        .accepting(ownOptions())
+        .add(
+            "rm NAME: removes a template. Links that were created with it do not change.",
+            this::remove)
+        .withUsageError(_ -> USAGE);
+  }
+
+  private void list(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    String name = input.at(1);
-    String path = PATH + "/" + ApiClient.segment(name);
+    results.print(api.get(PATH), reply -> results.lines(table(reply.list("templates"))));
+  }
+
+  private void set(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
     Map<String, Object> values = new LinkedHashMap<>();
     for (String parameter : UtmTemplate.PARAMETERS) {
       input.last(parameter).ifPresent(value -> values.put(parameter, value));
     }
-    switch (input.at(0) + (name.isEmpty() ? "" : " NAME") + (values.isEmpty() ? "" : " OPTIONS")) {
-      case "", "list" ->
-          results.print(api.get(PATH), reply -> results.lines(table(reply.list("templates"))));
-      case "set NAME OPTIONS" ->
-          results.print(
-              api.sendJson("PUT", path, values),
-              _ -> List.of("saved the template " + name + api.locationSuffix()));
-      case "rm NAME" -> {
-        var _ = api.delete(path, "");
-        results.print(
-            Map.of("removed", name), "removed the template " + name + api.locationSuffix());
-      }
-      default ->
-          throw CommandException.usageError(
-              "\"goto utm\" expects \"list\", \"rm NAME\", or \"set NAME\" with options such as -source");
+    if (values.isEmpty()) {
+      throw CommandException.usageError(USAGE);
     }
+    results.print(
+        api.sendJson("PUT", PATH + "/" + ApiClient.segment(input.at(1)), values),
+        _ -> List.of("saved the template " + input.at(1) + api.locationSuffix()));
+  }
+
+  private void remove(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    String name = input.at(1);
+    var _ = api.delete(PATH + "/" + ApiClient.segment(name), "");
+    results.print(Map.of("removed", name), "removed the template " + name + api.locationSuffix());
   }
 
   private static Columns table(List<Map<String, @Nullable Object>> templates) {

@@ -3,6 +3,7 @@ package gotourl.cli.client;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
+import gotourl.cli.command.Subcommands;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
@@ -12,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto webhooks}: manages and tests the webhooks of a running server. */
-public final class WebhooksCommand extends RemoteCommand {
+public final class WebhooksCommand extends RemoteCommandGroup {
 
   private static final String PATH = "webhooks";
 
@@ -41,21 +42,9 @@ public final class WebhooksCommand extends RemoteCommand {
   @Override
   public CommandInfo info() {
     return CommandInfo.of(
-        "webhooks [list|add|show|edit|enable|disable|remove|test|deliveries|redeliver|rotate-secret] [ID|URL] [DELIVERY]",
+        "webhooks [ID|URL] [DELIVERY]",
         Setting.Use.CLIENT,
         "Manages and tests webhooks.",
-        "This command requires an API key with the admin scope.",
-        "list (default): lists the webhooks with their state.",
-        "add URL: creates a webhook and prints its signing secret, which is shown only once.",
-        "show ID (or get ID): prints a webhook's settings and delivery state.",
-        "edit ID: changes the -url, -description, -events, -domains or -tags. A list replaces the previous one.",
-        "enable ID: enables a webhook, or resumes one that is paused after a restore or an import.",
-        "disable ID: stops sending to a webhook. It gets no new events until it is enabled.",
-        "remove ID (or rm ID): deletes a webhook and discards its pending events.",
-        "test ID: sends a test event and waits for the response. It exits with code 1 if the delivery fails.",
-        "deliveries ID [DELIVERY]: lists the recent deliveries, or prints one with its request body.",
-        "redeliver ID DELIVERY: sends a delivery's event again, and reports the result like test.",
-        "rotate-secret ID: prints a new signing secret. The old one also signs requests for 24 hours.",
         SERVER_HELP,
         EXIT_CODES);
   }
@@ -66,50 +55,52 @@ public final class WebhooksCommand extends RemoteCommand {
   }
 
   @Override
-  public void execute(ApiClient api, CommandInput input, ResultPrinter results)
+  Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table) {
+    return table
+        .paragraph("This command requires an API key with the admin scope.")
+        .add("[list]: lists the webhooks with their state.", this::list)
+        .add(
+            "add URL: creates a webhook and prints its signing secret, which is shown only once.",
+            this::add)
+        .accepting(List.of(DESCRIPTION, EVENTS, DOMAINS, TAGS, DISABLED, READ_SECRET))
+        .add("show|get ID: prints a webhook's settings and delivery state.", this::show)
+        .add(
+            "edit ID: changes the -url, -description, -events, -domains or -tags. A list replaces the previous one.",
+            this::edit)
+        .accepting(List.of(URL, DESCRIPTION, EVENTS, DOMAINS, TAGS))
+        .add(
+            "enable ID: enables a webhook, or resumes one that is paused after a restore or an import.",
+            setEnabled(true))
+        .add(
+            "disable ID: stops sending to a webhook. It gets no new events until it is enabled.",
+            setEnabled(false))
+        .add("remove|rm ID: deletes a webhook and discards its pending events.", this::remove)
+        .add(
+            "test ID: sends a test event and waits for the response. It exits with code 1 if the delivery fails.",
+            (api, input, results) -> printAttempt(api.post(path(input) + "/test", ""), results))
+        .add(
+            "deliveries ID [DELIVERY]: lists the recent deliveries, or prints one with its request body.",
+            this::deliveries)
+        .add(
+            "redeliver ID DELIVERY: sends a delivery's event again, and reports the result like test.",
+            this::redeliver)
+        .add(
+            "rotate-secret ID: prints a new signing secret. The old one also signs requests for 24 hours.",
+            this::rotateSecret);
+  }
+
+  private void list(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    switch (input.isEmpty() ? "list" : input.first()) {
-      case "list" -> {
-        expect(input, "list");
-        results.print(api.get(PATH), reply -> WebhookReport.table(reply.list(PATH)));
-      }
-      case "add" -> add(api, input, results);
-      case "show", "get" -> {
-        expect(input, input.first() + " ID");
-        results.print(api.get(path(input)), reply -> WebhookReport.details(reply.object()));
-      }
-      case "edit" -> edit(api, input, results);
-      case "enable" -> setEnabled(api, input, true, results);
-      case "disable" -> setEnabled(api, input, false, results);
-      case "remove", "rm" -> {
-        expect(input, input.first() + " ID");
-        var _ = api.delete(path(input), "");
-        results.print(
-            Map.of("removed", input.at(1)),
-            "deleted webhook " + input.at(1) + api.locationSuffix());
-      }
-      case "test" -> {
-        expect(input, "test ID");
-        printAttempt(api.post(path(input) + "/test", ""), results);
-      }
-      case "deliveries" -> deliveries(api, input, results);
-      case "redeliver" -> {
-        expect(input, "redeliver ID DELIVERY");
-        printAttempt(api.post(deliveryPath(input) + "/redeliver", ""), results);
-      }
-      case "rotate-secret" -> rotateSecret(api, input, results);
-      default ->
-          throw CommandException.usageError(
-              "\"goto webhooks\" expects list, add, show, edit, enable, disable, remove, test,"
-                  + " deliveries, redeliver or rotate-secret, not \""
-                  + input.first()
-                  + "\"");
-    }
+    results.print(api.get(PATH), reply -> WebhookReport.table(reply.list(PATH)));
+  }
+
+  private void show(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    results.print(api.get(path(input)), reply -> WebhookReport.details(reply.object()));
   }
 
   private void add(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "add URL", DESCRIPTION, EVENTS, DOMAINS, TAGS, DISABLED, READ_SECRET);
     Map<String, @Nullable Object> webhook = settings(input);
     webhook.put("url", input.at(1));
     webhook.put("enabled", !input.isOn(DISABLED));
@@ -128,7 +119,6 @@ public final class WebhooksCommand extends RemoteCommand {
 
   private void edit(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "edit ID", URL, DESCRIPTION, EVENTS, DOMAINS, TAGS);
     Map<String, @Nullable Object> change = settings(input);
     if (change.isEmpty()) {
       throw CommandException.usageError(
@@ -138,23 +128,31 @@ public final class WebhooksCommand extends RemoteCommand {
         api.patch(path(input), change, ""), reply -> WebhookReport.details(reply.object()));
   }
 
-  private void setEnabled(
-      ApiClient api, CommandInput input, boolean isEnabled, ResultPrinter results)
+  private static RemoteAction setEnabled(boolean isEnabled) {
+    String done = isEnabled ? "enabled webhook " : "disabled webhook ";
+    return (api, input, results) ->
+        results.print(
+            api.patch(path(input), Map.of("enabled", isEnabled), ""),
+            _ -> List.of(done + input.at(1) + api.locationSuffix()));
+  }
+
+  private void remove(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, input.first() + " ID");
-    String done = (isEnabled ? "enabled" : "disabled") + " webhook " + input.at(1);
+    var _ = api.delete(path(input), "");
     results.print(
-        api.patch(path(input), Map.of("enabled", isEnabled), ""),
-        _ -> List.of(done + api.locationSuffix()));
+        Map.of("removed", input.at(1)), "deleted webhook " + input.at(1) + api.locationSuffix());
+  }
+
+  private void redeliver(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    printAttempt(api.post(deliveryPath(input) + "/redeliver", ""), results);
   }
 
   private void deliveries(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     if (input.arguments().size() > 2) {
-      expect(input, "deliveries ID DELIVERY");
       results.print(api.get(deliveryPath(input)), reply -> ResultPrinter.fields(reply.object()));
     } else {
-      expect(input, "deliveries ID");
       results.print(
           api.get(path(input) + "/deliveries"),
           reply -> WebhookReport.deliveries(reply.list("deliveries")));
@@ -163,7 +161,6 @@ public final class WebhooksCommand extends RemoteCommand {
 
   private void rotateSecret(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    expect(input, "rotate-secret ID");
     printSecret(
         api.post(path(input) + "/secret", ""),
         "this secret will not be shown again; the old one also signs requests for 24 hours",

@@ -8,10 +8,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A subcommand, such as {@code goto add}. */
+/** A command, such as {@code goto add}. */
 public interface Command {
 
   CommandInfo info();
+
+  /**
+   * Returns {@link #info} together with any {@link Subcommands}. It is separate so that finding a
+   * command does not link the handlers of all others.
+   */
+  default CommandInfo fullInfo() {
+    return info();
+  }
 
   default String name() {
     return info().name();

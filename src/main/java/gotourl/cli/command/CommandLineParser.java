@@ -117,7 +117,7 @@ public final class CommandLineParser {
   }
 
   private Parsed validate() {
-    CommandInfo info = command.info();
+    CommandInfo info = command.fullInfo();
     String quoted = "\"goto " + info.name() + "\"";
     if (arguments.size() < info.requiredArguments() && !sawUnknownWord) {
       errors.add(quoted + " requires " + String.join(" ", info.arguments()));
@@ -159,7 +159,7 @@ public final class CommandLineParser {
   }
 
   private void addArgument(String word) {
-    if (arguments.size() < (name.equals(HELP) ? 1 : command.info().arguments().size())) {
+    if (arguments.size() < (name.equals(HELP) ? 1 : command.fullInfo().arguments().size())) {
       arguments.add(word);
     } else if (!sawUnknownWord) {
       errors.add("unexpected argument \"" + word + "\"");

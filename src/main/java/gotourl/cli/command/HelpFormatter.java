@@ -58,7 +58,7 @@ final class HelpFormatter {
 
   static String command(Command command) {
     HelpFormatter help = new HelpFormatter();
-    CommandInfo info = command.info();
+    CommandInfo info = command.fullInfo();
     String synopsis = (info.name() + " " + String.join(" ", info.arguments())).strip();
     help.wrap("Usage: goto " + LONG_CHOICE.matcher(synopsis).replaceAll("$1 ") + " [OPTION...]", 0);
     help.paragraph(info.summary());

@@ -7,13 +7,16 @@ import gotourl.cli.client.ApiClient;
 import gotourl.cli.client.Columns;
 import gotourl.cli.client.HttpReply;
 import gotourl.cli.client.LinkOption;
+import gotourl.cli.client.RemoteAction;
 import gotourl.cli.client.RemoteCommand;
 import gotourl.cli.client.ResultPrinter;
 import gotourl.cli.client.SecretNames;
 import gotourl.cli.client.TimeParser;
+import gotourl.cli.command.Command;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
+import gotourl.cli.command.Subcommands;
 import gotourl.config.Configuration;
 import gotourl.config.Precedence;
 import gotourl.config.Setting;
@@ -33,14 +36,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code goto secrets}: manages the API keys of a running server. Without a server it can reset the
  * admin secret or generate a value for it.
  */
-public final class SecretsCommand extends RemoteCommand {
+public final class SecretsCommand implements Command {
 
   private static final CommandOption SCOPES =
       new CommandOption(
@@ -63,22 +65,58 @@ public final class SecretsCommand extends RemoteCommand {
   @Override
   public CommandInfo info() {
     return CommandInfo.of(
-        "secrets [list|new|revoke|reset] [NAME]",
+        "secrets [NAME]",
         Setting.Use.SECRETS,
         "Manages API keys and resets the admin secret.",
-        "list (default): lists the API keys of a running server, without their values.",
-        "new NAME -scopes LIST: creates an API key and prints its value, which is shown "
-            + "only once.",
-        "new NAME -scopes LIST -register: registers an existing Shlink API key or YOURLS"
-            + " signature. It works only with those two APIs, and cannot have the admin scope.",
-        "revoke NUMBER or revoke NAME: revokes an API key immediately. NAME must be unique.",
-        "These actions require an API key with the admin scope in GOTO_SECRET_FILE or "
-            + "GOTO_SECRET.",
-        "reset: replaces the admin secret and writes the new one to the file admin-secret"
-            + " in the data directory. Stop the server first. Other API keys are not affected.",
-        "new (without NAME): prints a random value for GOTO_ADMIN_SECRET_FILE without "
-            + "storing it.",
-        EXIT_CODES);
+        RemoteCommand.EXIT_CODES);
+  }
+
+  @Override
+  public CommandInfo fullInfo() {
+    return subcommands().addTo(info());
+  }
+
+  private interface Action {
+    void run(Configuration configuration, CommandInput input, Terminal terminal)
+        throws CommandException;
+  }
+
+  private Subcommands<Action> subcommands() {
+    return new Subcommands<Action>(name(), List.of())
+        .add(
+            "[list]: lists the API keys of a running server, without their values.",
+            remote(this::list))
+        .add(
+            "new NAME: creates an API key and prints its value, which is shown " + "only once.",
+            remote(this::create))
+        .shownAs("new NAME -scopes LIST")
+        .paragraph(
+            "new NAME -scopes LIST -register: registers an existing Shlink API key or YOURLS"
+                + " signature. It works only with those two APIs, and cannot have the admin scope.")
+        .add(
+            "revoke NAME: revokes an API key immediately. NAME must be unique.",
+            remote(this::revoke))
+        .shownAs("revoke NUMBER or revoke NAME")
+        .paragraph(
+            "These actions require an API key with the admin scope in GOTO_SECRET_FILE or "
+                + "GOTO_SECRET.")
+        .add(
+            "reset: replaces the admin secret and writes the new one to the file admin-secret"
+                + " in the data directory. Stop the server first. Other API keys are not affected.",
+            this::reset)
+        .add(
+            "new: prints a random value for GOTO_ADMIN_SECRET_FILE without " + "storing it.",
+            this::generate)
+        .shownAs("new (without NAME)")
+        .withUsageError(input ->
+            input.at(0).equals("revoke")
+                ? "\"goto secrets revoke\" requires NUMBER or NAME"
+                : "\"goto secrets\" expects list, new [NAME], revoke NUMBER or reset, not "
+                    + String.join(" ", input.arguments()));
+  }
+
+  private static Action remote(RemoteAction action) {
+    return action::connectAndExecute;
   }
 
   @Override
@@ -87,57 +125,43 @@ public final class SecretsCommand extends RemoteCommand {
   }
 
   @Override
-  public List<CommandOption> ownOptions() {
-    return Stream.concat(
-            Stream.of(SCOPES, TAGS, QUOTA, EXPIRES, REVOKED), CompatibilityKeyOptions.ALL.stream())
-        .toList();
+  public List<CommandOption> options() {
+    List<CommandOption> options = new ArrayList<>(List.of(SCOPES, TAGS, QUOTA, EXPIRES, REVOKED));
+    options.addAll(CompatibilityKeyOptions.ALL);
+    options.add(ResultPrinter.JSON);
+    return options;
   }
 
   @Override
   public int run(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
-    String action = input.at(0) + (input.at(1).isEmpty() ? "" : " NAME");
-    if (!action.equals("new NAME")) {
+    if (!input.at(0).equals("new") || input.at(1).isEmpty()) {
       CompatibilityKeyOptions.requireNone(input);
     }
-    switch (action) {
-      case "reset" -> reset(configuration, ResultPrinter.of(terminal, input));
-      case "new" -> {
-        String secret = Secret.random(new SecureRandom()).reveal();
-        ResultPrinter.of(terminal, input).print(Map.of("secret", secret), secret);
-      }
-      case "", "list", "new NAME", "revoke NAME" -> {
-        return super.run(configuration, input, terminal);
-      }
-      case "revoke" ->
-          throw CommandException.usageError("\"goto secrets revoke\" requires NUMBER or NAME");
-      default ->
-          throw CommandException.usageError(
-              "\"goto secrets\" expects list, new [NAME], revoke NUMBER or reset, not "
-                  + String.join(" ", input.arguments()));
-    }
+    subcommands().select(input).run(configuration, input, terminal);
     return ExitCode.DONE;
   }
 
-  @Override
-  public void execute(ApiClient api, CommandInput input, ResultPrinter results)
+  private void generate(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
-    switch (input.at(0)) {
-      case "new" -> create(api, input, results);
-      case "revoke" -> {
-        String number = number(api, input.at(1));
-        var _ = api.delete("secrets/" + ApiClient.segment(number), "");
-        results.print(Map.of("revoked", new Numeral(number)), "revoked API key " + number);
-      }
-      default -> {
-        boolean revoked = input.isOn(REVOKED);
-        results.print(
-            api.get("secrets"),
-            reply ->
-                results.lines(
-                    revoked ? revoked(reply.list("revoked")) : table(reply.list("secrets"))));
-      }
-    }
+    String secret = Secret.random(new SecureRandom()).reveal();
+    ResultPrinter.of(terminal, input).print(Map.of("secret", secret), secret);
+  }
+
+  private void list(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    boolean revoked = input.isOn(REVOKED);
+    results.print(
+        api.get("secrets"),
+        reply ->
+            results.lines(revoked ? revoked(reply.list("revoked")) : table(reply.list("secrets"))));
+  }
+
+  private void revoke(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    String number = number(api, input.at(1));
+    var _ = api.delete("secrets/" + ApiClient.segment(number), "");
+    results.print(Map.of("revoked", new Numeral(number)), "revoked API key " + number);
   }
 
   /**
@@ -163,7 +187,7 @@ public final class SecretsCommand extends RemoteCommand {
     return secrets.stream().map(SecretNames.Named::number).collect(Collectors.joining(" or "));
   }
 
-  private static void create(ApiClient api, CommandInput input, ResultPrinter results)
+  private void create(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     Map<String, @Nullable Object> secret = new LinkedHashMap<>();
     secret.put("name", input.at(1));
@@ -262,8 +286,9 @@ public final class SecretsCommand extends RemoteCommand {
     return Boolean.TRUE.equals(secret.get("compatibilityOnly")) ? "Shlink, YOURLS" : "";
   }
 
-  private static void reset(Configuration configuration, ResultPrinter results)
+  private void reset(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
+    ResultPrinter results = ResultPrinter.of(terminal, input);
     if (configuration.client().serverSource() == Precedence.FLAG) {
       throw CommandException.usageError(
           "-server cannot be used with \"goto secrets reset\", which works directly on a "

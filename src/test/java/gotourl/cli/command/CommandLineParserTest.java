@@ -42,7 +42,7 @@ class CommandLineParserTest {
             .orElseThrow();
     for (String flag : List.of("-" + setting.key() + "=x", "--" + setting.key() + "=x")) {
       List<String> words = new ArrayList<>(List.of(flag, command.name()));
-      if (command.info().requiredArguments() > 0) {
+      if (command.fullInfo().requiredArguments() > 0) {
         words.add("argument");
       }
       assertThat(run(words.toArray(String[]::new)).flags())
