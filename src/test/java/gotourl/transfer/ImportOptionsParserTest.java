@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.transfer.ImportOptionsParser.Fault;
 import gotourl.transfer.ImportOptionsParser.Invalid;
-import gotourl.transfer.ImportOptionsParser.Option;
 import gotourl.transfer.ImportOptionsParser.Valid;
 import gotourl.transfer.file.TableOptions;
 import gotourl.transfer.file.TableOptions.Inactive;
@@ -24,10 +23,10 @@ class ImportOptionsParserTest {
 
   @Test
   void theOptionsOfATableAreRead() {
-    words.set(Option.COLUMNS, "code=Alias,url=Target");
-    words.set(Option.DATES, "dmy");
-    words.set(Option.INACTIVE, "skip");
-    words.set(Option.EXPIRY, "end");
+    words.set(ImportOption.COLUMNS, "code=Alias,url=Target");
+    words.set(ImportOption.DATES, "dmy");
+    words.set(ImportOption.INACTIVE, "skip");
+    words.set(ImportOption.EXPIRY, "end");
 
     assertThat(((Valid) words.parse(false)).options().table())
         .isEqualTo(
@@ -40,18 +39,19 @@ class ImportOptionsParserTest {
 
   @Test
   void eachMistakeIsNamed() {
-    words.set(Option.COLUMNS, "Alias");
-    words.set(Option.DATES, "ymd");
-    words.set(Option.INACTIVE, "keep");
-    words.set(Option.EXPIRY, "noon");
-    words.set(Option.SITE, "example.com");
+    words.set(ImportOption.COLUMNS, "Alias");
+    words.set(ImportOption.DATES, "ymd");
+    words.set(ImportOption.INACTIVE, "keep");
+    words.set(ImportOption.EXPIRY, "noon");
+    words.set(ImportOption.SITE, "example.com");
 
     assertThat(((Invalid) words.parse(false)).faults())
         .containsExactly(
-            new Fault(Option.COLUMNS, "must have the form code=Alias,url=Target"),
-            new Fault(Option.DATES, "must be \"dmy\" or \"mdy\""),
-            new Fault(Option.INACTIVE, "must be \"disable\" or \"skip\""),
-            new Fault(Option.EXPIRY, "must be \"start\" or \"end\""),
-            new Fault(Option.SITE, "must be a URL without a query, such as https://example.com"));
+            new Fault(ImportOption.COLUMNS, "must have the form code=Alias,url=Target"),
+            new Fault(ImportOption.DATES, "must be \"dmy\" or \"mdy\""),
+            new Fault(ImportOption.INACTIVE, "must be \"disable\" or \"skip\""),
+            new Fault(ImportOption.EXPIRY, "must be \"start\" or \"end\""),
+            new Fault(
+                ImportOption.SITE, "must be a URL without a query, such as https://example.com"));
   }
 }

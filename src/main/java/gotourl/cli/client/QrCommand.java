@@ -12,6 +12,7 @@ import gotourl.qr.ErrorCorrection;
 import gotourl.qr.PngImage;
 import gotourl.qr.QrCode;
 import gotourl.qr.QrLogo;
+import gotourl.qr.QrOption;
 import gotourl.qr.TerminalText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,21 +39,14 @@ public final class QrCommand extends RemoteCommand {
       new CommandOption("logo", "FILE", "draw this PNG file (up to 64 KiB) in the centre");
   private static final CommandOption LIGHT =
       CommandOption.flag("light", "draw for a terminal with a light background");
-  private static final CommandOption TRACK =
-      CommandOption.flag("track", "add ?qr=1 to the URL, so that scans are counted separately");
 
+  /** Returns the options that style an image, starting with its dimensions. */
   private static List<Parameter> styles() {
-    return List.of(
-        new Parameter("size", "size", "PIXELS", "image width, from 64 to 4096"),
-        new Parameter("dpi", "dpi", "DPI", "print resolution to record in a PNG, such as 300"),
-        new Parameter("margin", "margin", "MODULES", "width of the blank border, from 0 to 16"),
-        new Parameter("color", "color", "RRGGBB", "foreground colour"),
-        new Parameter("background", "background", "RRGGBB", "background colour"),
-        new Parameter(
-            "error-correction",
-            "errorCorrection",
-            "LEVEL",
-            "error correction level: L (lowest), M, Q or H (highest)"));
+    return Stream.concat(Stream.of(QrOption.SIZE, QrOption.DPI), QrOption.ALL.stream())
+        .map(option -> new Parameter(CommandOption.of(option), option.parameter()))
+        .filter(style -> !style.option().isSwitch())
+        .distinct()
+        .toList();
   }
 
   @Override
@@ -68,7 +62,8 @@ public final class QrCommand extends RemoteCommand {
 
   @Override
   public List<CommandOption> ownOptions() {
-    return Stream.concat(Stream.of(SVG, PNG, LOGO, TRACK, LIGHT), Parameter.options(styles()))
+    CommandOption track = CommandOption.of(QrOption.TRACK);
+    return Stream.concat(Stream.of(SVG, PNG, LOGO, track, LIGHT), Parameter.options(styles()))
         .toList();
   }
 
@@ -77,8 +72,9 @@ public final class QrCommand extends RemoteCommand {
       throws CommandException {
     LinkPath link = LinkResolver.resolve(api, input.first());
     Map<String, List<String>> parameters = new LinkedHashMap<>(Parameter.read(styles(), input));
-    if (input.isOn(TRACK)) {
-      parameters.put(TRACK.name(), List.of("true"));
+    boolean isTracked = input.isOn(CommandOption.of(QrOption.TRACK));
+    if (isTracked) {
+      parameters.put(QrOption.TRACK.parameter(), List.of("true"));
     }
     boolean toFile = false;
     Optional<String> logoFile = input.last(LOGO.name());
@@ -105,7 +101,7 @@ public final class QrCommand extends RemoteCommand {
           api.get(link.path()),
           reply -> {
             String url = JsonTree.text(reply.object(), "shortUrl");
-            return draw(input.isOn(TRACK) ? ShortUrls.tracked(url) : url, ground);
+            return draw(isTracked ? ShortUrls.tracked(url) : url, ground);
           });
     }
   }

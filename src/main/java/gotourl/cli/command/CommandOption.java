@@ -1,6 +1,7 @@
 package gotourl.cli.command;
 
 import gotourl.config.Setting;
+import gotourl.text.OptionSpec;
 
 /**
  * An option of a single command. Unlike a setting, it cannot come from a file or the environment.
@@ -14,6 +15,10 @@ public record CommandOption(String name, String label, String description) {
   /** Creates a switch. It is true if present, unless it is written as {@code -name=false}. */
   public static CommandOption flag(String name, String description) {
     return new CommandOption(name, "", description);
+  }
+
+  public static CommandOption of(OptionSpec option) {
+    return new CommandOption(option.flag(), option.label(), option.help());
   }
 
   static CommandOption of(Setting setting) {

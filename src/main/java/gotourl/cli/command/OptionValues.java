@@ -5,7 +5,8 @@ import gotourl.click.Interval;
 import gotourl.link.ExtraPath;
 import gotourl.link.LinkState;
 import gotourl.link.click.TagClicks;
-import gotourl.transfer.ImportOptionsParser;
+import gotourl.qr.QrOption;
+import gotourl.transfer.ImportOption;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.remote.RemoteProduct;
 import gotourl.webhook.WebhookEventType;
@@ -36,7 +37,7 @@ public final class OptionValues {
           Map.entry("interval", Stream.of(Interval.values()).map(Interval::apiName).toList()),
           Map.entry("bots", List.of("exclude", "include", "only")),
           Map.entry("tags-mode", List.of("any", "all")),
-          Map.entry("error-correction", List.of("L", "M", "Q", "H")),
+          Map.entry("error-correction", QrOption.ERROR_CORRECTION.choices()),
           Map.entry("role", Stream.of(Role.values()).map(Role::label).toList()),
           Map.entry(
               "events",
@@ -45,11 +46,11 @@ public final class OptionValues {
           Map.entry("to", List.of(ExportFormat.names().split(", ", -1))),
           Map.entry(
               "from",
-              Stream.of(ImportOptionsParser.formats(), RemoteProduct.names())
+              Stream.of(ImportOption.formats(), RemoteProduct.names())
                   .flatMap(words -> Stream.of(words.split(", ", -1)))
                   .distinct()
                   .toList()),
-          Map.entry("on-conflict", List.of("keep", "replace", "rename", "fail")));
+          Map.entry("on-conflict", ImportOption.ON_CONFLICT.choices()));
 
   private OptionValues() {}
 

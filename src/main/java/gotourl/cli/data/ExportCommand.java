@@ -21,28 +21,17 @@ import gotourl.server.ServerAssembly;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
+import gotourl.transfer.export.ExportOption;
 import gotourl.transfer.export.ExportTask;
 import gotourl.transfer.row.TransferException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** {@code goto export FILE}: exports the data of a data directory or a running server. */
 public final class ExportCommand implements Command {
-
-  private static final CommandOption TO =
-      new CommandOption(
-          "to",
-          "FORMAT",
-          "output format: "
-              + ExportFormat.names()
-              + " (default: goto, regardless of the file extension)");
-
-  private static final CommandOption SENSITIVE =
-      CommandOption.flag(
-          "sensitive",
-          "include sensitive data: API key hashes, password hashes, share URLs and the code generator's key");
 
   @Override
   public CommandInfo info() {
@@ -73,12 +62,14 @@ public final class ExportCommand implements Command {
 
   @Override
   public List<CommandOption> options() {
-    return List.of(TO, SENSITIVE, ResultPrinter.JSON);
+    return Stream.concat(
+            ExportOption.ALL.stream().map(CommandOption::of), Stream.of(ResultPrinter.JSON))
+        .toList();
   }
 
   private static ExportOptions options(CommandInput input) throws CommandException {
-    boolean isSensitive = input.isOn(SENSITIVE);
-    String word = input.last(TO.name()).orElse(ExportFormat.GOTO.word());
+    boolean isSensitive = input.isOn(CommandOption.of(ExportOption.SENSITIVE));
+    String word = input.last(ExportOption.FORM.flag()).orElse(ExportFormat.GOTO.word());
     ExportFormat form =
         ExportFormat.named(word)
             .orElseThrow(() ->

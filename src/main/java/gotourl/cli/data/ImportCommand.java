@@ -93,7 +93,7 @@ public final class ImportCommand implements Command {
       new RemoteImport(server.get(), input, terminal).run(configuration);
       return ExitCode.DONE;
     }
-    boolean rows = ImportCommandOptions.wantsRows(input);
+    boolean rows = input.isOn(ImportCommandOptions.ROWS);
     Terminal rowsTo = ResultPrinter.of(terminal, input).forRows();
     String name = input.first();
     Optional<RemoteInstance> foreign =

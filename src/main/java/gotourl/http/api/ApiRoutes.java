@@ -206,7 +206,7 @@ final class ApiRoutes extends RouteGroup {
   private void qrCode(String file, String operationId, String summary, Picture picture) {
     route("GET", LINK + file, operationId, summary)
         .needs(READ)
-        .query(QrParameter.values())
+        .query(QrParameter.ALL)
         .headers(IF_NONE_MATCH)
         .returns(200, List.of(Content.file(picture.type())), ETAG)
         .returns(304, ETAG)
@@ -219,7 +219,7 @@ final class ApiRoutes extends RouteGroup {
             "The body is the logo, a PNG file of at most 64 KiB and about one megapixel. It is"
                 + " drawn in the center of the code and is not stored.")
         .needs(READ)
-        .query(QrParameter.values())
+        .query(QrParameter.ALL)
         .body(Content.file(Picture.PNG.type()))
         .returns(200, List.of(Content.file(picture.type())))
         .problems(Problem.REFUSED)
@@ -418,7 +418,7 @@ final class ApiRoutes extends RouteGroup {
     route("POST", "/import", "importLinks", "Import links from a file")
         .describe("The response is sent when all rows have been processed.")
         .needs(ADMIN)
-        .query(ImportParameter.values())
+        .query(ImportParameter.ALL)
         .body(ImportResource.TYPES.stream().map(Content::file).toArray(Content[]::new))
         .returns(200, "Job", LOCATION)
         .problems(Problem.NOT_FINISHED)
@@ -426,7 +426,7 @@ final class ApiRoutes extends RouteGroup {
         .upload((api, call, stream) -> api.imports.run(stream, call.credential()));
     route("GET", "/export", "exportLinks", "Export all links or clicks")
         .needs(READ)
-        .query(ExportParameter.values())
+        .query(ExportParameter.ALL)
         .returns(200, exportTypes.map(Content::file).toList(), CONTENT_DISPOSITION, LOCATION)
         .problems(Problem.FORBIDDEN)
         .streams(Streaming.FILE, (api, call, stream) -> api.exports.run(stream, call.credential()))

@@ -29,6 +29,7 @@ import gotourl.qr.InvalidLogoException;
 import gotourl.qr.PngImage;
 import gotourl.qr.QrCode;
 import gotourl.qr.QrLogo;
+import gotourl.qr.QrOption;
 import gotourl.qr.SvgImage;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -50,8 +51,7 @@ final class QrCodeResource {
       new Spec("code", "The short code that the link will have. It is required.", Schemas.TEXT);
 
   static final List<RequestField> PREVIEW_PARAMETERS =
-      Stream.<RequestField>concat(
-              Stream.of(CODE, RoutedCall.DOMAIN), Stream.of(QrParameter.values()))
+      Stream.<RequestField>concat(Stream.of(CODE, RoutedCall.DOMAIN), QrParameter.ALL.stream())
           .toList();
 
   /** The number of hash bytes in an ETag, enough to make collisions practically impossible. */
@@ -178,7 +178,7 @@ final class QrCodeResource {
   private static ApiException tooSmall(int minSize) {
     FieldError fault =
         FieldError.shape(
-            QrParameter.SIZE.label(), "must be at least " + minSize + " for this link");
+            QrOption.SIZE.parameter(), "must be at least " + minSize + " for this link");
     return new ApiException(
         Problem.of(
             Problem.INVALID, "The requested size is too small for this QR code.", List.of(fault)));

@@ -10,9 +10,9 @@ import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
+import gotourl.transfer.ImportOption;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportOptionsParser;
-import gotourl.transfer.ImportOptionsParser.Option;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
@@ -70,7 +70,7 @@ class RedirectImportTest {
     assertThat(messages).singleElement().asString().contains("\"/new\" is relative", "-site");
 
     ImportOptionsParser parser = new ImportOptionsParser();
-    parser.set(Option.SITE, "https://example.org/blog/");
+    parser.set(ImportOption.SITE, "https://example.org/blog/");
     run(store, file, ((ImportOptionsParser.Valid) parser.parse(false)).options());
 
     assertThat(link("a").target()).isEqualTo("https://example.org/blog/new");

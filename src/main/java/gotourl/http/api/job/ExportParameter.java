@@ -4,37 +4,28 @@ import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.message.OptionParameter;
 import gotourl.http.api.message.RequestField;
-import gotourl.http.api.message.Schemas;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
+import gotourl.transfer.export.ExportOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-@SuppressWarnings("ImmutableEnumChecker") // A Spec is immutable.
-public enum ExportParameter implements RequestField {
-  FORM("form", "The export format, one of: " + ExportFormat.names() + ".", Schemas.text("goto")),
-  SENSITIVE(
-      "sensitive",
-      "If true, the export includes the hashes of API keys and passwords, the tokens of shares, and the state "
-          + "of the code generator. Requires the admin scope.",
-      Schemas.FLAG);
+/** Parses the query parameters of an export. */
+public final class ExportParameter {
 
-  private final Spec spec;
+  public static final List<OptionParameter> ALL = OptionParameter.of(ExportOption.ALL);
 
-  ExportParameter(String name, String description, String schema) {
-    this.spec = new Spec(name, description, schema);
-  }
+  public static final OptionParameter FORM = new OptionParameter(ExportOption.FORM);
+  private static final OptionParameter SENSITIVE = new OptionParameter(ExportOption.SENSITIVE);
 
-  @Override
-  public Spec spec() {
-    return spec;
-  }
+  private ExportParameter() {}
 
   public static ExportOptions read(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
-    Map<ExportParameter, String> texts = RequestField.texts(call, List.of(values()), faults);
+    Map<OptionParameter, String> texts = RequestField.texts(call, ALL, faults);
     Optional<ExportFormat> form = ExportFormat.named(texts.getOrDefault(FORM, "goto"));
     if (form.isEmpty()) {
       faults.add(FieldError.shape(FORM.label(), "must be one of " + ExportFormat.names()));

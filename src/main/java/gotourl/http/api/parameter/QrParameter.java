@@ -4,68 +4,26 @@ import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.message.OptionParameter;
 import gotourl.http.api.message.RequestField;
-import gotourl.http.api.message.Schemas;
 import gotourl.qr.ImageStyle;
+import gotourl.qr.QrOption;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The query parameters of a QR code. {@link ImageStyle} validates those that describe the image,
- * and uses the same names.
- */
-@SuppressWarnings("ImmutableEnumChecker") // A Spec is immutable.
-public enum QrParameter implements RequestField {
-  SIZE(
-      "size",
-      "The width and height in pixels, including the margin. A PNG needs at least one "
-          + "pixel per module.",
-      Schemas.integer(ImageStyle.MIN_SIZE, ImageStyle.MAX_SIZE, 300)),
-  MARGIN(
-      "margin",
-      "The width of the quiet zone, in modules. The standard requires 4, but most "
-          + "scanners work with 2.",
-      Schemas.integer(0, ImageStyle.MAX_MARGIN, 4)),
-  COLOR(
-      "color",
-      "The foreground color, as three or six hex digits. It must be clearly darker than "
-          + "the background.",
-      Schemas.text("000000")),
-  BACKGROUND(
-      "background", "The background color, as three or six hex digits.", Schemas.text("ffffff")),
-  ERROR_CORRECTION(
-      "errorCorrection",
-      "The minimum error correction level: 7, 15, 25 or 30 percent. A higher level is "
-          + "used if it fits into the same size. A code with a logo always uses H.",
-      Schemas.oneOf(List.of("L", "M", "Q", "H"), "M")),
-  DPI(
-      "dpi",
-      "The print resolution to record in a PNG, such as 300. Layout programs derive the printed"
-          + " size from it. It has no effect on an SVG.",
-      Schemas.integer(ImageStyle.MIN_DPI, ImageStyle.MAX_DPI)),
-  TRACK(
-      "track",
-      "If true, adds ?qr=1 to the short URL, so that statistics count scans separately. The marker"
-          + " is not forwarded to the target.",
-      Schemas.FLAG);
+/** Parses the query parameters of a QR code. */
+public final class QrParameter {
+
+  public static final List<OptionParameter> ALL = OptionParameter.of(QrOption.ALL);
 
   /** The values of all parameters. */
   public record Options(ImageStyle.Valid image, boolean isTracked) {}
 
-  private final Spec spec;
-
-  QrParameter(String name, String description, String schema) {
-    this.spec = new Spec(name, description, schema);
-  }
-
-  @Override
-  public Spec spec() {
-    return spec;
-  }
+  private QrParameter() {}
 
   public static Options read(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
-    return parse(RequestField.<RequestField>texts(call, List.of(values()), faults), faults);
+    return parse(RequestField.<RequestField>texts(call, List.copyOf(ALL), faults), faults);
   }
 
   /** Parses these parameters, and throws their errors together with any earlier ones. */
@@ -74,16 +32,16 @@ public enum QrParameter implements RequestField {
     ImageStyle.Parsed parsed =
         ImageStyle.parse(
             new ImageStyle.StyleRequest(
-                requested.get(SIZE),
-                requested.get(MARGIN),
-                requested.get(COLOR),
-                requested.get(BACKGROUND),
-                requested.get(ERROR_CORRECTION),
-                requested.get(DPI)));
+                requested.get(new OptionParameter(QrOption.SIZE)),
+                requested.get(new OptionParameter(QrOption.MARGIN)),
+                requested.get(new OptionParameter(QrOption.COLOR)),
+                requested.get(new OptionParameter(QrOption.BACKGROUND)),
+                requested.get(new OptionParameter(QrOption.ERROR_CORRECTION)),
+                requested.get(new OptionParameter(QrOption.DPI))));
     if (parsed instanceof ImageStyle.Invalid(List<ImageStyle.Fault> wrong)) {
       wrong.forEach(fault -> faults.add(FieldError.shape(fault.part(), fault.reason())));
     }
-    boolean isTracked = RequestField.flag(requested, TRACK, faults);
+    boolean isTracked = RequestField.flag(requested, new OptionParameter(QrOption.TRACK), faults);
     faults.throwIfAny();
     return new Options((ImageStyle.Valid) parsed, isTracked);
   }

@@ -1,0 +1,155 @@
+package gotourl.transfer;
+
+import static gotourl.text.OptionSpec.SWITCH;
+import static gotourl.text.OptionSpec.TEXT;
+import static gotourl.text.OptionSpec.text;
+
+import gotourl.text.OptionSpec;
+import gotourl.text.OptionSpec.Text;
+import gotourl.transfer.file.ImportFormat;
+import gotourl.transfer.remote.RemoteProduct;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The options of an import. {@code ImportOptionsParser} validates their values. */
+public final class ImportOption {
+
+  public static final OptionSpec FROM =
+      OptionSpec.of(
+              "from",
+              TEXT,
+              "The format of the body, one of: " + formats() + ". It is detected by default.")
+          .withFlag(
+              "from FORMAT",
+              "source format, if it is not detected automatically: "
+                  + formats()
+                  + ". For a URL: "
+                  + RemoteProduct.names());
+
+  public static final OptionSpec ON_CONFLICT =
+      OptionSpec.of(
+              "onConflict",
+              new Text("keep", List.of("keep", "replace", "rename", "fail")),
+              "How to handle a row whose short code already has a different target.")
+          .withFlag(
+              "on-conflict WHAT",
+              "what to do if a short code already has a different target: keep the existing"
+                  + " link (default), replace it, rename the imported code, or fail");
+
+  public static final OptionSpec DOMAIN =
+      OptionSpec.of(
+              "domain",
+              TEXT,
+              "The domain to import into. Use \"default\" for the default domain, or \"own\" to "
+                  + "keep the domains of the source.")
+          .withFlag(
+              "domain HOST",
+              "domain for the imported links: one of the server's domains, \"default\" for "
+                  + "its default domain, or \"own\" to keep the domains in the source");
+
+  public static final OptionSpec CHARSET =
+      OptionSpec.of("charset", TEXT, "The character encoding of a text file.")
+          .withFlag(
+              "charset NAME",
+              "character encoding of a text file, such as windows-1252 (default: detected)");
+
+  public static final OptionSpec ZONE =
+      OptionSpec.of("zone", text("UTC"), "The time zone of timestamps that do not specify one.")
+          .withFlag(
+              "zone ZONE",
+              "time zone for timestamps without one, such as Europe/Berlin or +02:00 "
+                  + "(default: UTC)");
+
+  public static final OptionSpec COLUMNS =
+      OptionSpec.of(
+              "columns",
+              TEXT,
+              "Maps fields to the columns of a table, by name or number. Example: "
+                  + "code=Alias,url=Target.")
+          .withFlag(
+              "columns LIST",
+              "map fields to table columns by name or number, such as code=Alias,url=Target");
+
+  public static final OptionSpec DATES =
+      OptionSpec.of(
+              "dates",
+              new Text(null, List.of("dmy", "mdy")),
+              "Whether 1/2/2024 in a table is 1 February (dmy) or 2 January (mdy).")
+          .withFlag("dates ORDER", "dmy or mdy: whether 1/2/2024 is 1 February or 2 January");
+
+  public static final OptionSpec INACTIVE =
+      OptionSpec.of(
+              "inactive",
+              new Text("disable", List.of("disable", "skip")),
+              "How to handle links that a table marks as deleted, disabled, archived or expired.")
+          .withFlag(
+              "inactive WHAT",
+              "what to do with links marked as deleted, disabled, archived or expired in a "
+                  + "table: disable (default) or skip");
+
+  public static final OptionSpec VISITS =
+      OptionSpec.of(
+              "visits",
+              new Text("clicks", List.of("clicks", "sum")),
+              "Whether past visits are imported as individual clicks or as one total per link.")
+          .withFlag(
+              "visits WHAT",
+              "how to import past visits from Shlink and YOURLS: clicks (with details, the "
+                  + "default) or sum (one total per link, which is faster)");
+
+  public static final OptionSpec DRY_RUN =
+      OptionSpec.of(
+              "dryRun",
+              SWITCH,
+              "If true, nothing is changed, and the report shows what would happen.")
+          .withFlag("dry-run", "change nothing, and report what would happen to the rows");
+
+  public static final OptionSpec ALL_ROWS =
+      OptionSpec.of(
+              "allRows", SWITCH, "If true, the report lists every row, not only the skipped ones.")
+          .withFlag("rows", "report every row, not only those that were not imported");
+
+  public static final OptionSpec SITE =
+      OptionSpec.of(
+              "site",
+              TEXT,
+              "The URL of the website that relative targets such as /new-page belong to.")
+          .withFlag(
+              "site URL",
+              "website that relative targets such as /new-page belong to, such as https://example.com");
+
+  public static final OptionSpec EXPIRY =
+      OptionSpec.of(
+              "expiry",
+              new Text("start", List.of("start", "end")),
+              "Whether a link with an expiry date but no time expires at the start or the end of that day.")
+          .withFlag(
+              "expiry WHEN",
+              "whether a link with an expiry date but no time expires at the start (default) or the "
+                  + "end of that day");
+
+  public static final List<OptionSpec> ALL =
+      List.of(
+          FROM,
+          ON_CONFLICT,
+          DOMAIN,
+          CHARSET,
+          ZONE,
+          COLUMNS,
+          DATES,
+          INACTIVE,
+          VISITS,
+          DRY_RUN,
+          ALL_ROWS,
+          SITE,
+          EXPIRY);
+
+  private ImportOption() {}
+
+  public static String formats() {
+    return Arrays.stream(ImportFormat.values())
+        .map(ImportFormat::word)
+        .collect(Collectors.joining(", "));
+  }
+}
