@@ -2,8 +2,8 @@ package gotourl.cli.client;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.io.BufferedInputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,13 +17,23 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
+import org.apache.hc.core5.http.ContentLengthStrategy;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultContentLengthStrategy;
+import org.apache.hc.core5.http.impl.io.ChunkedInputStream;
+import org.apache.hc.core5.http.impl.io.ContentLengthInputStream;
+import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParser;
+import org.apache.hc.core5.http.impl.io.IdentityInputStream;
+import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +42,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnixSocketTransport implements HttpTransport {
 
-  /** Maximum size of the response header, far more than a Goto server sends. */
-  private static final int MAX_HEADER_BYTES = 64 * 1024;
+  /** Limits for the response header, far above what a Goto server sends. */
+  private static final Http1Config LIMITS =
+      Http1Config.custom().setMaxLineLength(64 * 1024).setMaxHeaderCount(100).build();
 
   private final UnixDomainSocketAddress address;
 
@@ -137,72 +148,75 @@ final class UnixSocketTransport implements HttpTransport {
 
   private static Response read(SocketChannel channel, @Nullable IOException unsent)
       throws IOException {
-    InputStream in = new BufferedInputStream(Channels.newInputStream(channel));
     try {
-      int status;
-      HttpHeaders headers;
-      do {
-        status = status(line(in));
-        headers = headers(in);
-      } while (status < 200);
-      return new Response(status, headers, body(headers, status, in));
+      return new ResponseReader(channel).response();
     } catch (IOException e) {
       throw unsent == null ? e : unsent;
     }
   }
 
-  private static int status(String line) throws IOException {
-    if (!line.matches("HTTP/1\\.[01] [1-5][0-9]{2}( .*)?")) {
-      throw new IOException("invalid HTTP status line");
-    }
-    return Integer.parseInt(line.substring(9, 12));
-  }
-
-  private static HttpHeaders headers(InputStream in) throws IOException {
-    Map<String, List<String>> fields = new LinkedHashMap<>();
-    int bytes = 0;
-    for (String line = line(in); !line.isEmpty(); line = line(in)) {
-      bytes += line.length();
-      int colon = line.indexOf(':');
-      if (colon < 1 || bytes > MAX_HEADER_BYTES) {
-        throw new IOException("invalid HTTP header");
-      }
-      fields
-          .computeIfAbsent(
-              line.substring(0, colon).toLowerCase(Locale.ROOT), _ -> new ArrayList<>())
-          .add(line.substring(colon + 1).strip());
-    }
-    return HttpHeaders.of(fields, (_, _) -> true);
-  }
-
-  static String line(InputStream in) throws IOException {
-    StringBuilder line = new StringBuilder();
-    for (int next = in.read(); next != '\n'; next = in.read()) {
-      if (next < 0 || line.length() > MAX_HEADER_BYTES) {
-        throw new EOFException("the connection was lost");
-      }
-      line.append((char) next);
-    }
-    return line.toString().replaceFirst("\r\\z", "");
-  }
-
-  private static InputStream body(HttpHeaders headers, int status, InputStream in)
-      throws IOException {
-    boolean isChunked =
-        headers.firstValue("Transfer-Encoding").filter("chunked"::equalsIgnoreCase).isPresent();
-    if (isChunked) {
-      return new BodyStream(in, BodyStream.CHUNKED);
-    }
-    try {
-      long length = status == 204 ? 0 : headers.firstValueAsLong("Content-Length").orElse(-1);
-      return length < 0 ? in : new BodyStream(in, length);
-    } catch (NumberFormatException e) {
-      throw new IOException("invalid Content-Length header", e);
-    }
-  }
-
   @Override
   public void close() {}
+
+  /** Feeds HttpCore's parsers, and throws if the connection ends in the middle of a response. */
+  private static final class ResponseReader extends FilterInputStream {
+
+    private final SessionInputBufferImpl buffer =
+        new SessionInputBufferImpl(LIMITS.getBufferSize(), LIMITS.getMaxLineLength());
+    private boolean endsWithConnection;
+
+    ResponseReader(SocketChannel channel) {
+      super(Channels.newInputStream(channel));
+    }
+
+    @Override
+    public int read(byte[] into, int from, int length) throws IOException {
+      int count = super.read(into, from, length);
+      if (count < 0 && !endsWithConnection) {
+        throw new EOFException("the connection was lost");
+      }
+      return count;
+    }
+
+    Response response() throws IOException {
+      try {
+        HttpResponse response;
+        do {
+          response = new DefaultHttpResponseParser(LIMITS).parse(buffer, this);
+        } while (response.getCode() < 200);
+        Map<String, List<String>> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (Header header : response.getHeaders()) {
+          fields.computeIfAbsent(header.getName(), _ -> new ArrayList<>()).add(header.getValue());
+        }
+        return new Response(
+            response.getCode(), HttpHeaders.of(fields, (_, _) -> true), body(response));
+      } catch (HttpException e) {
+        throw new IOException("invalid HTTP header", e);
+      }
+    }
+
+    private InputStream body(HttpResponse response) throws HttpException {
+      long length =
+          response.getCode() == 204
+              ? 0
+              : DefaultContentLengthStrategy.INSTANCE.determineLength(response);
+      endsWithConnection = length == ContentLengthStrategy.UNDEFINED;
+      InputStream framed;
+      if (endsWithConnection) {
+        framed = new IdentityInputStream(buffer, this);
+      } else if (length == ContentLengthStrategy.CHUNKED) {
+        framed = new ChunkedInputStream(buffer, this, LIMITS);
+      } else {
+        framed = new ContentLengthInputStream(buffer, this, length);
+      }
+      return new FilterInputStream(framed) {
+        @Override
+        public void close() throws IOException {
+          ResponseReader.this.close(); // HttpCore would read the rest of the body first.
+        }
+      };
+    }
+  }
 
   private static final class BodyWriter implements Flow.Subscriber<ByteBuffer> {
 
