@@ -25,14 +25,10 @@ final class StandardOutput extends PrintStream {
   private final Recorder recorder;
   private final BooleanSupplier isPipe;
 
-  private StandardOutput(Recorder recorder, Charset charset, BooleanSupplier isPipe) {
+  StandardOutput(Recorder recorder, Charset charset, BooleanSupplier isPipe) {
     super(recorder, true, charset);
     this.recorder = recorder;
     this.isPipe = isPipe;
-  }
-
-  static StandardOutput of(OutputStream out, Charset charset) {
-    return new StandardOutput(new Recorder(out), charset, () -> false);
   }
 
   static StandardOutput ofProcess() {
@@ -67,7 +63,7 @@ final class StandardOutput extends PrintStream {
     }
   }
 
-  private static final class Recorder extends FilterOutputStream {
+  static final class Recorder extends FilterOutputStream {
     private volatile @Nullable IOException failure;
 
     Recorder(OutputStream out) {

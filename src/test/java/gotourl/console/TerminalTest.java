@@ -27,7 +27,7 @@ class TerminalTest {
           }
         };
     return new Terminal(
-        StandardOutput.of(out, StandardCharsets.UTF_8),
+        new StandardOutput(new StandardOutput.Recorder(out), StandardCharsets.UTF_8, () -> false),
         new PrintStream(err, true, StandardCharsets.UTF_8));
   }
 

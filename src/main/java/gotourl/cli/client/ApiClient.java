@@ -13,6 +13,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,6 +128,51 @@ public final class ApiClient {
     return send(request(path).GET().build());
   }
 
+  /** Gets a resource, or returns empty if the response has one of these error statuses. */
+  Optional<HttpReply> find(String path, Integer... missing) throws CommandException {
+    try {
+      return Optional.of(get(path));
+    } catch (CommandException failure) {
+      if (List.of(missing).contains(failure.httpStatus())) {
+        return Optional.empty();
+      }
+      throw failure;
+    }
+  }
+
+  interface PageReader {
+    void read(HttpReply page) throws CommandException;
+  }
+
+  /**
+   * Reads pages until the list ends or {@code limit} items are read, and returns the last page.
+   *
+   * @param member the member of a page that holds the items
+   */
+  HttpReply readPages(
+      String path,
+      String member,
+      Map<String, List<String>> filters,
+      int pageSize,
+      int limit,
+      PageReader reader)
+      throws CommandException {
+    Map<String, List<String>> parameters = new LinkedHashMap<>(filters);
+    int left = limit;
+    while (true) {
+      parameters.put("limit", List.of(Integer.toString(Math.min(left, pageSize))));
+      HttpReply page = get(path + query(parameters));
+      reader.read(page);
+      Map<String, @Nullable Object> members = page.object();
+      left -= JsonTree.objects(members.get(member)).size();
+      String next = JsonTree.text(members, "next");
+      if (left <= 0 || next.isEmpty()) {
+        return page;
+      }
+      parameters.put("cursor", List.of(next));
+    }
+  }
+
   /**
    * Creates a resource exactly once. An idempotency key makes it safe to retry if the connection is
    * lost or the outcome is unknown.
@@ -187,11 +233,7 @@ public final class ApiClient {
   }
 
   public HttpReply post(String path, Map<String, @Nullable Object> body) throws CommandException {
-    return send(
-        request(path)
-            .header("Content-Type", JSON)
-            .POST(BodyPublishers.ofString(JsonTree.write(body)))
-            .build());
+    return sendJson("POST", path, body);
   }
 
   HttpReply post(String path, String contentType, byte[] body) throws CommandException {

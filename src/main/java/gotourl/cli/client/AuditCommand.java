@@ -3,7 +3,6 @@ package gotourl.cli.client;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.json.JsonTree;
@@ -11,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto audit}: lists the audit log of a running server. */
@@ -38,15 +36,12 @@ public final class AuditCommand extends RemoteCommand {
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
+    return clientInfo(
         "audit",
-        Setting.Use.CLIENT,
         "Lists sign-ins and administrative changes.",
         "The newest event comes first. This command requires an API key with the admin scope.",
         "WHO and WHAT are a number, a name, or a type: user, key, domain, server, cli or anonymous.",
-        "TIME is 2027-06-30, \"2027-06-30 18:00\", 2027-06-30T18:00Z, or a duration before now, such as 12h or 30d.",
-        SERVER_HELP,
-        EXIT_CODES);
+        "TIME is 2027-06-30, \"2027-06-30 18:00\", 2027-06-30T18:00Z, or a duration before now, such as 12h or 30d.");
   }
 
   @Override
@@ -57,23 +52,19 @@ public final class AuditCommand extends RemoteCommand {
   @Override
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    int left = LimitOption.read(input, LIMIT, DEFAULT_LIMIT);
-    Map<String, List<String>> query = query(input, results.terminal());
-    String next;
-    String warning;
-    do {
-      query.put(LIMIT.name(), List.of(Integer.toString(Math.min(left, MAX_PAGE))));
-      HttpReply page = api.get("audit-log" + ApiClient.query(query));
-      List<Map<String, @Nullable Object>> events = page.list("events");
-      results.print(page, _ -> lines(events));
-      left -= events.size();
-      next = JsonTree.text(page.object(), "next");
-      warning = JsonTree.text(page.object(), "warning");
-      query.put(CURSOR.name(), List.of(next));
-    } while (left > 0 && !next.isEmpty());
-    if (!next.isEmpty() && !results.json()) {
-      results.terminal().printError("more events may exist; use -limit all or -cursor " + next);
+    int limit = LimitOption.read(input, LIMIT, DEFAULT_LIMIT);
+    HttpReply last =
+        api.readPages(
+            "audit-log",
+            "events",
+            query(input, results.terminal()),
+            MAX_PAGE,
+            limit,
+            page -> results.print(page, _ -> lines(page.list("events"))));
+    if (!last.next().isEmpty()) {
+      results.note("more events may exist; use -limit all or -cursor " + last.next());
     }
+    String warning = JsonTree.text(last.object(), "warning");
     if (!warning.isEmpty()) {
       results.terminal().printError(warning);
     }
@@ -83,16 +74,11 @@ public final class AuditCommand extends RemoteCommand {
       throws CommandException {
     Map<String, List<String>> query = new LinkedHashMap<>();
     for (CommandOption option : List.of(ACTION, ACTOR, TARGET, CURSOR)) {
-      input.last(option.name()).ifPresent(value -> query.put(option.name(), List.of(value)));
+      input.last(option).ifPresent(value -> query.put(option.name(), List.of(value)));
     }
     for (CommandOption option : List.of(SINCE, UNTIL)) {
-      Optional<String> text = input.last(option.name());
-      if (text.isPresent()) {
-        String time =
-            TimeParser.ofSystem()
-                .read("-" + option.name(), text.get(), TimeParser.Meaning.PAST, terminal);
-        query.put(option.name(), List.of(time));
-      }
+      TimeParser.read(input, option, TimeParser.Meaning.PAST, terminal)
+          .ifPresent(time -> query.put(option.name(), List.of(time)));
     }
     return query;
   }

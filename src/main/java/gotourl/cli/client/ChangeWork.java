@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param change the fields to send for each link
  * @param done the past participle to print before each short code, such as "edited"
  */
-record ChangeWork(LinkResolver.Many names, Map<String, @Nullable Object> change, String done)
+record ChangeWork(LinkResolver.Running names, Map<String, @Nullable Object> change, String done)
     implements BulkEdit.Work {
 
   @Override

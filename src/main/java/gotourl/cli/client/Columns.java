@@ -1,8 +1,13 @@
 package gotourl.cli.client;
 
 import gotourl.console.Terminal;
+import gotourl.json.JsonTree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Formats a table with aligned columns that fits the width of the terminal. */
 public final class Columns {
@@ -22,6 +27,30 @@ public final class Columns {
   /** Adds a row. Cells are escaped first, so that widths are measured on the printed text. */
   public void add(String... cells) {
     rows.add(List.of(cells).stream().map(Terminal::oneLine).toList());
+  }
+
+  /** Creates a table with a row of headings. */
+  public static Columns headed(String... headings) {
+    Columns table = new Columns();
+    table.add(headings);
+    return table;
+  }
+
+  /** Adds a row for each JSON object. Times, whose names end in "At", are shown as dates. */
+  public Columns addAll(List<Map<String, @Nullable Object>> objects, String... members) {
+    for (Map<String, @Nullable Object> object : objects) {
+      add(Stream.of(members).map(name -> cell(object, name)).toArray(String[]::new));
+    }
+    return this;
+  }
+
+  private static String cell(Map<String, @Nullable Object> object, String name) {
+    return name.endsWith("At") ? date(object.get(name)) : JsonTree.text(object, name);
+  }
+
+  static String date(@Nullable Object time) {
+    String text = Optional.ofNullable(time).map(JsonTree::display).orElse("");
+    return text.length() > 10 ? text.substring(0, 10) : text;
   }
 
   List<String> lines() {

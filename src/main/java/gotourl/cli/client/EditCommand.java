@@ -3,7 +3,6 @@ package gotourl.cli.client;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,16 +14,13 @@ public final class EditCommand extends RemoteCommand {
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
+    return clientInfo(
         "edit LINK",
-        Setting.Use.CLIENT,
         "Changes fields of a link and prints the link.",
         GetCommand.LINK,
         RemoveCommand.MANY,
         "Fields that you omit stay unchanged. Use null to clear a field, as in -title null.",
-        TimeParser.FORMS,
-        SERVER_HELP,
-        EXIT_CODES);
+        TimeParser.FORMS);
   }
 
   @Override
@@ -48,7 +44,7 @@ public final class EditCommand extends RemoteCommand {
       if (change.containsKey(LinkOption.SHORT_CODE.field())) {
         throw CommandException.usageError("-code cannot be used with multiple links");
       }
-      new BulkEdit(api, new ChangeWork(new LinkResolver.Many(api), change, "edited"), results)
+      new BulkEdit(api, new ChangeWork(new LinkResolver.Running(api), change, "edited"), results)
           .run();
       return;
     }

@@ -2,7 +2,6 @@ package gotourl.cli.client;
 
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import java.util.ArrayList;
@@ -24,13 +23,7 @@ public final class HistoryCommand extends RemoteCommand {
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
-        "history LINK",
-        Setting.Use.CLIENT,
-        "Prints the change history of a link.",
-        GetCommand.LINK,
-        SERVER_HELP,
-        EXIT_CODES);
+    return clientInfo("history LINK", "Prints the change history of a link.", GetCommand.LINK);
   }
 
   @Override

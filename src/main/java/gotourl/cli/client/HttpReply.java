@@ -47,6 +47,11 @@ public record HttpReply(int status, HttpHeaders headers, byte[] body) {
     throw new CommandException("the server's response is not a JSON object");
   }
 
+  /** Returns the cursor of the next page, or an empty string if this is the last page. */
+  String next() throws CommandException {
+    return JsonTree.text(object(), "next");
+  }
+
   public List<Map<String, @Nullable Object>> list(String name) throws CommandException {
     return JsonTree.objects(object().get(name));
   }

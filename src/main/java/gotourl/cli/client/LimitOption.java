@@ -11,7 +11,7 @@ final class LimitOption {
 
   static int read(CommandInput input, CommandOption option, int defaultLimit)
       throws CommandException {
-    String text = input.last(option.name()).orElse(Integer.toString(defaultLimit));
+    String text = input.last(option).orElse(Integer.toString(defaultLimit));
     if (text.equals("all")) {
       return Integer.MAX_VALUE;
     }

@@ -35,14 +35,8 @@ final class LinkAuthors {
 
   /** Returns empty if the user has been deleted or the caller lacks the admin scope. */
   private static Optional<Account> findUser(ApiClient api, String number) throws CommandException {
-    try {
-      return Optional.of(new UserLookup(api).get(number));
-    } catch (CommandException failure) {
-      if (failure.httpStatus() == 403 || failure.httpStatus() == 404) {
-        return Optional.empty();
-      }
-      throw failure;
-    }
+    Optional<HttpReply> user = api.find(UserLookup.PATH + "/" + number, 403, 404);
+    return user.isPresent() ? Optional.of(new Account(user.get().object())) : Optional.empty();
   }
 
   /** Returns a description of each author with this name or email address, by number. */

@@ -218,31 +218,4 @@ public final class LinkOption {
   private static String shortened(String text) {
     return text.length() <= MAX_SHOWN_CHARS ? text : text.substring(0, MAX_SHOWN_CHARS) + "…";
   }
-
-  /**
-   * An option that is sent to the API as a query parameter. The server validates it.
-   *
-   * @param name the name of the query parameter
-   */
-  record Parameter(CommandOption option, String name) {
-
-    Parameter(String flag, String name, String label, String description) {
-      this(new CommandOption(flag, label, description), name);
-    }
-
-    static Stream<CommandOption> options(List<Parameter> parameters) {
-      return parameters.stream().map(Parameter::option);
-    }
-
-    static Map<String, List<String>> read(List<Parameter> parameters, CommandInput input) {
-      Map<String, List<String>> read = new LinkedHashMap<>();
-      for (Parameter parameter : parameters) {
-        List<String> values = input.all(parameter.option.name());
-        if (!values.isEmpty()) {
-          read.put(parameter.name, values);
-        }
-      }
-      return read;
-    }
-  }
 }

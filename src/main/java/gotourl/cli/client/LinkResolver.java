@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves a short code or short URL from the command line to a link.
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LinkResolver {
 
-  private interface Site {
+  interface Site {
 
     String name();
 
@@ -44,57 +43,7 @@ public final class LinkResolver {
    * resolved without contacting the server.
    */
   public static LinkPath resolve(ApiClient api, String text) throws CommandException {
-    return resolve(new Running(api), text);
-  }
-
-  /** Resolves many links on the same running server, and fetches the server's domains only once. */
-  static final class Many {
-
-    private final Running server;
-    private final Map<String, Boolean> domains = new HashMap<>();
-    private Optional<LinkReference> shortUrl = Optional.empty();
-
-    Many(ApiClient api) {
-      this.server = new Running(api);
-    }
-
-    LinkPath resolve(String text) throws CommandException {
-      return LinkResolver.resolve(
-          new Site() {
-            @Override
-            public String name() {
-              return server.name();
-            }
-
-            @Override
-            public BasePath basePath() {
-              return server.basePath();
-            }
-
-            @Override
-            public boolean hasDomain(String host) throws CommandException {
-              Boolean known = domains.get(host);
-              if (known == null) {
-                known = server.hasDomain(host);
-                domains.put(host, known);
-              }
-              return known;
-            }
-
-            @Override
-            public boolean hasShortUrl(LinkReference reference) throws CommandException {
-              if (shortUrl.flatMap(LinkReference::site).filter(reference::isAt).isPresent()) {
-                return true;
-              }
-              boolean has = server.hasShortUrl(reference);
-              if (has) {
-                shortUrl = Optional.of(reference);
-              }
-              return has;
-            }
-          },
-          text);
-    }
+    return new Running(api).resolve(text);
   }
 
   /**
@@ -154,7 +103,20 @@ public final class LinkResolver {
     }
   }
 
-  private record Running(ApiClient api) implements Site {
+  /** A running server. Its answers are cached, so that many links need few requests. */
+  static final class Running implements Site {
+
+    private final ApiClient api;
+    private final Map<String, Boolean> hosts = new HashMap<>();
+    private Optional<BaseUrl> defaultSite = Optional.empty();
+
+    Running(ApiClient api) {
+      this.api = api;
+    }
+
+    LinkPath resolve(String text) throws CommandException {
+      return LinkResolver.resolve(this, text);
+    }
 
     @Override
     public String name() {
@@ -168,15 +130,16 @@ public final class LinkResolver {
 
     @Override
     public boolean hasDomain(String host) throws CommandException {
-      Optional<HttpReply> domains = find("domains");
-      if (domains.isPresent()) {
-        for (Map<String, @Nullable Object> domain : domains.get().list("domains")) {
-          if (JsonTree.text(domain, "name").equals(host)) {
-            return true;
-          }
-        }
+      Boolean known = hosts.get(host);
+      if (known == null) {
+        Optional<HttpReply> domains = api.find("domains", 404);
+        known =
+            domains.isPresent()
+                && domains.get().list("domains").stream()
+                    .anyMatch(domain -> JsonTree.text(domain, "name").equals(host));
+        hosts.put(host, known);
       }
-      return false;
+      return known;
     }
 
     /**
@@ -185,30 +148,24 @@ public final class LinkResolver {
      */
     @Override
     public boolean hasShortUrl(LinkReference reference) throws CommandException {
-      if (reference.isAt(api.root())) {
+      if (reference.isAt(api.root()) || defaultSite.filter(reference::isAt).isPresent()) {
         return true;
       }
       if (!reference.looksLikeUrl()) {
         return false;
       }
-      Optional<HttpReply> link = find(ApiClient.link(reference.code()));
-      return link.isPresent()
-          && LinkReference.parse(JsonTree.text(link.get().object(), "shortUrl"), basePath())
-              .site()
-              .filter(reference::isAt)
-              .isPresent();
-    }
-
-    /** Fetches a resource, or returns empty if it is missing or hidden from the API key. */
-    private Optional<HttpReply> find(String path) throws CommandException {
-      try {
-        return Optional.of(api.get(path));
-      } catch (CommandException failure) {
-        if (failure.httpStatus() == 404) {
-          return Optional.empty();
-        }
-        throw failure;
+      Optional<HttpReply> link = api.find(ApiClient.link(reference.code()), 404);
+      if (link.isEmpty()) {
+        return false;
       }
+      Optional<BaseUrl> site =
+          LinkReference.parse(JsonTree.text(link.get().object(), "shortUrl"), basePath())
+              .site()
+              .filter(reference::isAt);
+      if (site.isPresent()) {
+        defaultSite = reference.site();
+      }
+      return site.isPresent();
     }
   }
 }

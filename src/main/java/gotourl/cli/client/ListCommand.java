@@ -1,16 +1,16 @@
 package gotourl.cli.client;
 
-import gotourl.cli.client.LinkOption.Parameter;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.json.JsonTree;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +23,13 @@ public final class ListCommand extends RemoteCommand {
   private static final String WORD_SEARCH =
       "older links were searched only by code, tag, host and the words of their title, "
           + "so there may be more matches";
+
+  private static final String IMPORTED_VISITS =
+      "imported visits are not counted; use -order visits to include them";
+
+  private static final String INEXACT_ORDER =
+      "only the top links are sorted, and the others follow newest first; "
+          + "use a filter such as -tag for an exact order";
 
   private static final int DEFAULT_LIMIT = 100;
 
@@ -38,24 +45,21 @@ public final class ListCommand extends RemoteCommand {
    */
   private static final String CURSOR = "cursor";
 
-  private static final Parameter CREATED_AFTER =
-      new Parameter(
+  private static final CommandOption CREATED_AFTER =
+      new CommandOption(
           "created-after",
-          "createdAfter",
           "TIME",
           "only links created at or after this time: 2027-06-30, \"2027-06-30 18:00\", or"
               + " an age such as 12h or 30d");
 
-  private static final Parameter CREATED_BEFORE =
-      new Parameter(
-          "created-before", "createdBefore", "TIME", "only links created before this time");
+  private static final CommandOption CREATED_BEFORE =
+      new CommandOption("created-before", "TIME", "only links created before this time");
 
   private static final String BY_CLICKS = "clicks";
   private static final String BY_VISITS = "visits";
 
-  private static final Parameter ORDER =
-      new Parameter(
-          "order",
+  private static final CommandOption ORDER =
+      new CommandOption(
           "order",
           "ORDER",
           "sort order: newest (last added first; default), oldest, created (by creation date, which imported "
@@ -75,9 +79,8 @@ public final class ListCommand extends RemoteCommand {
           "only links last changed by this user or API key, given by number, name or email "
               + "address. Only a number works without the admin scope");
 
-  private static final Parameter OWNER =
-      new Parameter(
-          "owner",
+  private static final CommandOption OWNER =
+      new CommandOption(
           "owner",
           "OWNER",
           "only links of this owner: an email address, group:NAME, user:ID, me, or none");
@@ -86,51 +89,38 @@ public final class ListCommand extends RemoteCommand {
       CommandOption.flag(
           "mine", "only links that you or your groups own; needs a personal API key");
 
-  private static List<Parameter> filters() {
+  private static List<CommandOption> filters() {
     return List.of(
-        new Parameter(
-            "search",
+        new CommandOption(
             "search",
             "TEXT",
             "only links whose short code, target, title, note or tags contain all of these words"),
-        new Parameter(
-            "state",
+        new CommandOption(
             "state",
             "LIST",
             "only links in these comma-separated states: active, disabled, scheduled, "
                 + "expired, used-up, moved or binned"),
-        new Parameter(
-            "domain",
-            "domain",
-            "HOST",
-            "only links on this domain; use DEFAULT for the default domain"),
-        new Parameter("tag", "tag", "TAG", "only links with this tag. Can be repeated"),
-        new Parameter(
-            "tags-mode",
-            "tagsMode",
-            "MODE",
-            "whether links must have any (default) or all of the given tags"),
+        new CommandOption(
+            "domain", "HOST", "only links on this domain; use DEFAULT for the default domain"),
+        new CommandOption("tag", "TAG", "only links with this tag. Can be repeated"),
+        new CommandOption(
+            "tags-mode", "MODE", "whether links must have any (default) or all of the given tags"),
         OWNER,
         CREATED_AFTER,
         CREATED_BEFORE,
         ORDER,
-        new Parameter(
-            "cursor",
-            CURSOR,
-            "TEXT",
-            "continue from the \"next\" value of a previous -json result"));
+        new CommandOption(
+            "cursor", "TEXT", "continue from the \"next\" value of a previous -json result"));
   }
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
-        "list|ls", Setting.Use.CLIENT, "Lists links, newest first.", SERVER_HELP, EXIT_CODES);
+    return clientInfo("list|ls", "Lists links, newest first.");
   }
 
   @Override
   public List<CommandOption> ownOptions() {
-    return Stream.concat(
-            Parameter.options(filters()), Stream.of(MINE, AUTHOR, BROKEN, LIMIT, COUNT))
+    return Stream.concat(filters().stream(), Stream.of(MINE, AUTHOR, BROKEN, LIMIT, COUNT))
         .toList();
   }
 
@@ -142,22 +132,16 @@ public final class ListCommand extends RemoteCommand {
     if (input.isOn(COUNT)) {
       printCount(api, parameters, results);
     } else {
-      printLinks(api, parameters, input.last(ORDER.option().name()).orElse(""), limit, results);
+      printLinks(api, parameters, input.last(ORDER).orElse(""), limit, results);
     }
   }
 
   private static Map<String, List<String>> parameters(
       ApiClient api, CommandInput input, Terminal terminal) throws CommandException {
-    Map<String, List<String>> parameters = Parameter.read(filters(), input);
-    for (Parameter time : List.of(CREATED_AFTER, CREATED_BEFORE)) {
-      Optional<String> text = input.last(time.option().name());
-      if (text.isPresent()) {
-        String flag = "-" + time.option().name();
-        parameters.put(
-            time.name(),
-            List.of(
-                TimeParser.ofSystem().read(flag, text.get(), TimeParser.Meaning.PAST, terminal)));
-      }
+    Map<String, List<String>> parameters = input.query(filters());
+    for (CommandOption time : List.of(CREATED_AFTER, CREATED_BEFORE)) {
+      TimeParser.read(input, time, TimeParser.Meaning.PAST, terminal)
+          .ifPresent(value -> parameters.put(time.apiName(), List.of(value)));
     }
     if (input.isOn(MINE) && parameters.putIfAbsent(OWNER.name(), List.of("mine")) != null) {
       throw CommandException.usageError("-mine cannot be used with -owner");
@@ -165,7 +149,7 @@ public final class ListCommand extends RemoteCommand {
     if (input.isOn(BROKEN)) {
       parameters.put(BROKEN.name(), List.of("true"));
     }
-    Optional<String> author = input.last(AUTHOR.name());
+    Optional<String> author = input.last(AUTHOR);
     if (author.isPresent()) {
       parameters.put("author", List.of(authors(api, author.get(), terminal)));
     }
@@ -185,13 +169,11 @@ public final class ListCommand extends RemoteCommand {
     boolean isExact = page.get("totalExact") instanceof Boolean exact && exact;
     results.print(
         new TreeMap<>(Map.of("total", total, "totalExact", isExact)), Long.toString(total));
-    if (!isExact && !results.json()) {
-      results
-          .terminal()
-          .printError(
-              page.containsKey(SEARCH_EXACT)
-                  ? WORD_SEARCH
-                  : "counting reached its time limit, so there may be more links");
+    if (!isExact) {
+      results.note(
+          page.containsKey(SEARCH_EXACT)
+              ? WORD_SEARCH
+              : "counting reached its time limit, so there may be more links");
     }
   }
 
@@ -202,41 +184,34 @@ public final class ListCommand extends RemoteCommand {
       int limit,
       ResultPrinter results)
       throws CommandException {
-    int left = limit;
-    boolean hasImported = false;
-    boolean isWordSearch = false;
-    boolean isOrderExact = true;
-    Object next = null;
-    do {
-      parameters.put("limit", List.of(Integer.toString(Math.min(left, MAX_PAGE))));
-      HttpReply page = api.get("links" + ApiClient.query(parameters));
-      results.print(page, reply -> results.lines(table(reply.list("links"), order)));
-      hasImported |= page.list("links").stream().anyMatch(link -> importedVisits(link) > 0);
-      isWordSearch |= page.object().containsKey(SEARCH_EXACT);
-      isOrderExact &= !Boolean.FALSE.equals(page.object().get("orderExact"));
-      left -= page.list("links").size();
-      next = page.object().get("next");
-      if (next != null) {
-        parameters.put(CURSOR, List.of(JsonTree.display(next)));
-      }
-    } while (next != null && left > 0);
-    if (hasImported && order.equals(BY_CLICKS) && !results.json()) {
-      results
-          .terminal()
-          .printError("imported visits are not counted; use -order visits to include them");
-    }
-    if (isWordSearch && !results.json()) {
-      results.terminal().printError(WORD_SEARCH);
-    }
-    if (!isOrderExact && !results.json()) {
-      results
-          .terminal()
-          .printError(
-              "only the top links are sorted, and the others follow newest first; "
-                  + "use a filter such as -tag for an exact order");
-    }
-    if (next != null && !results.json()) {
-      results.terminal().printError("more links exist; use -limit COUNT or -limit all to see them");
+    Set<String> notes = new HashSet<>();
+    HttpReply last =
+        api.readPages(
+            "links",
+            "links",
+            parameters,
+            MAX_PAGE,
+            limit,
+            page -> {
+              Map<String, @Nullable Object> members = page.object();
+              List<Map<String, @Nullable Object>> links = JsonTree.objects(members.get("links"));
+              results.print(page, _ -> results.lines(table(links, order)));
+              if (order.equals(BY_CLICKS)
+                  && links.stream().anyMatch(link -> importedVisits(link) > 0)) {
+                notes.add(IMPORTED_VISITS);
+              }
+              if (members.containsKey(SEARCH_EXACT)) {
+                notes.add(WORD_SEARCH);
+              }
+              if (Boolean.FALSE.equals(members.get("orderExact"))) {
+                notes.add(INEXACT_ORDER);
+              }
+            });
+    Stream.of(IMPORTED_VISITS, WORD_SEARCH, INEXACT_ORDER)
+        .filter(notes::contains)
+        .forEach(results::note);
+    if (!last.next().isEmpty()) {
+      results.note("more links exist; use -limit COUNT or -limit all to see them");
     }
   }
 
@@ -272,7 +247,7 @@ public final class ListCommand extends RemoteCommand {
       List<String> cells =
           List.of(
               JsonTree.text(link, "shortCode"),
-              ResultPrinter.date(link.get("createdAt")),
+              Columns.date(link.get("createdAt")),
               JsonTree.text(link, "state"),
               link.get("movedTo") == null
                   ? JsonTree.text(link, "longUrl")

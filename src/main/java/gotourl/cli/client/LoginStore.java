@@ -19,15 +19,9 @@ import java.util.Optional;
  * directory. The file is a JSON object that maps server URLs to keys. The last entry is the default
  * server.
  */
-final class LoginStore {
+record LoginStore(Path directory) {
 
   static final String FILE = "logins.json";
-
-  private final Path directory;
-
-  LoginStore(Path directory) {
-    this.directory = directory;
-  }
 
   Path file() {
     return directory.resolve(FILE);

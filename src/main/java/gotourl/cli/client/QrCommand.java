@@ -1,10 +1,8 @@
 package gotourl.cli.client;
 
-import gotourl.cli.client.LinkOption.Parameter;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import gotourl.link.ShortUrls;
@@ -19,7 +17,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,48 +39,42 @@ public final class QrCommand extends RemoteCommand {
       CommandOption.flag("light", "draw for a terminal with a light background");
 
   /** Returns the options that style an image, starting with its dimensions. */
-  private static List<Parameter> styles() {
-    return Stream.concat(Stream.of(QrOption.SIZE, QrOption.DPI), QrOption.ALL.stream())
-        .map(option -> new Parameter(CommandOption.of(option), option.parameter()))
-        .filter(style -> !style.option().isSwitch())
-        .distinct()
+  private static List<CommandOption> styles() {
+    List<String> first = List.of(QrOption.SIZE.flag(), QrOption.DPI.flag());
+    return QrOption.ALL.stream()
+        .map(CommandOption::of)
+        .filter(style -> !style.isSwitch())
+        .sorted(Comparator.comparing(style -> !first.contains(style.name())))
         .toList();
   }
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
-        "qr LINK",
-        Setting.Use.CLIENT,
-        "Shows a link's QR code or saves it to a file.",
-        GetCommand.LINK,
-        SERVER_HELP,
-        EXIT_CODES);
+    return clientInfo("qr LINK", "Shows a link's QR code or saves it to a file.", GetCommand.LINK);
   }
 
   @Override
   public List<CommandOption> ownOptions() {
     CommandOption track = CommandOption.of(QrOption.TRACK);
-    return Stream.concat(Stream.of(SVG, PNG, LOGO, track, LIGHT), Parameter.options(styles()))
-        .toList();
+    return Stream.concat(Stream.of(SVG, PNG, LOGO, track, LIGHT), styles().stream()).toList();
   }
 
   @Override
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     LinkPath link = LinkResolver.resolve(api, input.first());
-    Map<String, List<String>> parameters = new LinkedHashMap<>(Parameter.read(styles(), input));
+    Map<String, List<String>> parameters = input.query(styles());
     boolean isTracked = input.isOn(CommandOption.of(QrOption.TRACK));
     if (isTracked) {
       parameters.put(QrOption.TRACK.parameter(), List.of("true"));
     }
     boolean toFile = false;
-    Optional<String> logoFile = input.last(LOGO.name());
+    Optional<String> logoFile = input.last(LOGO);
     byte[] logo = logoFile.isEmpty() ? null : readLogo(CommandInput.path(logoFile.get()));
     for (CommandOption file : List.of(SVG, PNG)) {
-      if (input.last(file.name()).isPresent()) {
+      if (input.has(file)) {
         toFile = true;
-        Path path = CommandInput.path(input.last(file.name()).get());
+        Path path = CommandInput.path(input.last(file).get());
         String image = link.path("/qr." + file.name(), parameters);
         write(logo == null ? api.get(image) : api.post(image, PngImage.CONTENT_TYPE, logo), path);
         results.print(Map.of("file", path.toString()), "written to " + path);
@@ -107,9 +99,8 @@ public final class QrCommand extends RemoteCommand {
   }
 
   private static void requireNoStyle(CommandInput input) throws CommandException {
-    for (CommandOption style :
-        Stream.concat(Stream.of(LOGO), Parameter.options(styles())).toList()) {
-      if (input.last(style.name()).isPresent()) {
+    for (CommandOption style : Stream.concat(Stream.of(LOGO), styles().stream()).toList()) {
+      if (input.has(style)) {
         throw CommandException.usageError("-" + style.name() + " requires -svg or -png");
       }
     }

@@ -1,12 +1,15 @@
 package gotourl.cli.client;
 
 import gotourl.cli.command.Command;
+import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
 import gotourl.config.Configuration;
+import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,6 +25,14 @@ public abstract class RemoteCommand implements Command, RemoteAction {
   public static final String EXIT_CODES =
       "Exit codes: 0 success, 1 failure, 2 invalid command line, 3 server unreachable or"
           + " temporary failure.";
+
+  /** Creates the info of a client command, ending with the paragraphs that they all share. */
+  protected static CommandInfo clientInfo(String synopsis, String summary, String... details) {
+    String[] paragraphs = Arrays.copyOf(details, details.length + 2);
+    paragraphs[details.length] = SERVER_HELP;
+    paragraphs[details.length + 1] = EXIT_CODES;
+    return CommandInfo.of(synopsis, Setting.Use.CLIENT, summary, paragraphs);
+  }
 
   @Override
   public final List<CommandOption> options() {
@@ -49,7 +60,7 @@ public abstract class RemoteCommand implements Command, RemoteAction {
    * number cannot apply to many links.
    */
   static void rejectIfVersion(CommandInput input) throws CommandException {
-    if (input.last(IF_VERSION.name()).isPresent()) {
+    if (input.has(IF_VERSION)) {
       throw CommandException.usageError("-if-version cannot be used with multiple links");
     }
   }
@@ -59,7 +70,7 @@ public abstract class RemoteCommand implements Command, RemoteAction {
    * is not set.
    */
   public static String ifMatch(CommandInput input) throws CommandException {
-    String version = input.last(IF_VERSION.name()).orElse("");
+    String version = input.last(IF_VERSION).orElse("");
     if (!version.matches("[0-9]{0,10}")) {
       throw CommandException.usageError(
           "-if-version: \"" + version + "\" is not a valid version number");

@@ -1,10 +1,8 @@
 package gotourl.cli.client;
 
-import gotourl.cli.client.LinkOption.Parameter;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,33 +20,30 @@ public final class RemoveCommand extends RemoteCommand {
       "If LINK is -, links are read from standard input, one per line. Rejected links are"
           + " listed on standard error, and the exit code is then 1.";
 
-  private static List<Parameter> modes() {
+  private static List<CommandOption> modes() {
     return List.of(
-        new Parameter(RELEASE, RELEASE, "", "permanently delete the link and free its short code"),
-        new Parameter(PURGE, PURGE, "", "like -release, but also erase every version from disk"));
+        CommandOption.flag(RELEASE, "permanently delete the link and free its short code"),
+        CommandOption.flag(PURGE, "like -release, but also erase every version from disk"));
   }
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
+    return clientInfo(
         "rm|delete|remove LINK",
-        Setting.Use.CLIENT,
         "Moves a link to the trash or permanently deletes it.",
         GetCommand.LINK,
-        MANY,
-        SERVER_HELP,
-        EXIT_CODES);
+        MANY);
   }
 
   @Override
   public List<CommandOption> ownOptions() {
-    return Stream.concat(Parameter.options(modes()), Stream.of(RemoteCommand.IF_VERSION)).toList();
+    return Stream.concat(modes().stream(), Stream.of(RemoteCommand.IF_VERSION)).toList();
   }
 
   @Override
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    Map<String, List<String>> modes = Parameter.read(modes(), input);
+    Map<String, List<String>> modes = input.query(modes());
     if (input.first().equals(BulkEdit.STANDARD_INPUT)) {
       removeMany(api, modes, input, results);
       return;
@@ -80,7 +75,7 @@ public final class RemoveCommand extends RemoteCommand {
     String mode = isAsked(PURGE, modes) ? PURGE : isAsked(RELEASE, modes) ? RELEASE : "bin";
     new BulkEdit(
             api,
-            new ChangeWork(new LinkResolver.Many(api), Map.of("remove", mode), state(modes)),
+            new ChangeWork(new LinkResolver.Running(api), Map.of("remove", mode), state(modes)),
             results)
         .run();
   }

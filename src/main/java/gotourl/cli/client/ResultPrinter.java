@@ -7,7 +7,6 @@ import gotourl.console.Terminal;
 import gotourl.json.JsonTree;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +40,13 @@ public record ResultPrinter(Terminal terminal, boolean json) {
    */
   public void print(Map<String, ? extends @Nullable Object> result, String text) {
     terminal.println(json ? JsonTree.write(result) : text);
+  }
+
+  /** Prints a remark on standard error, except in JSON mode. */
+  public void note(String text) {
+    if (!json) {
+      terminal.printError(text);
+    }
   }
 
   /** Returns the terminal for per-row messages, which go to standard error in JSON mode. */
@@ -83,10 +89,5 @@ public record ResultPrinter(Terminal terminal, boolean json) {
         .filter(member -> member.getValue() != null)
         .map(member -> member.getKey() + " " + JsonTree.display(member.getValue()))
         .collect(Collectors.joining(", "));
-  }
-
-  public static String date(@Nullable Object time) {
-    String text = Optional.ofNullable(time).map(JsonTree::display).orElse("");
-    return text.length() > 10 ? text.substring(0, 10) : text;
   }
 }

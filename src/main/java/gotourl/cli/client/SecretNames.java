@@ -31,14 +31,8 @@ public final class SecretNames {
 
   /** Fetches the API key names, or returns an empty result without the admin scope. */
   static SecretNames ifAllowed(ApiClient api) throws CommandException {
-    try {
-      return of(api);
-    } catch (CommandException failure) {
-      if (failure.httpStatus() == 403 || failure.httpStatus() == 404) {
-        return new SecretNames();
-      }
-      throw failure;
-    }
+    Optional<HttpReply> reply = api.find("secrets", 403, 404);
+    return reply.isPresent() ? of(reply.get()) : new SecretNames();
   }
 
   private static SecretNames of(HttpReply reply) throws CommandException {

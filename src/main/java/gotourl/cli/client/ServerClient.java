@@ -119,7 +119,7 @@ public final class ServerClient implements AutoCloseable {
    */
   Optional<HttpReply> download(HttpRequest request, BodyReader reader) throws CommandException {
     try {
-      HttpTransport.Response response = http.send(request);
+      HttpTransport.Response response = open(request);
       try (InputStream body = response.body()) {
         if (response.status() == OK) {
           reader.onHeaders(response.headers());
@@ -128,9 +128,6 @@ public final class ServerClient implements AutoCloseable {
         }
         return Optional.of(reply(response, body));
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CommandException("interrupted", e);
     } catch (IOException e) {
       throw explained(e, request);
     }
@@ -144,11 +141,15 @@ public final class ServerClient implements AutoCloseable {
   }
 
   private HttpReply send(HttpRequest request) throws IOException, CommandException {
+    HttpTransport.Response response = open(request);
+    try (InputStream body = response.body()) {
+      return reply(response, body);
+    }
+  }
+
+  private HttpTransport.Response open(HttpRequest request) throws IOException, CommandException {
     try {
-      HttpTransport.Response response = http.send(request);
-      try (InputStream body = response.body()) {
-        return reply(response, body);
-      }
+      return http.send(request);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandException("interrupted", e);

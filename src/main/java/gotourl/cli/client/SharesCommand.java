@@ -4,7 +4,6 @@ import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
 import gotourl.cli.command.Subcommands;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import java.time.ZoneId;
@@ -26,12 +25,7 @@ public final class SharesCommand extends RemoteCommandGroup {
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
-        "shares [LINK|ID]",
-        Setting.Use.CLIENT,
-        "Lists, creates and revokes read-only statistics pages.",
-        SERVER_HELP,
-        EXIT_CODES);
+    return clientInfo("shares [LINK|ID]", "Lists, creates and revokes read-only statistics pages.");
   }
 
   @Override
@@ -59,7 +53,7 @@ public final class SharesCommand extends RemoteCommandGroup {
 
   private void add(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    Optional<String> tag = input.last(TAG.name());
+    Optional<String> tag = input.last(TAG);
     if (tag.isEmpty() == input.at(1).isEmpty()) {
       throw CommandException.usageError(USAGE);
     }

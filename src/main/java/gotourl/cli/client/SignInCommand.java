@@ -2,7 +2,6 @@ package gotourl.cli.client;
 
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import java.util.List;
@@ -13,14 +12,11 @@ public final class SignInCommand extends RemoteCommand {
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
+    return clientInfo(
         "signin",
-        Setting.Use.CLIENT,
         "Prints a sign-in link for the dashboard.",
         "Open the link in a browser. It works once and expires after ten minutes."
-            + " This command requires an API key with the admin scope.",
-        SERVER_HELP,
-        EXIT_CODES);
+            + " This command requires an API key with the admin scope.");
   }
 
   @Override

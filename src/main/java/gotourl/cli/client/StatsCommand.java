@@ -1,12 +1,10 @@
 package gotourl.cli.client;
 
 import gotourl.cli.client.ColumnChart.Characters;
-import gotourl.cli.client.LinkOption.Parameter;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
 import gotourl.click.Dimension;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.json.JsonTree;
@@ -32,30 +30,25 @@ public final class StatsCommand extends RemoteCommand {
   /** The minimum width at which the chart and tables are readable. */
   private static final int MIN_WIDTH = 30;
 
-  private static final Parameter TAG =
-      new Parameter("tag", "tag", "TAG", "show clicks on all links with this tag");
-  private static final Parameter DOMAIN =
-      new Parameter(
-          "domain",
-          "domain",
-          "HOST",
-          "show clicks on this domain; use DEFAULT for the default domain");
+  private static final CommandOption TAG =
+      new CommandOption("tag", "TAG", "show clicks on all links with this tag");
+  private static final CommandOption DOMAIN =
+      new CommandOption(
+          "domain", "HOST", "show clicks on this domain; use DEFAULT for the default domain");
   private static final CommandOption ORPHANS =
       CommandOption.flag("orphans", "show visits that did not match any link");
 
-  private static final Parameter BY =
-      new Parameter(
-          "by",
+  private static final CommandOption BY =
+      new CommandOption(
           "by",
           "LIST",
           "break clicks down by these comma-separated dimensions: "
               + String.join(", ", TagClicks.BREAKDOWNS));
-  private static final Parameter TOP =
-      new Parameter(
-          "top", "top", "COUNT", "number of values to list for each dimension (default: 10)");
-  private static final Parameter BOTS =
-      new Parameter(
-          "bots",
+  private static final CommandOption TOP =
+      new CommandOption(
+          "top", "COUNT", "number of values to list for each dimension (default: 10)");
+  private static final CommandOption BOTS =
+      new CommandOption(
           "bots",
           "WORD",
           "how to treat bot clicks: \"exclude\" (default), \"include\" or \"only\"");
@@ -80,25 +73,19 @@ public final class StatsCommand extends RemoteCommand {
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
+    return clientInfo(
         "stats [LINK]",
-        Setting.Use.CLIENT,
         "Shows click statistics for one link or all links.",
         GetCommand.LINK,
         "Without LINK, it shows the clicks on all links and lists the top links.",
         "Days use the local time zone (TZ). \"Before\" refers to the previous "
-            + "period of the same length. Each visitor is counted once per UTC day.",
-        SERVER_HELP,
-        EXIT_CODES);
+            + "period of the same length. Each visitor is counted once per UTC day.");
   }
 
   @Override
   public List<CommandOption> ownOptions() {
-    return Stream.of(
-            StatsPeriod.options().stream(),
-            Stream.of(BY.option(), TOP.option(), BOTS.option(), ONLY),
-            Stream.of(TAG.option(), DOMAIN.option(), ORPHANS))
-        .flatMap(options -> options)
+    return Stream.concat(
+            StatsPeriod.options().stream(), Stream.of(BY, TOP, BOTS, ONLY, TAG, DOMAIN, ORPHANS))
         .toList();
   }
 
@@ -109,13 +96,11 @@ public final class StatsCommand extends RemoteCommand {
     StatsPeriod period = new StatsPeriod(InstantSource.system(), ZoneId.systemDefault());
     parameters.putAll(period.read(input, results.terminal()));
     parameters.put(BY.name(), List.of(input.isEmpty() ? BY_OF_ALL : BY_OF_A_LINK));
-    parameters.putAll(Parameter.read(List.of(BY, TOP, BOTS), input));
+    parameters.putAll(input.query(List.of(BY, TOP, BOTS)));
     parameters.putAll(only(input));
     String subject = subject(api, input, parameters);
     results.print(
-        input.last(BY.name()).isPresent()
-            ? statistics(api, parameters)
-            : defaultStatistics(api, parameters),
+        input.has(BY) ? statistics(api, parameters) : defaultStatistics(api, parameters),
         reply -> {
           StatsResponse response = StatsResponse.of(reply);
           Map<String, @Nullable Object> link = link(api, parameters);
@@ -176,7 +161,7 @@ public final class StatsCommand extends RemoteCommand {
       ApiClient api, CommandInput input, Map<String, List<String>> parameters)
       throws CommandException {
     List<String> subjects = new ArrayList<>();
-    Optional<String> domain = input.last(DOMAIN.name());
+    Optional<String> domain = input.last(DOMAIN);
     if (!input.isEmpty()) {
       LinkPath link = LinkResolver.resolve(api, input.first());
       if (domain.isPresent() && link.domain().isPresent()) {
@@ -258,8 +243,8 @@ public final class StatsCommand extends RemoteCommand {
 
   private static StatsReport report(
       String subject, Map<String, @Nullable Object> link, CommandInput input, Terminal terminal) {
-    String bots = input.last(BOTS.name()).orElse("");
-    boolean isDetailed = input.last(BY.name()).or(() -> input.last(TOP.name())).isPresent();
+    String bots = input.last(BOTS).orElse("");
+    boolean isDetailed = input.has(BY) || input.has(TOP);
     int columns = terminal.columns().getAsInt();
     String counted =
         switch (bots) {
@@ -272,7 +257,7 @@ public final class StatsCommand extends RemoteCommand {
         counted,
         !bots.equals("only"),
         new StatsLabels(ruleTargets(link)),
-        input.last(BY.name()).isEmpty(),
+        !input.has(BY),
         isDetailed ? Integer.MAX_VALUE : DEFAULT_ROWS,
         columns == 0 ? DEFAULT_WIDTH : Math.max(MIN_WIDTH, columns),
         terminal.canShow(Characters.BLOCKS.all()) ? Characters.BLOCKS : Characters.ASCII);

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Converts the time range options of {@code goto stats} to API parameters. */
-final class StatsPeriod {
+record StatsPeriod(InstantSource clock, ZoneId zone) {
 
   private static final CommandOption DAYS =
       new CommandOption("days", "COUNT", "show the last COUNT days, including today (default: 30)");
@@ -47,14 +47,6 @@ final class StatsPeriod {
   /** The longest range, in days, that is charted by hour. */
   private static final int MAX_DAYS_BY_HOUR = 2;
 
-  private final InstantSource clock;
-  private final ZoneId zone;
-
-  StatsPeriod(InstantSource clock, ZoneId zone) {
-    this.clock = clock;
-    this.zone = zone;
-  }
-
   static List<CommandOption> options() {
     return List.of(DAYS, FROM, TO, INTERVAL);
   }
@@ -62,9 +54,9 @@ final class StatsPeriod {
   /** Converts the options to API parameters. The result always includes the time zone. */
   Map<String, List<String>> read(CommandInput input, Terminal terminal) throws CommandException {
     Map<String, List<String>> parameters = new LinkedHashMap<>();
-    Optional<String> days = input.last(DAYS.name());
-    Optional<String> from = input.last(FROM.name());
-    Optional<String> to = input.last(TO.name());
+    Optional<String> days = input.last(DAYS);
+    Optional<String> from = input.last(FROM);
+    Optional<String> to = input.last(TO);
     if (days.isPresent() && (from.isPresent() || to.isPresent())) {
       throw CommandException.usageError("-days cannot be combined with -from or -to");
     }
@@ -85,7 +77,7 @@ final class StatsPeriod {
       end = parse(value).map(time -> isDate(value) ? time.plusDays(1) : time).orElse(now);
     }
     parameters.put("zone", List.of(zone.getId()));
-    Optional<String> interval = input.last(INTERVAL.name());
+    Optional<String> interval = input.last(INTERVAL);
     if (interval.isEmpty() && start.isPresent()) {
       interval = Optional.of(interval(start.get(), end).apiName());
     }

@@ -3,27 +3,18 @@ package gotourl.cli.client;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.Subcommands;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
-import gotourl.json.JsonTree;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** {@code goto tags}: lists, renames and removes the tags of a running server. */
 public final class TagsCommand extends RemoteCommandGroup {
 
-  private static final String PAGE = "1000";
+  private static final int PAGE_SIZE = 1_000;
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
-        "tags [TAG] [NEW]",
-        Setting.Use.CLIENT,
-        "Lists, renames and removes tags.",
-        SERVER_HELP,
-        EXIT_CODES);
+    return clientInfo("tags [TAG] [NEW]", "Lists, renames and removes tags.");
   }
 
   @Override
@@ -52,23 +43,16 @@ public final class TagsCommand extends RemoteCommandGroup {
 
   private void list(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    Map<String, List<String>> parameters = new LinkedHashMap<>();
-    parameters.put("limit", List.of(PAGE));
-    Object next;
-    do {
-      HttpReply page = api.get("tags" + ApiClient.query(parameters));
-      results.print(page, reply -> results.lines(table(reply.list("tags"))));
-      next = page.object().get("next");
-      parameters.put("cursor", List.of(JsonTree.display(next)));
-    } while (next != null);
-  }
-
-  private static Columns table(List<Map<String, @Nullable Object>> tags) {
-    Columns columns = new Columns();
-    for (Map<String, @Nullable Object> tag : tags) {
-      columns.add(JsonTree.text(tag, "name"), JsonTree.text(tag, "links"));
-    }
-    return columns;
+    api.readPages(
+        "tags",
+        "tags",
+        Map.of(),
+        PAGE_SIZE,
+        Integer.MAX_VALUE,
+        page ->
+            results.print(
+                page,
+                _ -> results.lines(new Columns().addAll(page.list("tags"), "name", "links"))));
   }
 
   private void rename(ApiClient api, CommandInput input, ResultPrinter results)

@@ -1,5 +1,7 @@
 package gotourl.cli.client;
 
+import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.CommandOption;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import java.time.DateTimeException;
@@ -63,8 +65,18 @@ public final class TimeParser {
     this.zone = zone;
   }
 
-  public static TimeParser ofSystem() {
+  static TimeParser ofSystem() {
     return new TimeParser(InstantSource.system(), ZoneId.systemDefault());
+  }
+
+  /** Reads the time of an option in the local time zone, if the option is given. */
+  public static Optional<String> read(
+      CommandInput input, CommandOption option, Meaning meaning, Terminal terminal)
+      throws CommandException {
+    Optional<String> text = input.last(option);
+    return text.isEmpty()
+        ? text
+        : Optional.of(ofSystem().read("-" + option.name(), text.get(), meaning, terminal));
   }
 
   /**
@@ -73,7 +85,7 @@ public final class TimeParser {
    *
    * @param flag the name of the flag, including its dash, for use in messages
    */
-  public String read(String flag, String text, Meaning meaning, Terminal terminal)
+  String read(String flag, String text, Meaning meaning, Terminal terminal)
       throws CommandException {
     if (API_FORM.matcher(text).matches()) {
       parse(text, meaning).ifPresent(time -> warnOfEnd(flag, time, meaning, terminal));

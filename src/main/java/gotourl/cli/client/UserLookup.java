@@ -1,6 +1,7 @@
 package gotourl.cli.client;
 
 import gotourl.access.UserProfile;
+import gotourl.cli.client.ApiClient.PageReader;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import java.util.ArrayList;
@@ -70,27 +71,17 @@ record UserLookup(ApiClient api) {
     }
   }
 
-  interface PageReader {
-    void read(HttpReply page) throws CommandException;
-  }
-
   /** Reads the users who match a search and are in a group. Both may be empty. */
   void forEachPage(String search, String group, PageReader reader) throws CommandException {
     Map<String, List<String>> query = new LinkedHashMap<>();
-    query.put("limit", List.of(Integer.toString(PAGE_SIZE)));
+
     if (!search.isEmpty()) {
       query.put("search", List.of(search));
     }
     if (!group.isEmpty()) {
       query.put("group", List.of(group));
     }
-    String next;
-    do {
-      HttpReply page = api.get(PATH + ApiClient.query(query));
-      reader.read(page);
-      next = JsonTree.text(page.object(), "next");
-      query.put("cursor", List.of(next));
-    } while (!next.isEmpty());
+    api.readPages(PATH, PATH, query, PAGE_SIZE, Integer.MAX_VALUE, reader);
   }
 
   /** Returns the one user with this number, ID, email address or name. */

@@ -15,9 +15,8 @@ final class UserReport {
 
   /** Returns a table of users that has only its heading. */
   static Columns emptyTable() {
-    Columns table = new Columns();
-    table.add("number", "name", "email", "role", "status", "sign-in", "last sign-in", "groups");
-    return table;
+    return Columns.headed(
+        "number", "name", "email", "role", "status", "sign-in", "last sign-in", "groups");
   }
 
   static void addRow(Columns table, Account user) {
@@ -28,7 +27,7 @@ final class UserReport {
         JsonTree.text(user.json(), "role"),
         status(user),
         user.signIn(),
-        ResultPrinter.date(user.json().get("lastSignInAt")),
+        Columns.date(user.json().get("lastSignInAt")),
         JsonTree.text(user.json(), "groups"));
   }
 
@@ -60,30 +59,12 @@ final class UserReport {
   }
 
   private static Columns keys(Account user) {
-    Columns table = new Columns();
-    table.add("API key", "name", "scopes", "created", "last used", "expires");
-    for (Map<String, @Nullable Object> key : user.keys()) {
-      table.add(
-          JsonTree.text(key, "id"),
-          JsonTree.text(key, "name"),
-          JsonTree.text(key, "scopes"),
-          ResultPrinter.date(key.get("createdAt")),
-          ResultPrinter.date(key.get("lastUsedAt")),
-          ResultPrinter.date(key.get("expiresAt")));
-    }
-    return table;
+    return Columns.headed("API key", "name", "scopes", "created", "last used", "expires")
+        .addAll(user.keys(), "id", "name", "scopes", "createdAt", "lastUsedAt", "expiresAt");
   }
 
   private static Columns passkeys(Account user) {
-    Columns table = new Columns();
-    table.add("passkey", "name", "created", "last used");
-    for (Map<String, @Nullable Object> passkey : user.passkeys()) {
-      table.add(
-          JsonTree.text(passkey, "id"),
-          JsonTree.text(passkey, "name"),
-          ResultPrinter.date(passkey.get("createdAt")),
-          ResultPrinter.date(passkey.get("lastUsedAt")));
-    }
-    return table;
+    return Columns.headed("passkey", "name", "created", "last used")
+        .addAll(user.passkeys(), "id", "name", "createdAt", "lastUsedAt");
   }
 }

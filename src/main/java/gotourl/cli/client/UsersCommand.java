@@ -5,7 +5,6 @@ import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
 import gotourl.cli.command.Subcommands;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonReader.Numeral;
 import gotourl.json.JsonTree;
@@ -39,12 +38,7 @@ public final class UsersCommand extends RemoteCommandGroup {
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
-        "users [USER] [KEY]",
-        Setting.Use.CLIENT,
-        "Invites and manages users.",
-        SERVER_HELP,
-        EXIT_CODES);
+    return clientInfo("users [USER] [KEY]", "Invites and manages users.");
   }
 
   @Override
@@ -96,9 +90,9 @@ public final class UsersCommand extends RemoteCommandGroup {
     if (input.all(GROUP.name()).size() > 1) {
       throw CommandException.usageError("\"goto users list\" takes only one -group");
     }
-    String group = input.last(GROUP.name()).orElse("");
+    String group = input.last(GROUP).orElse("");
     UserLookup users = new UserLookup(api);
-    String search = input.last(SEARCH.name()).orElse("");
+    String search = input.last(SEARCH).orElse("");
     if (results.json()) {
       users.forEachPage(search, group, page -> results.print(page, _ -> List.of()));
       return;
@@ -121,7 +115,7 @@ public final class UsersCommand extends RemoteCommandGroup {
 
   private void invite(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
-    if (input.last(NAME.name()).isEmpty() || input.last(ROLE.name()).isEmpty()) {
+    if (!input.has(NAME) || !input.has(ROLE)) {
       throw CommandException.usageError(
           "\"goto users invite\" requires -name and -role (viewer, member, editor or admin)");
     }
@@ -142,10 +136,8 @@ public final class UsersCommand extends RemoteCommandGroup {
     }
     Account user = user(api, input);
     printDetails(api.patch(user.path(), change, ""), results);
-    if (user.signIn().equals("oidc") && !profile(input).isEmpty() && !results.json()) {
-      results
-          .terminal()
-          .printError("the identity provider can overwrite this change at the user's next sign-in");
+    if (user.signIn().equals("oidc") && !profile(input).isEmpty()) {
+      results.note("the identity provider can overwrite this change at the user's next sign-in");
     }
   }
 
@@ -195,11 +187,8 @@ public final class UsersCommand extends RemoteCommandGroup {
     results.print(
         Map.of("removed", new Numeral(user.number())),
         "deleted " + user.description() + api.locationSuffix());
-    if (!user.signIn().equals("password") && !results.json()) {
-      results
-          .terminal()
-          .printError(
-              "their next single sign-on creates a new user; disable a user to keep them out");
+    if (!user.signIn().equals("password")) {
+      results.note("their next single sign-on creates a new user; disable a user to keep them out");
     }
   }
 
@@ -207,20 +196,12 @@ public final class UsersCommand extends RemoteCommandGroup {
       throws CommandException {
     Account user = user(api, input);
     HttpReply invited = api.post(user.path() + "/invitation?mode=recover", "");
-    if (!results.json()) {
-      results
-          .terminal()
-          .printError(user.description() + " is enabled and is an admin" + api.locationSuffix());
-      if (!user.signIn().equals("password")) {
-        results
-            .terminal()
-            .printError(
-                ("the password bypasses single sign-on; remove it later with \"goto users "
-                        + (user.signIn().equals("oidc")
-                            ? "reset %s -reconnect\""
-                            : "edit %s -revoke\""))
-                    .formatted(user.number()));
-      }
+    results.note(user.description() + " is enabled and is an admin" + api.locationSuffix());
+    if (!user.signIn().equals("password")) {
+      results.note(
+          ("the password bypasses single sign-on; remove it later with \"goto users "
+                  + (user.signIn().equals("oidc") ? "reset %s -reconnect\"" : "edit %s -revoke\""))
+              .formatted(user.number()));
     }
     printInvitation(invited, results);
   }
@@ -271,14 +252,9 @@ public final class UsersCommand extends RemoteCommandGroup {
       throws CommandException {
     Account user = new Account(reply.object());
     results.print(reply, _ -> List.of(JsonTree.text(user.json(), "invitationUrl")));
-    if (!results.json()) {
-      results
-          .terminal()
-          .printError(
-              "this link sets the password of %s; it works once and expires at %s"
-                  .formatted(
-                      user.description(), JsonTree.text(user.json(), "invitationExpiresAt")));
-    }
+    results.note(
+        "this link sets the password of %s; it works once and expires at %s"
+            .formatted(user.description(), JsonTree.text(user.json(), "invitationExpiresAt")));
   }
 
   private static void printDetails(HttpReply reply, ResultPrinter results) throws CommandException {

@@ -4,7 +4,6 @@ import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
 import gotourl.cli.command.Subcommands;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import gotourl.link.document.UtmTemplate;
@@ -23,12 +22,7 @@ public final class UtmCommand extends RemoteCommandGroup {
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
-        "utm [NAME]",
-        Setting.Use.CLIENT,
-        "Lists, saves and removes the dashboard's UTM templates.",
-        SERVER_HELP,
-        EXIT_CODES);
+    return clientInfo("utm [NAME]", "Lists, saves and removes the dashboard's UTM templates.");
   }
 
   @Override

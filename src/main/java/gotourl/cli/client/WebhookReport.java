@@ -13,17 +13,9 @@ final class WebhookReport {
 
   /** Formats a table that is never truncated, because other actions need the whole ID. */
   static List<String> table(List<Map<String, @Nullable Object>> webhooks) {
-    Columns table = new Columns();
-    table.add("ID", "state", "pending", "URL", "description");
-    for (Map<String, @Nullable Object> webhook : webhooks) {
-      table.add(
-          JsonTree.text(webhook, "id"),
-          JsonTree.text(webhook, "state"),
-          JsonTree.text(webhook, "pendingEvents"),
-          JsonTree.text(webhook, "url"),
-          JsonTree.text(webhook, "description"));
-    }
-    return table.lines();
+    return Columns.headed("ID", "state", "pending", "URL", "description")
+        .addAll(webhooks, "id", "state", "pendingEvents", "url", "description")
+        .lines();
   }
 
   static List<String> details(Map<String, @Nullable Object> webhook) {
@@ -34,8 +26,7 @@ final class WebhookReport {
 
   /** Formats a table that is never truncated, because a redelivery needs the whole ID. */
   static List<String> deliveries(List<Map<String, @Nullable Object>> deliveries) {
-    Columns table = new Columns();
-    table.add("delivery", "time", "event", "attempt", "duration", "result");
+    Columns table = Columns.headed("delivery", "time", "event", "attempt", "duration", "result");
     for (Map<String, @Nullable Object> delivery : deliveries) {
       table.add(
           JsonTree.text(delivery, "id"),

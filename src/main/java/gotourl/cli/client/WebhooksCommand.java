@@ -4,7 +4,6 @@ import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
 import gotourl.cli.command.Subcommands;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import java.util.LinkedHashMap;
@@ -41,12 +40,7 @@ public final class WebhooksCommand extends RemoteCommandGroup {
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
-        "webhooks [ID|URL] [DELIVERY]",
-        Setting.Use.CLIENT,
-        "Manages and tests webhooks.",
-        SERVER_HELP,
-        EXIT_CODES);
+    return clientInfo("webhooks [ID|URL] [DELIVERY]", "Manages and tests webhooks.");
   }
 
   @Override
@@ -199,9 +193,7 @@ public final class WebhooksCommand extends RemoteCommandGroup {
   private static void printSecret(HttpReply reply, String note, ResultPrinter results)
       throws CommandException {
     results.print(reply, _ -> List.of(JsonTree.text(reply.object(), "secret")));
-    if (!results.json()) {
-      results.terminal().printError(note);
-    }
+    results.note(note);
   }
 
   /** Prints the result of a test or redelivery, and throws if it has failed. */

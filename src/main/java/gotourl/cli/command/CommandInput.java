@@ -3,6 +3,7 @@ package gotourl.cli.command;
 import gotourl.console.CommandException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,25 @@ public record CommandInput(List<String> arguments, Map<String, List<String>> opt
   public Optional<String> last(String option) {
     List<String> values = all(option);
     return values.isEmpty() ? Optional.empty() : Optional.of(values.getLast());
+  }
+
+  public Optional<String> last(CommandOption option) {
+    return last(option.name());
+  }
+
+  public boolean has(CommandOption option) {
+    return last(option).isPresent();
+  }
+
+  /** Returns the values of these options as query parameters, which the server validates. */
+  public Map<String, List<String>> query(List<CommandOption> forwarded) {
+    Map<String, List<String>> parameters = new LinkedHashMap<>();
+    for (CommandOption option : forwarded) {
+      if (has(option)) {
+        parameters.put(option.apiName(), all(option.name()));
+      }
+    }
+    return parameters;
   }
 
   public boolean isOn(CommandOption option) throws CommandException {

@@ -2,6 +2,8 @@ package gotourl.cli.command;
 
 import gotourl.config.Setting;
 import gotourl.text.OptionSpec;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * An option of a single command. Unlike a setting, it cannot come from a file or the environment.
@@ -23,6 +25,13 @@ public record CommandOption(String name, String label, String description) {
 
   static CommandOption of(Setting setting) {
     return new CommandOption(setting.key(), setting.label(), setting.description());
+  }
+
+  /** Returns the name in camel case, as the API spells it. */
+  public String apiName() {
+    return Pattern.compile("-(.)")
+        .matcher(name)
+        .replaceAll(dash -> dash.group(1).toUpperCase(Locale.ROOT));
   }
 
   /** Whether the value is a path, which a shell can complete. */

@@ -124,7 +124,7 @@ public final class Subcommands<H> {
           input, "wrong number of arguments; use \"goto %s %s\"".formatted(command, usage));
     }
     for (CommandOption option : options) {
-      if (input.last(option.name()).isPresent() && !row.options.contains(option.name())) {
+      if (input.has(option) && !row.options.contains(option.name())) {
         throw mistake(
             input, "-%s does not apply to \"goto %s %s\"".formatted(option.name(), command, usage));
       }

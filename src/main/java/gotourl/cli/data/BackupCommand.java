@@ -77,7 +77,7 @@ public final class BackupCommand implements Command {
 
   /** Returns the age at which the backup becomes stale, or {@code null} if there is no limit. */
   private static @Nullable Duration staleAfter(CommandInput input) throws CommandException {
-    String hours = input.last(STALE_AFTER.name()).orElse("");
+    String hours = input.last(STALE_AFTER).orElse("");
     if (hours.isEmpty()) {
       return null;
     }

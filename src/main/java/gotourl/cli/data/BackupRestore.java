@@ -64,7 +64,7 @@ final class BackupRestore {
   BackupRestore(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
     this.configuration = configuration;
-    this.backup = CommandInput.path(input.last(BackupSelection.FROM.name()).orElseThrow());
+    this.backup = CommandInput.path(input.last(BackupSelection.FROM).orElseThrow());
     this.selection = new BackupSelection(backup, input, configuration);
     this.isDryRun = input.isOn(DRY_RUN);
     this.report = new RestoreReport(ResultPrinter.of(terminal, input), backup, isDryRun);

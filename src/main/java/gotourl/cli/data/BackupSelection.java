@@ -67,7 +67,7 @@ final class BackupSelection {
     this.backup = backup;
     this.input = input;
     this.configuration = configuration;
-    boolean isSome = input.last(DOMAIN.name()).isPresent() || input.last(TAG.name()).isPresent();
+    boolean isSome = input.has(DOMAIN) || input.has(TAG);
     if (isAll() && (isSome || !input.isEmpty())) {
       throw CommandException.usageError("-all cannot be combined with LINK, -domain or -tag");
     }
@@ -75,7 +75,7 @@ final class BackupSelection {
       throw CommandException.usageError(
           "specify what to restore from " + backup + ": LINK, -domain HOST, -tag TAG or -all");
     }
-    if (!input.isEmpty() && input.last(TAG.name()).isPresent()) {
+    if (!input.isEmpty() && input.has(TAG)) {
       throw CommandException.usageError("specify either LINK or -tag, not both");
     }
     if (!input.at(1).isEmpty()) {
@@ -139,7 +139,7 @@ final class BackupSelection {
   private Link link(LinkStore store, BaseUrl base) throws CommandException {
     DomainList domains = store.domains().current();
     LinkPath named = LinkResolver.resolve(domains, base, input.first());
-    Optional<String> host = input.last(DOMAIN.name()).or(named::domain);
+    Optional<String> host = input.last(DOMAIN).or(named::domain);
     NamedDomain domain = host.isPresent() ? domain(domains, base, host.get()) : domains.ofDefault();
     Optional<Link> link =
         switch (Key.parse(domain.domain(), named.code())) {
@@ -162,7 +162,7 @@ final class BackupSelection {
 
   private LinkFilter filter(DomainList domains, BaseUrl base) throws CommandException {
     List<LinkFilter.Condition> conditions = new ArrayList<>();
-    Optional<String> host = input.last(DOMAIN.name());
+    Optional<String> host = input.last(DOMAIN);
     if (host.isPresent()) {
       conditions.add(new LinkFilter.OfDomain(domain(domains, base, host.get()).number()));
     }

@@ -47,11 +47,7 @@ final class ClusterInit {
     result.put("durable", durability.isSafe());
     result.put("durability", durability.message());
     printer.print(result, cluster.address() + ": " + describe(tables, upgrade));
-    if (!printer.json()) {
-      printer
-          .terminal()
-          .printError((durability.isSafe() ? "" : "warning: ") + durability.message());
-    }
+    printer.note((durability.isSafe() ? "" : "warning: ") + durability.message());
   }
 
   private Outcome upgrade(Configuration configuration, ClusterSettings cluster)

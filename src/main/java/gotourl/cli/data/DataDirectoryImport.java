@@ -105,7 +105,7 @@ final class DataDirectoryImport {
             .orElseThrow(() ->
                 CommandException.usageError(
                     "-from-data requires -store, such as cassandra://host1,host2/keyspace"));
-    Path directory = CommandInput.path(input.last(FROM.name()).orElseThrow());
+    Path directory = CommandInput.path(input.last(FROM).orElseThrow());
     if (!Files.isDirectory(directory)) {
       throw new CommandException(directory + " is not a directory");
     }

@@ -81,7 +81,7 @@ public final class ImportCommand implements Command {
   @Override
   public int run(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
-    if (input.last(DataDirectoryImport.FROM.name()).isPresent()) {
+    if (input.has(DataDirectoryImport.FROM)) {
       return DataDirectoryImport.of(configuration, input, terminal).run();
     }
     if (input.isEmpty()) {

@@ -14,18 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto jobs ID -undo}: undoes a job on a server, and waits for the result. */
-final class JobUndo {
+record JobUndo(ApiClient api, ResultPrinter results) {
 
   /** The polling interval for the job's status. */
   private static final Duration PAUSE = Duration.ofMillis(200);
-
-  private final ApiClient api;
-  private final ResultPrinter results;
-
-  JobUndo(ApiClient api, ResultPrinter results) {
-    this.api = api;
-    this.results = results;
-  }
 
   void run(String path, boolean isDryRun, boolean allRows) throws CommandException {
     Map<String, List<String>> parameters =

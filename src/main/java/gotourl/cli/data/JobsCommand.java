@@ -7,7 +7,6 @@ import gotourl.cli.client.ResultPrinter;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.JsonInput;
 import gotourl.console.Terminal;
@@ -42,18 +41,15 @@ public final class JobsCommand extends RemoteCommand {
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
+    return clientInfo(
         "jobs [ID]",
-        Setting.Use.CLIENT,
         "Shows, cancels and undoes imports, exports and backups.",
         "Without ID, lists running and recent jobs, newest first.",
         "-undo moves the links that an import created to the trash, and restores "
             + "the links that it replaced.",
         "An undo is also a job and can itself be undone.",
         "Links that are left unchanged are listed on standard error. The last "
-            + "line shows the totals.",
-        SERVER_HELP,
-        EXIT_CODES);
+            + "line shows the totals.");
   }
 
   @Override

@@ -85,8 +85,7 @@ public final class PurgeCommand implements Command {
               .recordingStore()
               .purge(
                   key(
-                      domain(
-                          store, configuration.base(), input.last(DOMAIN.name()).or(named::domain)),
+                      domain(store, configuration.base(), input.last(DOMAIN).or(named::domain)),
                       code))
               .toCompletableFuture()
               .join();
@@ -113,10 +112,7 @@ public final class PurgeCommand implements Command {
       LinkPath named = LinkResolver.resolve(api, input.first());
       Map<String, List<String>> query = new LinkedHashMap<>();
       query.put("purge", List.of("true"));
-      input
-          .last(DOMAIN.name())
-          .or(named::domain)
-          .ifPresent(host -> query.put("domain", List.of(host)));
+      input.last(DOMAIN).or(named::domain).ifPresent(host -> query.put("domain", List.of(host)));
       var _ = api.delete(ApiClient.link(named.code()) + ApiClient.query(query), "");
       say(named.code(), access.locationSuffix(), ResultPrinter.of(terminal, input));
     }

@@ -21,17 +21,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.OptionalLong;
 
-final class RemoteExport {
-
-  private final ServerAccess access;
-  private final ExportOptions options;
-  private final ResultPrinter results;
-
-  RemoteExport(ServerAccess access, ExportOptions options, ResultPrinter results) {
-    this.access = access;
-    this.options = options;
-    this.results = results;
-  }
+record RemoteExport(ServerAccess access, ExportOptions options, ResultPrinter results) {
 
   void run(String name) throws CommandException {
     Terminal terminal = results.terminal();

@@ -25,17 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Runs {@code goto import} against a running server. It uploads either a file or the links fetched
  * from another link shortener.
  */
-final class RemoteImport {
-
-  private final ServerAccess access;
-  private final CommandInput input;
-  private final Terminal terminal;
-
-  RemoteImport(ServerAccess access, CommandInput input, Terminal terminal) {
-    this.access = access;
-    this.input = input;
-    this.terminal = terminal;
-  }
+record RemoteImport(ServerAccess access, CommandInput input, Terminal terminal) {
 
   void run(Configuration configuration) throws CommandException {
     if (ImportCommandOptions.isUrl(input)) {

@@ -54,15 +54,15 @@ public final class RestoreCommand extends RemoteCommand {
   @Override
   public int run(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
-    if (input.last(BackupSelection.FROM.name()).isPresent()) {
-      if (input.last(RemoteCommand.IF_VERSION.name()).isPresent()) {
+    if (input.has(BackupSelection.FROM)) {
+      if (input.has(RemoteCommand.IF_VERSION)) {
         throw CommandException.usageError("-if-version cannot be combined with -from");
       }
       new BackupRestore(configuration, input, terminal).run();
       return ExitCode.DONE;
     }
     for (CommandOption option : ownOptions()) {
-      if (!option.equals(RemoteCommand.IF_VERSION) && input.last(option.name()).isPresent()) {
+      if (!option.equals(RemoteCommand.IF_VERSION) && input.has(option)) {
         throw CommandException.usageError("-" + option.name() + " requires -from DIR");
       }
     }

@@ -201,81 +201,49 @@ public final class SecretsCommand implements Command {
     if (!tags.isEmpty()) {
       secret.put("tags", tags);
     }
-    if (input.last(QUOTA.name()).isPresent()) {
-      secret.put(
-          "creationsPerHour", LinkOption.json("-" + QUOTA.name(), input.last(QUOTA.name()).get()));
+    if (input.has(QUOTA)) {
+      secret.put("creationsPerHour", LinkOption.json("-" + QUOTA.name(), input.last(QUOTA).get()));
     }
-    if (input.last(EXPIRES.name()).isPresent()) {
-      secret.put(
-          "expiresAt",
-          TimeParser.ofSystem()
-              .read(
-                  "-" + EXPIRES.name(),
-                  input.last(EXPIRES.name()).get(),
-                  TimeParser.Meaning.END,
-                  results.terminal()));
-    }
+    TimeParser.read(input, EXPIRES, TimeParser.Meaning.END, results.terminal())
+        .ifPresent(time -> secret.put("expiresAt", time));
     List<SecretNames.Named> others = SecretNames.of(api).active(input.at(1));
     secret.putAll(CompatibilityKeyOptions.fields(input, results.terminal()));
     HttpReply reply = api.post("secrets", secret);
     boolean isRegistered = input.isOn(CompatibilityKeyOptions.REGISTER);
     results.print(
         reply, made -> isRegistered ? List.of() : List.of(JsonTree.text(made.object(), "secret")));
-    if (!results.json()) {
-      results
-          .terminal()
-          .printError(
-              (isRegistered
-                      ? "registered API key %s (%s) for the Shlink and YOURLS APIs"
-                      : "created API key %s (%s); it will not be shown again")
-                  .formatted(JsonTree.text(reply.object(), "number"), input.at(1)));
-      if (!others.isEmpty()) {
-        results
-            .terminal()
-            .printError(
-                "another API key is also named %s; to revoke it, run \"goto secrets revoke %s\""
-                    .formatted(input.at(1), others.getLast().number()));
-      }
+    results.note(
+        (isRegistered
+                ? "registered API key %s (%s) for the Shlink and YOURLS APIs"
+                : "created API key %s (%s); it will not be shown again")
+            .formatted(JsonTree.text(reply.object(), "number"), input.at(1)));
+    if (!others.isEmpty()) {
+      results.note(
+          "another API key is also named %s; to revoke it, run \"goto secrets revoke %s\""
+              .formatted(input.at(1), others.getLast().number()));
     }
   }
 
   private static Columns revoked(List<Map<String, @Nullable Object>> secrets) {
-    Columns columns = new Columns();
-    columns.add("number", "name", "created", "revoked");
-    for (Map<String, @Nullable Object> secret : secrets) {
-      columns.add(
-          JsonTree.text(secret, "number"),
-          JsonTree.text(secret, "name"),
-          ResultPrinter.date(secret.get("createdAt")),
-          ResultPrinter.date(secret.get("revokedAt")));
-    }
-    return columns;
+    return Columns.headed("number", "name", "created", "revoked")
+        .addAll(secrets, "number", "name", "createdAt", "revokedAt");
   }
 
   private static Columns table(List<Map<String, @Nullable Object>> secrets) {
-    Columns columns = new Columns();
-    boolean hasCompatibilityKey = secrets.stream().anyMatch(secret -> !onlyFor(secret).isEmpty());
-    columns.add(
-        "number",
-        "name",
-        "scopes",
-        "per hour",
-        "created",
-        "last used",
-        "expires",
-        hasCompatibilityKey ? "only for" : "");
-    for (Map<String, @Nullable Object> secret : secrets) {
-      List<String> cells = new ArrayList<>();
-      for (String field : new String[] {"number", "name", "scopes", "creationsPerHour"}) {
-        cells.add(JsonTree.text(secret, field));
-      }
-      for (String time : new String[] {"createdAt", "lastUsedAt", "expiresAt"}) {
-        cells.add(ResultPrinter.date(secret.get(time)));
-      }
-      cells.add(onlyFor(secret));
-      columns.add(cells.toArray(String[]::new));
-    }
-    return columns;
+    String last = secrets.stream().anyMatch(secret -> !onlyFor(secret).isEmpty()) ? "only for" : "";
+    secrets.forEach(secret -> secret.put("onlyFor", onlyFor(secret)));
+    return Columns.headed(
+            "number", "name", "scopes", "per hour", "created", "last used", "expires", last)
+        .addAll(
+            secrets,
+            "number",
+            "name",
+            "scopes",
+            "creationsPerHour",
+            "createdAt",
+            "lastUsedAt",
+            "expiresAt",
+            "onlyFor");
   }
 
   /** Returns the APIs that a key is limited to, or an empty string for an ordinary key. */

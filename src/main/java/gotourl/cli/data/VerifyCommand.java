@@ -70,7 +70,7 @@ public final class VerifyCommand implements Command {
     }
     Path clean = configuration.repair();
     ResultPrinter results = ResultPrinter.of(terminal, input);
-    Optional<Path> copy = input.last(AGAINST.name()).map(Path::of);
+    Optional<Path> copy = input.last(AGAINST).map(Path::of);
     if (clean == null) {
       return verify(directory, copy, results);
     }
