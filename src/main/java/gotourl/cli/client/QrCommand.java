@@ -1,10 +1,8 @@
 package gotourl.cli.client;
 
-import gotourl.cli.client.LinkOption.Parameter;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
-import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import gotourl.link.ShortUrls;
@@ -12,13 +10,14 @@ import gotourl.qr.ErrorCorrection;
 import gotourl.qr.PngImage;
 import gotourl.qr.QrCode;
 import gotourl.qr.QrLogo;
+import gotourl.qr.QrOption;
 import gotourl.qr.TerminalText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,55 +37,44 @@ public final class QrCommand extends RemoteCommand {
       new CommandOption("logo", "FILE", "draw this PNG file (up to 64 KiB) in the centre");
   private static final CommandOption LIGHT =
       CommandOption.flag("light", "draw for a terminal with a light background");
-  private static final CommandOption TRACK =
-      CommandOption.flag("track", "add ?qr=1 to the URL, so that scans are counted separately");
 
-  private static List<Parameter> styles() {
-    return List.of(
-        new Parameter("size", "size", "PIXELS", "image width, from 64 to 4096"),
-        new Parameter("dpi", "dpi", "DPI", "print resolution to record in a PNG, such as 300"),
-        new Parameter("margin", "margin", "MODULES", "width of the blank border, from 0 to 16"),
-        new Parameter("color", "color", "RRGGBB", "foreground colour"),
-        new Parameter("background", "background", "RRGGBB", "background colour"),
-        new Parameter(
-            "error-correction",
-            "errorCorrection",
-            "LEVEL",
-            "error correction level: L (lowest), M, Q or H (highest)"));
+  /** Returns the options that style an image, starting with its dimensions. */
+  private static List<CommandOption> styles() {
+    List<String> first = List.of(QrOption.SIZE.flag(), QrOption.DPI.flag());
+    return QrOption.ALL.stream()
+        .map(CommandOption::of)
+        .filter(style -> !style.isSwitch())
+        .sorted(Comparator.comparing(style -> !first.contains(style.name())))
+        .toList();
   }
 
   @Override
   public CommandInfo info() {
-    return CommandInfo.of(
-        "qr LINK",
-        Setting.Use.CLIENT,
-        "Shows a link's QR code or saves it to a file.",
-        GetCommand.LINK,
-        SERVER_HELP,
-        EXIT_CODES);
+    return clientInfo("qr LINK", "Shows a link's QR code or saves it to a file.", GetCommand.LINK);
   }
 
   @Override
   public List<CommandOption> ownOptions() {
-    return Stream.concat(Stream.of(SVG, PNG, LOGO, TRACK, LIGHT), Parameter.options(styles()))
-        .toList();
+    CommandOption track = CommandOption.of(QrOption.TRACK);
+    return Stream.concat(Stream.of(SVG, PNG, LOGO, track, LIGHT), styles().stream()).toList();
   }
 
   @Override
   public void execute(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     LinkPath link = LinkResolver.resolve(api, input.first());
-    Map<String, List<String>> parameters = new LinkedHashMap<>(Parameter.read(styles(), input));
-    if (input.isOn(TRACK)) {
-      parameters.put(TRACK.name(), List.of("true"));
+    Map<String, List<String>> parameters = input.query(styles());
+    boolean isTracked = input.isOn(CommandOption.of(QrOption.TRACK));
+    if (isTracked) {
+      parameters.put(QrOption.TRACK.parameter(), List.of("true"));
     }
     boolean toFile = false;
-    Optional<String> logoFile = input.last(LOGO.name());
+    Optional<String> logoFile = input.last(LOGO);
     byte[] logo = logoFile.isEmpty() ? null : readLogo(CommandInput.path(logoFile.get()));
     for (CommandOption file : List.of(SVG, PNG)) {
-      if (input.last(file.name()).isPresent()) {
+      if (input.has(file)) {
         toFile = true;
-        Path path = CommandInput.path(input.last(file.name()).get());
+        Path path = CommandInput.path(input.last(file).get());
         String image = link.path("/qr." + file.name(), parameters);
         write(logo == null ? api.get(image) : api.post(image, PngImage.CONTENT_TYPE, logo), path);
         results.print(Map.of("file", path.toString()), "written to " + path);
@@ -105,15 +93,14 @@ public final class QrCommand extends RemoteCommand {
           api.get(link.path()),
           reply -> {
             String url = JsonTree.text(reply.object(), "shortUrl");
-            return draw(input.isOn(TRACK) ? ShortUrls.tracked(url) : url, ground);
+            return draw(isTracked ? ShortUrls.tracked(url) : url, ground);
           });
     }
   }
 
   private static void requireNoStyle(CommandInput input) throws CommandException {
-    for (CommandOption style :
-        Stream.concat(Stream.of(LOGO), Parameter.options(styles())).toList()) {
-      if (input.last(style.name()).isPresent()) {
+    for (CommandOption style : Stream.concat(Stream.of(LOGO), styles().stream()).toList()) {
+      if (input.has(style)) {
         throw CommandException.usageError("-" + style.name() + " requires -svg or -png");
       }
     }

@@ -1,17 +1,20 @@
 package gotourl.cli.client;
 
 import gotourl.cli.command.Command;
+import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
 import gotourl.config.Configuration;
+import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Base class of commands that call the API of a running server. */
-public abstract class RemoteCommand implements Command {
+public abstract class RemoteCommand implements Command, RemoteAction {
 
   /** The help paragraph that explains how the server is chosen. */
   public static final String SERVER_HELP =
@@ -22,6 +25,14 @@ public abstract class RemoteCommand implements Command {
   public static final String EXIT_CODES =
       "Exit codes: 0 success, 1 failure, 2 invalid command line, 3 server unreachable or"
           + " temporary failure.";
+
+  /** Creates the info of a client command, ending with the paragraphs that they all share. */
+  protected static CommandInfo clientInfo(String synopsis, String summary, String... details) {
+    String[] paragraphs = Arrays.copyOf(details, details.length + 2);
+    paragraphs[details.length] = SERVER_HELP;
+    paragraphs[details.length + 1] = EXIT_CODES;
+    return CommandInfo.of(synopsis, Setting.Use.CLIENT, summary, paragraphs);
+  }
 
   @Override
   public final List<CommandOption> options() {
@@ -36,31 +47,8 @@ public abstract class RemoteCommand implements Command {
   @Override
   public int run(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
-    ServerAccess access = new ServerLocator(configuration).find();
-    try (ServerClient server = new ServerClient(access)) {
-      ApiClient api = ApiClient.of(server);
-      access.warn(terminal);
-      execute(api, input, ResultPrinter.of(terminal, input));
-    }
+    connectAndExecute(configuration, input, terminal);
     return ExitCode.DONE;
-  }
-
-  public abstract void execute(ApiClient api, CommandInput input, ResultPrinter results)
-      throws CommandException;
-
-  /** Checks the command line against an action's syntax, such as {@code revoke USER KEY}. */
-  final void expect(CommandInput input, String syntax, CommandOption... allowed)
-      throws CommandException {
-    if (!input.isEmpty() && input.arguments().size() != syntax.split(" ", -1).length) {
-      throw CommandException.usageError(
-          "wrong number of arguments; use \"goto " + name() + " " + syntax + "\"");
-    }
-    for (CommandOption option : ownOptions()) {
-      if (input.last(option.name()).isPresent() && !List.of(allowed).contains(option)) {
-        throw CommandException.usageError(
-            "-" + option.name() + " does not apply to \"goto " + name() + " " + syntax + "\"");
-      }
-    }
   }
 
   public static final CommandOption IF_VERSION =
@@ -72,7 +60,7 @@ public abstract class RemoteCommand implements Command {
    * number cannot apply to many links.
    */
   static void rejectIfVersion(CommandInput input) throws CommandException {
-    if (input.last(IF_VERSION.name()).isPresent()) {
+    if (input.has(IF_VERSION)) {
       throw CommandException.usageError("-if-version cannot be used with multiple links");
     }
   }
@@ -82,7 +70,7 @@ public abstract class RemoteCommand implements Command {
    * is not set.
    */
   public static String ifMatch(CommandInput input) throws CommandException {
-    String version = input.last(IF_VERSION.name()).orElse("");
+    String version = input.last(IF_VERSION).orElse("");
     if (!version.matches("[0-9]{0,10}")) {
       throw CommandException.usageError(
           "-if-version: \"" + version + "\" is not a valid version number");

@@ -1,6 +1,9 @@
 package gotourl.cli.command;
 
 import gotourl.config.Setting;
+import gotourl.text.OptionSpec;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * An option of a single command. Unlike a setting, it cannot come from a file or the environment.
@@ -16,8 +19,19 @@ public record CommandOption(String name, String label, String description) {
     return new CommandOption(name, "", description);
   }
 
+  public static CommandOption of(OptionSpec option) {
+    return new CommandOption(option.flag(), option.label(), option.help());
+  }
+
   static CommandOption of(Setting setting) {
     return new CommandOption(setting.key(), setting.label(), setting.description());
+  }
+
+  /** Returns the name in camel case, as the API spells it. */
+  public String apiName() {
+    return Pattern.compile("-(.)")
+        .matcher(name)
+        .replaceAll(dash -> dash.group(1).toUpperCase(Locale.ROOT));
   }
 
   /** Whether the value is a path, which a shell can complete. */
