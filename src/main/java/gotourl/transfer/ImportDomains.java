@@ -7,9 +7,9 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ListRequest;
 import gotourl.link.code.DomainKey;
-import gotourl.link.domain.AppLinkFile;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.DomainName;
+import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
@@ -21,8 +21,9 @@ import gotourl.transfer.row.InvalidRowException;
 import gotourl.transfer.row.QuotedText;
 import gotourl.transfer.row.SourceDomain;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -31,6 +32,12 @@ final class ImportDomains {
 
   /** A placeholder number for a domain that does not exist yet, as in a dry run. */
   private static final int NOT_CREATED = -1;
+
+  /** The options in the order of their validation, which reports only the first error. */
+  private static final List<DomainOption> OPTIONS =
+      DomainOption.ALL.stream()
+          .sorted(Comparator.comparing(option -> option.kind() == DomainOption.Kind.TEMPLATE))
+          .toList();
 
   private final LinkStore store;
   private final UrlPolicy policy;
@@ -110,21 +117,19 @@ final class ImportDomains {
    */
   Optional<String> create(SourceDomain domain) {
     try {
-      if (domain.options().isPrivate()) {
+      if (domain.options().containsKey(DomainOption.PRIVATE)) {
         rememberPrivate(domain.name());
       }
-      Fallbacks fallbacks =
-          new Fallbacks(
-              target(domain.base()),
-              target(domain.unknown()),
-              target(domain.expired()),
-              domain.expiredIsGone());
-      DomainOptions options = options(domain.options());
+      NamedDomain valid = NamedDomain.BLANK;
+      for (DomainOption option : OPTIONS) {
+        Object value = domain.options().get(option);
+        valid = option.set(valid, value instanceof String text ? check(option, text) : value);
+      }
       if (!domain.name().isEmpty()
           && find(domain.name()).filter(NamedDomain::isDefault).isPresent()) {
-        takeDefault(fallbacks, options);
+        takeDefault(valid.fallbacks(), valid.options());
       } else {
-        takeOther(domain, fallbacks, options);
+        takeOther(domain, valid.fallbacks(), valid.options());
       }
       return Optional.empty();
     } catch (InvalidRowException refusal) {
@@ -195,27 +200,28 @@ final class ImportDomains {
     }
   }
 
-  private DomainOptions options(SourceDomain.Options source) throws InvalidRowException {
-    for (Map.Entry<AppLinkFile, String> file : source.files().entrySet()) {
-      Optional<String> violation = file.getKey().violation(file.getValue());
-      if (violation.isPresent()) {
-        throw new InvalidRowException(file.getKey().label() + " " + violation.get());
+  /** Validates the value of an option, and returns it in the form that is stored. */
+  private String check(DomainOption option, String text) throws InvalidRowException {
+    return switch (option.kind()) {
+      case TARGET -> target(text);
+      case TEMPLATE -> template(text);
+      case FILE -> {
+        Optional<String> violation = option.file().violation(text);
+        if (violation.isPresent()) {
+          throw new InvalidRowException(option.label() + " " + violation.get());
+        }
+        yield text;
       }
-    }
-    return new DomainOptions(
-        template(source.unknownTemplate()),
-        source.ignoresSeparators(),
-        source.isPrivate(),
-        source.files());
+      case FLAG, GONE_STATUS -> throw new IllegalArgumentException(option + " is not a string");
+    };
   }
 
-  private Optional<UrlTemplate> template(String text) throws InvalidRowException {
-    if (text.isEmpty()) {
-      return Optional.empty();
-    }
+  private String template(String text) throws InvalidRowException {
     return switch (UrlTemplate.parse(text)) {
-      case UrlTemplate.Valid(UrlTemplate template) ->
-          target(template.directory()).map(_ -> template);
+      case UrlTemplate.Valid(UrlTemplate template) -> {
+        var _ = target(template.directory());
+        yield template.text();
+      }
       case UrlTemplate.Invalid(String reason) ->
           throw new InvalidRowException(QuotedText.of(text) + " " + reason);
     };
@@ -225,12 +231,9 @@ final class ImportDomains {
     return new InvalidRowException("there is no room for more app link files");
   }
 
-  private Optional<String> target(String text) throws InvalidRowException {
-    if (text.isEmpty()) {
-      return Optional.empty();
-    }
+  private String target(String text) throws InvalidRowException {
     return switch (policy.check(text)) {
-      case UrlPolicy.Accepted(String accepted) -> Optional.of(accepted);
+      case UrlPolicy.Accepted(String accepted) -> accepted;
       case UrlPolicy.Refused(String reason, _) ->
           throw new InvalidRowException(QuotedText.of(text) + ": " + reason);
     };

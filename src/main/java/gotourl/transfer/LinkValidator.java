@@ -121,9 +121,12 @@ final class LinkValidator {
                   Code.INVALID_URL.of(link.target()));
         };
     LinkMetadata metadata =
-        new LinkMetadata(
-                title(link), note(link), tags(link), link.visits(), formerCodes(domain, link))
-            .withOwner(link.metadata().owner());
+        link.metadata()
+            .withAliases(List.of())
+            .withTitle(title(link))
+            .withNote(note(link))
+            .withTags(tags(link))
+            .withPreviousCodes(formerCodes(domain, link));
     LinkSettings settings = settings(link);
     if (settings.movedTo().isPresent()) {
       settings =

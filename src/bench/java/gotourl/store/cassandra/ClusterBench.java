@@ -212,7 +212,7 @@ public final class ClusterBench {
 
   /** Writes links as the store has them, until there are so many. */
   private void fill(int links) {
-    LinkRowCodec rows = new LinkRowCodec(session.prepare(LinkRowCodec.INSERT), () -> TagList.EMPTY);
+    LinkRowCodec rows = new LinkRowCodec(session.prepare(LinkColumns.INSERT), () -> TagList.EMPTY);
     PreparedQuery head =
         session.prepare("UPDATE links SET head = :head WHERE domain = 0 AND code = :code");
     LinkDirectory directory =

@@ -179,6 +179,11 @@ public enum DomainOption {
     return value instanceof Optional<?> text ? text.orElse(null) : value;
   }
 
+  /** Returns whether the option differs from its default. */
+  public boolean isSet(NamedDomain domain) {
+    return !Objects.equals(get(domain), get(NamedDomain.BLANK));
+  }
+
   /** Returns the domain with a value that the caller has validated. Null restores the default. */
   @SuppressWarnings("unchecked") // The kind determines the type of the component.
   public NamedDomain set(NamedDomain domain, @Nullable Object value) {

@@ -10,6 +10,9 @@ import gotourl.link.code.DomainKey;
 public record NamedDomain(
     DomainKey domain, String name, Fallbacks fallbacks, DomainOptions options) {
 
+  /** A placeholder for getting or setting a {@link DomainOption} without a particular domain. */
+  public static final NamedDomain BLANK = ofDefault(DomainKey.ofDefault(false));
+
   public NamedDomain(DomainKey domain, String name, Fallbacks fallbacks) {
     this(domain, name, fallbacks, DomainOptions.NONE);
   }

@@ -16,6 +16,7 @@ import static gotourl.link.field.ValueType.text;
 import static gotourl.link.field.ValueType.url;
 
 import gotourl.link.ExtraPath;
+import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.SocialPreview;
@@ -30,12 +31,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The table of link fields, in the order of the API and of CSV files. The API, the OpenAPI
- * document, exports, imports, the command-line options and docs/link-fields.md are derived from it.
+ * document, exports, imports, the command-line options, dumps, the redirect snapshot and
+ * docs/link-fields.md are derived from it.
  *
  * <p>A row with an {@link AttributeAccessor} is a <em>simple</em> field, which every format handles
  * by its type alone. To add one, add a component to {@link LinkSettings} or {@link LinkMetadata},
- * add a row here, and store the value in both engines. {@link LinkValues} reads the other fields. A
- * new row goes after the last CSV column, so that the existing columns keep their positions.
+ * add a row here, and give it a journal tag and a Cassandra column. {@link LinkValues} reads the
+ * other fields. A new row goes after the last CSV column, so that the existing columns keep their
+ * positions.
  *
  * <p>The first sentence of a description is also the help text of the command-line option.
  */
@@ -273,6 +276,10 @@ public enum LinkAttribute {
 
   public static final List<LinkAttribute> ALL = List.of(values());
 
+  /** The fields that are {@linkplain #isSimple simple}. */
+  public static final List<LinkAttribute> SIMPLE =
+      ALL.stream().filter(LinkAttribute::isSimple).toList();
+
   private final String label;
   private final ValueType type;
   private final Access access;
@@ -328,6 +335,12 @@ public enum LinkAttribute {
     return Objects.requireNonNull(accessor, label).get(settings, metadata, type);
   }
 
+  /** Returns the field's value, or null if it is unset or has its default. */
+  public @Nullable Object getUnlessDefault(LinkSettings settings, LinkMetadata metadata) {
+    Object value = get(settings, metadata);
+    return value == null || value.equals(defaultValue()) ? null : value;
+  }
+
   public @Nullable Object defaultValue() {
     return get(LinkSettings.NONE, LinkMetadata.EMPTY);
   }
@@ -340,5 +353,26 @@ public enum LinkAttribute {
   /** Returns the metadata with this field updated. Has no effect if the field is not metadata. */
   public LinkMetadata set(LinkMetadata metadata, @Nullable Object value) {
     return Objects.requireNonNull(accessor, label).set(metadata, value);
+  }
+
+  /** Returns the content with a value that was stored, which is therefore not normalized again. */
+  public LinkContent restore(LinkContent content, Object stored) {
+    LinkSettings settings = content.settings();
+    SocialPreview preview = settings.preview();
+    LinkSettings restored =
+        switch (this) {
+          case OG_IMAGE ->
+              settings.withPreview(
+                  new SocialPreview(preview.title(), preview.description(), (String) stored));
+          case TEMPLATE -> settings.withTemplate(Optional.of(new UrlTemplate((String) stored)));
+          default -> set(settings, stored);
+        };
+    return new LinkContent(
+        content.target(), restored, set(content.metadata(), stored), content.author());
+  }
+
+  /** Returns the simple fields that were added after this one, for formats that append them. */
+  public List<LinkAttribute> laterFields() {
+    return SIMPLE.stream().filter(field -> field.compareTo(this) > 0).toList();
   }
 }

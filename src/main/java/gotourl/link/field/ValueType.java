@@ -103,6 +103,11 @@ public record ValueType(Kind kind, long min, long max, List<?> choices, Format f
     return new ValueType(Kind.LIST, 0, maxItems, List.of());
   }
 
+  /** Returns whether every value of an integer type fits into an {@code int}. */
+  public boolean fitsInt() {
+    return max <= Integer.MAX_VALUE;
+  }
+
   /** Returns why the value is invalid, such as "must be at least 1", or empty if it is valid. */
   public Optional<String> violation(Object value) {
     if (!choices.isEmpty()) {

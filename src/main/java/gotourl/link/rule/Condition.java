@@ -125,8 +125,8 @@ public sealed interface Condition {
   }
 
   default int footprint() {
-    return Footprint.OBJECT
-        + switch (this) {
+    int values =
+        switch (this) {
           case InLanguage(List<LanguageRange> ranges) -> 2 * Footprint.OBJECT * ranges.size();
           case PrefersLanguage(List<LanguageRange> ranges) -> 2 * Footprint.OBJECT * ranges.size();
           case InCountry(List<String> codes) -> Footprint.OBJECT * codes.size();
@@ -135,6 +135,7 @@ public sealed interface Condition {
               Footprint.of(name) + (value == null ? 0 : Footprint.of(value));
           case OnDevice _, InBrowser _, Between _, OfShare _ -> Footprint.OBJECT;
         };
+    return Footprint.OBJECT + values;
   }
 
   /** Returns the text form, which parses back to an equal condition. */

@@ -72,7 +72,7 @@ final class LinkPartition {
     this.session = session;
     this.history = history;
     this.historyVersions = historyVersions;
-    rows = new LinkRowCodec(session.prepare(LinkRowCodec.INSERT), tags);
+    rows = new LinkRowCodec(session.prepare(LinkColumns.INSERT), tags);
     String key = " WHERE domain = :domain AND code = :code";
     read = session.prepare("SELECT * FROM links" + key + " LIMIT 1");
     String ofNumber = key + " AND number = :number";

@@ -8,12 +8,10 @@ import gotourl.link.Domains;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.DomainKey;
-import gotourl.link.domain.AppLinkFile;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
-import gotourl.link.url.UrlTemplate;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterExecutor;
 import gotourl.store.cassandra.session.PreparedQuery;
@@ -111,15 +109,7 @@ final class SharedDomains implements Domains {
     this.calls = calls;
     this.foldsCase = foldsCase;
     table = new SharedTable<>(session, "domains", this::read);
-    set =
-        session.prepare(
-            "INSERT INTO domains"
-                + " (scope, id, name, folds_case, closed, base, unknown, expired, expired_is_gone,"
-                + " with_unknown_template, with_ignored_separators, with_apple_file, with_android_file,"
-                + " with_private)"
-                + " VALUES"
-                + " (0, :id, :name, :folds_case, :closed, :base, :unknown, :expired, :expired_is_gone,"
-                + " :template, :ignores_separators, :apple_file, :android_file, :is_private)");
+    set = session.prepare(DomainColumns.INSERT);
     delete = session.prepare("DELETE FROM domains WHERE scope = 0 AND id = :id");
   }
 
@@ -158,22 +148,9 @@ final class SharedDomains implements Domains {
   }
 
   private static NamedDomain domain(Row row) {
-    return new NamedDomain(
-        new DomainKey(row.getInt("id"), row.getBoolean("folds_case")),
-        String.valueOf(row.getString("name")),
-        new Fallbacks(
-            Optional.ofNullable(row.getString("base")),
-            Optional.ofNullable(row.getString("unknown")),
-            Optional.ofNullable(row.getString("expired")),
-            row.getBoolean("expired_is_gone")),
-        DomainOptions.NONE
-            .withUnknownTemplate(
-                Optional.ofNullable(row.getString("with_unknown_template")).map(UrlTemplate::new))
-            .withIgnoresSeparators(row.getBoolean("with_ignored_separators"))
-            .withPrivate(row.getBoolean("with_private"))
-            .withFile(AppLinkFile.APPLE, Optional.ofNullable(row.getString("with_apple_file")))
-            .withFile(
-                AppLinkFile.ANDROID, Optional.ofNullable(row.getString("with_android_file"))));
+    DomainKey key = new DomainKey(row.getInt("id"), row.getBoolean("folds_case"));
+    return DomainColumns.read(
+        row, new NamedDomain(key, String.valueOf(row.getString("name")), Fallbacks.NONE));
   }
 
   void refresh() {
@@ -269,22 +246,11 @@ final class SharedDomains implements Domains {
   }
 
   private BoundStatement row(NamedDomain domain, @Nullable UUID closed) {
-    Fallbacks fallbacks = domain.fallbacks();
-    DomainOptions options = domain.options();
-    return set.bind()
+    return DomainColumns.bind(set.bind(), domain)
         .setInt("id", domain.number())
         .setString("name", domain.name())
         .setBoolean("folds_case", domain.domain().foldsCase())
-        .setUuid("closed", closed)
-        .setString("base", fallbacks.base().orElse(null))
-        .setString("unknown", fallbacks.unknown().orElse(null))
-        .setString("expired", fallbacks.expired().orElse(null))
-        .setBoolean("expired_is_gone", fallbacks.expiredIsGone())
-        .setString("template", options.unknownTemplate().map(UrlTemplate::text).orElse(null))
-        .setBoolean("ignores_separators", options.ignoresSeparators())
-        .setBoolean("is_private", options.isPrivate())
-        .setString("apple_file", options.file(AppLinkFile.APPLE).orElse(null))
-        .setString("android_file", options.file(AppLinkFile.ANDROID).orElse(null));
+        .setUuid("closed", closed);
   }
 
   @Override

@@ -3,7 +3,6 @@ package gotourl.transfer.export;
 import static gotourl.transfer.row.ExportNames.*;
 import static gotourl.transfer.row.ExportNames.BODY;
 import static gotourl.transfer.row.ExportNames.DOCUMENT;
-import static gotourl.transfer.row.ExportNames.PRIVATE_DOMAIN;
 
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
@@ -27,14 +26,11 @@ import gotourl.link.LinkStore;
 import gotourl.link.TagName;
 import gotourl.link.code.KeyGenerator.Generator;
 import gotourl.link.document.Documents;
-import gotourl.link.domain.AppLinkFile;
-import gotourl.link.domain.DomainOptions;
-import gotourl.link.domain.Fallbacks;
+import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.field.LinkAttribute;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
-import gotourl.link.url.UrlTemplate;
 import gotourl.transfer.click.ClickWriter;
 import gotourl.transfer.row.ExportNames;
 import gotourl.transfer.row.SourceClick;
@@ -45,6 +41,7 @@ import java.io.OutputStream;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -240,21 +237,11 @@ public final class ExportWriter {
   }
 
   void domain(NamedDomain domain) throws IOException {
-    Fallbacks fallbacks = domain.fallbacks();
-    DomainOptions options = domain.options();
-    domain(
-        new SourceDomain(
-            domain.name(),
-            domain.domain().foldsCase(),
-            fallbacks.base().orElse(""),
-            fallbacks.unknown().orElse(""),
-            fallbacks.expired().orElse(""),
-            fallbacks.expiredIsGone(),
-            new SourceDomain.Options(
-                options.unknownTemplate().map(UrlTemplate::text).orElse(""),
-                options.ignoresSeparators(),
-                options.isPrivate(),
-                options.files())));
+    Map<DomainOption, Object> options = new EnumMap<>(DomainOption.class);
+    for (DomainOption option : DomainOption.ALL) {
+      options.compute(option, (_, _) -> option.get(domain));
+    }
+    domain(new SourceDomain(domain.name(), domain.domain().foldsCase(), options));
   }
 
   /** Writes a domain that was read from another product. */
@@ -264,22 +251,17 @@ public final class ExportWriter {
         () -> {
           json.writeStringProperty(NAME, domain.name());
           json.writeBooleanProperty(CASE_SENSITIVE, !domain.foldsCase());
-          text(BASE, domain.base());
-          text(UNKNOWN, domain.unknown());
-          text(EXPIRED, domain.expired());
-          if (domain.expiredIsGone()) {
-            json.writeNumberProperty(EXPIRED_STATUS, GONE);
+          for (DomainOption option : DomainOption.ALL) {
+            Object value = domain.options().get(option);
+            if (value != null) {
+              String name = ExportNames.of(option);
+              switch (option.kind()) {
+                case FLAG -> json.writeBooleanProperty(name, true);
+                case GONE_STATUS -> json.writeNumberProperty(name, GONE);
+                case TARGET, TEMPLATE, FILE -> text(name, (String) value);
+              }
+            }
           }
-          SourceDomain.Options options = domain.options();
-          text(UNKNOWN_TEMPLATE, options.unknownTemplate());
-          if (options.ignoresSeparators()) {
-            json.writeBooleanProperty(IGNORE_SEPARATORS, true);
-          }
-          if (options.isPrivate()) {
-            json.writeBooleanProperty(PRIVATE_DOMAIN, true);
-          }
-          text(APPLE_FILE, options.files().getOrDefault(AppLinkFile.APPLE, ""));
-          text(ANDROID_FILE, options.files().getOrDefault(AppLinkFile.ANDROID, ""));
         });
   }
 

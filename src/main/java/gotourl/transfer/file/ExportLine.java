@@ -7,7 +7,6 @@ import static gotourl.transfer.row.ExportNames.DOCUMENT;
 import static gotourl.transfer.row.ExportNames.OWNER;
 import static gotourl.transfer.row.ExportNames.OWNER_NAME;
 import static gotourl.transfer.row.ExportNames.PRIVATE;
-import static gotourl.transfer.row.ExportNames.PRIVATE_DOMAIN;
 
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
@@ -22,8 +21,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.code.KeyGenerator.Generator;
-import gotourl.link.domain.AppLinkFile;
-import gotourl.link.domain.DomainOptions;
+import gotourl.link.domain.DomainOption;
 import gotourl.link.field.LinkAttribute;
 import gotourl.link.field.ValueType;
 import gotourl.link.rule.Rule.RuleText;
@@ -44,6 +42,7 @@ import gotourl.transfer.row.SourceLink;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -85,15 +84,10 @@ final class ExportLine {
   private LinkMetadata metadata = LinkMetadata.EMPTY;
   private SourceAccess access = SourceAccess.UNSTATED;
   private boolean caseSensitive = true;
-  private String base = "";
-  private String unknown = "";
-  private String expired = "";
-  private long expiredStatus;
-  private String unknownTemplate = "";
-  private boolean ignoresSeparators;
-  private boolean isPrivateDomain;
-  private @Nullable String appleFile;
-  private @Nullable String androidFile;
+
+  /** The options of a domain, or {@code null} if the line has none. */
+  private @Nullable Map<DomainOption, Object> domainOptions;
+
   private boolean hasPassword;
   private long number = ImportOrigin.NO_NUMBER;
   private long version = 1;
@@ -227,15 +221,6 @@ final class ExportLine {
       case NAME -> name = values.text(member);
       case BODY -> body = values.text(member);
       case CASE_SENSITIVE -> caseSensitive = values.flag(member);
-      case BASE -> base = values.text(member);
-      case UNKNOWN -> unknown = values.text(member);
-      case EXPIRED -> expired = values.text(member);
-      case EXPIRED_STATUS -> expiredStatus = values.number(member, JsonValues.MAX_INT);
-      case UNKNOWN_TEMPLATE -> unknownTemplate = values.text(member);
-      case IGNORE_SEPARATORS -> ignoresSeparators = values.flag(member);
-      case PRIVATE_DOMAIN -> isPrivateDomain = values.flag(member);
-      case APPLE_FILE -> appleFile = values.text(member);
-      case ANDROID_FILE -> androidFile = values.text(member);
       case FORMAT_NAME -> format = values.number(member, JsonValues.MAX_INT);
       case SECRET -> secret = values.bytes(member);
       case NEXT -> next = values.numbers(member);
@@ -251,8 +236,28 @@ final class ExportLine {
       case ACCOUNT -> account = new JsonUser(in, values).user();
       case EVENT -> event = values.tree();
       case LINKS -> linkCount = values.number(member, Long.MAX_VALUE);
-      default -> visitMember(member);
+      default -> {
+        DomainOption option = ExportNames.domainOption(member);
+        if (option == null) {
+          visitMember(member);
+        } else {
+          domainMember(member, option);
+        }
+      }
     }
+  }
+
+  private void domainMember(String member, DomainOption option) throws InvalidRowException {
+    Object value =
+        switch (option.kind()) {
+          case FLAG -> values.flag(member);
+          case GONE_STATUS -> values.number(member, JsonValues.MAX_INT) == GONE;
+          case TARGET, TEMPLATE, FILE -> values.text(member);
+        };
+    if (domainOptions == null) {
+      domainOptions = new EnumMap<>(DomainOption.class);
+    }
+    domainOptions.put(option, value);
   }
 
   private void visitMember(String member) throws InvalidRowException {
@@ -365,17 +370,9 @@ final class ExportLine {
   }
 
   private Row domain() {
-    Map<AppLinkFile, String> files =
-        DomainOptions.NONE
-            .withFile(AppLinkFile.APPLE, Optional.ofNullable(appleFile))
-            .withFile(AppLinkFile.ANDROID, Optional.ofNullable(androidFile))
-            .files();
-    var options =
-        new SourceDomain.Options(unknownTemplate, ignoresSeparators, isPrivateDomain, files);
     return new Row.OfDomain(
         place,
-        new SourceDomain(
-            name, !caseSensitive, base, unknown, expired, expiredStatus == GONE, options));
+        new SourceDomain(name, !caseSensitive, domainOptions == null ? Map.of() : domainOptions));
   }
 
   private StoredCredential credential() throws InvalidRowException {

@@ -1,6 +1,7 @@
 package gotourl.transfer.remote;
 
 import gotourl.link.code.DomainKey;
+import gotourl.link.domain.DomainOption;
 import gotourl.transfer.row.InvalidRowException;
 import gotourl.transfer.row.JsonMembers;
 import gotourl.transfer.row.QuotedText;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -105,14 +105,13 @@ final class ShlinkDomains {
         new Row.OfDomain(
             place,
             new SourceDomain(
-                isDefault ? DomainKey.DEFAULT_NAME : host(host),
-                false,
-                target(place, host, redirects, BASE),
-                hasPath ? "" : fallback,
-                target(place, host, redirects, EXPIRED),
-                false,
-                new SourceDomain.Options(
-                    hasPath ? template(fallback) : "", false, false, Map.of()))));
+                    isDefault ? DomainKey.DEFAULT_NAME : host(host),
+                    false,
+                    target(place, host, redirects, BASE),
+                    hasPath ? "" : fallback,
+                    target(place, host, redirects, EXPIRED),
+                    false)
+                .with(DomainOption.UNKNOWN_TEMPLATE, hasPath ? template(fallback) : "")));
   }
 
   /** Translates Shlink's placeholder, whose value starts with a slash, into {@code {path}}. */

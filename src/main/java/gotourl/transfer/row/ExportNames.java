@@ -1,6 +1,7 @@
 package gotourl.transfer.row;
 
 import gotourl.access.Scope;
+import gotourl.link.domain.DomainOption;
 import gotourl.link.field.LinkAttribute;
 import java.util.EnumSet;
 import java.util.List;
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The names of the JSON members in a Goto export, which match the API where it has the same field.
- * The names of simple link fields come from {@link LinkAttribute}.
+ * The names of simple link fields come from {@link LinkAttribute}, and those of domain options from
+ * {@link DomainOption}.
  */
 public final class ExportNames {
 
@@ -58,17 +60,6 @@ public final class ExportNames {
   public static final String BACKUP_ELIGIBLE = "backupEligible";
 
   public static final String DOMAIN = "domain";
-  public static final String BASE = "baseUrlRedirect";
-  public static final String UNKNOWN = "unknownRedirect";
-  public static final String EXPIRED = "expiredRedirect";
-  public static final String EXPIRED_STATUS = "expiredStatus";
-  public static final String IGNORE_SEPARATORS = "ignoreSeparators";
-  public static final String PRIVATE_DOMAIN = "privateDomain";
-  public static final String APPLE_FILE = "appleAppSiteAssociation";
-  public static final String ANDROID_FILE = "assetLinks";
-
-  /** Not part of {@link #UNKNOWN}, where an older release would take the braces literally. */
-  public static final String UNKNOWN_TEMPLATE = "unknownTemplate";
 
   public static final String TAG = "tag";
 
@@ -140,7 +131,20 @@ public final class ExportNames {
       SourceLink.PARSED_FIELDS.stream()
           .collect(Collectors.toMap(LinkAttribute::label, Function.identity()));
 
+  private static final Map<String, DomainOption> DOMAIN_OPTIONS =
+      DomainOption.ALL.stream().collect(Collectors.toMap(ExportNames::of, Function.identity()));
+
   private ExportNames() {}
+
+  /** Returns an option's name, which must differ from the members of all other row types. */
+  public static String of(DomainOption option) {
+    return option == DomainOption.PRIVATE ? "privateDomain" : option.label();
+  }
+
+  /** Finds a domain option by name, or returns null. */
+  public static @Nullable DomainOption domainOption(String name) {
+    return DOMAIN_OPTIONS.get(name);
+  }
 
   /** Finds a field in {@link SourceLink#PARSED_FIELDS} by name, or returns null. */
   public static @Nullable LinkAttribute parsedField(String name) {

@@ -8,14 +8,15 @@ import gotourl.link.code.KeyGenerator.Generator;
 import gotourl.memory.Footprint;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 public sealed interface Row {
 
   RowPosition position();
 
   default int footprint() {
-    return 4 * Footprint.OBJECT
-        + switch (this) {
+    int content =
+        switch (this) {
           case Read row -> row.link.footprint();
           // The parsed tree takes several times as much memory as its text.
           case OfAuditEvent row -> 8 * row.event.text().length();
@@ -23,7 +24,9 @@ public sealed interface Row {
               Footprint.of(List.of(click.domain(), click.code(), click.click().referrerPage()));
           case OfDomain(RowPosition _, SourceDomain domain) ->
               Footprint.of(
-                  List.of(domain.name(), domain.base(), domain.unknown(), domain.expired()));
+                  Stream.concat(Stream.of(domain.name()), domain.options().values().stream())
+                      .map(String::valueOf)
+                      .toList());
           case OfDocument row -> Footprint.of(List.of(row.name, row.body));
           case OfTag row -> Footprint.of(row.name);
           case Unreadable row -> Footprint.of(row.reason) + row.diagnostic.footprint();
@@ -33,6 +36,7 @@ public sealed interface Row {
           // These rows were validated while parsing, so they are always small.
           case OfStore _, OfEnd _, OfGenerator _, OfCredential _, OfAuthor _ -> 0;
         };
+    return 4 * Footprint.OBJECT + content;
   }
 
   /** A link that has not been validated yet. */

@@ -1,44 +1,31 @@
 package gotourl.transfer.row;
 
 import gotourl.link.code.DomainKey;
-import gotourl.link.domain.AppLinkFile;
-import gotourl.link.domain.DomainOptions;
+import gotourl.link.domain.DomainOption;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A domain as an import source describes it. Its fallback targets have not been validated yet, and
- * are empty if they are not set.
+ * A domain as an import source describes it.
  *
  * @param name the host name, or {@link DomainKey#DEFAULT_NAME}
  * @param foldsCase whether codes are case-insensitive
- * @param base the target for requests without a code
- * @param unknown the target for unknown codes
- * @param expired the target for inactive links
- * @param expiredIsGone whether requests for inactive links get status 410 (Gone)
+ * @param options the values of the options that are set, which have not been validated yet
  */
-public record SourceDomain(
-    String name,
-    boolean foldsCase,
-    String base,
-    String unknown,
-    String expired,
-    boolean expiredIsGone,
-    Options options) {
+public record SourceDomain(String name, boolean foldsCase, Map<DomainOption, Object> options) {
 
-  /**
-   * The source's form of {@link DomainOptions}, which has not been validated.
-   *
-   * @param unknownTemplate the template for unknown paths, or an empty string
-   */
-  public record Options(
-      String unknownTemplate,
-      boolean ignoresSeparators,
-      boolean isPrivate,
-      Map<AppLinkFile, String> files) {
-
-    public static final Options NONE = new Options("", false, false, Map.of());
+  /** Drops the values that mean "unset". An empty file stays, so that the import reports it. */
+  public SourceDomain {
+    Map<DomainOption, Object> set = new HashMap<>(options);
+    set.entrySet()
+        .removeIf(option ->
+            option.getValue().equals(false)
+                || (option.getValue().equals("")
+                    && option.getKey().kind() != DomainOption.Kind.FILE));
+    options = Map.copyOf(set);
   }
 
+  /** Creates a domain that has only fallback targets, which may be empty. */
   public SourceDomain(
       String name,
       boolean foldsCase,
@@ -46,6 +33,19 @@ public record SourceDomain(
       String unknown,
       String expired,
       boolean expiredIsGone) {
-    this(name, foldsCase, base, unknown, expired, expiredIsGone, Options.NONE);
+    this(
+        name,
+        foldsCase,
+        Map.of(
+            DomainOption.BASE_URL_REDIRECT, base,
+            DomainOption.UNKNOWN_REDIRECT, unknown,
+            DomainOption.EXPIRED_REDIRECT, expired,
+            DomainOption.EXPIRED_STATUS, expiredIsGone));
+  }
+
+  public SourceDomain with(DomainOption option, Object value) {
+    Map<DomainOption, Object> others = new HashMap<>(options);
+    others.put(option, value);
+    return new SourceDomain(name, foldsCase, others);
   }
 }

@@ -5,6 +5,7 @@ import static gotourl.transfer.remote.ShlinkFixture.BEGINNING;
 import static gotourl.transfer.remote.ShlinkFixture.orNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.domain.DomainOption;
 import gotourl.support.FakeShlink.Link;
 import gotourl.transfer.row.Row;
 import gotourl.transfer.row.Row.RowPosition;
@@ -12,7 +13,6 @@ import gotourl.transfer.row.Rows;
 import gotourl.transfer.row.SourceDomain;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -82,14 +82,8 @@ class ShlinkDomainsTest {
                 "https://aaa.example/404",
                 "https://aaa.example/old",
                 false),
-            new SourceDomain(
-                "bbb.example",
-                false,
-                "https://somewhere.example",
-                "",
-                "",
-                false,
-                new SourceDomain.Options("https://bbb.example/x/{path}", false, false, Map.of())),
+            new SourceDomain("bbb.example", false, "https://somewhere.example", "", "", false)
+                .with(DomainOption.UNKNOWN_TEMPLATE, "https://bbb.example/x/{path}"),
             new SourceDomain(
                 "ccc.example",
                 false,

@@ -6,7 +6,9 @@ import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
+import gotourl.link.field.LinkAttribute;
 import gotourl.link.rule.Rule;
 import gotourl.link.url.UrlTemplate;
 import gotourl.owner.Owner;
@@ -46,6 +48,9 @@ public final class ReuseTable {
   private static final int VERSION_BITS = 22;
 
   private static final long LAST_STEP = (1L << VERSION_BITS) - 1;
+
+  /** The fields that {@link #hash} does not list. A setting among them counts only if it is set. */
+  private static final List<LinkAttribute> LATER_FIELDS = LinkAttribute.PRIVATE.laterFields();
 
   private final CassandraSession session;
   private final PreparedQuery insert;
@@ -105,6 +110,10 @@ public final class ReuseTable {
     if (!owner.isNone() || settings.isPrivate()) {
       // All other links keep the hash that they had before these fields existed.
       fields += "\0" + owner.text() + "\0" + settings.isPrivate();
+    }
+    for (LinkAttribute field : LATER_FIELDS) {
+      Object value = field.getUnlessDefault(settings, LinkMetadata.EMPTY);
+      fields += value == null ? "" : "\0" + field.label() + "=" + value;
     }
     return UUID.nameUUIDFromBytes(fields.getBytes(UTF_8));
   }

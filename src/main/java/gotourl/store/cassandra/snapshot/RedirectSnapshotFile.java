@@ -22,9 +22,6 @@ public final class RedirectSnapshotFile {
 
   public static final String NAME = "redirect-snapshot";
 
-  /** The version of the encoding. The file is a cache, so other versions are simply ignored. */
-  private static final int FORMAT = 2;
-
   /** The size limit, which is well above the largest snapshot that a server creates. */
   private static final int MAX_BYTES = 64 << 20;
 
@@ -56,11 +53,11 @@ public final class RedirectSnapshotFile {
       throw new IOException("it is damaged");
     }
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes, 0, end));
-    if (in.readInt() != FORMAT) {
+    if (in.readInt() != SnapshotFormat.VERSION) {
       throw new IOException("it was written by another version of Goto");
     }
     try {
-      return Optional.of(new SnapshotDecoder(in).snapshot());
+      return Optional.of(SnapshotFormat.read(in));
     } catch (IllegalArgumentException | DateTimeException e) {
       throw new IOException("it contains an invalid value: " + e.getMessage(), e);
     }
@@ -70,8 +67,8 @@ public final class RedirectSnapshotFile {
   public void write(RedirectSnapshot snapshot) throws IOException {
     ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(buffer);
-    out.writeInt(FORMAT);
-    new SnapshotEncoder(out).snapshot(snapshot);
+    out.writeInt(SnapshotFormat.VERSION);
+    SnapshotFormat.write(out, snapshot);
     byte[] bytes = buffer.toByteArray();
     long checksum = checksum(bytes, bytes.length);
     if (checksum == written && Files.exists(directory.resolve(NAME))) {

@@ -11,19 +11,16 @@ import gotourl.journal.FileDisk;
 import gotourl.journal.SegmentHeader;
 import gotourl.journal.SegmentInspector;
 import gotourl.json.Timestamp;
-import gotourl.link.ExtraPath;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
-import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
+import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.DomainOptions;
-import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.field.LinkAttribute;
-import gotourl.link.url.UrlTemplate;
 import gotourl.store.embedded.record.LinkFields;
 import gotourl.store.embedded.record.LinkFrame;
 import gotourl.store.embedded.record.LinkRecord;
@@ -35,6 +32,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -43,6 +44,31 @@ import java.util.function.Consumer;
  * code generator's secret, the salts and the API key hashes.
  */
 public final class SegmentDump implements SegmentInspector.Visitor {
+
+  /** The fields that are printed before the password. The other simple fields follow the tags. */
+  private static final List<LinkAttribute> FIRST_FIELDS =
+      List.of(
+          LinkAttribute.VALID_SINCE,
+          LinkAttribute.VALID_UNTIL,
+          LinkAttribute.FORWARD_QUERY,
+          LinkAttribute.REDIRECT_STATUS,
+          LinkAttribute.CACHE_SECONDS,
+          LinkAttribute.MAX_VISITS,
+          LinkAttribute.CRAWLABLE);
+
+  /** The fields that are printed in another way, or not at all. */
+  private static final Set<LinkAttribute> SKIPPED_FIELDS =
+      Set.of(LinkAttribute.ENABLED, LinkAttribute.IMPORTED_VISITS, LinkAttribute.ALIASES);
+
+  /** The names in a dump that differ from those in the API. */
+  private static final Map<String, String> NAMES =
+      Map.of(
+          "forwardQuery", "forwardsQuery",
+          "baseUrlRedirect", "base",
+          "unknownRedirect", "unknown",
+          "expiredRedirect", "expired",
+          "expiredStatus", "expiredIsGone",
+          "ignoreSeparators", "ignoresSeparators");
 
   private final Consumer<String> line;
 
@@ -153,12 +179,10 @@ public final class SegmentDump implements SegmentInspector.Visitor {
                 .formatted(user.isPresent() ? "user" : "user-deleted", number, Timestamp.of(time));
         case LinkRecord.DomainSet(NamedDomain domain, Instant time) -> domain(domain, time);
         case LinkRecord.DomainOptionsSet(int number, DomainOptions options, Instant time) ->
-            "domain-options number=%d unknownTemplate=%s ignoresSeparators=%s private=%s files=%d time=%s"
+            "domain-options number=%d%s files=%d time=%s"
                 .formatted(
                     number,
-                    options.unknownTemplate().map(UrlTemplate::text).orElse(""),
-                    options.ignoresSeparators(),
-                    options.isPrivate(),
+                    options(NamedDomain.BLANK.withOptions(options), false),
                     options.files().size(),
                     Timestamp.of(time));
         case LinkRecord.DomainRemoved(int number, Instant time) ->
@@ -191,17 +215,25 @@ public final class SegmentDump implements SegmentInspector.Visitor {
   }
 
   private static String domain(NamedDomain domain, Instant time) {
-    Fallbacks fallbacks = domain.fallbacks();
-    return "domain number=%d name=%s foldsCase=%s base=%s unknown=%s expired=%s expiredIsGone=%s time=%s"
+    return "domain number=%d name=%s foldsCase=%s%s time=%s"
         .formatted(
             domain.number(),
             domain.name(),
             domain.domain().foldsCase(),
-            fallbacks.base().orElse(""),
-            fallbacks.unknown().orElse(""),
-            fallbacks.expired().orElse(""),
-            fallbacks.expiredIsGone(),
+            options(domain, true),
             Timestamp.of(time));
+  }
+
+  private static String options(NamedDomain domain, boolean isFallback) {
+    return DomainOption.ALL.stream()
+        .filter(
+            option -> option.isFallback() == isFallback && option.kind() != DomainOption.Kind.FILE)
+        .map(option -> name(option.label()) + "=" + Objects.toString(option.get(domain), ""))
+        .collect(joining());
+  }
+
+  private static String name(String label) {
+    return " " + NAMES.getOrDefault(label, label);
   }
 
   private static String before(long previousSegment) {
@@ -232,24 +264,10 @@ public final class SegmentDump implements SegmentInspector.Visitor {
 
   private static String fields(LinkFields fields) {
     LinkSettings settings = fields.settings();
-    LinkMetadata metadata = fields.metadata();
+
     StringBuilder out = new StringBuilder();
     out.append(settings.enabled() ? "" : " disabled").append(settings.trashed() ? " binned" : "");
-    settings
-        .validSince()
-        .ifPresent(since -> out.append(" validSince=").append(Timestamp.of(since)));
-    settings
-        .validUntil()
-        .ifPresent(until -> out.append(" validUntil=").append(Timestamp.of(until)));
-    out.append(settings.forwardsQuery() ? " forwardsQuery" : "");
-    for (LinkAttribute field : LinkAttribute.ALL) {
-      if (field.isSimple()
-          && field.get(settings, LinkMetadata.EMPTY) instanceof Long number
-          && number != 0) {
-        out.append(' ').append(field.label()).append('=').append(number);
-      }
-    }
-    out.append(settings.crawlable() ? " crawlable" : "");
+    FIRST_FIELDS.forEach(field -> out.append(field(field, fields)));
     out.append(settings.password().isPresent() ? " password" : "");
     if (!settings.rules().isEmpty()) {
       out.append(" rules=").append(settings.rules().rules().size());
@@ -259,24 +277,25 @@ public final class SegmentDump implements SegmentInspector.Visitor {
       out.append(" tags=");
       out.append(Arrays.stream(fields.tags()).mapToObj(Integer::toString).collect(joining(",")));
     }
-    quote(out, " title=", metadata.title());
-    quote(out, " note=", metadata.note());
-    quote(out, " ogTitle=", settings.preview().title());
-    quote(out, " ogDescription=", settings.preview().description());
-    quote(out, " ogImage=", settings.preview().image());
-    out.append(
-        settings.extraPath() == ExtraPath.NONE ? "" : " extraPath=" + settings.extraPath().label());
-    settings.template().ifPresent(template -> quote(out, " template=", template.text()));
-    quote(out, " owner=", metadata.owner().text());
-    out.append(settings.isPrivate() ? " private" : "");
+    for (LinkAttribute field : LinkAttribute.SIMPLE) {
+      if (!FIRST_FIELDS.contains(field) && !SKIPPED_FIELDS.contains(field)) {
+        out.append(field(field, fields));
+      }
+    }
     return out.toString();
   }
 
-  /** Appends non-empty text in quotes, to show where the value ends. */
-  private static void quote(StringBuilder out, String name, String text) {
-    if (!text.isEmpty()) {
-      out.append(name).append('"').append(text.replace("\"", "\\\"")).append('"');
-    }
+  /** Formats a field, unless it has its default. Free text is quoted, to show where it ends. */
+  private static String field(LinkAttribute field, LinkFields fields) {
+    String name = name(field.label());
+    return switch (field.getUnlessDefault(fields.settings(), fields.metadata())) {
+      case null -> "";
+      case Boolean flag -> flag ? name : name + "=false";
+      case Instant time -> name + "=" + Timestamp.of(time);
+      case String text when field.type().choices().isEmpty() ->
+          name + "=\"" + text.replace("\"", "\\\"") + '"';
+      case Object other -> name + "=" + other;
+    };
   }
 
   @Override

@@ -3,18 +3,19 @@ package gotourl.store.embedded.record;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import gotourl.link.code.DomainKey;
-import gotourl.link.domain.AppLinkFile;
 import gotourl.link.domain.DomainName;
+import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
-import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * Encodes and decodes the records of domains (docs/format-records.md, "Domains"). No other class
@@ -26,7 +27,8 @@ import java.util.Optional;
  *   domain options time | number | flags u8 | template | apple | android         each text: bytes | UTF-8
  * </pre>
  *
- * An unset target or file is empty, and so is the name of the default domain.
+ * The flags and texts are the rows of {@link DomainOption}, in order. An unset text is empty, and
+ * so is the name of the default domain.
  */
 public final class DomainCodec {
 
@@ -37,13 +39,14 @@ public final class DomainCodec {
   /** The minimum size of a removal frame: checksum, length, kind, time and number. */
   static final int MIN_FRAME_BYTES = 4 + 1 + 1 + 1 + 1;
 
+  /** The flag of a domain frame that precedes the flags of the fallbacks. */
   private static final int FOLDS_CASE = 1;
-  private static final int EXPIRED_IS_GONE = 1 << 1;
-  private static final int FLAGS_KNOWN = FOLDS_CASE | EXPIRED_IS_GONE;
 
-  // The flags of an options frame.
-  private static final int IGNORES_SEPARATORS = 1;
-  private static final int PRIVATE = 1 << 1;
+  private static final Layout FALLBACKS = Layout.of(true, FOLDS_CASE << 1);
+  private static final Layout OTHER_OPTIONS = Layout.of(false, 1);
+
+  /** The texts that a frame always has. Unset ones after them are left out for older releases. */
+  private static final int MIN_TEXTS = 3;
 
   /** An upper bound for the size of a payload, excluding its strings. */
   private static final int MAX_FIXED_BYTES = 64;
@@ -56,24 +59,16 @@ public final class DomainCodec {
 
   public static int maxBytes() {
     return Math.max(
-        MAX_FIXED_BYTES + DomainName.MAX_CHARS + 3 * UrlPolicy.MAX_TARGET_LENGTH,
-        maxOptionsBytes());
+        MAX_FIXED_BYTES + DomainName.MAX_CHARS + FALLBACKS.maxTextBytes(), maxOptionsBytes());
   }
 
   public static int maxOptionsBytes() {
-    return MAX_FIXED_BYTES + UrlTemplate.MAX_LENGTH + 2 * AppLinkFile.MAX_BYTES;
+    return MAX_FIXED_BYTES + OTHER_OPTIONS.maxTextBytes();
   }
 
   public static int maxBytes(String name, Fallbacks fallbacks) {
-    return MAX_FIXED_BYTES
-        + name.length()
-        + bytes(fallbacks.base())
-        + bytes(fallbacks.unknown())
-        + bytes(fallbacks.expired());
-  }
-
-  private static int bytes(Optional<String> target) {
-    return target.map(String::length).orElse(0);
+    List<String> targets = FALLBACKS.textsOf(NamedDomain.BLANK.withFallbacks(fallbacks));
+    return MAX_FIXED_BYTES + name.length() + targets.stream().mapToInt(String::length).sum();
   }
 
   /** Writes a payload with times relative to {@code epochMillis}, and returns the frame's kind. */
@@ -94,29 +89,16 @@ public final class DomainCodec {
   }
 
   private static void encode(ByteBuffer out, NamedDomain domain) {
-    Fallbacks fallbacks = domain.fallbacks();
     boolean folds = !domain.isDefault() && domain.domain().foldsCase();
-    out.put((byte) ((folds ? FOLDS_CASE : 0) | (fallbacks.expiredIsGone() ? EXPIRED_IS_GONE : 0)));
-    write(out, domain.isDefault() ? "" : domain.name());
-    write(out, fallbacks.base().orElse(""));
-    write(out, fallbacks.unknown().orElse(""));
-    write(out, fallbacks.expired().orElse(""));
+    out.put((byte) ((folds ? FOLDS_CASE : 0) | FALLBACKS.flagsOf(domain)));
+    RecordText.write(out, domain.isDefault() ? "" : domain.name());
+    FALLBACKS.writeTexts(out, domain);
   }
 
   private static void encode(ByteBuffer out, DomainOptions options) {
-    out.put(
-        (byte)
-            ((options.ignoresSeparators() ? IGNORES_SEPARATORS : 0)
-                | (options.isPrivate() ? PRIVATE : 0)));
-    write(out, options.unknownTemplate().map(UrlTemplate::text).orElse(""));
-    write(out, options.file(AppLinkFile.APPLE).orElse(""));
-    write(out, options.file(AppLinkFile.ANDROID).orElse(""));
-  }
-
-  private static void write(ByteBuffer out, String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    Varint.write(out, bytes.length);
-    out.put(bytes);
+    NamedDomain domain = NamedDomain.BLANK.withOptions(options);
+    out.put((byte) OTHER_OPTIONS.flagsOf(domain));
+    OTHER_OPTIONS.writeTexts(out, domain);
   }
 
   /**
@@ -148,54 +130,96 @@ public final class DomainCodec {
 
   private static NamedDomain decodeSet(ByteBuffer in, int number) {
     int flags = in.get() & 0xff;
-    if ((flags & ~FLAGS_KNOWN) != 0) {
+    if (FALLBACKS.hasUnknown(flags)) {
       throw new NewerVersionException("a domain has unknown fields");
     }
-    String name = read(in);
+    String name = readText(in);
     if (name.isEmpty() != (number == DomainKey.DEFAULT_NUMBER)) {
       throw new MalformedRecordException(
           "domain " + number + " has the invalid name \"" + name + "\"");
     }
-    Fallbacks fallbacks =
-        new Fallbacks(optional(in), optional(in), optional(in), (flags & EXPIRED_IS_GONE) != 0);
     return new NamedDomain(
         new DomainKey(number, (flags & FOLDS_CASE) != 0),
         name.isEmpty() ? DomainKey.DEFAULT_NAME : name,
-        fallbacks);
+        FALLBACKS.read(in, flags).fallbacks());
   }
 
   private static DomainOptions decodeOptions(ByteBuffer in) {
     int flags = in.get() & 0xff;
-    if ((flags & ~(IGNORES_SEPARATORS | PRIVATE)) != 0) {
+    if (OTHER_OPTIONS.hasUnknown(flags)) {
       throw new NewerVersionException("a domain has unknown options");
     }
-    return DomainOptions.NONE
-        .withIgnoresSeparators((flags & IGNORES_SEPARATORS) != 0)
-        .withPrivate((flags & PRIVATE) != 0)
-        .withUnknownTemplate(optional(in).map(DomainCodec::template))
-        .withFile(AppLinkFile.APPLE, optional(in))
-        .withFile(AppLinkFile.ANDROID, optional(in));
+    return OTHER_OPTIONS.read(in, flags).options();
   }
 
-  private static UrlTemplate template(String text) {
+  private static String template(String text) {
     if (UrlTemplate.parse(text) instanceof UrlTemplate.Valid(UrlTemplate template)) {
-      return template;
+      return template.text();
     }
     throw new NewerVersionException("a domain has an unknown kind of template");
   }
 
-  private static Optional<String> optional(ByteBuffer in) {
-    String text = read(in);
-    return text.isEmpty() ? Optional.empty() : Optional.of(text);
+  private static String readText(ByteBuffer in) {
+    return StandardCharsets.UTF_8.decode(RecordText.readBytes(in)).toString();
   }
 
-  private static String read(ByteBuffer in) {
-    long length = Varint.read(in);
-    if (length < 0 || length > in.remaining()) {
-      throw new MalformedRecordException("the payload is truncated");
+  /** The options in one kind of frame. Each flag has the next bit, from {@code firstBit} on. */
+  private record Layout(List<DomainOption> flags, int firstBit, List<DomainOption> texts) {
+
+    static Layout of(boolean isFallback, int firstBit) {
+      List<DomainOption> flags = new ArrayList<>();
+      List<DomainOption> texts = new ArrayList<>();
+      for (DomainOption option : DomainOption.ALL) {
+        if (option.isFallback() == isFallback) {
+          (option.isBoolean() ? flags : texts).add(option);
+        }
+      }
+      return new Layout(flags, firstBit, texts);
     }
-    byte[] bytes = new byte[(int) length];
-    in.get(bytes);
-    return new String(bytes, StandardCharsets.UTF_8);
+
+    int maxTextBytes() {
+      return texts.stream().mapToInt(option -> option.kind().maxBytes()).sum();
+    }
+
+    int flagsOf(NamedDomain domain) {
+      int bits = 0;
+      for (int i = 0; i < flags.size(); i++) {
+        bits |= flags.get(i).isSet(domain) ? firstBit << i : 0;
+      }
+      return bits;
+    }
+
+    List<String> textsOf(NamedDomain domain) {
+      return texts.stream().map(option -> Objects.toString(option.get(domain), "")).toList();
+    }
+
+    void writeTexts(ByteBuffer out, NamedDomain domain) {
+      int count = texts.size();
+      while (count > MIN_TEXTS && !texts.get(count - 1).isSet(domain)) {
+        count--;
+      }
+      textsOf(domain).subList(0, count).forEach(text -> RecordText.write(out, text));
+    }
+
+    boolean hasUnknown(int bits) {
+      return bits >= firstBit << flags.size();
+    }
+
+    NamedDomain read(ByteBuffer in, int bits) {
+      NamedDomain domain = NamedDomain.BLANK;
+      for (int i = 0; i < flags.size(); i++) {
+        domain = flags.get(i).set(domain, (bits & (firstBit << i)) != 0);
+      }
+      for (int i = 0; i < texts.size() && (i < MIN_TEXTS || in.hasRemaining()); i++) {
+        DomainOption option = texts.get(i);
+        String text = readText(in);
+        if (!text.isEmpty()) {
+          domain =
+              option.set(
+                  domain, option.kind() == DomainOption.Kind.TEMPLATE ? template(text) : text);
+        }
+      }
+      return domain;
+    }
   }
 }

@@ -14,6 +14,7 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.store.cassandra.snapshot.RedirectSnapshot.SavedLink;
 import gotourl.support.RandomLinkContent;
 import gotourl.support.SampleDomains;
+import gotourl.support.SampleLinkFields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,10 @@ class RedirectSnapshotFileTest {
     DomainKey other = new DomainKey(3, false);
     List<SavedLink> links = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      LinkContent content = RandomLinkContent.of(random, "https://example.com/" + i);
+      LinkContent content =
+          i == 1
+              ? SampleLinkFields.withAll()
+              : RandomLinkContent.of(random, "https://example.com/" + i);
       links.add(
           new SavedLink(
               new Link(

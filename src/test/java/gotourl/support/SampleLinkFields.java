@@ -1,0 +1,57 @@
+package gotourl.support;
+
+import gotourl.link.LinkContent;
+import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.ValueType;
+import java.time.Instant;
+import java.util.List;
+
+/** Derives a sample for each simple link field, so that tests also cover a field that is new. */
+public final class SampleLinkFields {
+
+  public static final LinkContent PLAIN = LinkContent.to("https://example.org/");
+
+  private SampleLinkFields() {}
+
+  /** Returns a content in which only this field differs from its default. */
+  public static LinkContent with(LinkAttribute field) {
+    return with(PLAIN, field);
+  }
+
+  /** Returns a content in which every simple field differs from its default. */
+  public static LinkContent withAll() {
+    LinkContent content = PLAIN;
+    for (LinkAttribute field : LinkAttribute.SIMPLE) {
+      content = with(content, field);
+    }
+    return content;
+  }
+
+  private static LinkContent with(LinkContent content, LinkAttribute field) {
+    Object value = value(field);
+    return content
+        .withSettings(field.set(content.settings(), value))
+        .withMetadata(field.set(content.metadata(), value));
+  }
+
+  private static Object value(LinkAttribute field) {
+    ValueType type = field.type();
+    if (!type.choices().isEmpty()) {
+      return type.choices().getLast();
+    }
+    return switch (type.kind()) {
+      case BOOLEAN -> !Boolean.TRUE.equals(field.defaultValue());
+      case INTEGER -> type.max();
+      case TIME -> Instant.ofEpochMilli(1_000L + field.ordinal());
+      case LIST -> List.of("a", "b");
+      case LINE, TEXT ->
+          switch (type.format()) {
+            case ANY -> "é" + field.ordinal();
+            case URL -> "https://example.org/a.png";
+            case TEMPLATE -> "https://example.org/{1}";
+            case OWNER -> "group:Sales";
+          };
+      case JSON -> throw new IllegalArgumentException(field + " is not a simple field");
+    };
+  }
+}
