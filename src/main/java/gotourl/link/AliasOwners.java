@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  * owner, so that lists can filter by it. The copies are saved after the link and can be out of date
  * after a crash, so decisions about a single code use {@link #withCurrentOwner}. Never blocks.
  */
-public record AliasOwners(LinkStore store) {
+public record AliasOwners(LinkStore store, LinkWrites writes) {
 
   private static final System.Logger LOG = System.getLogger(AliasOwners.class.getName());
 
@@ -87,7 +87,7 @@ public record AliasOwners(LinkStore store) {
 
   private CompletionStage<Optional<Unsaved>> save(
       Link alias, UnaryOperator<Owner> ifUnattached, int author, int attempt) {
-    return store
+    return writes
         .replace(alias.key(), alias.version(), alias.content().withAuthor(author))
         .thenCompose(outcome ->
             switch (outcome) {

@@ -39,6 +39,7 @@ final class AliasWriter<O> {
   private static final System.Logger LOG = System.getLogger(AliasWriter.class.getName());
 
   private final LinkStore store;
+  private final LinkWrites writes;
   private final Key key;
   private final LinkContent pointer;
   private final Function<Unsaved, O> unsaved;
@@ -51,11 +52,13 @@ final class AliasWriter<O> {
 
   private AliasWriter(
       LinkStore store,
+      LinkWrites writes,
       Key key,
       LinkContent content,
       Function<Unsaved, O> unsaved,
       Function<Aliases.Taken, O> taken) {
     this.store = store;
+    this.writes = writes;
     this.key = key;
     this.pointer = content.movedTo(key.code(), true);
     this.unsaved = unsaved;
@@ -64,12 +67,12 @@ final class AliasWriter<O> {
 
   /** Creates a link together with the aliases that its content lists. */
   static CompletionStage<Shortened> add(
-      LinkStore store, Key key, LinkContent content, AddOptions options) {
+      LinkStore store, LinkWrites writes, Key key, LinkContent content, AddOptions options) {
     List<String> aliases = content.metadata().aliases();
     if (aliases.contains(key.code())) {
       return completedFuture(new LinkStore.Reserved(key)); // A generated code equals an alias.
     }
-    AliasWriter<Shortened> writer = new AliasWriter<>(store, key, content, u -> u, t -> t);
+    AliasWriter<Shortened> writer = new AliasWriter<>(store, writes, key, content, u -> u, t -> t);
     return writer.afterReading(
         concat(List.of(key.code()), aliases),
         () -> {
@@ -82,26 +85,27 @@ final class AliasWriter<O> {
                   ImportOrigin.LOCAL,
                   () ->
                       SeparatorRules.add(
-                          store, key, content, () -> store.add(key, content, options)));
+                          store, key, content, () -> writes.add(key, content, options)));
         });
   }
 
   /** Saves the next version of a link, and adds and deletes aliases to match its content. */
   static CompletionStage<? extends Edited> replace(
-      LinkStore store, Link link, LinkContent content) {
+      LinkStore store, LinkWrites writes, Link link, LinkContent content) {
     List<String> added = without(content.metadata().aliases(), link.metadata().aliases());
     List<String> removed = without(link.metadata().aliases(), content.metadata().aliases());
     if (added.isEmpty() && removed.isEmpty()) {
-      return store.replace(link.key(), link.version(), content);
+      return writes.replace(link.key(), link.version(), content);
     }
-    AliasWriter<Edited> writer = new AliasWriter<>(store, link.key(), content, u -> u, t -> t);
+    AliasWriter<Edited> writer =
+        new AliasWriter<>(store, writes, link.key(), content, u -> u, t -> t);
     // If an alias later becomes the link's code, the link gets the creation time of its record.
     ImportOrigin origin = ImportOrigin.at(link.created());
     return writer.afterReading(
         concat(added, removed),
         () ->
             writer.write(
-                added, removed, origin, () -> store.replace(link.key(), link.version(), content)));
+                added, removed, origin, () -> writes.replace(link.key(), link.version(), content)));
   }
 
   /** Fills {@link #holders} for these codes, and then continues. */
@@ -166,8 +170,8 @@ final class AliasWriter<O> {
     CompletionStage<?> saving =
         holder == null
             ? SeparatorRules.add(
-                store, alias, pointer, () -> store.add(alias, pointer, AddOptions.from(origin)))
-            : store.replace(alias, holder.version(), pointer);
+                store, alias, pointer, () -> writes.add(alias, pointer, AddOptions.from(origin)))
+            : writes.replace(alias, holder.version(), pointer);
     return saving.thenApply(outcome -> {
       if (outcome instanceof Saved(Link saved)) {
         if (holder == null) {
@@ -205,7 +209,7 @@ final class AliasWriter<O> {
   }
 
   private CompletableFuture<Void> purge(Link alias) {
-    return store
+    return writes
         .purge(alias.key(), alias.version())
         .thenAccept(removed -> {
           if (removed instanceof Unsaved failed) {

@@ -39,6 +39,7 @@ final class CodeAllocator {
 
   private final DomainKey domain;
   private final LinkStore store;
+  private final LinkWrites writes;
   private final CodeAlphabet alphabet;
 
   /**
@@ -58,9 +59,10 @@ final class CodeAllocator {
   /** The sequence used if no code length is requested. It advances when its codes run out. */
   private volatile int first;
 
-  CodeAllocator(LinkStore store, Shortener.Options options) {
+  CodeAllocator(LinkStore store, LinkWrites writes, Shortener.Options options) {
     domain = store.domain();
     this.store = store;
+    this.writes = writes;
     alphabet = options.alphabet();
     KeyGenerator any = new KeyGenerator(store.secret(), domain.foldsCase());
     first = options.sequential() ? SEQUENTIAL : options.keyLength();
@@ -227,7 +229,7 @@ final class CodeAllocator {
 
     private void add(Key key) {
       var _ =
-          Shortener.add(store, key, content, options)
+          Shortener.add(store, writes, key, content, options)
               .whenComplete((outcome, defect) -> {
                 if (defect == null) {
                   added = outcome;

@@ -46,10 +46,12 @@ public final class DisableHostLinks {
   private record Attempt(int count, @Nullable Unsaved failure) {}
 
   private final LinkStore store;
+  private final LinkWrites writes;
   private final LongSupplier nanos;
 
-  public DisableHostLinks(LinkStore store, LongSupplier nanos) {
+  public DisableHostLinks(LinkStore store, LinkWrites writes, LongSupplier nanos) {
     this.store = store;
+    this.writes = writes;
     this.nanos = nanos;
   }
 
@@ -112,7 +114,7 @@ public final class DisableHostLinks {
       Link link, TargetHostFilter hostFilter, LinkEdit change, int attempt) {
     // Skip previous codes: they redirect through the current link, which is disabled separately.
     return link.settings().enabled() && link.successor().isEmpty() && hostFilter.isMetBy(link)
-        ? store
+        ? writes
             .replace(link.key(), link.version(), change.of(link.content()))
             .thenCompose(replaced -> handleOutcome(replaced, hostFilter, change, attempt))
         : UNCHANGED;

@@ -97,6 +97,7 @@ public final class LinkService {
   static final int MAX_ATTEMPTS = 32;
 
   private final LinkStore store;
+  private final LinkWrites writes;
   private final UrlPolicy policy;
   private final InstantSource clock;
   private final AutoTitles titles;
@@ -115,6 +116,7 @@ public final class LinkService {
   public LinkService(LinkStore store, UrlPolicy policy, InstantSource clock) {
     this(
         store,
+        store,
         policy,
         clock,
         AutoTitles.OFF,
@@ -125,9 +127,14 @@ public final class LinkService {
 
   /** Creates a service that reports its edits to {@code titles} and {@code brokenLinks}. */
   public LinkService(
-      LinkStore store, UrlPolicy policy, AutoTitles titles, BrokenLinks brokenLinks) {
+      LinkStore store,
+      LinkWrites writes,
+      UrlPolicy policy,
+      AutoTitles titles,
+      BrokenLinks brokenLinks) {
     this(
         store,
+        writes,
         policy,
         InstantSource.system(),
         titles,
@@ -138,6 +145,7 @@ public final class LinkService {
 
   private LinkService(
       LinkStore store,
+      LinkWrites writes,
       UrlPolicy policy,
       InstantSource clock,
       AutoTitles titles,
@@ -145,13 +153,14 @@ public final class LinkService {
       LinkFilter accessible,
       OwnerRules owners) {
     this.store = store;
+    this.writes = writes;
     this.policy = policy;
     this.clock = clock;
     this.titles = titles;
     this.brokenLinks = brokenLinks;
     this.accessible = accessible;
     this.owners = owners;
-    this.aliasOwners = new AliasOwners(store);
+    this.aliasOwners = new AliasOwners(store, writes);
   }
 
   /**
@@ -159,12 +168,12 @@ public final class LinkService {
    * and rejects edits that would make a link fail the filter, except by giving it away.
    */
   public LinkService restrictedTo(LinkFilter limits) {
-    return new LinkService(store, policy, clock, titles, brokenLinks, limits, owners);
+    return new LinkService(store, writes, policy, clock, titles, brokenLinks, limits, owners);
   }
 
   /** Returns a service that checks each change against these rules. */
   public LinkService withOwnerRules(OwnerRules rules) {
-    return new LinkService(store, policy, clock, titles, brokenLinks, accessible, rules);
+    return new LinkService(store, writes, policy, clock, titles, brokenLinks, accessible, rules);
   }
 
   public OwnerRules ownerRules() {
@@ -227,7 +236,7 @@ public final class LinkService {
   }
 
   public DisableHostLinks hostDisabling() {
-    return new DisableHostLinks(store, System::nanoTime);
+    return new DisableHostLinks(store, writes, System::nanoTime);
   }
 
   public UrlPolicy.Checked check(String target) {
@@ -383,7 +392,7 @@ public final class LinkService {
 
   /** Saves the link's content again, as {@link DomainRules#toSave} now requires. */
   public CompletionStage<LinkStore.Replaced> saveAgain(Link link) {
-    return store.replace(link.key(), link.version(), link.content());
+    return writes.replace(link.key(), link.version(), link.content());
   }
 
   /**
@@ -497,7 +506,7 @@ public final class LinkService {
     CompletionStage<? extends Edited> saved =
         code.isPresent()
             ? move(link, code.get(), content, change.code().orElseThrow().keepsAlias())
-            : AliasWriter.replace(store, link, content);
+            : AliasWriter.replace(store, writes, link, content);
     return saved.thenCompose(edited -> {
       if (edited instanceof Saved(Link after)) {
         report(link, after);
@@ -524,7 +533,7 @@ public final class LinkService {
         store,
         link.key(),
         to,
-        () -> store.move(link.key(), link.version(), to, content, keepsAlias));
+        () -> writes.move(link.key(), link.version(), to, content, keepsAlias));
   }
 
   private void report(Link before, Link after) {
@@ -598,12 +607,12 @@ public final class LinkService {
    * code.
    */
   public CompletionStage<Removed> remove(Key key, VersionMatch versions) {
-    return remove(key, versions, store::remove);
+    return remove(key, versions, writes::remove);
   }
 
   /** Permanently deletes the link and all its earlier versions. */
   public CompletionStage<Removed> purge(Key key, VersionMatch versions) {
-    return remove(key, versions, store::purge);
+    return remove(key, versions, writes::purge);
   }
 
   private interface Removal {

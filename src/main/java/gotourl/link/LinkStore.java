@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * called on any thread. Stages complete on the engine's threads, so dependent actions must not
  * block.
  */
-public interface LinkStore extends AutoCloseable {
+public interface LinkStore extends LinkWrites, AutoCloseable {
 
   /** Returns the default domain, whose case sensitivity was fixed when the store was created. */
   DomainKey domain();
@@ -145,17 +145,6 @@ public interface LinkStore extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** Creates a link with the next number and version 1, if its key is free. */
-  CompletionStage<Added> add(Key key, LinkContent content);
-
-  /**
-   * Creates a link with these options. The request's {@link IdempotencyKey} is remembered for
-   * {@link IdempotencyKey#RETENTION}, even across restarts. While the table of idempotency keys is
-   * full, requests with a new idempotency key fail. If the options allow reuse and the {@link
-   * #reuse} index is ready, an identical existing link is returned instead of a new one.
-   */
-  CompletionStage<Added> add(Key key, LinkContent content, AddOptions options);
-
   /** Returns the state of the index that finds an identical existing link to reuse. */
   Reuse reuse();
 
@@ -169,54 +158,6 @@ public interface LinkStore extends AutoCloseable {
 
   /** Finds the link that was created with this idempotency key. */
   CompletionStage<Recalled> recall(IdempotencyKey idempotencyKey);
-
-  default CompletionStage<Added> add(Key key, String target) {
-    return add(key, LinkContent.to(target));
-  }
-
-  /**
-   * Saves this content as the link's next version.
-   *
-   * @param version the version that the caller saw, or {@link #ANY_VERSION}
-   */
-  CompletionStage<Replaced> replace(Key key, int version, LinkContent content);
-
-  /** Saves a new version of the link that has this target and no settings or metadata. */
-  default CompletionStage<Replaced> replace(Key key, int version, String target) {
-    return replace(key, version, LinkContent.to(target));
-  }
-
-  /**
-   * Changes the code of a link. The link is saved under the new key with this content and a new
-   * number, and keeps its creation time and visit count. The old key and all earlier ones become
-   * previous codes ({@link LinkContent#movedTo}), which only this link can use again.
-   *
-   * @param version the version that the caller saw
-   * @param to another key in the same domain
-   * @param keepsAlias whether the old key keeps redirecting as an alias
-   */
-  CompletionStage<Moved> move(
-      Key key, int version, Key to, LinkContent content, boolean keepsAlias);
-
-  /**
-   * Deletes the link and its previous codes. Its codes may be reused, but its number never is. A
-   * previous code can also be deleted on its own.
-   *
-   * @param version the version that the caller saw, or {@link #ANY_VERSION}
-   */
-  CompletionStage<Removed> remove(Key key, int version);
-
-  /**
-   * Deletes the link, its previous codes and all their versions, so that none can be restored.
-   * Their bytes are erased from the disk soon afterwards.
-   *
-   * @param version the version that the caller saw, or {@link #ANY_VERSION}
-   */
-  CompletionStage<Removed> purge(Key key, int version);
-
-  default CompletionStage<Removed> purge(Key key) {
-    return purge(key, ANY_VERSION);
-  }
 
   /**
    * Counts one visit to a link that has a visit limit. The count spans all versions of the link and
@@ -319,9 +260,6 @@ public interface LinkStore extends AutoCloseable {
 
   /** The size limit of a page of link versions. It fits 1,001 versions with the longest target. */
   int MAX_VERSIONS_BYTES = 9 << 20;
-
-  /** Matches any current version in {@link #replace}, {@link #remove} and {@link #purge}. */
-  int ANY_VERSION = 0;
 
   /** Returned by {@link #visits} if the count was lost. The link then counts as over its limit. */
   int VISITS_UNKNOWN = Integer.MAX_VALUE;

@@ -85,6 +85,7 @@ public final class Shortener implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Shortener.class.getName());
 
   private final LinkStore store;
+  private final LinkWrites writes;
   private final UrlPolicy policy;
   private final Options codeOptions;
 
@@ -97,12 +98,14 @@ public final class Shortener implements AutoCloseable {
   private final AutoTitles titles;
 
   public Shortener(LinkStore store, UrlPolicy policy, Options options) {
-    this(store, policy, options, AutoTitles.OFF);
+    this(store, store, policy, options, AutoTitles.OFF);
   }
 
-  public Shortener(LinkStore store, UrlPolicy policy, Options options, AutoTitles titles) {
+  public Shortener(
+      LinkStore store, LinkWrites writes, UrlPolicy policy, Options options, AutoTitles titles) {
     this.titles = titles;
     this.store = store;
+    this.writes = writes;
     this.policy = policy;
     this.codeOptions = options;
   }
@@ -195,7 +198,7 @@ public final class Shortener implements AutoCloseable {
       case Invalid invalid -> completedFuture(new CodeRefused(invalid.fault()));
       case Valid(Key key) ->
           requestingTitle(
-              add(store, key, accepted, withoutReuse(options))
+              add(store, writes, key, accepted, withoutReuse(options))
                   .<Shortened>thenApply(added ->
                       added instanceof Taken(Link holder) && isReusable(holder, accepted, options)
                           ? new Existing(holder)
@@ -223,21 +226,12 @@ public final class Shortener implements AutoCloseable {
     });
   }
 
-  /** Adds the link, using the simpler store method in the common case of default options. */
-  @SuppressWarnings("ReferenceEquality")
+  /** Adds the link and its aliases. */
   static CompletionStage<? extends Shortened> add(
-      LinkStore store, Key key, LinkContent content, AddOptions options) {
-    if (!content.metadata().aliases().isEmpty()) {
-      return AliasWriter.add(store, key, content, options);
-    }
-    return SeparatorRules.add(
-        store,
-        key,
-        content,
-        () ->
-            options == AddOptions.DEFAULT
-                ? store.add(key, content)
-                : store.add(key, content, options));
+      LinkStore store, LinkWrites writes, Key key, LinkContent content, AddOptions options) {
+    return content.metadata().aliases().isEmpty()
+        ? SeparatorRules.add(store, key, content, () -> writes.add(key, content, options))
+        : AliasWriter.add(store, writes, key, content, options);
   }
 
   /** Turns off reuse, because the store could return an identical link with a different code. */
@@ -253,7 +247,7 @@ public final class Shortener implements AutoCloseable {
   private synchronized CodeAllocator createCodes() {
     CodeAllocator known = codes;
     if (known == null) {
-      known = new CodeAllocator(store, codeOptions);
+      known = new CodeAllocator(store, writes, codeOptions);
       if (isClosed) {
         var _ = known.close(); // It has claimed no numbers yet, so there is nothing to wait for.
       }

@@ -72,14 +72,17 @@ public final class TrashCleanup {
   static final int MAX_TRIES = 60;
 
   private final LinkStore store;
+  private final LinkWrites writes;
   private final Options options;
   private final InstantSource clock;
   private final Pause pause;
   private volatile boolean stopped;
   private volatile @Nullable PendingPage pending;
 
-  public TrashCleanup(LinkStore store, Options options, InstantSource clock, Pause pause) {
+  public TrashCleanup(
+      LinkStore store, LinkWrites writes, Options options, InstantSource clock, Pause pause) {
     this.store = store;
+    this.writes = writes;
     this.options = options;
     this.clock = clock;
     this.pause = pause;
@@ -153,7 +156,7 @@ public final class TrashCleanup {
 
   /** Permanently deletes the link unless it has changed since it was listed. */
   private CompletableFuture<Boolean> purge(Link link) {
-    return store
+    return writes
         .remove(link.key(), link.version())
         .thenApply(LinkStore.Deleted.class::isInstance)
         .toCompletableFuture();
@@ -161,7 +164,7 @@ public final class TrashCleanup {
 
   private CompletableFuture<Boolean> moveToTrash(Link link) {
     LinkContent content = LinkEdit.ofTrashed(true, LinkContent.NO_AUTHOR).of(link.content());
-    return store
+    return writes
         .replace(link.key(), link.version(), content)
         .thenApply(LinkStore.Saved.class::isInstance)
         .toCompletableFuture();

@@ -3,6 +3,7 @@ package gotourl.server;
 import gotourl.audit.AuditLog;
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkWrites;
 import gotourl.link.TrashCleanup;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -44,12 +45,13 @@ final class CleanupScheduler implements AutoCloseable {
    */
   CleanupScheduler(
       LinkStore store,
+      LinkWrites writes,
       TrashCleanup.Options options,
       @Nullable AuditLog audit,
       InstantSource clock,
       ClockMonitor monitor,
       BooleanSupplier tryAcquireTurn) {
-    this.cleanUp = new TrashCleanup(store, options, clock, this::pause);
+    this.cleanUp = new TrashCleanup(store, writes, options, clock, this::pause);
     this.cleansTrash = options.isOn();
     this.audit = audit;
     this.monitor = monitor;
@@ -59,6 +61,7 @@ final class CleanupScheduler implements AutoCloseable {
   /** Starts the background thread, unless cleanup is turned off. */
   static CleanupScheduler start(
       LinkStore store,
+      LinkWrites writes,
       TrashCleanup.Options options,
       @Nullable AuditLog audit,
       Path directory,
@@ -67,6 +70,7 @@ final class CleanupScheduler implements AutoCloseable {
     CleanupScheduler scheduler =
         new CleanupScheduler(
             store,
+            writes,
             options,
             audit,
             clock,

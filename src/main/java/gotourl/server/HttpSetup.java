@@ -86,7 +86,8 @@ final class HttpSetup {
         secrets,
         links.shortener,
         new LinkService(
-            links.webhooks.recordingStore(),
+            store,
+            links.webhooks.recordingWrites(),
             links.policy,
             links.outbound.titles(),
             links.outbound.brokenLinks()),

@@ -45,7 +45,9 @@ final class OutboundFeatures implements OutboundSetup {
     icons =
         settings.fetchesTitles() ? new IconService(sites, directory.resolve("icons"), clock) : null;
     titles =
-        icons == null ? null : new TitleFetcher(webhooks.recordingStore(), sites, icons::prefetch);
+        icons == null
+            ? null
+            : new TitleFetcher(engine.links(), webhooks.recordingWrites(), sites, icons::prefetch);
     checker =
         settings.checksLinks() && !configuration.isRedirectOnly()
             ? new LinkChecker(

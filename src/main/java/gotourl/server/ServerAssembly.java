@@ -116,7 +116,7 @@ public final class ServerAssembly implements AutoCloseable {
       Passwords passwords = new Passwords(new SecureRandom());
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       engine.prepare(webhooks);
-      LinkStore links = webhooks.recordingStore();
+      LinkStore links = engine.links();
       policy.serve(host -> links.domains().current().hasHost(host));
       outbound = OutboundSetup.of(configuration, engine, policy, webhooks);
       VisitorSetup visitorSetup =
@@ -126,7 +126,12 @@ public final class ServerAssembly implements AutoCloseable {
           new RedirectServices(redirector, visitorSetup.visitors(), passwords);
       BlockList blockList = blockList(configuration, policy);
       Shortener shortener =
-          new Shortener(links, policy, configuration.shortener(), outbound.titles());
+          new Shortener(
+              links,
+              webhooks.recordingWrites(),
+              policy,
+              configuration.shortener(),
+              outbound.titles());
       ServerClicks clicks = null;
       try {
         clicks = engine.clicks(configuration, visitorSetup.visitors());
@@ -158,6 +163,7 @@ public final class ServerAssembly implements AutoCloseable {
           CleanupScheduler cleanupScheduler =
               CleanupScheduler.start(
                   links,
+                  webhooks.recordingWrites(),
                   configuration.cleanUp(),
                   configuration.audit().retention().isZero() && configuration.cluster().isEmpty()
                       ? null

@@ -258,7 +258,7 @@ final class ConflictResolver {
       LinkValidator.Valid link, Link before, Replaced replaced) {
     return switch (replaced) {
       case LinkStore.Saved(Link saved) ->
-          new AliasOwners(store)
+          new AliasOwners(store, store)
               .follow(before, saved)
               .thenApply(_ -> replaced(link, before).saved(saved));
       case Unsaved unsaved -> completedFuture(new NotSaved(unsaved, replaced(link, before)));

@@ -228,7 +228,7 @@ final class UndoTask {
       switch (saving.outcome.join()) {
         case LinkStore.Saved(Link link) -> {
           changes.settled(Outcome.REPLACED, link);
-          new AliasOwners(store).follow(saving.link, link).toCompletableFuture().join();
+          new AliasOwners(store, store).follow(saving.link, link).toCompletableFuture().join();
           report(link.key(), saving.decision);
           return;
         }

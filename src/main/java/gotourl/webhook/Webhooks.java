@@ -4,6 +4,7 @@ import gotourl.click.Click;
 import gotourl.link.BrokenLinks;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkWrites;
 import gotourl.link.ShortUrls;
 import gotourl.link.url.BaseUrl;
 import java.io.IOException;
@@ -53,9 +54,9 @@ public final class Webhooks implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Returns the link store whose changes become events. Imports and redirects do not use it. */
-  public LinkStore recordingStore() {
-    return new RecordingLinkStore(links, subscriptions, () -> runtime().recorder);
+  /** Returns the link writes that become events. Imports do not use them. */
+  public LinkWrites recordingWrites() {
+    return new RecordingWrites(links, subscriptions, () -> runtime().recorder);
   }
 
   public synchronized WebhookAdministration administration() {

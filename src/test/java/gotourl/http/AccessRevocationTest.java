@@ -261,12 +261,6 @@ class AccessRevocationTest {
     restart(store ->
         new ForwardingStore(store) {
           @Override
-          public CompletionStage<Added> add(Key key, LinkContent draft) {
-            hold();
-            return super.add(key, draft);
-          }
-
-          @Override
           public CompletionStage<Added> add(Key key, LinkContent draft, AddOptions options) {
             hold();
             return super.add(key, draft, options);

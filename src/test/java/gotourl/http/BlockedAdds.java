@@ -17,13 +17,6 @@ public final class BlockedAdds {
     return TestServer.Setup.USUAL.around(store ->
         new ForwardingStore(store) {
           @Override
-          public CompletionStage<Added> add(Key key, LinkContent draft) {
-            CompletableFuture<Added> held = new CompletableFuture<>();
-            adds.add(() -> held.complete(super.add(key, draft).toCompletableFuture().join()));
-            return held;
-          }
-
-          @Override
           public CompletionStage<Added> add(Key key, LinkContent draft, AddOptions manner) {
             CompletableFuture<Added> held = new CompletableFuture<>();
             adds.add(

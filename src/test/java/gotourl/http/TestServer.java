@@ -25,6 +25,7 @@ import gotourl.link.AutoTitles;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkWrites;
 import gotourl.link.Passwords;
 import gotourl.link.QuickLinkPasswords;
 import gotourl.link.Shortener;
@@ -336,8 +337,9 @@ public final class TestServer implements AutoCloseable {
     RedirectServices services = following(policy);
     webhooks = receivers.of(around, BASE);
     webhooks.start(_ -> {});
-    LinkStore recording = webhooks.recordingStore();
-    shortener = new Shortener(recording, policy, new Shortener.Options(7, true));
+    LinkWrites recording = webhooks.recordingWrites();
+    shortener =
+        new Shortener(around, recording, policy, new Shortener.Options(7, true), AutoTitles.OFF);
     server =
         HttpServer.start(
             options(over, setup),
@@ -350,7 +352,7 @@ public final class TestServer implements AutoCloseable {
                     credentials,
                     made,
                     shortener,
-                    new LinkService(recording, policy, AutoTitles.OFF, outbound),
+                    new LinkService(around, recording, policy, AutoTitles.OFF, outbound),
                     clicks,
                     new IdempotentCreation(around),
                     new Explainer(services.redirector(), services.visitors()),

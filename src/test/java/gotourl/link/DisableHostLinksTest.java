@@ -20,7 +20,7 @@ class DisableHostLinksTest {
 
   private final MemoryStore store = new MemoryStore();
   private final AtomicLong nanos = new AtomicLong();
-  private final DisableHostLinks disabling = new DisableHostLinks(store, nanos::get);
+  private final DisableHostLinks disabling = new DisableHostLinks(store, store, nanos::get);
 
   @Test
   void everyLinkToTheHostOrBelowIsDisabledAndNoOther() {

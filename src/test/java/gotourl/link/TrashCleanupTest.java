@@ -119,6 +119,7 @@ class TrashCleanupTest {
     now = START.plus(MONTH).plusMillis(1);
     TrashCleanup cleanUp =
         new TrashCleanup(
+            store,
             beforeRemoval(() -> replace("docs", LinkSettings.NONE)),
             new Options(MONTH, Duration.ZERO),
             () -> now,
@@ -155,7 +156,7 @@ class TrashCleanupTest {
   }
 
   private TrashCleanup cleanUp(Duration binned, Duration expired) {
-    return new TrashCleanup(store, new Options(binned, expired), () -> now, rests::add);
+    return new TrashCleanup(store, store, new Options(binned, expired), () -> now, rests::add);
   }
 
   private void add(String code, LinkSettings settings) {

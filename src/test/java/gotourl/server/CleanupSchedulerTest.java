@@ -11,6 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CleanupSchedulerTest {
 
+  private final MemoryStore store = new MemoryStore();
+
   private static final String THREAD = "goto-clean-up";
 
   @TempDir Path dir;
@@ -19,7 +21,8 @@ class CleanupSchedulerTest {
   void itsThreadEndsWithIt() {
     try (CleanupScheduler cleanupScheduler =
         CleanupScheduler.start(
-            new MemoryStore(),
+            store,
+            store,
             new TrashCleanup.Options(Duration.ofDays(30), Duration.ZERO),
             null,
             dir,
@@ -34,7 +37,8 @@ class CleanupSchedulerTest {
   void whereNothingIsEverDueThereIsNoThread() {
     try (CleanupScheduler cleanupScheduler =
         CleanupScheduler.start(
-            new MemoryStore(),
+            store,
+            store,
             new TrashCleanup.Options(Duration.ZERO, Duration.ZERO),
             null,
             dir,

@@ -61,6 +61,7 @@ class ClockMonitorTest {
     ClockMonitor monitor = new ClockMonitor(dir, () -> now, () -> nanos);
     return new CleanupScheduler(
         store,
+        store,
         new TrashCleanup.Options(MONTH, Duration.ZERO),
         null,
         () -> now,

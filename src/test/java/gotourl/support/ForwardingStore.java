@@ -116,11 +116,6 @@ public class ForwardingStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Added> add(Key key, LinkContent draft) {
-    return store.add(key, draft);
-  }
-
-  @Override
   public CompletionStage<Added> add(Key key, LinkContent draft, AddOptions options) {
     return store.add(key, draft, options);
   }

@@ -171,11 +171,6 @@ public class MemoryStore implements TestStore {
     return CompletableFuture.completedFuture(Optional.ofNullable(byNumber.get(number)));
   }
 
-  @Override
-  public CompletionStage<Added> add(Key key, LinkContent draft) {
-    return add(key, draft, ImportOrigin.LOCAL);
-  }
-
   private synchronized CompletionStage<Added> add(Key key, LinkContent draft, ImportOrigin origin) {
     if (refusing != null) {
       return CompletableFuture.completedFuture(refusing);

@@ -54,11 +54,6 @@ public final class SharedTestStore extends ForwardingStore implements TestStore 
   }
 
   @Override
-  public CompletionStage<Added> add(Key key, LinkContent draft) {
-    return awaited(super.add(key, draft));
-  }
-
-  @Override
   public CompletionStage<Added> add(Key key, LinkContent draft, AddOptions manner) {
     return awaited(super.add(key, draft, manner));
   }
@@ -92,11 +87,6 @@ public final class SharedTestStore extends ForwardingStore implements TestStore 
         Supplier<CompletionStage<O>> save, Function<Unsaved, O> refusal) {
       Unsaved now = refusing;
       return now == null ? save.get() : CompletableFuture.completedFuture(refusal.apply(now));
-    }
-
-    @Override
-    public CompletionStage<Added> add(Key key, LinkContent draft) {
-      return unlessRefusing(() -> super.add(key, draft), unsaved -> unsaved);
     }
 
     @Override

@@ -6,6 +6,7 @@ import static gotourl.webhook.WebhookBench.settings;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.AddOptions;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
@@ -55,8 +56,8 @@ class EventDurabilityTest {
       }
 
       @Override
-      public CompletionStage<Added> add(Key key, LinkContent content) {
-        return hang(() -> join(store.add(key, content)));
+      public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
+        return hang(() -> join(store.add(key, content, options)));
       }
 
       @Override
@@ -231,11 +232,11 @@ class EventDurabilityTest {
         store ->
             new ForwardingStore(store) {
               @Override
-              public CompletionStage<Added> add(Key key, LinkContent content) {
+              public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
                 boolean isApplied = key.code().equals("applied");
                 Link link =
                     isApplied
-                        ? ((Saved) join(store.add(key, content))).link()
+                        ? ((Saved) join(store.add(key, content, options))).link()
                         : new Link(9, 1, key, content, bench.now(), bench.now());
                 return completedFuture(LostWrite.of(link, isApplied));
               }

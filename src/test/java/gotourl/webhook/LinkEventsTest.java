@@ -9,6 +9,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkWrites;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.store.cassandra.CassandraStore;
@@ -163,12 +164,12 @@ class LinkEventsTest {
   }
 
   @Test
-  void theRecordingStorePassesOnEveryMethodThatAnEngineImplements() {
-    Set<String> forwarded = signatures(ForwardingLinkStore.class);
+  void everyWriteMethodThatAnEngineImplementsIsRecorded() {
+    Set<String> recorded = signatures(RecordingWrites.class);
     for (Class<?> engine : List.of(EmbeddedStore.class, CassandraStore.class)) {
       Set<String> needed = signatures(engine);
-      needed.retainAll(signatures(LinkStore.class));
-      assertThat(forwarded).containsAll(needed);
+      needed.retainAll(signatures(LinkWrites.class));
+      assertThat(recorded).containsAll(needed);
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkWrites;
 import gotourl.link.ShortUrls;
 import gotourl.link.url.BaseUrl;
 import gotourl.store.webhook.WebhookFiles;
@@ -47,7 +48,7 @@ final class WebhookBench implements Dispatcher.Environment, AutoCloseable {
   record Parts(
       WebhookFiles files,
       EventLog log,
-      LinkStore links,
+      LinkWrites links,
       IntentRecovery recovery,
       Dispatcher dispatcher,
       ClickBatcher clicks) {}
@@ -85,7 +86,7 @@ final class WebhookBench implements Dispatcher.Environment, AutoCloseable {
     return new Parts(
         files,
         log,
-        new RecordingLinkStore(inner, subscriptions, () -> recorder),
+        new RecordingWrites(inner, subscriptions, () -> recorder),
         recovery,
         dispatcher,
         new ClickBatcher(inner, urls, subscriptions, log, clock));
@@ -95,7 +96,7 @@ final class WebhookBench implements Dispatcher.Environment, AutoCloseable {
     return parts;
   }
 
-  LinkStore links() {
+  LinkWrites links() {
     return parts.links;
   }
 

@@ -82,7 +82,7 @@ public final class PurgeCommand implements Command {
       String code = named.code();
       LinkStore.Removed outcome =
           webhooks
-              .recordingStore()
+              .recordingWrites()
               .purge(
                   key(
                       domain(

@@ -5,6 +5,7 @@ import gotourl.link.AutoTitles;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkWrites;
 import gotourl.link.url.RequestUrl;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
@@ -35,6 +36,7 @@ public final class TitleFetcher implements AutoTitles, AutoCloseable {
   private record SavedTitle(int version, String title) {}
 
   private final LinkStore links;
+  private final LinkWrites writes;
   private final SiteClient sites;
   private final Consumer<RequestUrl> prefetchIcon;
   private final TitleQueue queue;
@@ -44,8 +46,10 @@ public final class TitleFetcher implements AutoTitles, AutoCloseable {
   private final SequencedMap<Long, SavedTitle> saved = new LinkedHashMap<>();
 
   /** Creates a fetcher that also passes each target that it may request to {@code prefetchIcon}. */
-  public TitleFetcher(LinkStore links, SiteClient sites, Consumer<RequestUrl> prefetchIcon) {
+  public TitleFetcher(
+      LinkStore links, LinkWrites writes, SiteClient sites, Consumer<RequestUrl> prefetchIcon) {
     this.links = links;
+    this.writes = writes;
     this.sites = sites;
     this.prefetchIcon = prefetchIcon;
     this.queue = new TitleQueue(sites);
@@ -121,7 +125,7 @@ public final class TitleFetcher implements AutoTitles, AutoCloseable {
       // The new version is visible before the save returns, so it must be remembered first.
       remember(link.number(), new SavedTitle(link.version() + 1, title));
       LinkContent titled = link.content().withMetadata(link.metadata().withTitle(title));
-      if (links.replace(link.key(), link.version(), titled).toCompletableFuture().join()
+      if (writes.replace(link.key(), link.version(), titled).toCompletableFuture().join()
           instanceof LinkStore.Saved) {
         return;
       }

@@ -492,11 +492,6 @@ public final class CassandraStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Added> add(Key key, LinkContent content) {
-    return add(key, content, AddOptions.DEFAULT);
-  }
-
-  @Override
   public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
     return calls.saveAtomically(
         () -> locks.withLock(key, () -> editor.add(key, toSave(key, content), options)),

@@ -77,7 +77,6 @@ final class LinkRowCodec {
     boolean withholdsRules = settings.rules().mustBeWithheld();
     set(row, "disabled", !settings.enabled() || settings.mustBeWithheld());
     set(row, "withheld_enabled", settings.enabled() && settings.mustBeWithheld());
-
     set(row, "withheld_private_domain", settings.isWithheldForDomain());
     set(row, "binned", settings.trashed());
     settings.password().ifPresent(hash -> row.setString("password", hash.text()));

@@ -265,11 +265,6 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Added> add(Key key, LinkContent content) {
-    return add(key, content, AddOptions.DEFAULT);
-  }
-
-  @Override
   @SuppressWarnings("ReferenceEquality") // ImportOrigin.LOCAL is a shared constant.
   public CompletionStage<Added> add(Key key, LinkContent requested, AddOptions options) {
     LinkContent content = toSave(key, requested);

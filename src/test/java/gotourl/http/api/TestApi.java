@@ -72,7 +72,7 @@ final class TestApi {
             secrets,
             made,
             shortener,
-            new LinkService(store, policy, AutoTitles.OFF, outbound),
+            new LinkService(store, store, policy, AutoTitles.OFF, outbound),
             clicks,
             new IdempotentCreation(store),
             explainer,

@@ -172,7 +172,7 @@ class LinkCheckerTest {
     Link deleted = add("deleted", site.url("/b"));
     runThreeTimes();
     LinkService links =
-        new LinkService(store, site.policy(), AutoTitles.OFF, checker.brokenLinks());
+        new LinkService(store, store, site.policy(), AutoTitles.OFF, checker.brokenLinks());
     assertThat(checker.brokenLinks().contains(edited.number())).isTrue();
     assertThat(broken(edited.withContent(LinkContent.to(site.url("/new"))))).isEmpty();
 

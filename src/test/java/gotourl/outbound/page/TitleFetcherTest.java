@@ -60,10 +60,10 @@ class TitleFetcherTest {
   private final UrlPolicy policy = site.policy();
   private final List<RequestUrl> prefetched = new ArrayList<>();
   private final TitleFetcher titles =
-      new TitleFetcher(store, new SiteClient(client, policy, () -> now), prefetched::add);
+      new TitleFetcher(store, store, new SiteClient(client, policy, () -> now), prefetched::add);
   private final Shortener shortener =
-      new Shortener(store, policy, new Shortener.Options(7, false), titles);
-  private final LinkService links = new LinkService(store, policy, titles, BrokenLinks.OFF);
+      new Shortener(store, store, policy, new Shortener.Options(7, false), titles);
+  private final LinkService links = new LinkService(store, store, policy, titles, BrokenLinks.OFF);
 
   @BeforeEach
   void publishPage() {

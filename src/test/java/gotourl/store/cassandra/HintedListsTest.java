@@ -143,7 +143,7 @@ class HintedListsTest {
     Duration day = Duration.ofDays(1);
     InstantSource later = InstantSource.offset(InstantSource.system(), day.multipliedBy(2));
     TrashCleanup cleanup =
-        new TrashCleanup(store, new TrashCleanup.Options(day, day), later, _ -> {});
+        new TrashCleanup(store, store, new TrashCleanup.Options(day, day), later, _ -> {});
     assertThat(cleanup.round()).isEqualTo(new TrashCleanup.Round(1, 1, true));
     assertThat(cleanup.round()).isEqualTo(new TrashCleanup.Round(1, 0, true));
     assertThat(Listings.newest(store)).containsExactly(restored);

@@ -264,7 +264,6 @@ public final class SegmentDump implements SegmentInspector.Visitor {
 
   private static String fields(LinkFields fields) {
     LinkSettings settings = fields.settings();
-
     StringBuilder out = new StringBuilder();
     out.append(settings.enabled() ? "" : " disabled").append(settings.trashed() ? " binned" : "");
     FIRST_FIELDS.forEach(field -> out.append(field(field, fields)));

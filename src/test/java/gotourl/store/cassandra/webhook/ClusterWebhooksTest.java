@@ -5,6 +5,7 @@ import static gotourl.support.WebhookStoreContract.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.AddOptions;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.code.Key;
@@ -71,8 +72,8 @@ class ClusterWebhooksTest {
     }
 
     @Override
-    public CompletionStage<Added> add(Key key, LinkContent content) {
-      CompletionStage<Added> added = super.add(key, content);
+    public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
+      CompletionStage<Added> added = super.add(key, content, options);
       return key.code().equals("interrupted") ? new CompletableFuture<>() : added;
     }
   }
@@ -96,7 +97,7 @@ class ClusterWebhooksTest {
 
   private static CompletableFuture<LinkStore.Added> add(Webhooks server, String code) {
     return server
-        .recordingStore()
+        .recordingWrites()
         .add(key(code), LinkContent.to("https://example.org/"))
         .toCompletableFuture();
   }

@@ -4,7 +4,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.link.AddOptions;
 import gotourl.link.LinkContent;
-import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Added;
+import gotourl.link.LinkStore.Moved;
+import gotourl.link.LinkStore.Removed;
+import gotourl.link.LinkStore.Replaced;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.LinkWrites;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.Key;
 import java.util.concurrent.CompletionStage;
@@ -12,32 +17,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * A link store whose changes become events. Without a webhook for them, it only passes calls on.
- */
-final class RecordingLinkStore extends ForwardingLinkStore {
-  private final Subscriptions subscriptions;
-  private final Supplier<ChangeRecorder> recorder;
-
-  RecordingLinkStore(
-      LinkStore store, Subscriptions subscriptions, Supplier<ChangeRecorder> recorder) {
-    super(store);
-    this.subscriptions = subscriptions;
-    this.recorder = recorder;
-  }
-
-  @Override
-  public CompletionStage<Added> add(Key key, LinkContent content) {
-    return adding(key, content, () -> super.add(key, content));
-  }
+/** Turns the changes of links into events. Without a webhook for them, it only passes them on. */
+record RecordingWrites(
+    LinkWrites store, Subscriptions subscriptions, Supplier<ChangeRecorder> recorder)
+    implements LinkWrites {
 
   @Override
   public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
-    return adding(key, content, () -> super.add(key, content, options));
-  }
-
-  private CompletionStage<Added> adding(
-      Key key, LinkContent content, Supplier<CompletionStage<Added>> write) {
+    Supplier<CompletionStage<Added>> write = () -> store.add(key, content, options);
     return run(
         write,
         () -> subscriptions.anyWants(WebhookEventType.LINK_CREATED),
@@ -48,7 +35,7 @@ final class RecordingLinkStore extends ForwardingLinkStore {
   @Override
   public CompletionStage<Replaced> replace(Key key, int version, LinkContent content) {
     return changing(
-        key, key, content, () -> super.replace(key, version, content), unsaved -> unsaved);
+        key, key, content, () -> store.replace(key, version, content), unsaved -> unsaved);
   }
 
   @Override
@@ -58,7 +45,7 @@ final class RecordingLinkStore extends ForwardingLinkStore {
         key,
         to,
         content,
-        () -> super.move(key, version, to, content, keepsAlias),
+        () -> store.move(key, version, to, content, keepsAlias),
         unsaved -> unsaved);
   }
 
@@ -80,12 +67,12 @@ final class RecordingLinkStore extends ForwardingLinkStore {
 
   @Override
   public CompletionStage<Removed> remove(Key key, int version) {
-    return deleting(key, () -> super.remove(key, version));
+    return deleting(key, () -> store.remove(key, version));
   }
 
   @Override
   public CompletionStage<Removed> purge(Key key, int version) {
-    return deleting(key, () -> super.purge(key, version));
+    return deleting(key, () -> store.purge(key, version));
   }
 
   private CompletionStage<Removed> deleting(Key key, Supplier<CompletionStage<Removed>> write) {

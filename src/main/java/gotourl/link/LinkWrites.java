@@ -1,0 +1,75 @@
+package gotourl.link;
+
+import gotourl.link.code.Key;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The methods of a {@link LinkStore} that create, change and delete links. A class whose changes
+ * must become webhook events gets them separately from the store, and writes only through them.
+ */
+public interface LinkWrites {
+
+  /** Matches any current version in {@link #replace}, {@link #remove} and {@link #purge}. */
+  int ANY_VERSION = 0;
+
+  /**
+   * Creates a link with the next number and version 1, if its key is free. The request's {@link
+   * IdempotencyKey} is remembered for {@link IdempotencyKey#RETENTION}, even across restarts. While
+   * the table of idempotency keys is full, requests with a new idempotency key fail. If the options
+   * allow reuse and the {@link LinkStore#reuse} index is ready, an identical existing link is
+   * returned instead of a new one.
+   */
+  CompletionStage<LinkStore.Added> add(Key key, LinkContent content, AddOptions options);
+
+  default CompletionStage<LinkStore.Added> add(Key key, LinkContent content) {
+    return add(key, content, AddOptions.DEFAULT);
+  }
+
+  default CompletionStage<LinkStore.Added> add(Key key, String target) {
+    return add(key, LinkContent.to(target));
+  }
+
+  /**
+   * Saves this content as the link's next version.
+   *
+   * @param version the version that the caller saw, or {@link #ANY_VERSION}
+   */
+  CompletionStage<LinkStore.Replaced> replace(Key key, int version, LinkContent content);
+
+  /** Saves a new version of the link that has this target and no settings or metadata. */
+  default CompletionStage<LinkStore.Replaced> replace(Key key, int version, String target) {
+    return replace(key, version, LinkContent.to(target));
+  }
+
+  /**
+   * Changes the code of a link. The link is saved under the new key with this content and a new
+   * number, and keeps its creation time and visit count. The old key and all earlier ones become
+   * previous codes ({@link LinkContent#movedTo}), which only this link can use again.
+   *
+   * @param version the version that the caller saw
+   * @param to another key in the same domain
+   * @param keepsAlias whether the old key keeps redirecting as an alias
+   */
+  CompletionStage<LinkStore.Moved> move(
+      Key key, int version, Key to, LinkContent content, boolean keepsAlias);
+
+  /**
+   * Deletes the link and its previous codes. Its codes may be reused, but its number never is. A
+   * previous code can also be deleted on its own.
+   *
+   * @param version the version that the caller saw, or {@link #ANY_VERSION}
+   */
+  CompletionStage<LinkStore.Removed> remove(Key key, int version);
+
+  /**
+   * Deletes the link, its previous codes and all their versions, so that none can be restored.
+   * Their bytes are erased from the disk soon afterwards.
+   *
+   * @param version the version that the caller saw, or {@link #ANY_VERSION}
+   */
+  CompletionStage<LinkStore.Removed> purge(Key key, int version);
+
+  default CompletionStage<LinkStore.Removed> purge(Key key) {
+    return purge(key, ANY_VERSION);
+  }
+}
