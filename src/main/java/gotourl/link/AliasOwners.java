@@ -34,13 +34,11 @@ public record AliasOwners(LinkStore store, LinkWrites writes) {
             .thenApply(found -> found.filter(link -> link.isSuccessorOf(alias)).map(Link::owner));
   }
 
-  /** Like {@link #updateAll}, but only if a change has given the link another owner. */
-  public CompletionStage<Void> follow(Link before, Link after) {
-    return before.owner().equals(after.owner()) ? completedFuture(null) : updateAll(after);
-  }
-
-  /** Updates the other codes of a link. A failure is only logged, because the link is saved. */
-  CompletionStage<Void> updateAll(Link link) {
+  /** Updates the other codes if a saved change has given the link another owner. Logs failures. */
+  public CompletionStage<Void> follow(Link before, Link link) {
+    if (before.owner().equals(link.owner())) {
+      return completedFuture(null);
+    }
     return CompletableFuture.allOf(
         link.metadata().otherCodes().stream()
             .map(code ->
@@ -72,7 +70,7 @@ public record AliasOwners(LinkStore store, LinkWrites writes) {
         .findLatest(key)
         .thenCompose(found -> {
           Link alias = found.filter(link -> link.successor().isPresent()).orElse(null);
-          if (alias == null || attempt > LinkService.MAX_ATTEMPTS) {
+          if (alias == null || attempt > LinkChangeService.MAX_ATTEMPTS) {
             return completedFuture(Optional.empty());
           }
           return currentOwner(alias)

@@ -2,7 +2,7 @@ package gotourl.link;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import gotourl.link.LinkService.Edited;
+import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.Shortener.Shortened;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -116,15 +115,11 @@ final class AliasWriter<O> {
           read.thenCompose(_ -> store.findLatest(key.withCode(code)))
               .thenAccept(found -> found.ifPresent(holder -> holders.put(code, holder)));
     }
-    return read.<CompletionStage<O>>handle(
-            (_, failure) -> failure == null ? next.get() : completedFuture(unreachable(failure)))
+    return read.<CompletionStage<O>>handle((_, failure) ->
+            failure == null
+                ? next.get()
+                : completedFuture(unsaved.apply(Unsaved.unreachable(failure))))
         .thenCompose(outcome -> outcome);
-  }
-
-  private O unreachable(Throwable failure) {
-    return UnreachableException.in(failure)
-        .map(e -> unsaved.apply(new Unsaved(Unsaved.Cause.UNREACHABLE, e.retryAfter())))
-        .orElseThrow(() -> new CompletionException(failure));
   }
 
   private CompletionStage<O> write(

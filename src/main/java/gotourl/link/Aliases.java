@@ -20,10 +20,10 @@ public final class Aliases {
 
   /** Nothing was changed. {@code reason} continues a sentence that starts with "The aliases". */
   public record Refused(String reason)
-      implements Checked, Shortener.Shortened, LinkService.Edited {}
+      implements Checked, Shortener.Shortened, LinkChangeService.Edited {}
 
   /** Nothing was changed, because the code belongs to another link. */
-  public record Taken(Key alias) implements Shortener.Shortened, LinkService.Edited {}
+  public record Taken(Key alias) implements Shortener.Shortened, LinkChangeService.Edited {}
 
   private Aliases() {}
 

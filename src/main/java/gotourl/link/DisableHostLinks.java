@@ -127,7 +127,7 @@ public final class DisableHostLinks {
       case Missing _ -> UNCHANGED;
       case Unsaved unsaved -> CompletableFuture.completedFuture(new Attempt(0, unsaved));
       case Stale(Link now) ->
-          attempt == LinkService.MAX_ATTEMPTS
+          attempt == LinkChangeService.MAX_ATTEMPTS
               ? UNCHANGED
               : disable(now, hostFilter, change, attempt + 1);
     };

@@ -1,11 +1,17 @@
 package gotourl.link;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import gotourl.link.LinkStore.Page;
+import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -72,6 +78,27 @@ public final class DomainRules {
   /** Returns whether the domain exists and is not the default domain. */
   public static boolean isRemovable(DomainList domains, int number) {
     return number != DomainKey.DEFAULT_NUMBER && domains.of(number).isPresent();
+  }
+
+  /** Searches a domain for links, and returns why it cannot be deleted, or empty if it can. */
+  public static CompletionStage<Optional<Domains.Removed>> findObstacle(
+      Function<ListRequest, PendingPage> list, int number) {
+    LinkFilter ofDomain = LinkFilter.of(new LinkFilter.OfDomain(number));
+    return findObstacle(list, new ListRequest(Cursor.start(ListRequest.Order.NEWEST), 1, ofDomain));
+  }
+
+  private static CompletionStage<Optional<Domains.Removed>> findObstacle(
+      Function<ListRequest, PendingPage> list, ListRequest request) {
+    return list.apply(request)
+        .thenCompose(listed ->
+            switch (listed) {
+              case Page page when !page.links().isEmpty() ->
+                  completedFuture(Optional.of(new Domains.InUse()));
+              case Page page when page.next().isPresent() ->
+                  findObstacle(list, request.from(page.next().get()));
+              case Page _ -> completedFuture(Optional.empty());
+              case Unlisted unlisted -> completedFuture(Optional.of(unlisted));
+            });
   }
 
   /** Returns whether a link, or the domain that it is in, requires a signed-in visitor. */

@@ -183,6 +183,14 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
    */
   CompletionStage<Claimed> claim(int sequence, long floor, int count);
 
+  /** Throws if the arguments of {@link #claim} are out of range. */
+  static void checkClaim(int sequence, long floor, int count) {
+    if (sequence < 0 || sequence > MAX_SEQUENCE || floor < 0 || count < 1 || count > MAX_CLAIM) {
+      throw new IllegalArgumentException(
+          "sequence " + sequence + ", floor " + floor + ", count " + count);
+    }
+  }
+
   /**
    * Returns how long the numbers of one {@link #claim} should last. It is zero unless servers
    * compete for claims. Never blocks.
@@ -334,11 +342,11 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
 
   sealed interface Added extends Shortener.Shortened {}
 
-  sealed interface Replaced extends LinkService.Edited {}
+  sealed interface Replaced extends LinkChangeService.Edited {}
 
-  sealed interface Moved extends LinkService.Edited {}
+  sealed interface Moved extends LinkChangeService.Edited {}
 
-  sealed interface Removed extends LinkService.Removed {}
+  sealed interface Removed extends LinkChangeService.Removed {}
 
   /** The result of counting a visit against a link's visit limit. */
   sealed interface Charged {}
@@ -397,7 +405,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
           Domains.Removed,
           DisableHostLinks.Outcome,
           IdempotentCreation.Begun,
-          LinkService.Edited {
+          LinkChangeService.Edited {
 
     public enum Reason {
       /** The search queue is full, or the search timed out. */
@@ -487,6 +495,14 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
 
     public Unsaved(Cause cause, Duration retryAfter) {
       this(cause, retryAfter, Optional.empty());
+    }
+
+    /** Converts the failure of a lookup. Throws it unless it is an {@link UnreachableException}. */
+    static Unsaved unreachable(Throwable failure) {
+      return UnreachableException.in(failure)
+          .map(e -> new Unsaved(Cause.UNREACHABLE, e.retryAfter()))
+          .orElseThrow(() ->
+              failure instanceof CompletionException e ? e : new CompletionException(failure));
     }
 
     /** Returns whether the change may have been saved, in full or in part. */

@@ -10,7 +10,6 @@ import gotourl.link.code.Key;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -123,11 +122,7 @@ public final class SeparatorRules {
       Supplier<CompletionStage<O>> write) {
     return lookup
         .thenApply(holder -> holder.map(taken))
-        .exceptionallyCompose(failure ->
-            UnreachableException.in(failure)
-                .map(e -> refused.apply(new Unsaved(Unsaved.Cause.UNREACHABLE, e.retryAfter())))
-                .map(outcome -> completedFuture(Optional.of(outcome)))
-                .orElseGet(() -> CompletableFuture.failedFuture(failure)))
+        .exceptionally(failure -> Optional.of(refused.apply(Unsaved.unreachable(failure))))
         .thenCompose(refusal -> refusal.isPresent() ? completedFuture(refusal.get()) : write.get());
   }
 }

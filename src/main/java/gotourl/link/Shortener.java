@@ -65,13 +65,13 @@ public final class Shortener implements AutoCloseable {
   /** Outcome of {@link #shorten}: the store's result, or a validation failure. */
   public sealed interface Shortened
       permits LinkStore.Added,
-          LinkService.TargetRefused,
+          LinkChangeService.TargetRefused,
           Aliases.Refused,
           Aliases.Taken,
           CodeRefused,
           NoFreeCode {}
 
-  public record CodeRefused(Key.Fault fault) implements Shortened, LinkService.Edited {}
+  public record CodeRefused(Key.Fault fault) implements Shortened, LinkChangeService.Edited {}
 
   /** No free code was found, because too many generated codes collided or none are left. */
   public record NoFreeCode() implements Shortened {}
@@ -121,7 +121,8 @@ public final class Shortener implements AutoCloseable {
   /** Validates the target and creates a link with a generated code of this format. */
   public CompletionStage<Shortened> shorten(LinkContent requested, CodeFormat format) {
     return switch (policy.check(requested.target())) {
-      case Refused refused -> completedFuture(new LinkService.TargetRefused(refused.reason()));
+      case Refused refused ->
+          completedFuture(new LinkChangeService.TargetRefused(refused.reason()));
       case Accepted(String target) ->
           shortenAccepted(store.domain(), requested.withTarget(target), format, AddOptions.DEFAULT);
     };
@@ -181,7 +182,8 @@ public final class Shortener implements AutoCloseable {
   /** Validates the target and creates a link with a custom code. */
   public CompletionStage<Shortened> shorten(LinkContent requested, String code) {
     return switch (policy.check(requested.target())) {
-      case Refused refused -> completedFuture(new LinkService.TargetRefused(refused.reason()));
+      case Refused refused ->
+          completedFuture(new LinkChangeService.TargetRefused(refused.reason()));
       case Accepted(String target) ->
           shortenAccepted(store.domain(), requested.withTarget(target), code, AddOptions.DEFAULT);
     };

@@ -15,9 +15,13 @@ import gotourl.link.UnreachableException;
 import gotourl.metrics.Metrics;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.ClusterJoin.Step;
+import gotourl.store.cassandra.SharedJobs;
+import gotourl.store.cassandra.SharedLinkChecks;
 import gotourl.store.cassandra.click.SharedClicks;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
+import gotourl.store.cassandra.session.Lease;
+import gotourl.store.cassandra.webhook.SharedWebhooks;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.store.embedded.maintenance.Retention;
 import gotourl.transfer.Jobs;
@@ -26,6 +30,7 @@ import gotourl.visitor.VisitorFactory;
 import gotourl.webhook.WebhookStore;
 import gotourl.webhook.Webhooks;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * own data.
  */
 final class ClusterEngine implements StorageEngine {
+
+  /** How long a server holds the lease for an hourly task. It ends before the next run. */
+  private static final Duration HOURLY_LEASE = Duration.ofMinutes(50);
 
   /** The largest share of the heap that the cache may use. Requests need the rest. */
   private static final double MAX_HEAP_SHARE = 0.75;
@@ -212,7 +220,7 @@ final class ClusterEngine implements StorageEngine {
 
   @Override
   public WebhookStore webhookStore() {
-    return store.webhooks();
+    return new SharedWebhooks(store.session());
   }
 
   @Override
@@ -222,12 +230,12 @@ final class ClusterEngine implements StorageEngine {
 
   @Override
   public LinkCheckStore linkChecks() {
-    return store.linkChecks();
+    return new SharedLinkChecks(store.session(), System::nanoTime);
   }
 
   @Override
   public Jobs jobs(Path files) {
-    return Jobs.shared(files, store.jobs(), InstantSource.system());
+    return Jobs.shared(files, new SharedJobs(store.session()), InstantSource.system());
   }
 
   @Override
@@ -238,7 +246,7 @@ final class ClusterEngine implements StorageEngine {
   private boolean tryAcquire(String task) {
     return !configuration.isRedirectOnly()
         && store.hasJoined()
-        && store.tryAcquireHourlyLease(task);
+        && new Lease(store.session(), task, HOURLY_LEASE).tryAcquire();
   }
 
   private void cleanUpAggregates() {

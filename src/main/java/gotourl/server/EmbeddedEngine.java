@@ -82,7 +82,7 @@ record EmbeddedEngine(EmbeddedStore links, Path directory, AuditFiles auditFiles
       throws CommandException {
     EmbeddedClicks clicks = ClickSetup.start(configuration, visitors);
     links.skipNumbersBefore(clicks.linksEnd());
-    links.purgeClicksIn(clicks);
+    links.maintenance().purgeClicksIn(clicks);
     return clicks;
   }
 

@@ -4,6 +4,7 @@ import gotourl.console.CommandException;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.KeyspaceUsage;
 import gotourl.store.cassandra.KeyspaceUsage.Note;
+import gotourl.store.cassandra.webhook.InstallationId;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -36,7 +37,7 @@ final class RestoreGuard {
     this.directory = directory;
     this.keyspace = keyspace;
     this.store = store;
-    this.use = store.use();
+    this.use = new KeyspaceUsage(store.session());
     this.last = directory.lastUse();
   }
 
@@ -53,7 +54,7 @@ final class RestoreGuard {
               + "from an unused range, so that no published code is reused, and any webhooks "
               + "are paused until an admin enables them");
       store.forkCodes();
-      store.pauseWebhooks();
+      InstallationId.replace(store.session()); // This pauses all webhooks.
     }
     Note now = use.recordUse(last.map(Note::server).orElseGet(UUID::randomUUID));
     last = Optional.of(now);

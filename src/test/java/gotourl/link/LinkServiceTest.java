@@ -2,8 +2,8 @@ package gotourl.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.LinkService.TargetRefused;
-import gotourl.link.LinkService.TooManyConflicts;
+import gotourl.link.LinkChangeService.TargetRefused;
+import gotourl.link.LinkChangeService.TooManyConflicts;
 import gotourl.link.LinkStore.Deleted;
 import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.Peek;
@@ -36,7 +36,8 @@ class LinkServiceTest {
   @Test
   void anEditGivesANewTargetAndTheNextVersion() {
     now(store.add(KEY, A));
-    Saved changed = (Saved) now(links.edit(KEY, VersionMatch.ANY, to("HTTPS://Example.org/b")));
+    Saved changed =
+        (Saved) now(links.changes().edit(KEY, VersionMatch.ANY, to("HTTPS://Example.org/b")));
     assertThat(changed.link().target()).isEqualTo(B);
     assertThat(changed.link().version()).isEqualTo(2);
     assertThat(store.peek(KEY)).isEqualTo(new Peek.Found(changed.link()));
@@ -46,7 +47,7 @@ class LinkServiceTest {
   void anEditThatChangesNothingMakesNoVersion() {
     now(store.add(KEY, A));
     for (LinkEdit change : new LinkEdit[] {LinkEdit.NONE, to(A), to("https://EXAMPLE.org/a")}) {
-      Saved changed = (Saved) now(links.edit(KEY, VersionMatch.ANY, change));
+      Saved changed = (Saved) now(links.changes().edit(KEY, VersionMatch.ANY, change));
       assertThat(changed.link().version()).isEqualTo(1);
     }
   }
@@ -54,7 +55,7 @@ class LinkServiceTest {
   @Test
   void anEditChecksTheTarget() {
     now(store.add(KEY, A));
-    assertThat(now(links.edit(KEY, VersionMatch.ANY, to("javascript:alert(1)"))))
+    assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, to("javascript:alert(1)"))))
         .isInstanceOf(TargetRefused.class);
     assertThat(version()).isEqualTo(1);
   }
@@ -62,13 +63,15 @@ class LinkServiceTest {
   @Test
   void onlyTheVersionsThatAreMeantAreChanged() {
     now(store.add(KEY, A));
-    assertThat(now(links.edit(KEY, VersionMatch.of(Set.of(2, 3)), to(B))))
+    assertThat(now(links.changes().edit(KEY, VersionMatch.of(Set.of(2, 3)), to(B))))
         .isInstanceOf(Stale.class);
-    assertThat(now(links.remove(KEY, VersionMatch.of(Set.of())))).isInstanceOf(Stale.class);
+    assertThat(now(links.changes().remove(KEY, VersionMatch.of(Set.of()))))
+        .isInstanceOf(Stale.class);
     assertThat(version()).isEqualTo(1);
-    assertThat(now(links.edit(KEY, VersionMatch.of(Set.of(7, 1)), to(B))))
+    assertThat(now(links.changes().edit(KEY, VersionMatch.of(Set.of(7, 1)), to(B))))
         .isInstanceOf(Saved.class);
-    assertThat(now(links.remove(KEY, VersionMatch.of(Set.of(2))))).isInstanceOf(Deleted.class);
+    assertThat(now(links.changes().remove(KEY, VersionMatch.of(Set.of(2)))))
+        .isInstanceOf(Deleted.class);
     assertThat(store.size()).isZero();
   }
 
@@ -76,14 +79,14 @@ class LinkServiceTest {
   @Test
   void evenAnEditOfNothingIsOfTheVersionsThatAreMeant() {
     now(store.add(KEY, A));
-    assertThat(now(links.edit(KEY, VersionMatch.of(Set.of(2)), LinkEdit.NONE)))
+    assertThat(now(links.changes().edit(KEY, VersionMatch.of(Set.of(2)), LinkEdit.NONE)))
         .isInstanceOf(Stale.class);
   }
 
   @Test
   void whatIsNotThereIsNeitherEditedNorRemoved() {
-    assertThat(now(links.edit(KEY, VersionMatch.ANY, to(B)))).isEqualTo(new Missing());
-    assertThat(now(links.remove(KEY, VersionMatch.ANY))).isEqualTo(new Missing());
+    assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, to(B)))).isEqualTo(new Missing());
+    assertThat(now(links.changes().remove(KEY, VersionMatch.ANY))).isEqualTo(new Missing());
     assertThat(now(links.find(KEY))).isEmpty();
   }
 
@@ -91,15 +94,15 @@ class LinkServiceTest {
   void whatTheStoreRefusesIsNotSaved() {
     now(store.add(KEY, A));
     store.refuseWith(DISK);
-    assertThat(now(links.edit(KEY, VersionMatch.ANY, to(B)))).isEqualTo(DISK);
-    assertThat(now(links.remove(KEY, VersionMatch.ANY))).isEqualTo(DISK);
+    assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, to(B)))).isEqualTo(DISK);
+    assertThat(now(links.changes().remove(KEY, VersionMatch.ANY))).isEqualTo(DISK);
   }
 
   @Test
   void whoWasOvertakenEditsWhatIsThereByThen() {
     now(store.add(KEY, A));
     LinkService raced = links(overtaken(1));
-    Saved changed = (Saved) now(raced.edit(KEY, VersionMatch.ANY, to(B)));
+    Saved changed = (Saved) now(raced.changes().edit(KEY, VersionMatch.ANY, to(B)));
     assertThat(changed.link().target()).isEqualTo(B);
     assertThat(changed.link().version()).isEqualTo(3);
   }
@@ -107,9 +110,9 @@ class LinkServiceTest {
   @Test
   void whoWasOvertakenAndMeantOneVersionChangesNothing() {
     now(store.add(KEY, A));
-    assertThat(now(links(overtaken(1)).edit(KEY, VersionMatch.of(Set.of(1)), to(B))))
+    assertThat(now(links(overtaken(1)).changes().edit(KEY, VersionMatch.of(Set.of(1)), to(B))))
         .isInstanceOf(Stale.class);
-    assertThat(now(links(overtaken(1)).remove(KEY, VersionMatch.of(Set.of(2)))))
+    assertThat(now(links(overtaken(1)).changes().remove(KEY, VersionMatch.of(Set.of(2)))))
         .isInstanceOf(Stale.class);
     assertThat(version()).isEqualTo(3);
   }
@@ -117,19 +120,20 @@ class LinkServiceTest {
   @Test
   void whoIsOvertakenAgainAndAgainGivesUp() {
     now(store.add(KEY, A));
-    assertThat(now(links(overtaken(Integer.MAX_VALUE)).edit(KEY, VersionMatch.ANY, to(B))))
+    assertThat(
+            now(links(overtaken(Integer.MAX_VALUE)).changes().edit(KEY, VersionMatch.ANY, to(B))))
         .isEqualTo(new TooManyConflicts());
-    assertThat(version()).isEqualTo(1 + LinkService.MAX_ATTEMPTS);
+    assertThat(version()).isEqualTo(1 + LinkChangeService.MAX_ATTEMPTS);
   }
 
   @Test
   void whatIsInTheBinKeepsItsKeyAndCanBeHadBack() {
     now(store.add(KEY, A));
-    Saved binned = (Saved) now(links.moveToTrash(KEY, VersionMatch.of(Set.of(1)), 7));
+    Saved binned = (Saved) now(links.changes().moveToTrash(KEY, VersionMatch.of(Set.of(1)), 7));
     assertThat(binned.link().settings().trashed()).isTrue();
     assertThat(binned.link().author()).isEqualTo(7);
     assertThat(now(store.add(KEY, B))).isInstanceOf(LinkStore.Taken.class);
-    Saved back = (Saved) now(links.restoreFromTrash(KEY, VersionMatch.of(Set.of(2)), 8));
+    Saved back = (Saved) now(links.changes().restoreFromTrash(KEY, VersionMatch.of(Set.of(2)), 8));
     assertThat(back.link().content().hasSameContentAs(LinkContent.to(A))).isTrue();
     assertThat(back.link().version()).isEqualTo(3);
   }
@@ -137,44 +141,48 @@ class LinkServiceTest {
   @Test
   void whatIsInTheBinIsNotEditedThere() {
     now(store.add(KEY, A));
-    now(links.moveToTrash(KEY, VersionMatch.ANY, 1));
-    assertThat(now(links.edit(KEY, VersionMatch.ANY, to(B))))
-        .isInstanceOf(LinkService.InTrash.class);
-    assertThat(now(links.edit(KEY, VersionMatch.of(Set.of(1)), to(B)))).isInstanceOf(Stale.class);
-    assertThat(now(links.edit(KEY, VersionMatch.ANY, LinkEdit.NONE))).isInstanceOf(Saved.class);
+    now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 1));
+    assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, to(B))))
+        .isInstanceOf(LinkChangeService.InTrash.class);
+    assertThat(now(links.changes().edit(KEY, VersionMatch.of(Set.of(1)), to(B))))
+        .isInstanceOf(Stale.class);
+    assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, LinkEdit.NONE)))
+        .isInstanceOf(Saved.class);
     assertThat(version()).isEqualTo(2);
   }
 
   @Test
   void binningTwiceAndTakingOutWhatIsNotInMakesNoVersion() {
     now(store.add(KEY, A));
-    now(links.restoreFromTrash(KEY, VersionMatch.ANY, 1));
+    now(links.changes().restoreFromTrash(KEY, VersionMatch.ANY, 1));
     assertThat(version()).isEqualTo(1);
-    now(links.moveToTrash(KEY, VersionMatch.ANY, 1));
-    now(links.moveToTrash(KEY, VersionMatch.ANY, 2));
+    now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 1));
+    now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 2));
     assertThat(version()).isEqualTo(2);
-    assertThat(now(links.moveToTrash(KEY, VersionMatch.of(Set.of(1)), 2)))
+    assertThat(now(links.changes().moveToTrash(KEY, VersionMatch.of(Set.of(1)), 2)))
         .isInstanceOf(Stale.class);
   }
 
   @Test
   void noVersionThatIsTakenBackIsInTheBin() {
     now(store.add(KEY, A));
-    now(links.moveToTrash(KEY, VersionMatch.ANY, 1));
-    Saved first = (Saved) now(links.restore(KEY, VersionMatch.ANY, 1, 1));
+    now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 1));
+    Saved first = (Saved) now(links.changes().restore(KEY, VersionMatch.ANY, 1, 1));
     assertThat(first.link().settings().trashed()).isFalse();
-    now(links.edit(KEY, VersionMatch.ANY, to(B)));
-    Saved binned = (Saved) now(links.restore(KEY, VersionMatch.ANY, 2, 1));
+    now(links.changes().edit(KEY, VersionMatch.ANY, to(B)));
+    Saved binned = (Saved) now(links.changes().restore(KEY, VersionMatch.ANY, 2, 1));
     assertThat(binned.link().content().hasSameContentAs(LinkContent.to(A))).isTrue();
   }
 
   @Test
   void whatIsPurgedIsOfTheVersionsThatAreMeant() {
     now(store.add(KEY, A));
-    now(links.moveToTrash(KEY, VersionMatch.ANY, 1));
-    assertThat(now(links.purge(KEY, VersionMatch.of(Set.of(1))))).isInstanceOf(Stale.class);
-    assertThat(now(links.purge(KEY, VersionMatch.of(Set.of(2))))).isInstanceOf(Deleted.class);
-    assertThat(now(links.purge(KEY, VersionMatch.ANY))).isEqualTo(new Missing());
+    now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 1));
+    assertThat(now(links.changes().purge(KEY, VersionMatch.of(Set.of(1)))))
+        .isInstanceOf(Stale.class);
+    assertThat(now(links.changes().purge(KEY, VersionMatch.of(Set.of(2)))))
+        .isInstanceOf(Deleted.class);
+    assertThat(now(links.changes().purge(KEY, VersionMatch.ANY))).isEqualTo(new Missing());
   }
 
   /** Another change goes through just before this many of ours. */

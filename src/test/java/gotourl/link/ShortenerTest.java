@@ -3,7 +3,7 @@ package gotourl.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gotourl.link.LinkService.TargetRefused;
+import gotourl.link.LinkChangeService.TargetRefused;
 import gotourl.link.LinkStore.Range;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Taken;

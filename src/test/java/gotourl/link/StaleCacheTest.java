@@ -46,25 +46,26 @@ class StaleCacheTest {
 
   @BeforeEach
   void trashElsewhere() {
-    assertThat(join(service(shared).moveToTrash(KEY, VersionMatch.ANY, 1)))
+    assertThat(join(service(shared).changes().moveToTrash(KEY, VersionMatch.ANY, 1)))
         .isInstanceOf(Saved.class);
   }
 
   @Test
   void anEditBackToTheCachedContentIsSaved() {
-    var _ = join(links.restoreFromTrash(KEY, VersionMatch.ANY, 1));
+    var _ = join(links.changes().restoreFromTrash(KEY, VersionMatch.ANY, 1));
     assertThat(join(shared.find(KEY)).orElseThrow().settings().trashed()).isFalse();
   }
 
   @Test
   void theCurrentVersionIsNoConflictForAnEdit() {
-    assertThat(join(links.restoreFromTrash(KEY, VersionMatch.of(Set.of(2)), 1)))
+    assertThat(join(links.changes().restoreFromTrash(KEY, VersionMatch.of(Set.of(2)), 1)))
         .isInstanceOf(Saved.class);
   }
 
   @Test
   void theCurrentVersionIsNoConflictForADeletion() {
-    assertThat(join(links.remove(KEY, VersionMatch.of(Set.of(2))))).isInstanceOf(Deleted.class);
+    assertThat(join(links.changes().remove(KEY, VersionMatch.of(Set.of(2)))))
+        .isInstanceOf(Deleted.class);
   }
 
   @Test
@@ -84,7 +85,7 @@ class StaleCacheTest {
               }
             });
 
-    assertThat(join(cutOff.restoreFromTrash(KEY, VersionMatch.ANY, 1)))
+    assertThat(join(cutOff.changes().restoreFromTrash(KEY, VersionMatch.ANY, 1)))
         .isEqualTo(new Unsaved(Unsaved.Cause.UNREACHABLE, Duration.ZERO));
     assertThat(join(cutOff.findUncached(KEY))).contains(cached);
   }

@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.link.Aliases;
 import gotourl.link.Domains;
 import gotourl.link.Link;
+import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkEdit;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkService;
-import gotourl.link.LinkService.Edited;
 import gotourl.link.LinkState;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Saved;
@@ -167,7 +167,7 @@ public abstract class AliasContract extends LinkStoreContract {
   }
 
   private static Edited edit(LinkStore store, String code, LinkEdit edit) {
-    return await(new LinkService(store, POLICY).edit(key(code), VersionMatch.ANY, edit));
+    return await(new LinkService(store, POLICY).changes().edit(key(code), VersionMatch.ANY, edit));
   }
 
   private static LinkEdit aliases(String... codes) {

@@ -8,6 +8,7 @@ import gotourl.link.JobTables;
 import gotourl.link.JobTables.FileKind;
 import gotourl.link.UnreachableException;
 import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.SharedJobs;
 import gotourl.store.cassandra.TestStores;
 import gotourl.store.cassandra.session.ClusterException;
 import gotourl.support.CassandraKeyspaces;
@@ -55,7 +56,7 @@ class ClusterJobsTest extends JobStoreContract {
   @BeforeAll
   static void open() throws ClusterException {
     cluster = TestStores.open(CassandraKeyspaces.empty(false));
-    tables = cluster.jobs();
+    tables = new SharedJobs(cluster.session());
   }
 
   @AfterEach

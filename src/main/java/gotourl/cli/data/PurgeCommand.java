@@ -76,7 +76,7 @@ public final class PurgeCommand implements Command {
         Webhooks webhooks =
             WebhookSetup.of(
                 configuration, store, () -> WebhookFiles.in(configuration.store().directory()))) {
-      store.purgeClicksIn(clicks);
+      store.maintenance().purgeClicksIn(clicks);
       LinkPath named =
           LinkResolver.resolve(store.domains().current(), configuration.base(), input.first());
       String code = named.code();
@@ -149,11 +149,12 @@ public final class PurgeCommand implements Command {
 
   private static void awaitPurged(EmbeddedStore store, Key key) throws CommandException {
     try {
-      if (!store.awaitPurged(TIMEOUT)) {
+      if (!store.maintenance().awaitPurged(TIMEOUT)) {
         throw new CommandException(
             key.code()
                 + " was deleted, but some of its data may still be on disk"
                 + store
+                    .maintenance()
                     .purgeObstacle()
                     .map(reason -> ": " + reason)
                     .orElse("; the server will finish the purge at its next start"));

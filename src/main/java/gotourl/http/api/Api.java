@@ -193,7 +193,7 @@ public final class Api {
     this.domains = new DomainsResource(links, urls);
     Shares shared = new Shares(links);
     this.tags = new TagsResource(links, shared);
-    this.hosts = new HostResource(links.hostDisabling());
+    this.hosts = new HostResource(links.changes().hostDisabling());
     this.owners = new OwnersResource(directory, access::withinDomains, mapper::of);
     this.clicks = new ClicksResource(links, totals, urls, queries);
     this.shares = new SharesResource(shared, urls);

@@ -13,6 +13,7 @@ import gotourl.http.api.message.StreamingApiRequest;
 import gotourl.http.api.owner.OwnerText;
 import gotourl.http.api.parameter.RemoveParameter;
 import gotourl.link.Link;
+import gotourl.link.LinkChangeService;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Deleted;
 import gotourl.link.LinkStore.Saved;
@@ -134,8 +135,11 @@ final class BulkChange {
       if (isMoved) {
         inProgress.values().forEach(before -> before.toCompletableFuture().join());
       }
-      CompletionStage<LinkService.Edited> stage =
-          access.of(credential).edit(key, VersionMatch.ANY, input.edit(credential.number()));
+      CompletionStage<LinkChangeService.Edited> stage =
+          access
+              .of(credential)
+              .changes()
+              .edit(key, VersionMatch.ANY, input.edit(credential.number()));
       BulkCall.PendingRow row =
           begun(
               key,
@@ -163,19 +167,19 @@ final class BulkChange {
       if (way.equals(BIN)) {
         return begun(
             key,
-            settledEdit(within.moveToTrash(key, VersionMatch.ANY, credential.number())),
+            settledEdit(within.changes().moveToTrash(key, VersionMatch.ANY, credential.number())),
             binned -> result(key, mapper.binned(binned, credential)));
       }
       if (way.equals(RemoveParameter.RELEASE.label())) {
         return begun(
             key,
-            settledRemoval(within.remove(key, VersionMatch.ANY)),
+            settledRemoval(within.changes().remove(key, VersionMatch.ANY)),
             removed -> result(key, mapper.of(removed, mayRead)));
       }
       if (way.equals(RemoveParameter.PURGE.label())) {
         return begun(
             key,
-            settledRemoval(within.purge(key, VersionMatch.ANY)),
+            settledRemoval(within.changes().purge(key, VersionMatch.ANY)),
             removed -> result(key, mapper.of(removed, mayRead)));
       }
       faults.add(FieldError.shape(REMOVE, "must be \"bin\", \"release\" or \"purge\""));
@@ -211,13 +215,13 @@ final class BulkChange {
     }
   }
 
-  private static CompletionStage<LinkService.Edited> settledEdit(
-      CompletionStage<LinkService.Edited> edit) {
+  private static CompletionStage<LinkChangeService.Edited> settledEdit(
+      CompletionStage<LinkChangeService.Edited> edit) {
     return BulkCall.settled(edit, Saved::new, unsaved -> unsaved);
   }
 
-  private static CompletionStage<LinkService.Removed> settledRemoval(
-      CompletionStage<LinkService.Removed> removal) {
+  private static CompletionStage<LinkChangeService.Removed> settledRemoval(
+      CompletionStage<LinkChangeService.Removed> removal) {
     return BulkCall.settled(removal, Deleted::new, unsaved -> unsaved);
   }
 

@@ -5,6 +5,7 @@ import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.EntityTags;
+import gotourl.link.LinkChangeService;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.PendingPage;
@@ -56,9 +57,10 @@ final class LinkHistoryResource {
     if (number.isEmpty()) {
       throw AccessDenied.notFound();
     }
-    LinkService.Edited restored =
+    LinkChangeService.Edited restored =
         access
             .of(credential)
+            .changes()
             .restore(key, EntityTags.ifMatch(call), number.getAsInt(), credential.number())
             .toCompletableFuture()
             .join();

@@ -12,6 +12,7 @@ import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.owner.OwnerText;
 import gotourl.http.api.parameter.RemoveParameter;
 import gotourl.link.Link;
+import gotourl.link.LinkChangeService;
 import gotourl.link.LinkService;
 import gotourl.link.LinkSettings;
 import gotourl.link.Passwords;
@@ -93,9 +94,10 @@ final class LinkResource {
             new OwnerText(owners, credential.ownership()),
             faults);
     faults.throwIfAny();
-    LinkService.Edited edited =
+    LinkChangeService.Edited edited =
         access
             .of(credential)
+            .changes()
             .edit(key, versions, input.edit(credential.number()))
             .toCompletableFuture()
             .join();
@@ -111,15 +113,18 @@ final class LinkResource {
     boolean mayRead = credential.allows(Scope.READ);
     if (wanted.contains(RemoveParameter.PURGE)) {
       return mapper.of(
-          access.of(credential).purge(key, versions).toCompletableFuture().join(), mayRead);
+          access.of(credential).changes().purge(key, versions).toCompletableFuture().join(),
+          mayRead);
     }
     if (wanted.contains(RemoveParameter.RELEASE)) {
       return mapper.of(
-          access.of(credential).remove(key, versions).toCompletableFuture().join(), mayRead);
+          access.of(credential).changes().remove(key, versions).toCompletableFuture().join(),
+          mayRead);
     }
     return mapper.binned(
         access
             .of(credential)
+            .changes()
             .moveToTrash(key, versions, credential.number())
             .toCompletableFuture()
             .join(),
@@ -129,9 +134,10 @@ final class LinkResource {
   ApiResponse restoreFromTrash(RoutedCall call) throws ApiException {
     Credential credential = call.credential();
     Key key = access.key(credential, call.link());
-    LinkService.Edited restored =
+    LinkChangeService.Edited restored =
         access
             .of(credential)
+            .changes()
             .restoreFromTrash(key, EntityTags.ifMatch(call), credential.number())
             .toCompletableFuture()
             .join();

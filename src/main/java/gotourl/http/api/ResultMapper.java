@@ -21,6 +21,7 @@ import gotourl.link.Cursor;
 import gotourl.link.DocumentStore;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.Link;
+import gotourl.link.LinkChangeService;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
@@ -100,7 +101,7 @@ final class ResultMapper {
     return switch (shortened) {
       case Saved(Link link) -> created(link);
       case Existing(Link link) -> shown(200, link).with("Location", location(link));
-      case LinkService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
+      case LinkChangeService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
       case Shortener.CodeRefused(Key.Fault fault) -> refused(LinkField.SHORT_CODE, fault.message());
       case Taken(Link holder) -> taken(holder, mayRead);
       case Reserved(Key key) -> reserved(key);
@@ -188,11 +189,11 @@ final class ResultMapper {
     };
   }
 
-  ApiResponse of(LinkService.Edited edited, Credential credential) {
+  ApiResponse of(LinkChangeService.Edited edited, Credential credential) {
     boolean mayRead = credential.allows(Scope.READ);
     return switch (edited) {
       case Saved(Link link) -> mayRead ? shown(200, link) : ApiResponse.empty(204).uncached();
-      case LinkService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
+      case LinkChangeService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
       case Shortener.CodeRefused(Key.Fault fault) -> refused(LinkField.SHORT_CODE, fault.message());
       case Taken(Link holder) -> taken(holder, seesOtherLinks(credential));
       case Reserved(Key key) -> reserved(key);
@@ -204,7 +205,7 @@ final class ResultMapper {
               "cannot be changed, because the link has "
                   + LinkMetadata.MAX_PREVIOUS_CODES
                   + " previous codes and aliases; permanently delete one of them first");
-      case LinkService.HasMoved(Link previous) ->
+      case LinkChangeService.HasMoved(Link previous) ->
           Problem.of(
               Problem.MOVED,
               "The link's short code is now "
@@ -212,29 +213,29 @@ final class ResultMapper {
                   + ". Use that code to edit the link.");
       case Stale(Link now) -> outdated(now, mayRead);
       case Missing _ -> noSuchLink();
-      case LinkService.NoSuchVersion _ ->
+      case LinkChangeService.NoSuchVersion _ ->
           Problem.of(
               Problem.NOT_FOUND, "This version of the link does not exist or is no longer stored.");
       case Unlisted unlisted -> of(unlisted);
-      case LinkService.InTrash _ ->
+      case LinkChangeService.InTrash _ ->
           Problem.of(Problem.IN_BIN, "The link is in the trash. Restore it before you edit it.");
-      case LinkService.WouldLoseAccess _ ->
+      case LinkChangeService.WouldLoseAccess _ ->
           faulty(LinkField.TAGS, AccessScope.mustHaveOneOf(credential));
-      case LinkService.NotOwner _ -> notOwner(mayRead);
-      case LinkService.OwnerRefused refused ->
+      case LinkChangeService.NotOwner _ -> notOwner(mayRead);
+      case LinkChangeService.OwnerRefused refused ->
           OwnerText.error(LinkField.OWNER.label(), refused.owner(), refused.reason()).response();
-      case LinkService.NeverValid _ -> {
+      case LinkChangeService.NeverValid _ -> {
         FieldErrors faults = new FieldErrors();
         LinkField.addTimeFaults(faults);
         yield faults.response();
       }
-      case LinkService.TooDeepForPaths _ -> faulty(LinkField.SHORT_CODE, LinkField.TOO_DEEP);
-      case LinkService.TooManyConflicts _ -> outrun();
+      case LinkChangeService.TooDeepForPaths _ -> faulty(LinkField.SHORT_CODE, LinkField.TOO_DEEP);
+      case LinkChangeService.TooManyConflicts _ -> outrun();
       case Unsaved unsaved -> of(unsaved);
     };
   }
 
-  ApiResponse binned(LinkService.Edited edited, Credential credential) {
+  ApiResponse binned(LinkChangeService.Edited edited, Credential credential) {
     return edited instanceof Saved ? ApiResponse.empty(204).uncached() : of(edited, credential);
   }
 
@@ -243,13 +244,13 @@ final class ResultMapper {
    *
    * @param mayRead whether the client may see the link
    */
-  ApiResponse of(LinkService.Removed removed, boolean mayRead) {
+  ApiResponse of(LinkChangeService.Removed removed, boolean mayRead) {
     return switch (removed) {
       case Deleted _ -> ApiResponse.empty(204).uncached();
-      case LinkService.NotOwner _ -> notOwner(mayRead);
+      case LinkChangeService.NotOwner _ -> notOwner(mayRead);
       case Stale(Link now) -> outdated(now, mayRead);
       case Missing _ -> noSuchLink();
-      case LinkService.TooManyConflicts _ -> outrun();
+      case LinkChangeService.TooManyConflicts _ -> outrun();
       case Unsaved unsaved -> of(unsaved);
     };
   }

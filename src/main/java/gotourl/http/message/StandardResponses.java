@@ -1,7 +1,7 @@
 package gotourl.http.message;
 
 import gotourl.link.Aliases;
-import gotourl.link.LinkService.TargetRefused;
+import gotourl.link.LinkChangeService.TargetRefused;
 import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Reserved;
 import gotourl.link.LinkStore.Saved;

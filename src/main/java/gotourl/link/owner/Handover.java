@@ -2,10 +2,11 @@ package gotourl.link.owner;
 
 import gotourl.link.Cursor;
 import gotourl.link.Link;
+import gotourl.link.LinkChangeService;
+import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkEdit;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkService;
-import gotourl.link.LinkService.Edited;
 import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.Page;
@@ -70,7 +71,7 @@ public final class Handover {
   public Outcome run(BooleanSupplier isWanted) {
     var refusal = links.ownerRules().checkNewOwner(to);
     if (refusal.isPresent()) {
-      return new Failed(new LinkService.OwnerRefused(to, refusal.get()));
+      return new Failed(new LinkChangeService.OwnerRefused(to, refusal.get()));
     }
     LinkFilter owned = LinkFilter.of(new LinkFilter.OwnedBy(Set.of(from)));
     Cursor at = Cursor.start(Order.OLDEST);
@@ -113,7 +114,7 @@ public final class Handover {
             old -> old.withOwner(next(old.owner())),
             author);
     List<Key> keys = listed.stream().flatMap(this::current).map(Link::key).distinct().toList();
-    List<Edited> outcomes = all(keys, key -> links.edit(key, VersionMatch.ANY, edit));
+    List<Edited> outcomes = all(keys, key -> links.changes().edit(key, VersionMatch.ANY, edit));
     changed +=
         outcomes.stream()
             .filter(each -> each instanceof Saved(Link link) && link.owner().equals(to))
@@ -134,7 +135,8 @@ public final class Handover {
   /** Changes the aliases and previous codes that an interrupted change has left behind. */
   private Optional<Edited> changeAliases(List<Link> listed) {
     List<Link> aliases = listed.stream().filter(link -> link.successor().isPresent()).toList();
-    return all(aliases, alias -> links.updateAliasOwner(alias, this::next, author)).stream()
+    return all(aliases, alias -> links.changes().updateAliasOwner(alias, this::next, author))
+        .stream()
         .<Edited>flatMap(Optional::stream)
         .filter(Handover::isFailure)
         .findFirst();

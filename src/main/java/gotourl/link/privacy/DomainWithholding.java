@@ -68,7 +68,7 @@ public record DomainWithholding(LinkService links) {
     var wanted = DomainRules.toSave(links.domains().current(), link.key(), link.content());
     return wanted.settings().equals(link.settings())
         ? CompletableFuture.completedFuture(Optional.empty())
-        : links.saveAgain(link).thenCompose(outcome -> after(outcome, attempt));
+        : links.changes().saveAgain(link).thenCompose(outcome -> after(outcome, attempt));
   }
 
   private CompletionStage<Optional<Unsaved>> after(Replaced outcome, int attempt) {

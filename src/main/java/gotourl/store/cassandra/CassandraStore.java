@@ -3,17 +3,12 @@ package gotourl.store.cassandra;
 import gotourl.click.ClickStore;
 import gotourl.journal.Disk;
 import gotourl.link.AddOptions;
-import gotourl.link.Cursor;
 import gotourl.link.DocumentStore;
 import gotourl.link.DomainRules;
 import gotourl.link.Domains;
 import gotourl.link.IdempotencyKey;
-import gotourl.link.JobTables;
 import gotourl.link.Link;
-import gotourl.link.LinkCheckStore;
 import gotourl.link.LinkContent;
-import gotourl.link.LinkFilter;
-import gotourl.link.LinkFilter.OfDomain;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
@@ -28,7 +23,6 @@ import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
 import gotourl.store.cassandra.ClusterJoin.Step;
 import gotourl.store.cassandra.Refresher.Part;
-import gotourl.store.cassandra.SharedDomains.UnlistedException;
 import gotourl.store.cassandra.access.SharedAccess;
 import gotourl.store.cassandra.click.SharedClicks;
 import gotourl.store.cassandra.durability.Durability;
@@ -39,12 +33,8 @@ import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
 import gotourl.store.cassandra.session.ClusterExecutor;
-import gotourl.store.cassandra.session.Lease;
 import gotourl.store.cassandra.session.SessionGate.Stage;
-import gotourl.store.cassandra.webhook.InstallationId;
-import gotourl.store.cassandra.webhook.SharedWebhooks;
 import gotourl.visitor.ShareSalt;
-import gotourl.webhook.WebhookStore;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -72,9 +62,6 @@ public final class CassandraStore implements LinkStore {
 
   /** How often a server polls for changes made by other servers. */
   private static final Duration REFRESH = Duration.ofMillis(400);
-
-  /** The duration of the cleanup lease, which is shorter than the hourly cleanup interval. */
-  private static final Duration CLEAN_UP = Duration.ofMinutes(50);
 
   /**
    * The store configuration.
@@ -116,6 +103,7 @@ public final class CassandraStore implements LinkStore {
   private final RetryKeys retries;
   private final SpellingIndex spellings;
   private final ReuseTable reusable;
+  private final LinkReuse reuse;
   private final Refresher refresher;
   private final ClusterMonitor monitor;
   private final KeyspaceIdentity identity;
@@ -163,12 +151,12 @@ public final class CassandraStore implements LinkStore {
             directory, numbers, tags, search, sequences::isUpgraded, searchWindow);
     lists = new LinkLists(links, directory, selector, visits, calls);
     hintedLists = new HintedLists(hints, directory, lists::read);
-    LinkReuse reuse = new LinkReuse(session, reusable, links, lists::find);
+    reuse = new LinkReuse(session, reusable, links, lists::find);
     editor =
         new LinkEditor(links, directory, retries, numbers, tags, domains, cache, writer, reuse);
     createdLists = new CreatedLists(lists, this::size);
     totals = new LinkTotals(lists, counters, tags);
-    domains.searchBy(this::hasLinks);
+    domains.searchBy(this::list);
     domains.indexBy(number -> spellings.indexSpellings(domain -> domain == number));
     durability =
         new DurabilityWatch(
@@ -253,6 +241,11 @@ public final class CassandraStore implements LinkStore {
         CassandraSession.unconnected(), options, isRedirectOnly, CandidateSelector.WINDOW);
   }
 
+  /** Returns the session, through which jobs, webhooks and others reach their own tables. */
+  public CassandraSession session() {
+    return session;
+  }
+
   public ClusterJoin join() {
     return join;
   }
@@ -279,11 +272,6 @@ public final class CassandraStore implements LinkStore {
   /** Returns a replica for copying links from a data directory into the cluster. */
   public LinkReplica replica() {
     return new LinkReplica(calls, sequences, editor, lists);
-  }
-
-  /** Returns the tracker that records when each server last used the keyspace. */
-  public KeyspaceUsage use() {
-    return new KeyspaceUsage(session);
   }
 
   /**
@@ -321,33 +309,6 @@ public final class CassandraStore implements LinkStore {
     if (now != null) {
       now.resume();
     }
-  }
-
-  /** Returns the results of the link checks, which all servers share. */
-  public LinkCheckStore linkChecks() {
-    return new SharedLinkChecks(session, System::nanoTime);
-  }
-
-  /** Returns the event log and the delivery state of webhooks, which all servers share. */
-  public WebhookStore webhooks() {
-    return new SharedWebhooks(session);
-  }
-
-  /** Pauses all webhooks until an admin enables them again. This method blocks. */
-  public void pauseWebhooks() {
-    InstallationId.replace(session);
-  }
-
-  /** Returns the tables through which all servers share their jobs. */
-  public JobTables jobs() {
-    return new SharedJobs(session);
-  }
-
-  /**
-   * Tries to acquire the lease for an hourly task. Returns false if another server ran it recently.
-   */
-  public boolean tryAcquireHourlyLease(String task) {
-    return new Lease(session, task, CLEAN_UP).tryAcquire();
   }
 
   /** Returns what an acknowledged link survives, or empty if this server has not asked yet. */
@@ -403,22 +364,6 @@ public final class CassandraStore implements LinkStore {
 
   private void renew(Key key) {
     var _ = reader.find(key);
-  }
-
-  private boolean hasLinks(int domain) throws UnlistedException {
-    Cursor from = Cursor.start(Order.NEWEST);
-    while (true) {
-      switch (list(new ListRequest(from, 1, LinkFilter.of(new OfDomain(domain)))).join()) {
-        case Unlisted unlisted -> throw new UnlistedException(unlisted);
-        case Page page when !page.links().isEmpty() -> {
-          return true;
-        }
-        case Page page when page.next().isEmpty() -> {
-          return false;
-        }
-        case Page page -> from = page.next().get();
-      }
-    }
   }
 
   @Override
@@ -505,12 +450,7 @@ public final class CassandraStore implements LinkStore {
 
   @Override
   public CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
-    return readIfLoaded(() ->
-        reusable.candidates(ReuseTable.hash(domain, content)).stream()
-            .flatMap(number -> lists.find(number).stream())
-            .filter(link -> link.key().domain() == domain && link.target().equals(content.target()))
-            .filter(link -> link.owner().equals(content.metadata().owner()))
-            .toList());
+    return readIfLoaded(() -> reuse.candidates(domain, content));
   }
 
   @Override
@@ -567,10 +507,7 @@ public final class CassandraStore implements LinkStore {
 
   @Override
   public CompletionStage<Claimed> claim(int sequence, long floor, int count) {
-    if (sequence < 0 || sequence > MAX_SEQUENCE || floor < 0 || count < 1 || count > MAX_CLAIM) {
-      throw new IllegalArgumentException(
-          "sequence " + sequence + ", floor " + floor + ", count " + count);
-    }
+    LinkStore.checkClaim(sequence, floor, count);
     return calls.save(() -> sequences.claim(sequence, floor, count), unsaved -> unsaved);
   }
 
@@ -599,30 +536,12 @@ public final class CassandraStore implements LinkStore {
 
   @Override
   public PendingPage history(Key key) {
-    return lists.page(_ ->
-        new Page(
-            links.read(key).found().map(links::versions).orElseGet(List::of), Optional.empty()));
+    return lists.history(key);
   }
 
   @Override
   public PendingPage earlier(Map<Key, Integer> versions) {
-    return lists.page(pending -> {
-      List<Link> found = new ArrayList<>();
-      int bytes = 0;
-      for (Map.Entry<Key, Integer> each : versions.entrySet()) {
-        if (pending.isDone() || bytes >= MAX_VERSIONS_BYTES) {
-          break;
-        }
-        Optional<Link> version =
-            links
-                .read(each.getKey())
-                .found()
-                .flatMap(link -> links.findVersion(link, each.getValue()));
-        version.ifPresent(found::add);
-        bytes += version.map(Link::footprint).orElse(0);
-      }
-      return new Page(found, Optional.empty());
-    });
+    return lists.earlier(versions);
   }
 
   @Override

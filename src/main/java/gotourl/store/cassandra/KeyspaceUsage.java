@@ -21,7 +21,7 @@ public final class KeyspaceUsage {
   /** The time at which a server used the keyspace. */
   public record Note(UUID server, Instant time) {}
 
-  KeyspaceUsage(CassandraSession session) {
+  public KeyspaceUsage(CassandraSession session) {
     this.session = session;
     read = session.prepare("SELECT used FROM sequences WHERE scope = 0 LIMIT 1");
     write = session.prepare("UPDATE sequences SET used[:server] = :time WHERE scope = 0");

@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
@@ -19,6 +20,7 @@ import gotourl.store.cassandra.session.ClusterExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Gatherers;
@@ -29,7 +31,12 @@ import java.util.stream.Stream;
  * Lists links by number. The {@link CandidateSelector} supplies candidates from the {@link
  * LinkDirectory}, and each candidate is then checked against the full filter.
  */
-final class LinkLists {
+record LinkLists(
+    LinkPartition links,
+    LinkDirectory directory,
+    CandidateSelector selector,
+    VisitCounter visits,
+    ClusterExecutor calls) {
 
   /** The number of links that are read concurrently. */
   static final int MAX_READS = 64;
@@ -39,25 +46,6 @@ final class LinkLists {
 
   /** The time limit after which a partial page is returned. */
   private static final long TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
-
-  private final LinkPartition links;
-  private final LinkDirectory directory;
-  private final CandidateSelector selector;
-  private final VisitCounter visits;
-  private final ClusterExecutor calls;
-
-  LinkLists(
-      LinkPartition links,
-      LinkDirectory directory,
-      CandidateSelector selector,
-      VisitCounter visits,
-      ClusterExecutor calls) {
-    this.links = links;
-    this.directory = directory;
-    this.selector = selector;
-    this.visits = visits;
-    this.calls = calls;
-  }
 
   /** Lists one page in the order of link numbers. This method makes blocking queries. */
   Page list(ListRequest request, PendingPage pending) {
@@ -231,5 +219,31 @@ final class LinkLists {
   Optional<Link> find(long number) {
     Optional<Key> key = directory.find(number);
     return key.flatMap(each -> links.read(each).found()).filter(link -> link.number() == number);
+  }
+
+  PendingPage history(Key key) {
+    return page(_ ->
+        new Page(
+            links.read(key).found().map(links::versions).orElseGet(List::of), Optional.empty()));
+  }
+
+  PendingPage earlier(Map<Key, Integer> versions) {
+    return page(pending -> {
+      List<Link> found = new ArrayList<>();
+      int bytes = 0;
+      for (Map.Entry<Key, Integer> each : versions.entrySet()) {
+        if (pending.isDone() || bytes >= LinkStore.MAX_VERSIONS_BYTES) {
+          break;
+        }
+        Optional<Link> version =
+            links
+                .read(each.getKey())
+                .found()
+                .flatMap(link -> links.findVersion(link, each.getValue()));
+        version.ifPresent(found::add);
+        bytes += version.map(Link::footprint).orElse(0);
+      }
+      return new Page(found, Optional.empty());
+    });
   }
 }

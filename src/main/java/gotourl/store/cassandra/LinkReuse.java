@@ -16,6 +16,7 @@ import gotourl.store.cassandra.session.CassandraSession;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongFunction;
@@ -46,7 +47,6 @@ final class LinkReuse {
   private final ReuseTable table;
   private final ReuseClaims claims;
   private final LinkPartition links;
-
   private final LongFunction<Optional<Link>> byNumber;
   private final KeyLocks locks = new KeyLocks();
 
@@ -58,8 +58,15 @@ final class LinkReuse {
     this.table = table;
     this.claims = new ReuseClaims(session);
     this.links = links;
-
     this.byNumber = byNumber;
+  }
+
+  List<Link> candidates(int domain, LinkContent content) {
+    return table.candidates(ReuseTable.hash(domain, content)).stream()
+        .flatMap(number -> byNumber.apply(number).stream())
+        .filter(link -> link.key().domain() == domain && link.target().equals(content.target()))
+        .filter(link -> link.owner().equals(content.metadata().owner()))
+        .toList();
   }
 
   /** Returns an identical link in the key's domain, or else the outcome of {@code creation}. */

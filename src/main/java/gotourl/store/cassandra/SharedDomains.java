@@ -7,6 +7,8 @@ import gotourl.link.DomainRules;
 import gotourl.link.Domains;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.ListRequest;
+import gotourl.link.PendingPage;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.DomainOptions;
@@ -29,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +60,7 @@ final class SharedDomains implements Domains {
   private final PreparedQuery set;
   private final PreparedQuery delete;
 
-  private volatile Search search =
+  private volatile Function<ListRequest, PendingPage> search =
       _ -> {
         throw new IllegalStateException("the store is not open yet");
       };
@@ -66,21 +69,6 @@ final class SharedDomains implements Domains {
       _ -> {
         throw new IllegalStateException("the store is not open yet");
       };
-
-  interface Search {
-    boolean hasLinks(int domain) throws UnlistedException;
-  }
-
-  /** Thrown if the check for remaining links in a domain fails. */
-  static final class UnlistedException extends Exception {
-
-    private final transient Unlisted unlisted;
-
-    UnlistedException(Unlisted unlisted) {
-      super(unlisted.reason().message());
-      this.unlisted = unlisted;
-    }
-  }
 
   /** The domains, and the time-based ID of each deletion in progress, by domain number. */
   private record State(DomainList domains, Map<Integer, UUID> closed) {
@@ -113,7 +101,7 @@ final class SharedDomains implements Domains {
     delete = session.prepare("DELETE FROM domains WHERE scope = 0 AND id = :id");
   }
 
-  void searchBy(Search other) {
+  void searchBy(Function<ListRequest, PendingPage> other) {
     search = other;
   }
 
@@ -273,20 +261,18 @@ final class SharedDomains implements Domains {
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    boolean isEmpty = false;
+    Optional<Removed> obstacle = Optional.of(new InUse());
     try {
       Thread.sleep(PROPAGATION);
-      isEmpty = !search.hasLinks(number);
-    } catch (UnlistedException e) {
-      return e.unlisted;
+      obstacle = DomainRules.findObstacle(search, number).toCompletableFuture().join();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      if (!isEmpty) {
+      if (obstacle.isPresent()) {
         boolean _ = table.change(seen -> reopen(seen, number, removal));
       }
     }
-    return isEmpty ? table.change(seen -> delete(seen, number, removal)) : new InUse();
+    return obstacle.orElseGet(() -> table.change(seen -> delete(seen, number, removal)));
   }
 
   /** Closes a domain to new links, or returns the reason why it cannot be deleted. */

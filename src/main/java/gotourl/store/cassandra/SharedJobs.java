@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** The cluster's {@link JobTables}. */
-final class SharedJobs implements JobTables {
+public final class SharedJobs implements JobTables {
 
   /** The number of chunks per partition, which limits a partition to 16 MiB. */
   private static final int PART_CHUNKS = 256;
@@ -33,7 +33,7 @@ final class SharedJobs implements JobTables {
   private final PreparedQuery readPart;
   private final PreparedQuery deletePart;
 
-  SharedJobs(CassandraSession session) {
+  public SharedJobs(CassandraSession session) {
     this.session = session;
     String select = "SELECT id, summary, updated, finished, cancelled FROM jobs";
     String job = " WHERE scope = 0 AND id = :id";

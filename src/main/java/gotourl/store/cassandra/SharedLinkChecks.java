@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** Stores the state of the link checks in one partition, which all servers read. */
-final class SharedLinkChecks implements LinkCheckStore {
+public final class SharedLinkChecks implements LinkCheckStore {
 
   /** How long the checks pause after the server that runs them has failed. */
   private static final Duration LEASE = Duration.ofMinutes(30);
@@ -40,7 +40,7 @@ final class SharedLinkChecks implements LinkCheckStore {
   private boolean leads;
   private long renewedAt;
 
-  SharedLinkChecks(CassandraSession session, LongSupplier nanoTime) {
+  public SharedLinkChecks(CassandraSession session, LongSupplier nanoTime) {
     this.session = session;
     this.nanoTime = nanoTime;
     lease = new Lease(session, "link-checks", LEASE);

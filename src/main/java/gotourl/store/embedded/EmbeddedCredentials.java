@@ -23,23 +23,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** The embedded {@link CredentialStore}, which saves to the link journal and reads from memory. */
-public final class EmbeddedCredentials implements CredentialStore {
+record EmbeddedCredentials(
+    StoreTables tables, CredentialDecisions decisions, SaveLoop saveLoop, UserStore users)
+    implements CredentialStore {
 
   /** A revocation record is written twice, in case one copy is damaged. */
   private static final int MAX_REVOCATION_BYTES = 2 * RecordCodec.FRAME_OVERHEAD_BYTES;
-
-  private final StoreTables tables;
-  private final CredentialDecisions decisions;
-  private final SaveLoop saveLoop;
-  private final UserStore users;
-
-  EmbeddedCredentials(
-      StoreTables tables, CredentialDecisions decisions, SaveLoop saveLoop, UserStore users) {
-    this.tables = tables;
-    this.decisions = decisions;
-    this.saveLoop = saveLoop;
-    this.users = users;
-  }
 
   @Override
   public Optional<StoredCredential> find(SecretHash hash) {
@@ -109,11 +98,6 @@ public final class EmbeddedCredentials implements CredentialStore {
         RecordCodec.FRAME_OVERHEAD_BYTES,
         batch -> decisions.rules(batch).claimNumber(),
         unsaved -> unsaved);
-  }
-
-  @Override
-  public UserStore users() {
-    return users;
   }
 
   /** Returns the maximum size of the records for a new credential and any revocations it causes. */

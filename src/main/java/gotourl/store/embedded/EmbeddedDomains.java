@@ -29,7 +29,12 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The embedded {@link Domains}, which saves to the link journal and reads from memory. */
-public final class EmbeddedDomains implements Domains {
+record EmbeddedDomains(
+    StoreTables tables,
+    DomainDecisions decisions,
+    SaveLoop saveLoop,
+    Function<ListRequest, PendingPage> list)
+    implements Domains {
 
   /** The maximum size of a domain change. Its two records are written twice for redundancy. */
   private static final int MAX_BYTES =
@@ -42,22 +47,6 @@ public final class EmbeddedDomains implements Domains {
 
   private static final Unsaved DOUBLE_REMOVAL =
       new Unsaved(Unsaved.Cause.DOUBLE_REMOVAL, StoreSave.RETRY_AFTER);
-
-  private final StoreTables tables;
-  private final DomainDecisions decisions;
-  private final SaveLoop saveLoop;
-  private final Function<ListRequest, PendingPage> list;
-
-  EmbeddedDomains(
-      StoreTables tables,
-      DomainDecisions decisions,
-      SaveLoop saveLoop,
-      Function<ListRequest, PendingPage> list) {
-    this.tables = tables;
-    this.decisions = decisions;
-    this.saveLoop = saveLoop;
-    this.list = list;
-  }
 
   @Override
   public DomainList current() {
@@ -130,23 +119,16 @@ public final class EmbeddedDomains implements Domains {
             })
         .thenCompose(refusal ->
             refusal.isEmpty()
-                ? searchForLinks(number, Cursor.start(ListRequest.Order.NEWEST))
+                ? removeIfEmpty(number)
                 : CompletableFuture.completedFuture(refusal.get()));
   }
 
-  private CompletionStage<Removed> searchForLinks(int number, Cursor from) {
-    LinkFilter ofDomain = LinkFilter.of(new LinkFilter.OfDomain(number));
-    return list.apply(new ListRequest(from, 1, ofDomain))
-        .thenCompose(listed ->
-            switch (listed) {
-              case Page page when !page.links().isEmpty() -> abortRemoval(number, new InUse());
-              case Page page when page.next().isPresent() ->
-                  searchForLinks(number, page.next().get());
-              case Page _ when tables.links().byNumber().hasNewer(number) ->
-                  abortRemoval(number, new InUse());
-              case Page _ -> completeRemoval(number);
-              case Unlisted unlisted -> abortRemoval(number, unlisted);
-            });
+  private CompletionStage<Removed> removeIfEmpty(int number) {
+    return DomainRules.findObstacle(list, number)
+        .thenCompose(obstacle ->
+            obstacle.isEmpty() && !tables.links().byNumber().hasNewer(number)
+                ? completeRemoval(number)
+                : abortRemoval(number, obstacle.orElseGet(InUse::new)));
   }
 
   private CompletionStage<Removed> abortRemoval(int number, Removed why) {

@@ -30,22 +30,10 @@ import java.util.stream.IntStream;
  * The embedded store's code generator secret and its sequences of codes and link numbers. See
  * {@link LinkStore} for the contracts.
  */
-final class EmbeddedSequences {
+record EmbeddedSequences(
+    StoreTables tables, SequenceDecisions decisions, SaveLoop saveLoop, TimelineDuty timeline) {
 
   private static final Logger LOG = System.getLogger(EmbeddedSequences.class.getName());
-
-  private final StoreTables tables;
-  private final SequenceDecisions decisions;
-  private final SaveLoop saveLoop;
-  private final TimelineDuty timeline;
-
-  EmbeddedSequences(
-      StoreTables tables, SequenceDecisions decisions, SaveLoop saveLoop, TimelineDuty timeline) {
-    this.tables = tables;
-    this.decisions = decisions;
-    this.saveLoop = saveLoop;
-    this.timeline = timeline;
-  }
 
   Generator generator() {
     List<Long> next = IntStream.range(0, LinkStore.NUMBERS).mapToObj(tables::claimed).toList();
@@ -81,14 +69,7 @@ final class EmbeddedSequences {
   }
 
   CompletionStage<Claimed> claim(int sequence, long floor, int count) {
-    if (sequence < 0
-        || sequence > LinkStore.MAX_SEQUENCE
-        || floor < 0
-        || count < 1
-        || count > LinkStore.MAX_CLAIM) {
-      throw new IllegalArgumentException(
-          "sequence " + sequence + ", floor " + floor + ", count " + count);
-    }
+    LinkStore.checkClaim(sequence, floor, count);
     return new ClaimSave(maxClaimBytes()) {
       @Override
       protected void decide(Batch batch) {

@@ -1,10 +1,8 @@
 package gotourl.store.embedded;
 
 import gotourl.access.CredentialStore;
-import gotourl.click.ClickStore;
 import gotourl.journal.Disk;
 import gotourl.journal.Journal;
-import gotourl.journal.RawFrameReader;
 import gotourl.journal.SaveLoop;
 import gotourl.journal.Segments;
 import gotourl.journal.SyncPolicy;
@@ -16,7 +14,6 @@ import gotourl.link.IdempotencyKey;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
-import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
@@ -26,12 +23,9 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.link.code.KeyGenerator.Generator;
 import gotourl.metrics.Histogram;
+import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
 import gotourl.store.embedded.index.NumberEntry;
-import gotourl.store.embedded.maintenance.Checkpointing;
-import gotourl.store.embedded.maintenance.ClickPurgeDuty;
-import gotourl.store.embedded.maintenance.Compactor;
-import gotourl.store.embedded.maintenance.Maintenance;
 import gotourl.store.embedded.maintenance.Retention;
 import gotourl.store.embedded.maintenance.TimelineDuty;
 import gotourl.store.embedded.save.AddSave;
@@ -42,13 +36,7 @@ import gotourl.store.embedded.save.RemoveSave;
 import gotourl.store.embedded.save.ReplaceSave;
 import gotourl.store.embedded.save.StoreSave;
 import gotourl.store.embedded.save.VisitSave;
-import gotourl.store.embedded.search.CountScan;
-import gotourl.store.embedded.search.CreatedScan;
-import gotourl.store.embedded.search.EarlierVersions;
-import gotourl.store.embedded.search.ScanLoop;
-import gotourl.store.embedded.search.ScanLoop.Search;
-import gotourl.store.embedded.search.VersionHistory;
-import gotourl.store.embedded.table.LinkSource;
+import gotourl.store.embedded.search.LinkSearches;
 import gotourl.store.embedded.table.LinkTable;
 import gotourl.store.embedded.table.RetryTable;
 import gotourl.store.embedded.table.ReuseIndex;
@@ -58,14 +46,11 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -78,8 +63,6 @@ import java.util.stream.Stream;
 public final class EmbeddedStore implements LinkStore {
 
   private static final Logger LOG = System.getLogger(EmbeddedStore.class.getName());
-
-  private static final Duration PURGE_POLL = Duration.ofMillis(20);
 
   /**
    * The store configuration.
@@ -112,15 +95,9 @@ public final class EmbeddedStore implements LinkStore {
   private final LinkDecisions decisions;
   private final Journal journal;
   private final SaveLoop saveLoop;
-  private final ScanLoop scanLoop;
-  private final Supplier<LinkSource> sources;
   private final Segments segments;
-  private final Disk disk;
-  private final Compactor compactor;
-  private final Checkpointing checkpointing;
-  private final Maintenance maintenance;
-  private final Maintenance.Duty compaction = this::compact;
-  private final ClickPurgeDuty clickPurge;
+  private final LinkSearches searches;
+  private final StoreMaintenance maintenance;
   private final List<Closeable> owned;
   private final DomainKey domain;
   private final CredentialStore credentials;
@@ -144,10 +121,8 @@ public final class EmbeddedStore implements LinkStore {
       SaveLoop saveLoop,
       Segments segments,
       Disk disk,
-      Compactor compactor,
-      Checkpointing checkpointing,
-      Maintenance.Duty preloading,
-      Maintenance.Duty reuseIndexing,
+      StoreMaintenance maintenance,
+      TimelineDuty timeline,
       int damagesAtStart,
       List<Closeable> owned) {
     this.tables = tables;
@@ -156,22 +131,8 @@ public final class EmbeddedStore implements LinkStore {
     this.journal = journal;
     this.saveLoop = saveLoop;
     this.segments = segments;
-    this.disk = disk;
-    this.compactor = compactor;
-    this.checkpointing = checkpointing;
-    TimelineDuty timeline = new TimelineDuty(disk, tables);
-    this.clickPurge = new ClickPurgeDuty(links);
-    this.maintenance =
-        new Maintenance(
-            List.of(
-                segments::closeRetired,
-                preloading,
-                clickPurge,
-                compaction,
-                checkpointing,
-                reuseIndexing,
-                links.summaries()::warmUp,
-                timeline));
+    this.searches = new LinkSearches(links, segments, disk);
+    this.maintenance = maintenance;
     this.damagesAtStart = damagesAtStart;
     this.domain = tables.domain();
     this.sequences = new EmbeddedSequences(tables, decisions.sequences(), saveLoop, timeline);
@@ -184,10 +145,7 @@ public final class EmbeddedStore implements LinkStore {
             saveLoop,
             new EmbeddedUsers(tables, decisions.users(), saveLoop));
     this.owned = owned;
-    RawFrameReader raw = new RawFrameReader(segments, disk);
-    this.sources = () -> links.source(raw);
-    this.scanLoop = new ScanLoop(sources, System::nanoTime);
-    this.domains = new EmbeddedDomains(tables, decisions.domains(), saveLoop, this::list);
+    this.domains = new EmbeddedDomains(tables, decisions.domains(), saveLoop, searches::list);
   }
 
   public static EmbeddedStore open(Options options) throws OpenException {
@@ -197,6 +155,14 @@ public final class EmbeddedStore implements LinkStore {
   /** Returns the credential store, which shares this store's journal and lifetime. */
   public CredentialStore credentials() {
     return credentials;
+  }
+
+  public StoreMaintenance maintenance() {
+    return maintenance;
+  }
+
+  public LinkSearches searches() {
+    return searches;
   }
 
   @Override
@@ -341,34 +307,17 @@ public final class EmbeddedStore implements LinkStore {
 
   @Override
   public CompletionStage<Removed> remove(Key key, int version) {
-    return remove(key, version, false);
+    return submit(new RemoveSave(decisions, tables, links.hashed(key), version, false));
   }
 
   @Override
   public CompletionStage<Removed> purge(Key key, int version) {
-    return remove(key, version, true);
-  }
-
-  private CompletionStage<Removed> remove(Key key, int version, boolean purges) {
-    return submit(new RemoveSave(decisions, tables, links.hashed(key), version, purges));
+    return submit(new RemoveSave(decisions, tables, links.hashed(key), version, true));
   }
 
   /** Returns the size of the optional fields in the link's latest version. */
   public int fieldsBytes(Key key) {
     return links.fieldsBytes(links.hashed(key));
-  }
-
-  /**
-   * Declares that the data directory contains click data. Purges then do not complete until {@link
-   * #purgeClicksIn} has provided the click store.
-   */
-  public void expectClicks() {
-    clickPurge.expectClicks();
-  }
-
-  /** Sets the click store from which the clicks of purged links are deleted. */
-  public void purgeClicksIn(ClickStore clicks) {
-    clickPurge.deleteFrom(clicks);
   }
 
   /**
@@ -388,53 +337,14 @@ public final class EmbeddedStore implements LinkStore {
     }
   }
 
-  /** Whether frames or clicks of a purged link may still be on disk. */
-  public boolean isPurging() {
-    return !links.purging().isEmpty() || clickPurge.isWaiting() || compactor.isDropping();
-  }
-
-  /**
-   * Returns why the pending purges cannot continue: a disk error, or damage that remains after
-   * everything else has been erased.
-   */
-  public Optional<String> purgeObstacle() {
-    return maintenance
-        .failure(clickPurge)
-        .or(() -> maintenance.failure(compaction))
-        .or(() -> compactor.purgeObstacle().filter(_ -> !clickPurge.isWaiting()));
-  }
-
-  /**
-   * Waits until all purges are complete. Returns false if the timeout expires first, or if there is
-   * an {@linkplain #purgeObstacle obstacle}.
-   */
-  public boolean awaitPurged(Duration timeout) throws InterruptedException {
-    long begin = System.nanoTime();
-    while (isPurging()) {
-      if (purgeObstacle().isPresent() || System.nanoTime() - begin > timeout.toNanos()) {
-        return false;
-      }
-      Thread.sleep(PURGE_POLL);
-    }
-    return true;
-  }
-
   @Override
   public PendingPage history(Key key) {
-    return scanLoop.submit(historySearch(key));
-  }
-
-  public Search historySearch(Key key) {
-    return new VersionHistory(links, segments, disk, key);
+    return searches.loop().submit(searches.historySearch(key));
   }
 
   @Override
   public PendingPage earlier(Map<Key, Integer> versions) {
-    return scanLoop.submit(earlierSearch(versions));
-  }
-
-  public Search earlierSearch(Map<Key, Integer> versions) {
-    return new EarlierVersions(links, segments, disk, versions);
+    return searches.loop().submit(searches.earlierSearch(versions));
   }
 
   @Override
@@ -449,33 +359,7 @@ public final class EmbeddedStore implements LinkStore {
 
   @Override
   public PendingPage list(ListRequest listing) {
-    if (listing.isCount()) {
-      return count(listing.filter());
-    }
-    return listing.from().order() == ListRequest.Order.CREATED
-        ? scanLoop.submit(createdSearch(listing, System::nanoTime))
-        : scanLoop.submit(listing);
-  }
-
-  private PendingPage count(LinkFilter filter) {
-    // After damage, the count of a tag can include links that are not served.
-    Optional<TagStore.Tag> tag =
-        filter
-            .countedTag()
-            .filter(_ -> links.isIntact())
-            .flatMap(links.tags()::number)
-            .flatMap(links.tags()::tag);
-    return tag.isPresent()
-        ? PendingPage.of(Page.of(new Total(tag.get().links(), true)))
-        : scanLoop.submit(countSearch(filter, System::nanoTime));
-  }
-
-  Search countSearch(LinkFilter filter, LongSupplier nanos) {
-    return new CountScan(sources.get(), links.summaries(), filter, nanos);
-  }
-
-  Search createdSearch(ListRequest listing, LongSupplier nanos) {
-    return new CreatedScan(sources.get(), links.summaries(), listing, nanos);
+    return searches.list(listing);
   }
 
   @Override
@@ -519,7 +403,14 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   public void measure(Metrics metrics) {
-    StoreMetrics.measure(metrics, links, damagesAtStart, checkpointing, compactor);
+    metrics.read(Metric.LINKS, links::size);
+    metrics.read(Metric.NEXT_NUMBER, links::nextNumber);
+    metrics.read(Metric.INDEX_BYTES, "keys", links::keyIndexBytes);
+    metrics.read(Metric.INDEX_BYTES, "numbers", links::numberIndexBytes);
+    metrics.read(Metric.DAMAGED_FRAMES, "start", () -> damagesAtStart);
+    metrics.read(Metric.DAMAGED_FRAMES, "readers", links.damage()::frames);
+    metrics.read(Metric.DAMAGED_READS, links.damage()::reads);
+    maintenance.measure(metrics);
     saveLoop.measure(metrics);
   }
 
@@ -537,27 +428,18 @@ public final class EmbeddedStore implements LinkStore {
 
   void start() {
     startSaving();
-    scanLoop.start("goto-scan");
-    maintenance.start("goto-maintenance");
+    startReading();
+    maintenance.start();
   }
 
   /** Starts only the search thread, for read-only use. */
   public void startReading() {
-    scanLoop.start("goto-scan");
+    searches.loop().start("goto-scan");
   }
 
   /** Starts only the save thread. The caller must run maintenance. */
   void startSaving() {
     saveLoop.start("goto-save");
-  }
-
-  private void compact() throws IOException {
-    compactor.perform(maintenance::rest);
-  }
-
-  /** Runs one round of maintenance, for a store without a maintenance thread. */
-  public void maintainOnce() {
-    maintenance.maintainOnce();
   }
 
   /** Runs one iteration of the save loop, for a store without a save thread. */
@@ -570,20 +452,14 @@ public final class EmbeddedStore implements LinkStore {
     return NumberEntry.position(links.entry(number));
   }
 
-  /** Runs one iteration of the scan loop, for a store without a search thread. */
-  public boolean scanOnce() {
-    return scanLoop.scanOnce();
-  }
-
   @Override
   public synchronized void close() {
     if (closed) {
       return;
     }
     closed = true;
-    scanLoop.close();
-    maintenance.close();
-    compactor.finish();
+    searches.loop().close();
+    maintenance.stop();
     saveLoop.close();
     // Clear the interrupt flag first, because Java closes a file channel that an interrupted thread
     // uses.
@@ -591,7 +467,7 @@ public final class EmbeddedStore implements LinkStore {
     try {
       journal.close();
       if (!saveLoop.hasDied()) {
-        writeCheckpoint();
+        maintenance.writeCheckpoint();
       }
     } catch (IOException e) {
       LOG.log(
@@ -609,16 +485,6 @@ public final class EmbeddedStore implements LinkStore {
       } catch (IOException e) {
         LOG.log(Level.WARNING, "cannot close a file in the data directory: " + e);
       }
-    }
-  }
-
-  private void writeCheckpoint() {
-    try {
-      checkpointing.atStop();
-    } catch (IOException e) {
-      LOG.log(
-          Level.WARNING,
-          "cannot write the checkpoint: " + e + "; the next startup will take longer");
     }
   }
 

@@ -16,19 +16,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** The embedded {@link TagStore}, which saves to the link journal and reads from memory. */
-final class EmbeddedTags implements TagStore {
+record EmbeddedTags(StoreTables tables, TagDecisions decisions, SaveLoop saveLoop)
+    implements TagStore {
 
   private static final int MAX_FRAME_BYTES = TagCodec.maxBytes() + RecordCodec.FRAME_OVERHEAD_BYTES;
-
-  private final StoreTables tables;
-  private final TagDecisions decisions;
-  private final SaveLoop saveLoop;
-
-  EmbeddedTags(StoreTables tables, TagDecisions decisions, SaveLoop saveLoop) {
-    this.tables = tables;
-    this.decisions = decisions;
-    this.saveLoop = saveLoop;
-  }
 
   @Override
   public List<Tag> all() {

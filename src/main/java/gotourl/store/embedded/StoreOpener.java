@@ -14,8 +14,9 @@ import gotourl.link.LinkStore;
 import gotourl.link.code.KeyGenerator;
 import gotourl.store.embedded.maintenance.Checkpointing;
 import gotourl.store.embedded.maintenance.Compactor;
+import gotourl.store.embedded.maintenance.Maintenance;
 import gotourl.store.embedded.maintenance.PreloadDuty;
-import gotourl.store.embedded.maintenance.SecondaryIndexBuilder;
+import gotourl.store.embedded.maintenance.TimelineDuty;
 import gotourl.store.embedded.record.KeyHash;
 import gotourl.store.embedded.record.LinkRecord;
 import gotourl.store.embedded.record.RecordCodec;
@@ -74,7 +75,7 @@ public final class StoreOpener {
                 new SecureRandom(),
                 List.of(disk, lock));
         if (Files.isDirectory(directory.resolve(CLICKS))) {
-          store.expectClicks();
+          store.maintenance().expectClicks();
         }
         store.start();
         return store;
@@ -224,6 +225,9 @@ public final class StoreOpener {
               compactor,
               recovery.bytes(),
               parts.minCheckpointBytes);
+      TimelineDuty timeline = new TimelineDuty(parts.disk, tables);
+      Maintenance.Duty preloading =
+          checkpoint == null ? () -> {} : new PreloadDuty(segments, tables.links());
       return new EmbeddedStore(
           tables,
           decisions,
@@ -231,10 +235,8 @@ public final class StoreOpener {
           saveLoop,
           segments,
           parts.disk,
-          compactor,
-          checkpointing,
-          checkpoint == null ? () -> {} : new PreloadDuty(segments, tables.links()),
-          new SecondaryIndexBuilder(tables),
+          new StoreMaintenance(tables, segments, compactor, checkpointing, preloading, timeline),
+          timeline,
           recovery.damages(),
           parts.owned);
     } catch (IOException | OpenException | RuntimeException e) {

@@ -54,7 +54,7 @@ class PurgeCommandTest {
     try (EmbeddedStore store = open()) {
       assertThat(store.peek(key("wicked"))).isEqualTo(LinkStore.Peek.Absent.ABSENT);
       assertThat(store.size()).isEqualTo(1);
-      assertThat(store.isPurging()).isFalse();
+      assertThat(store.maintenance().isPurging()).isFalse();
     }
   }
 

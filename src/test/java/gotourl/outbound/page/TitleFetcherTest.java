@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.link.AddOptions;
 import gotourl.link.BrokenLinks;
 import gotourl.link.Link;
+import gotourl.link.LinkChangeService;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkEdit;
 import gotourl.link.LinkMetadata;
@@ -175,7 +176,7 @@ class TitleFetcherTest {
     join(store.remove(KEY, LinkStore.ANY_VERSION));
     create(content("/page"));
     fetchAll();
-    assertThat(join(links.remove(KEY, first))).isInstanceOf(LinkStore.Deleted.class);
+    assertThat(join(links.changes().remove(KEY, first))).isInstanceOf(LinkStore.Deleted.class);
   }
 
   @Test
@@ -240,8 +241,8 @@ class TitleFetcherTest {
     assertThat(join(shortener.shorten(content, KEY.code()))).isInstanceOf(Saved.class);
   }
 
-  private LinkService.Edited edit(VersionMatch versions, LinkEdit change) {
-    return join(links.edit(KEY, versions, change));
+  private LinkChangeService.Edited edit(VersionMatch versions, LinkEdit change) {
+    return join(links.changes().edit(KEY, versions, change));
   }
 
   private static LinkEdit metadata(UnaryOperator<LinkMetadata> change) {

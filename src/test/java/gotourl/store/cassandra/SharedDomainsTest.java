@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.uuid.Uuids;
 import gotourl.link.Domains;
+import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.PendingPage;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,7 +39,7 @@ class SharedDomainsTest {
   private static SharedDomains open() {
     SharedDomains domains = new SharedDomains(keyspace.session, keyspace.calls, () -> false);
     domains.refresh();
-    domains.searchBy(_ -> false);
+    domains.searchBy(_ -> PendingPage.of(new LinkStore.Page(List.of(), Optional.empty())));
     return domains;
   }
 

@@ -91,7 +91,7 @@ class CheckpointRaceTest {
             int written = 0;
             byte[] last = checkpoint(disk);
             do {
-              store.maintainOnce();
+              store.maintenance().maintainOnce();
               byte[] now = checkpoint(disk);
               written += Arrays.equals(now, last) ? 0 : 1;
               last = now;

@@ -91,7 +91,7 @@ class CodeChangeTest {
   private static CompletionStage<?> setAliases(EmbeddedStore store, String... aliases) {
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(BaseUrl.parse("go.test"), Set.of()));
     LinkEdit edit = LinkEdit.NONE.withAliases(Optional.of(List.of(aliases)));
-    return new LinkService(store, policy).edit(key("a"), VersionMatch.ANY, edit);
+    return new LinkService(store, policy).changes().edit(key("a"), VersionMatch.ANY, edit);
   }
 
   private static List<String> workingAliases(EmbeddedStore store) {

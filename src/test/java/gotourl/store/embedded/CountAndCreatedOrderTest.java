@@ -83,12 +83,13 @@ class CountAndCreatedOrderTest {
   @ValueSource(strings = {"ascending", "descending", "equal"})
   void everyPageReadsAtMostTwoBlocksIfTheTimesAreInOrder(String dates) {
     fill(times(dates));
-    assertThat(steps(store.countSearch(UNTRASHED, () -> 0))).isEqualTo(BLOCKS);
-    assertThat(steps(store.countSearch(UNTRASHED, () -> 0))).isEqualTo(1);
+    assertThat(steps(store.searches().countSearch(UNTRASHED, () -> 0))).isEqualTo(BLOCKS);
+    assertThat(steps(store.searches().countSearch(UNTRASHED, () -> 0))).isEqualTo(1);
 
     Cursor from = Cursor.start(Order.CREATED);
     for (int page = 0; page < LINKS / 500; page++) {
-      Search search = store.createdSearch(new ListRequest(from, 500, LinkFilter.ALL), () -> 0);
+      Search search =
+          store.searches().createdSearch(new ListRequest(from, 500, LinkFilter.ALL), () -> 0);
       assertThat(steps(search)).isLessThanOrEqualTo(3);
       from = ((LinkStore.Page) search.page()).next().orElseThrow();
     }
@@ -97,17 +98,17 @@ class CountAndCreatedOrderTest {
   @Test
   void atTheTimeLimitACountIsALowerBoundAndAPageFailsUntilEnoughIsCached() {
     fill(times("ascending"));
-    Search count = store.countSearch(UNTRASHED, ticking(600));
+    Search count = store.searches().countSearch(UNTRASHED, ticking(600));
     steps(count);
     Total total = ((LinkStore.Page) count.page()).total().orElseThrow();
     assertThat(total.isExact()).isFalse();
     assertThat(total.links()).isBetween(1L, 2L * BlockScan.NUMBERS);
 
-    Search first = store.createdSearch(FIRST_PAGE, ticking(2_000));
+    Search first = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
     steps(first);
     assertThat(((Unlisted) first.page()).reason()).isEqualTo(Unlisted.Reason.TIMEOUT);
 
-    Search retry = store.createdSearch(FIRST_PAGE, ticking(2_000));
+    Search retry = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
     steps(retry);
     assertThat(((LinkStore.Page) retry.page()).links()).hasSize(10);
   }
@@ -116,10 +117,10 @@ class CountAndCreatedOrderTest {
   void aCancelledCountStops() {
     fill(times("ascending"));
     PendingPage count = store.list(ListRequest.count(UNTRASHED));
-    store.scanOnce();
+    store.searches().loop().scanOnce();
     count.cancel(false);
-    store.scanOnce();
-    assertThat(store.scanOnce()).isFalse();
+    store.searches().loop().scanOnce();
+    assertThat(store.searches().loop().scanOnce()).isFalse();
     assertThat(((Unlisted) count.join()).reason()).isEqualTo(Unlisted.Reason.CANCELLED);
   }
 
@@ -131,7 +132,7 @@ class CountAndCreatedOrderTest {
     add("far", 1);
     store.saveOnce();
 
-    assertThat(steps(store.countSearch(UNTRASHED, () -> 0))).isLessThan(300);
+    assertThat(steps(store.searches().countSearch(UNTRASHED, () -> 0))).isLessThan(300);
     assertThat(SimStore.page(store, FIRST_PAGE).links())
         .extracting(link -> link.key().code())
         .containsExactly("near", "far");

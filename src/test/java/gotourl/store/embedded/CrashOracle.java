@@ -187,7 +187,7 @@ final class CrashOracle {
   /** Some turns of maintenance, each with what it asks of the save loop. */
   void maintain(EmbeddedStore store, int turns) {
     for (int turn = 0; turn < turns; turn++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
   }

@@ -173,7 +173,7 @@ class CredentialsTest {
     for (int number = 2; number <= 4; number++) {
       assertThat(revoke(store, number)).isInstanceOf(CredentialStore.Gone.class);
     }
-    store.maintainOnce();
+    store.maintenance().maintainOnce();
     compact(store);
     assertThat(disk.list()).anyMatch(IS_COMPACTED).doesNotContain("0000000000000001.seg");
     EmbeddedStore fromCheckpoint = reopen(store);
@@ -225,7 +225,7 @@ class CredentialsTest {
   void aStartFromACheckpointKnowsAllAndWhatCameAfterIt() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
-    store.maintainOnce();
+    store.maintenance().maintainOnce();
     assertThat(disk.list()).contains(CheckpointFile.NAME);
     byte[] checkpoint = disk.bytes(CheckpointFile.NAME);
     Secret revokedAfter = make(store, "revoked after");
@@ -309,7 +309,7 @@ class CredentialsTest {
     for (int i = 0; i < 5_000; i++) {
       clock.now = clock.now.plusSeconds(60);
       saved(store, store.credentials().recordUses(Map.of(1, clock.now)));
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
     }
     assertThat(frames(CredentialCodec.USE)).isLessThan(2_000);
     assertThat(reopenWithoutCheckpoint(store).credentials().all())
@@ -353,7 +353,7 @@ class CredentialsTest {
     revoke(store, 3);
     all.add(Secret.random(random));
     saved(store, secrets(store).replaceAdminSecret(all.getLast()));
-    store.maintainOnce();
+    store.maintenance().maintainOnce();
     reopen(store);
     StringBuilder text = new StringBuilder(String.join("\n", log.lines()));
     for (String name : disk.list()) {
@@ -530,10 +530,10 @@ class CredentialsTest {
     saved(store, store.add(key("hot"), "http://hot/"));
     for (int i = 0; i < 3_000; i++) {
       saved(store, store.replace(key("hot"), LinkStore.ANY_VERSION, "http://hot/" + i));
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
     }
     for (int i = 0; i < 2_000; i++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
   }

@@ -37,7 +37,7 @@ class EmbeddedDocumentsTest {
       }
       store.replace(key("hot"), LinkStore.ANY_VERSION, "http://hot/" + "x".repeat(200));
       store.saveOnce();
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       if (i % 250 == 0) {
         store.saveOnce();
         disk.crash();

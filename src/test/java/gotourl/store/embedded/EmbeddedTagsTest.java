@@ -164,7 +164,7 @@ class EmbeddedTagsTest {
 
   private static void maintain(EmbeddedStore store) {
     for (int turn = 0; turn < 20; turn++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
   }

@@ -60,7 +60,7 @@ class EmbeddedUsersTest {
       }
       store.replace(key("hot"), LinkStore.ANY_VERSION, "http://hot/" + "x".repeat(200));
       store.saveOnce();
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       if (i % 125 == 0) {
         store.saveOnce();
         disk.crash();
@@ -103,7 +103,7 @@ class EmbeddedUsersTest {
       written += PackedUser.of(user).size();
       user = TestUsers.withEmail(user, i + "@example.org");
       store.saveOnce();
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
     }
 
     long stored = 0;

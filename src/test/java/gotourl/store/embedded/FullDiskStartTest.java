@@ -40,13 +40,13 @@ class FullDiskStartTest {
         .satisfies(
             failing -> assertThat(failing.reason()).contains("saving needs a writable disk with "));
     assertThat(add(store, "b")).isInstanceOf(Unsaved.class);
-    store.maintainOnce();
+    store.maintenance().maintainOnce();
     assertThat(peek(store, "a7")).isInstanceOf(Peek.Found.class);
 
     disk.heal();
     assertThat(add(store, "b")).isNotInstanceOf(Unsaved.class);
     assertThat(store.status().failing()).isNull();
-    store.maintainOnce();
+    store.maintenance().maintainOnce();
     store.close();
     assertThat(SimStore.open(disk).size()).isEqualTo(LINKS + 1);
   }

@@ -156,7 +156,7 @@ final class GoldenJournal {
       first.saveOnce();
     }
     for (int turn = 0; turn < 200; turn++) {
-      first.maintainOnce();
+      first.maintenance().maintainOnce();
       first.saveOnce();
     }
     first.close();
@@ -203,7 +203,7 @@ final class GoldenJournal {
     store.replaceAdminSecret(
         grant("admin", Scope.ADMIN, CredentialLimits.NONE, null), secrets.get(4).hash());
     for (int turn = 0; turn < 200; turn++) {
-      first.maintainOnce();
+      first.maintenance().maintainOnce();
       first.saveOnce();
     }
     first.close();
@@ -256,7 +256,7 @@ final class GoldenJournal {
       first.saveOnce();
     }
     for (int turn = 0; turn < 200; turn++) {
-      first.maintainOnce();
+      first.maintenance().maintainOnce();
       first.saveOnce();
     }
     first.close();
@@ -278,7 +278,7 @@ final class GoldenJournal {
       first.saveOnce();
     }
     for (int turn = 0; turn < 200; turn++) {
-      first.maintainOnce();
+      first.maintenance().maintainOnce();
       first.saveOnce();
     }
     first.close();
@@ -335,10 +335,10 @@ final class GoldenJournal {
     var removal = domains.remove(3).toCompletableFuture();
     while (!removal.isDone()) {
       first.saveOnce();
-      first.scanOnce();
+      first.searches().loop().scanOnce();
     }
     for (int turn = 0; turn < 200; turn++) {
-      first.maintainOnce();
+      first.maintenance().maintainOnce();
       first.saveOnce();
     }
     first.close();
@@ -418,7 +418,7 @@ final class GoldenJournal {
       first.saveOnce();
     }
     for (int turn = 0; turn < 200; turn++) {
-      first.maintainOnce();
+      first.maintenance().maintainOnce();
       first.saveOnce();
     }
     first.close();

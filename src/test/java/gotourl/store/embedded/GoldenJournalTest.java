@@ -118,12 +118,12 @@ class GoldenJournalTest {
     store.saveOnce();
     assertThat(claimed.join()).isEqualTo(new LinkStore.Range(10, 11));
 
-    assertThat(store.isPurging()).isTrue();
-    for (int turn = 0; turn < 100 && store.isPurging(); turn++) {
-      store.maintainOnce();
+    assertThat(store.maintenance().isPurging()).isTrue();
+    for (int turn = 0; turn < 100 && store.maintenance().isPurging(); turn++) {
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
-    assertThat(store.isPurging()).isFalse();
+    assertThat(store.maintenance().isPurging()).isFalse();
     for (String name : disk.list()) {
       assertThat(new String(disk.bytes(name), StandardCharsets.ISO_8859_1))
           .doesNotContain("wicked");

@@ -123,7 +123,7 @@ class OriginTest {
     }
     clock.now = clock.now.plusSeconds(400L * 86_400);
     for (int turn = 0; turn < 400; turn++) {
-      fresh.maintainOnce();
+      fresh.maintenance().maintainOnce();
       fresh.saveOnce();
     }
     assertThat(disk.list()).anyMatch(name -> name.matches("\\w{16}.\\w{8}.seg"));

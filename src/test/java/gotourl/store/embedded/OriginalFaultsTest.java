@@ -3,7 +3,7 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.LinkService.TargetRefused;
+import gotourl.link.LinkChangeService.TargetRefused;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;

@@ -130,7 +130,7 @@ class PowerCutTest {
         disk.faultAfter(random.nextInt(MAX_OPERATIONS), fault(random));
       }
       if (random.nextInt(4) == 0) {
-        store.maintainOnce();
+        store.maintenance().maintainOnce();
       }
       if (random.nextInt(40) == 0) {
         store.close();

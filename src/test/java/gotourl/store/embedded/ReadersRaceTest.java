@@ -144,7 +144,7 @@ class ReadersRaceTest {
   private int maintain(EmbeddedStore store) {
     int turns = 0;
     for (; isToGoOn(); turns++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
     }
     return turns;
   }

@@ -66,7 +66,7 @@ class RelaxedSyncTest {
         store.saveOnce();
       }
       for (int turn = 0; turn < 200; turn++) {
-        store.maintainOnce();
+        store.maintenance().maintainOnce();
         store.saveOnce();
       }
       assertThat(forgetful.list()).as("compacted").anyMatch(name -> name.matches(".*\\..*\\.seg"));

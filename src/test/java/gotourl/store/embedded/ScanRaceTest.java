@@ -116,7 +116,7 @@ class ScanRaceTest {
       PendingPage pending = store.list(listing.from(next.get()));
       while (!pending.isDone()) {
         change(store);
-        store.scanOnce();
+        store.searches().loop().scanOnce();
       }
       Page page = Listings.page(pending);
       listed.addAll(page.links());
@@ -136,7 +136,7 @@ class ScanRaceTest {
           default -> save(store, store.replace(key("k" + number), 0, target(number)));
         }
       }
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
   }

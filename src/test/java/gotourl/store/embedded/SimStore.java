@@ -167,7 +167,7 @@ public final class SimStore {
 
   private static Page page(EmbeddedStore store, PendingPage pending) {
     while (!pending.isDone()) {
-      store.scanOnce();
+      store.searches().loop().scanOnce();
     }
     return Listings.page(pending);
   }

@@ -45,7 +45,7 @@ class StoreMetricsTest {
     add(store, 100);
     double before = value(metrics, "goto_checkpoint_lacks_bytes");
     assertThat(before).isGreaterThan(100 * 20);
-    store.maintainOnce();
+    store.maintenance().maintainOnce();
     assertThat(value(metrics, "goto_checkpoint_lacks_bytes")).isLessThan(before);
     assertThat(value(metrics, "goto_checkpoint_timestamp_seconds")).isGreaterThan(1.5e9);
     store.close();
@@ -62,7 +62,7 @@ class StoreMetricsTest {
     }
     assertThat(value(metrics, "goto_segment_bytes")).isGreaterThan(1 << 12);
     for (int i = 0; i < 200 && value(metrics, "goto_compaction_dropped_bytes_total") == 0; i++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
     }
     assertThat(value(metrics, "goto_compaction_written_bytes_total")).isPositive();
     assertThat(value(metrics, "goto_compaction_dropped_bytes_total"))

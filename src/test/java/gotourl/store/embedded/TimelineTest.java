@@ -80,7 +80,7 @@ class TimelineTest {
     for (int start = 0; start < 3; start++) {
       Life life = new Life(disk);
       assertThat(life.claims(10).first()).isEqualTo(10L * start);
-      life.store.maintainOnce();
+      life.store.maintenance().maintainOnce();
       life.store.close();
     }
   }
@@ -90,7 +90,7 @@ class TimelineTest {
     SimDisk copy = copyOfALife();
     Life first = new Life(copy);
     Range range = first.claims(10);
-    first.store.maintainOnce();
+    first.store.maintenance().maintainOnce();
     first.store.close();
     assertThat(new Life(copy).claims(10).first()).isEqualTo(range.end());
   }
@@ -99,7 +99,7 @@ class TimelineTest {
   void aCopyThatNobodyHasAddedToIsStillACopyAtTheNextStart() throws Exception {
     SimDisk copy = copyOfALife();
     Life idle = new Life(copy);
-    idle.store.maintainOnce();
+    idle.store.maintenance().maintainOnce();
     idle.store.close();
     assertThat(new Life(copy).claims(10).first()).isGreaterThan(1_000_000);
   }
@@ -120,7 +120,7 @@ class TimelineTest {
   void aDirectoryCopiedByAnyProgramIsACopy() throws Exception {
     Life life = new Life(new SimDisk(1));
     life.claims(10);
-    life.store.maintainOnce();
+    life.store.maintenance().maintainOnce();
     life.store.close();
     SimDisk copy = new SimDisk(2);
     for (String name : life.disk.list()) {
@@ -146,7 +146,7 @@ class TimelineTest {
     for (int start = 0; start < 3; start++) {
       Life life = new Life(disk);
       life.claims(10);
-      life.store.maintainOnce();
+      life.store.maintenance().maintainOnce();
       life.store.close();
     }
     disk.remove("0000000000000002.seg");
@@ -161,10 +161,10 @@ class TimelineTest {
     original.claims(10);
     for (boolean startsAgain : new boolean[] {false, true}) {
       Life other = new Life(new SimDisk(random.nextLong()));
-      other.store.maintainOnce();
+      other.store.maintenance().maintainOnce();
       adopt(other.store, original);
       if (startsAgain) {
-        other.store.maintainOnce();
+        other.store.maintenance().maintainOnce();
         other.store.close();
         other = new Life(other.disk);
       }

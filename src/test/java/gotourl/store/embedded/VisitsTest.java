@@ -147,7 +147,7 @@ class VisitsTest {
   void aStartFromACheckpointKnowsAllAndWhatCameAfterIt() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
-    store.maintainOnce();
+    store.maintenance().maintainOnce();
     assertThat(disk.list()).contains(CheckpointFile.NAME);
     byte[] checkpoint = disk.bytes(CheckpointFile.NAME);
     life.spendOneOfEach(store);
@@ -178,7 +178,7 @@ class VisitsTest {
     Link link = add(store, "a", 1_000_000);
     for (int i = 0; i < 5_000; i++) {
       assertThat(spend(store, link)).isInstanceOf(VisitCounted.class);
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
     }
     assertThat(frames()).isLessThan(2_000);
     EmbeddedStore again = reopenWithoutCheckpoint(store);
@@ -365,10 +365,10 @@ class VisitsTest {
     saved(store, store.add(key("hot"), "http://hot/"));
     for (int i = 0; i < 3_000; i++) {
       saved(store, store.replace(key("hot"), LinkStore.ANY_VERSION, "http://hot/" + i));
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
     }
     for (int i = 0; i < 2_000; i++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
   }

@@ -18,6 +18,7 @@ import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.Schemas;
 import gotourl.json.JsonWriter;
+import gotourl.link.LinkChangeService;
 import gotourl.link.LinkService;
 import gotourl.link.owner.Handover;
 import gotourl.owner.Owner;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public record OwnersResource(
     OwnerDirectory directory,
     Function<Credential, LinkService> linksOf,
-    BiFunction<LinkService.Edited, Credential, ApiResponse> failures) {
+    BiFunction<LinkChangeService.Edited, Credential, ApiResponse> failures) {
 
   private static final int DEFAULT_LIMIT = 20;
 
@@ -112,9 +113,9 @@ public record OwnersResource(
             out.writeNumberProperty("changed", changed);
             out.writeBooleanProperty("done", isDone);
           });
-      case Handover.Failed(LinkService.OwnerRefused refused) ->
+      case Handover.Failed(LinkChangeService.OwnerRefused refused) ->
           OwnerText.error(TO.label(), to, refused.reason()).response();
-      case Handover.Failed(LinkService.Edited reason) -> failures.apply(reason, credential);
+      case Handover.Failed(LinkChangeService.Edited reason) -> failures.apply(reason, credential);
     };
   }
 

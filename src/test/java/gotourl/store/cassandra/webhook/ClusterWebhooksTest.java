@@ -88,7 +88,7 @@ class ClusterWebhooksTest {
         new Webhooks(
             new DyingStore(store),
             BaseUrl.parse("https://go.example"),
-            () -> new Webhooks.Resources(store.webhooks(), receiver),
+            () -> new Webhooks.Resources(new SharedWebhooks(store.session()), receiver),
             InstantSource.system());
     store.watchDocuments(webhooks::refresh);
     webhooks.start(_ -> {});

@@ -26,7 +26,7 @@ class ClickPurgeDutyTest {
   @Test
   void theyGoWithTheLinkAndAllItsFormerCodesAndNoOthers() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
-    store.purgeClicksIn(clicks);
+    store.maintenance().purgeClicksIn(clicks);
     Link old = add(store, "old");
     Link other = add(store, "other");
     Link moved =
@@ -38,8 +38,8 @@ class ClickPurgeDutyTest {
     click(old, other, moved);
     save(store, store.remove(key("other"), LinkStore.ANY_VERSION));
     save(store, store.purge(key("new")));
-    assertThat(store.isPurging()).isTrue();
-    store.maintainOnce();
+    assertThat(store.maintenance().isPurging()).isTrue();
+    store.maintenance().maintainOnce();
     assertThat(clicks.count(old.number()).total()).isZero();
     assertThat(clicks.count(moved.number()).total()).isZero();
     assertThat(clicks.count(other.number()).total()).as("only removed").isEqualTo(1);
@@ -53,28 +53,28 @@ class ClickPurgeDutyTest {
     save(store, store.purge(key("wicked")));
     disk.crash();
     EmbeddedStore again = SimStore.open(disk);
-    again.purgeClicksIn(clicks);
-    again.maintainOnce();
+    again.maintenance().purgeClicksIn(clicks);
+    again.maintenance().maintainOnce();
     assertThat(clicks.count().total()).isZero();
   }
 
   @Test
   void aDiskThatRefusesIsAskedAgain() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
-    store.purgeClicksIn(clicks);
+    store.maintenance().purgeClicksIn(clicks);
     Link link = add(store, "wicked");
     click(link);
     save(store, store.purge(key("wicked")));
     clicks.fill(true);
     for (int i = 0; i < 100; i++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       while (store.saveOnce()) {}
     }
-    assertThat(store.isPurging()).isTrue();
+    assertThat(store.maintenance().isPurging()).isTrue();
     assertThat(clicks.count().total()).isEqualTo(1);
     clicks.fill(false);
-    for (int i = 0; i < 100 && store.isPurging(); i++) {
-      store.maintainOnce();
+    for (int i = 0; i < 100 && store.maintenance().isPurging(); i++) {
+      store.maintenance().maintainOnce();
     }
     assertThat(clicks.count().total()).isZero();
   }
@@ -84,22 +84,22 @@ class ClickPurgeDutyTest {
     for (boolean opensClicks : new boolean[] {true, false}) {
       SimDisk own = new SimDisk(SEED);
       try (EmbeddedStore store = SimStore.open(own)) {
-        store.expectClicks();
+        store.maintenance().expectClicks();
         if (opensClicks) {
           clicks.fill(true);
-          store.purgeClicksIn(clicks);
+          store.maintenance().purgeClicksIn(clicks);
         }
         click(add(store, "wicked"));
         save(store, store.purge(key("wicked")));
         maintain(store);
-        assertThat(store.isPurging()).isTrue();
+        assertThat(store.maintenance().isPurging()).isTrue();
       }
       clicks.fill(false);
       try (EmbeddedStore store = SimStore.open(own)) {
-        store.purgeClicksIn(clicks);
+        store.maintenance().purgeClicksIn(clicks);
         maintain(store);
         assertThat(clicks.count().total()).isZero();
-        assertThat(store.isPurging()).isFalse();
+        assertThat(store.maintenance().isPurging()).isFalse();
       }
     }
   }
@@ -107,7 +107,7 @@ class ClickPurgeDutyTest {
   /** Runs more turns than a purge needs. */
   private static void maintain(EmbeddedStore store) {
     for (int i = 0; i < 100; i++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       while (store.saveOnce()) {}
     }
   }

@@ -56,7 +56,7 @@ class CompactorTest {
     long worst = 0;
     for (int i = 0; i < 30_000; i++) {
       save(store, store.replace(key("k" + random.nextInt(links)), 0, target(random)));
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       if (i % 16 == 0) {
         long live = live(store);
         worst = Math.max(worst, bytesOnDisk() - live * 3 / 2);
@@ -133,7 +133,7 @@ class CompactorTest {
     for (int round = 0; round < 10; round++) {
       for (int i = 0; i < LINKS_WITH_HISTORY; i++) {
         save(store, store.replace(key("k" + i), 0, "http://" + round + "/" + i + target(random)));
-        store.maintainOnce();
+        store.maintenance().maintainOnce();
       }
     }
     settle(store);
@@ -185,20 +185,20 @@ class CompactorTest {
     }
     assertThat(save(store, store.purge(key("wicked")))).isInstanceOf(LinkStore.Deleted.class);
     assertThat(save(store, store.purge(key("wicked")))).isEqualTo(new LinkStore.Missing());
-    assertThat(store.isPurging()).isTrue();
+    assertThat(store.maintenance().isPurging()).isTrue();
     assertThat(store.peek(key("wicked"))).isEqualTo(Peek.Absent.ABSENT);
-    for (int i = 0; i < 2_000 && store.isPurging(); i++) {
+    for (int i = 0; i < 2_000 && store.maintenance().isPurging(); i++) {
       turn(store);
     }
     assertPurged(store);
     EmbeddedStore again = reopenWithoutCheckpoint(store, Retention.DEFAULT);
     assertThat(again.size()).isEqualTo(300);
-    assertThat(again.isPurging()).isFalse();
+    assertThat(again.maintenance().isPurging()).isFalse();
   }
 
   /** The purge outlives what it removes, and then goes too. */
   private void assertPurged(EmbeddedStore store) throws IOException {
-    assertThat(store.isPurging()).isFalse();
+    assertThat(store.maintenance().isPurging()).isFalse();
     for (String name : disk.list()) {
       assertThat(new String(disk.bytes(name), StandardCharsets.ISO_8859_1))
           .doesNotContain("wicked");
@@ -227,8 +227,8 @@ class CompactorTest {
       disk.crash();
       disk.remove(CheckpointFile.NAME);
       EmbeddedStore again = open(Retention.DEFAULT);
-      cutOff += again.isPurging() ? 1 : 0;
-      for (int i = 0; i < 2_000 && again.isPurging(); i++) {
+      cutOff += again.maintenance().isPurging() ? 1 : 0;
+      for (int i = 0; i < 2_000 && again.maintenance().isPurging(); i++) {
         turn(again);
       }
       assertPurged(again);
@@ -244,14 +244,14 @@ class CompactorTest {
     save(store, store.purge(key("wicked")));
     store.close();
     EmbeddedStore again = open(Retention.DEFAULT);
-    assertThat(again.isPurging()).isTrue();
+    assertThat(again.maintenance().isPurging()).isTrue();
     assertThat(again.peek(key("wicked"))).isEqualTo(Peek.Absent.ABSENT);
-    for (int i = 0; i < 100 && again.isPurging(); i++) {
+    for (int i = 0; i < 100 && again.maintenance().isPurging(); i++) {
       turn(again);
     }
     assertThat(new String(disk.bytes(disk.list().getFirst()), StandardCharsets.ISO_8859_1))
         .doesNotContain("wicked");
-    assertThat(again.isPurging()).isFalse();
+    assertThat(again.maintenance().isPurging()).isFalse();
   }
 
   @Test
@@ -280,7 +280,7 @@ class CompactorTest {
     long used = bytesOnDisk();
     disk.capacity(used + 100);
     for (int i = 0; i < 50; i++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       assertThat(bytesOnDisk()).isEqualTo(used);
     }
     for (int i = 0; i < 5; i++) {
@@ -288,7 +288,7 @@ class CompactorTest {
           .isInstanceOfSatisfying(
               LinkStore.Unsaved.class,
               unsaved -> assertThat(unsaved.cause()).isEqualTo(LinkStore.Unsaved.Cause.DISK));
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
     }
     assertThat(state(store)).isEqualTo(before);
     disk.heal();
@@ -354,7 +354,7 @@ class CompactorTest {
       Map<String, String> before = state(store);
       disk.faultAfter(operation, SimDisk.Fault.ERRORS);
       for (int i = 0; i < 20; i++) {
-        store.maintainOnce();
+        store.maintenance().maintainOnce();
       }
       assertThat(state(store)).isEqualTo(before);
       disk.heal();
@@ -405,7 +405,7 @@ class CompactorTest {
   }
 
   private static void turn(EmbeddedStore store) {
-    store.maintainOnce();
+    store.maintenance().maintainOnce();
     store.saveOnce();
   }
 

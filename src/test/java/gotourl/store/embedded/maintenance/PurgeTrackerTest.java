@@ -40,7 +40,7 @@ class PurgeTrackerTest {
     save(store, store.replace(key("wicked"), 0, "http://b/"));
     save(store, store.purge(key("wicked")));
     turns(store, 500);
-    assertThat(store.isPurging()).isFalse();
+    assertThat(store.maintenance().isPurging()).isFalse();
     assertThat(contains("wicked")).isFalse();
     assertThat(contains("http://refused/")).isFalse();
   }
@@ -83,7 +83,7 @@ class PurgeTrackerTest {
     }
     assertThat(contains("wicked")).isFalse();
     turns(store, 2_000);
-    assertThat(store.isPurging()).isFalse();
+    assertThat(store.maintenance().isPurging()).isFalse();
     assertThat(contains("later")).isFalse();
   }
 
@@ -101,15 +101,17 @@ class PurgeTrackerTest {
     disk.plant("0000000000000001.seg", first);
     EmbeddedStore store = open();
     save(store, store.purge(key("b4")));
-    for (int i = 0; i < 200 && store.purgeObstacle().isEmpty(); i++) {
+    for (int i = 0; i < 200 && store.maintenance().purgeObstacle().isEmpty(); i++) {
       turns(store, 1);
     }
-    assertThat(store.purgeObstacle()).get().asString().contains("damaged");
+    assertThat(store.maintenance().purgeObstacle()).get().asString().contains("damaged");
     assertThat(contains("secret-target")).isFalse();
 
     add(store, "second", "http://second-target/");
     save(store, store.purge(key("second")));
-    assertThat(store.purgeObstacle()).as("the new purge has not been tried").isEmpty();
+    assertThat(store.maintenance().purgeObstacle())
+        .as("the new purge has not been tried")
+        .isEmpty();
   }
 
   @Test
@@ -119,16 +121,16 @@ class PurgeTrackerTest {
     add(store, "good", "http://b/");
     save(store, store.purge(key("wicked")));
     turns(store, 1);
-    assertThat(store.purgeObstacle()).isEmpty();
+    assertThat(store.maintenance().purgeObstacle()).isEmpty();
     disk.capacity(disk.usedBytes());
-    for (int i = 0; i < 20 && store.purgeObstacle().isEmpty(); i++) {
+    for (int i = 0; i < 20 && store.maintenance().purgeObstacle().isEmpty(); i++) {
       turns(store, 1);
     }
-    assertThat(store.purgeObstacle()).get().asString().containsIgnoringCase("space");
+    assertThat(store.maintenance().purgeObstacle()).get().asString().containsIgnoringCase("space");
     disk.capacity(Long.MAX_VALUE);
     turns(store, 100);
-    assertThat(store.purgeObstacle()).isEmpty();
-    assertThat(store.isPurging()).isFalse();
+    assertThat(store.maintenance().purgeObstacle()).isEmpty();
+    assertThat(store.maintenance().isPurging()).isFalse();
   }
 
   private boolean contains(String text) throws Exception {
@@ -150,7 +152,7 @@ class PurgeTrackerTest {
 
   private static void turns(EmbeddedStore store, int count) {
     for (int i = 0; i < count; i++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
   }

@@ -177,7 +177,7 @@ class DamageTest {
       store.saveOnce();
     }
     for (int i = 0; i < 100; i++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
     List<Link> truth = SimStore.links(store);

@@ -287,7 +287,7 @@ class DomainsTest {
         disk.remove(CheckpointFile.NAME);
       }
       store = open();
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       assertThat(store.domains().current().all())
           .extracting(NamedDomain::options)
           .containsExactly(ALL_OPTIONS.withIgnoresSeparators(false), ALL_OPTIONS);
@@ -393,7 +393,7 @@ class DomainsTest {
   private static <T> T done(EmbeddedStore store, CompletableFuture<T> stage) {
     for (int turn = 0; turn < MAX_TURNS && !stage.isDone(); turn++) {
       store.saveOnce();
-      store.scanOnce();
+      store.searches().loop().scanOnce();
     }
     assertThat(stage).isDone();
     return stage.join();
@@ -404,10 +404,10 @@ class DomainsTest {
     saved(store, store.add(key("hot"), "http://hot/"));
     for (int i = 0; i < 3_000; i++) {
       saved(store, store.replace(key("hot"), LinkStore.ANY_VERSION, "http://hot/" + i));
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
     }
     for (int i = 0; i < 2_000; i++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
   }

@@ -204,7 +204,7 @@ class NewerVersionTest {
       store.saveOnce();
     }
     for (int i = 0; i < 100; i++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
     store.close();

@@ -52,7 +52,7 @@ class VersionHistoryTest {
   void aSearchThatIsInterruptedAfterEachStepGoesOnWhereItWas() throws Exception {
     try (EmbeddedStore store = open()) {
       write(store, 30, 20);
-      Search search = store.historySearch(LINK);
+      Search search = store.searches().historySearch(LINK);
       int steps = 1;
       for (; search.step(); steps++) {
         search.close();
@@ -67,7 +67,7 @@ class VersionHistoryTest {
   void segmentsThatAreCompactedMeanwhileAreReadWhereTheirFramesAreNow() throws Exception {
     try (EmbeddedStore store = open()) {
       write(store, 30, 20);
-      Search search = store.historySearch(LINK);
+      Search search = store.searches().historySearch(LINK);
       assertThat(search.step()).isTrue();
       assertThat(search.step()).isTrue();
       search.close();
@@ -77,7 +77,7 @@ class VersionHistoryTest {
         save(store, store.purge(key("f" + i)));
       }
       for (int i = 0; i < 1_000; i++) {
-        store.maintainOnce();
+        store.maintenance().maintainOnce();
       }
       assertThat(disk.list()).doesNotContainAnyElementsOf(segments(before));
       while (search.step()) {
@@ -128,7 +128,7 @@ class VersionHistoryTest {
           save(store, store.add(key("f" + fillings++), FILLING));
         }
       }
-      Search search = store.earlierSearch(wanted);
+      Search search = store.searches().earlierSearch(wanted);
       assertThat(search.step()).isTrue();
       assertThat(search.step()).isTrue();
       search.close();
@@ -136,7 +136,7 @@ class VersionHistoryTest {
         save(store, store.purge(key("f" + i)));
       }
       for (int i = 0; i < 1_000; i++) {
-        store.maintainOnce();
+        store.maintenance().maintainOnce();
       }
       while (search.step()) {
         search.close();
@@ -212,16 +212,16 @@ class VersionHistoryTest {
 
   /** Without its thread, maintenance performs one step of a compaction per round. */
   private static void maintainAndRead(EmbeddedStore store, int versions) {
-    for (int round = 0; round < 20 || store.isPurging(); round++) {
+    for (int round = 0; round < 20 || store.maintenance().isPurging(); round++) {
       assertThat(round).isLessThan(1_000);
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       assertReadable(store, versions);
     }
   }
 
   private static void assertReadable(EmbeddedStore store, int versions) {
     assertWhole(SimStore.history(store, LINK), versions);
-    Search first = store.earlierSearch(Map.of(LINK, 1));
+    Search first = store.searches().earlierSearch(Map.of(LINK, 1));
     while (first.step()) {
       first.close();
     }

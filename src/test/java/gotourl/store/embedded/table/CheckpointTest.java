@@ -93,7 +93,7 @@ class CheckpointTest {
     bytes[indexOf(bytes, "http://a/3")] ^= 1;
     disk.plant(sealed, bytes);
     EmbeddedStore store = SimStore.open(disk);
-    store.maintainOnce();
+    store.maintenance().maintainOnce();
     store.add(key("more"), "http://more/");
     store.saveOnce();
     store.close();
@@ -228,14 +228,14 @@ class CheckpointTest {
     List<Link> now = SimStore.links(store);
     disk.capacity(disk.usedBytes() + 100);
     for (int turn = 0; turn < 3; turn++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       assertThat(disk.bytes(CheckpointFile.NAME)).isEqualTo(checkpoint());
       assertThat(disk.list()).noneMatch(name -> name.endsWith(CheckpointFile.TEMPORARY_SUFFIX));
       now.forEach(
           link -> assertThat(store.peek(link.key())).isEqualTo(new LinkStore.Peek.Found(link)));
     }
     disk.heal();
-    store.maintainOnce();
+    store.maintenance().maintainOnce();
     assertThat(disk.bytes(CheckpointFile.NAME)).isNotEqualTo(checkpoint());
     disk.crash();
     assertAllIsThere(disk, now, "after a full disk");

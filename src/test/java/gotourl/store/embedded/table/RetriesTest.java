@@ -204,7 +204,7 @@ class RetriesTest {
 
   private static void compact(EmbeddedStore store) {
     for (int i = 0; i < 100; i++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
   }

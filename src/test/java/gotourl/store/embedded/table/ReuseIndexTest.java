@@ -43,7 +43,7 @@ class ReuseIndexTest {
     first.close();
     EmbeddedStore store = open();
     assertThat(store.reuse()).isEqualTo(Reuse.FILLING);
-    store.maintainOnce();
+    store.maintenance().maintainOnce();
     assertThat(store.reuse()).isEqualTo(Reuse.READY);
     assertThat(saved(store, store.add(key("b"), LinkContent.to("http://a/"), REUSING)))
         .isInstanceOfSatisfying(

@@ -59,7 +59,7 @@ class SimilarCodesTest {
     try (EmbeddedStore store = SimStore.open(disk)) {
       assertThat(store.peekSimilar(key("Menu"))).isInstanceOf(Peek.Found.class);
       assertThat(store.peekSimilar(key("report"))).isEqualTo(Peek.Absent.ABSENT);
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       assertThat(store.peekSimilar(key("report"))).isInstanceOf(Peek.Found.class);
     }
   }

@@ -1,0 +1,411 @@
+package gotourl.link;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import gotourl.link.LinkStore.Missing;
+import gotourl.link.LinkStore.Saved;
+import gotourl.link.LinkStore.Stale;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.code.DomainKey;
+import gotourl.link.code.Key;
+import gotourl.link.domain.DomainList;
+import gotourl.link.domain.NamedDomain;
+import gotourl.link.url.UrlPolicy;
+import gotourl.link.url.UrlPolicy.Accepted;
+import gotourl.link.url.UrlPolicy.Refused;
+import gotourl.owner.Owner;
+import gotourl.owner.OwnerRules;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Edits, trashes, restores and deletes links on behalf of one caller. {@code LinkService.changes}
+ * creates it. {@link Shortener} creates links, and {@link TrashCleanup} empties the trash.
+ *
+ * <p>Its methods may be called on any thread and never block. A returned stage completes on the
+ * caller's or the store's thread, once the change is as durable as the store is configured to make
+ * it.
+ */
+public final class LinkChangeService {
+
+  /** Outcome of {@link #edit}: the store's result, or a validation failure. */
+  public sealed interface Edited
+      permits LinkStore.Replaced,
+          LinkStore.Moved,
+          LinkStore.Unlisted,
+          Shortener.CodeRefused,
+          Aliases.Refused,
+          Aliases.Taken,
+          HasMoved,
+          TargetRefused,
+          InTrash,
+          WouldLoseAccess,
+          NotOwner,
+          OwnerRefused,
+          NeverValid,
+          TooDeepForPaths,
+          NoSuchVersion,
+          TooManyConflicts {}
+
+  public sealed interface Removed permits LinkStore.Removed, NotOwner, TooManyConflicts {}
+
+  /** The URL is not allowed as a target; {@code reason} is a message for users. */
+  public record TargetRefused(String reason) implements Edited, Shortener.Shortened {}
+
+  /** The link was not changed, because it must be restored from the trash first. */
+  public record InTrash(Link link) implements Edited {}
+
+  /**
+   * The edit was rejected because it addressed the link by a previous code. It is allowed only
+   * under the link's current code.
+   */
+  public record HasMoved(Link previous) implements Edited {}
+
+  /** Nothing was changed, because the caller would no longer have access to the edited link. */
+  public record WouldLoseAccess() implements Edited {}
+
+  /** Nothing was changed, because the caller may change only their own links. */
+  public record NotOwner() implements Edited, Removed {}
+
+  /** Nothing was changed, because the link cannot be given to this owner. */
+  public record OwnerRefused(Owner owner, OwnerRules.Refusal reason) implements Edited {}
+
+  /** Nothing was changed, because the link would expire before it becomes valid. */
+  public record NeverValid() implements Edited {}
+
+  /** Nothing was changed, because the code has too many segments for a link that takes paths. */
+  public record TooDeepForPaths() implements Edited {}
+
+  /** The requested version of the link is no longer stored, or never existed. */
+  public record NoSuchVersion() implements Edited {}
+
+  /** The change was abandoned, because every attempt conflicted with a concurrent change. */
+  public record TooManyConflicts() implements Edited, Removed {}
+
+  /** The maximum number of attempts when a change conflicts with concurrent changes. */
+  static final int MAX_ATTEMPTS = 32;
+
+  private final LinkStore store;
+  private final LinkWrites writes;
+  private final UrlPolicy policy;
+  private final AutoTitles titles;
+  private final BrokenLinks brokenLinks;
+  private final LinkAccess access;
+
+  LinkChangeService(
+      LinkAccess access, UrlPolicy policy, AutoTitles titles, BrokenLinks brokenLinks) {
+    this.store = access.store();
+    this.writes = access.writes();
+    this.policy = policy;
+    this.titles = titles;
+    this.brokenLinks = brokenLinks;
+    this.access = access;
+  }
+
+  /**
+   * Applies the edit if the link's current version is one of {@code versions}. A link in the trash
+   * can only be restored or get a new owner. An edit that changes nothing counts as saved but
+   * creates no new version.
+   *
+   * <p>If the key is a previous code, the edit may change only its metadata and its {@code enabled}
+   * and {@code trashed} settings.
+   */
+  public CompletionStage<Edited> edit(Key key, VersionMatch versions, LinkEdit change) {
+    return edit(key, versions, change, policy::check);
+  }
+
+  private CompletionStage<Edited> edit(
+      Key key,
+      VersionMatch versions,
+      LinkEdit change,
+      Function<String, UrlPolicy.Checked> targetCheck) {
+    Optional<String> target = Optional.empty();
+    if (change.target().isPresent()) {
+      switch (targetCheck.apply(change.target().get())) {
+        case Refused(String reason, _) -> {
+          return completedFuture(new TargetRefused(reason));
+        }
+        case Accepted(String accepted) -> target = Optional.of(accepted);
+      }
+    }
+    LinkEdit accepted = change.withTarget(target);
+    return change(Edited.class, key, versions, link -> edit(link, accepted));
+  }
+
+  public DisableHostLinks hostDisabling() {
+    return new DisableHostLinks(store, writes, System::nanoTime);
+  }
+
+  /** Saves the link's content again, as {@link DomainRules#toSave} now requires. */
+  public CompletionStage<LinkStore.Replaced> saveAgain(Link link) {
+    return writes.replace(link.key(), link.version(), link.content());
+  }
+
+  /**
+   * Moves the link to the trash. It stops redirecting but keeps its code, and can be restored until
+   * the cleanup deletes it.
+   */
+  public CompletionStage<Edited> moveToTrash(Key key, VersionMatch versions, int author) {
+    return edit(key, versions, LinkEdit.ofTrashed(true, author));
+  }
+
+  /** Restores the link from the trash. Has no effect on a link that is not in the trash. */
+  public CompletionStage<Edited> restoreFromTrash(Key key, VersionMatch versions, int author) {
+    return edit(key, versions, LinkEdit.ofTrashed(false, author));
+  }
+
+  /**
+   * Restores an earlier version of a link by saving its content as a new version. If the link is in
+   * the trash, it is also restored from the trash.
+   */
+  public CompletionStage<Edited> restore(Key key, VersionMatch versions, int version, int author) {
+    return withLatest(
+        Edited.class,
+        key,
+        _ ->
+            store
+                .earlier(Map.of(key, version))
+                .thenCompose(listed ->
+                    switch (listed) {
+                      case LinkStore.Page page -> restore(page, key, versions, author);
+                      case LinkStore.Unlisted unlisted -> completedFuture(unlisted);
+                    }),
+        Missing::new);
+  }
+
+  private CompletionStage<Edited> restore(
+      LinkStore.Page page, Key key, VersionMatch versions, int author) {
+    return page.links().stream()
+        .findFirst()
+        .map(link ->
+            edit(
+                key,
+                versions,
+                LinkEdit.to(link.content(), author).restoringFromTrash(),
+                policy::recheck))
+        .orElseGet(() -> completedFuture(new NoSuchVersion()));
+  }
+
+  private CompletionStage<Edited> edit(Link link, LinkEdit change) {
+    Optional<Key> code = Optional.empty();
+    if (change.code().isPresent()) {
+      switch (Key.parse(domainOf(link), change.code().get().code())) {
+        case Key.Invalid(Key.Fault fault) -> {
+          return completedFuture(new Shortener.CodeRefused(fault));
+        }
+        case Key.Valid(Key key) -> code = Optional.of(key).filter(to -> !to.equals(link.key()));
+      }
+    }
+    if (code.isPresent() && code.equals(link.successor())) {
+      return repeated(link, change);
+    }
+    LinkContent content = change.of(link.content());
+    if (change.aliases().isPresent()) {
+      switch (Aliases.checkEdit(
+          domainOf(link), link, code.orElse(link.key()), content, change.aliases().get())) {
+        case Aliases.Refused refused -> {
+          return completedFuture(refused);
+        }
+        case Aliases.Valid(LinkContent checked) -> content = checked;
+      }
+    }
+    if (code.isEmpty() && content.hasSameContentAs(link.content())) {
+      return completedFuture(new Saved(link));
+    }
+    Owner owner = content.metadata().owner();
+    Link keepingOwner = link.withContent(content).withOwner(link.owner());
+    if (link.settings().trashed()
+        && content.settings().trashed()
+        && (code.isPresent() || !keepingOwner.content().hasSameContentAs(link.content()))) {
+      return completedFuture(new InTrash(link));
+    }
+    if (link.successor().isPresent()
+        && (code.isPresent() || !isAllowedForPreviousCode(link, content))) {
+      return completedFuture(new HasMoved(link));
+    }
+    if (content.settings().endsBeforeItBegins()
+        && !content.settings().hasSameValidityAs(link.settings())) {
+      return completedFuture(new NeverValid());
+    }
+    if (content.settings().isTooDeepForPaths(code.orElse(link.key()).code())) {
+      return completedFuture(new TooDeepForPaths());
+    }
+    if (!access.canRead(keepingOwner)) {
+      return completedFuture(new WouldLoseAccess());
+    }
+    Optional<OwnerRules.Refusal> refusal =
+        owner.equals(link.owner()) ? Optional.empty() : access.owners().checkNewOwner(owner);
+    if (refusal.isPresent()) {
+      return completedFuture(new OwnerRefused(owner, refusal.get()));
+    }
+    CompletionStage<? extends Edited> saved =
+        code.isPresent()
+            ? move(link, code.get(), content, change.code().orElseThrow().keepsAlias())
+            : AliasWriter.replace(store, writes, link, content);
+    return saved.thenCompose(edited ->
+        edited instanceof Saved(Link after)
+            ? afterSaving(link, after).thenApply(_ -> edited)
+            : completedFuture(edited));
+  }
+
+  /**
+   * Returns whether the caller has seen the link's current version. A fetched title is not a
+   * conflict, or a client could not edit the link that it has just saved.
+   */
+  private boolean isCurrent(VersionMatch versions, Link link) {
+    return versions.matches(link.version())
+        || (versions.matches(link.version() - 1) && titles.hasSaved(link));
+  }
+
+  private CompletionStage<LinkStore.Moved> move(
+      Link link, Key to, LinkContent content, boolean keepsAlias) {
+    return SeparatorRules.move(
+        store,
+        link.key(),
+        to,
+        () -> writes.move(link.key(), link.version(), to, content, keepsAlias));
+  }
+
+  private CompletionStage<Void> afterSaving(Link before, Link after) {
+    brokenLinks.edited(before, after);
+    if (!after.target().equals(before.target())) {
+      titles.request(after);
+    }
+    return access.aliasOwners().follow(before, after);
+  }
+
+  private DomainKey domainOf(Link link) {
+    DomainList domains = store.domains().current();
+    return domains.of(link.key().domain()).map(NamedDomain::domain).orElse(store.domain());
+  }
+
+  /**
+   * Returns whether the edit changes only what is editable on a previous code, namely the metadata
+   * except the owner, and the {@code enabled} and {@code trashed} settings.
+   */
+  private static boolean isAllowedForPreviousCode(Link link, LinkContent content) {
+    LinkSettings settings = link.settings();
+    return content.target().equals(link.target())
+        && content.metadata().aliases().isEmpty()
+        && content.metadata().owner().equals(link.owner())
+        && settings.equals(
+            content.settings().withEnabled(settings.enabled()).withTrashed(settings.trashed()));
+  }
+
+  /**
+   * Handles a code change that has already happened, perhaps in a request whose response was lost.
+   * The rest of the edit is applied to the link under its new code.
+   */
+  private CompletionStage<Edited> repeated(Link previous, LinkEdit change) {
+    LinkEdit rest = change.withCode(Optional.empty());
+    return withLatest(
+        Edited.class,
+        previous.successor().orElseThrow(),
+        link ->
+            link.isSuccessorOf(previous)
+                ? attempt(Edited.class, link, VersionMatch.ANY, each -> edit(each, rest), 1)
+                : completedFuture(new HasMoved(previous)),
+        () -> new HasMoved(previous));
+  }
+
+  /**
+   * Gives a listed alias or previous code the owner of its link, and returns the failure if there
+   * is one.
+   *
+   * @param ifUnattached computes the owner if no link lists this code
+   */
+  public CompletionStage<Optional<Unsaved>> updateAliasOwner(
+      Link alias, UnaryOperator<Owner> ifUnattached, int author) {
+    return access.aliasOwners().update(alias.key(), ifUnattached, author, 1);
+  }
+
+  /**
+   * Permanently deletes the link if its current version is one of {@code versions}, freeing its
+   * code.
+   */
+  public CompletionStage<Removed> remove(Key key, VersionMatch versions) {
+    return remove(key, versions, writes::remove);
+  }
+
+  /** Permanently deletes the link and all its earlier versions. */
+  public CompletionStage<Removed> purge(Key key, VersionMatch versions) {
+    return remove(key, versions, writes::purge);
+  }
+
+  private CompletionStage<Removed> remove(
+      Key key,
+      VersionMatch versions,
+      BiFunction<Key, Integer, CompletionStage<LinkStore.Removed>> removal) {
+    // Restricted callers always need a version check.
+    boolean isAny = versions.any() && access.filter().isEmpty() && !access.owners().isLimited();
+    return change(
+        Removed.class,
+        key,
+        versions,
+        link -> removal.apply(link.key(), isAny ? LinkStore.ANY_VERSION : link.version()));
+  }
+
+  /**
+   * Runs a write on the latest version of a link, and repeats it after a concurrent change.
+   *
+   * @param type {@link Edited} or {@link Removed}, which share the failures that this adds
+   */
+  private <O> CompletionStage<O> change(
+      Class<O> type,
+      Key key,
+      VersionMatch versions,
+      Function<Link, CompletionStage<? extends O>> write) {
+    return withLatest(
+        type, key, link -> attempt(type, link, versions, write, 1), () -> type.cast(missing(key)));
+  }
+
+  private <O> CompletionStage<O> attempt(
+      Class<O> type,
+      Link link,
+      VersionMatch versions,
+      Function<Link, CompletionStage<? extends O>> write,
+      int attempt) {
+    if (!access.mayChange(link)) {
+      return completedFuture(type.cast(access.canRead(link) ? new NotOwner() : new Missing()));
+    }
+    if (!isCurrent(versions, link)) {
+      return completedFuture(type.cast(new Stale(link)));
+    }
+    return write
+        .apply(link)
+        .thenCompose(outcome ->
+            outcome instanceof Stale(Link now) && attempt < MAX_ATTEMPTS
+                ? access
+                    .withCurrentOwner(now)
+                    .thenCompose(next -> attempt(type, next, versions, write, attempt + 1))
+                : completedFuture(
+                    outcome instanceof Stale ? type.cast(new TooManyConflicts()) : outcome));
+  }
+
+  /** Tells why there is no link, unless the caller might not be allowed to know that it exists. */
+  private Edited missing(Key key) {
+    return access.filter().isEmpty()
+        ? store.unreadableReason(key).<Edited>map(why -> why).orElseGet(Missing::new)
+        : new Missing();
+  }
+
+  /** Runs a change on the latest version of a link, or refuses it if that cannot be read. */
+  private <O> CompletionStage<O> withLatest(
+      Class<O> type, Key key, Function<Link, CompletionStage<O>> change, Supplier<O> missing) {
+    return store
+        .findLatest(key)
+        .handle((found, failure) ->
+            failure == null
+                ? access
+                    .changeable(found)
+                    .thenCompose(
+                        link -> link.map(change).orElseGet(() -> completedFuture(missing.get())))
+                : completedFuture(type.cast(Unsaved.unreachable(failure))))
+        .thenCompose(outcome -> outcome);
+  }
+}

@@ -1,0 +1,144 @@
+package gotourl.store.embedded;
+
+import gotourl.click.ClickStore;
+import gotourl.journal.Segments;
+import gotourl.metrics.Metric;
+import gotourl.metrics.Metrics;
+import gotourl.store.embedded.maintenance.Checkpointing;
+import gotourl.store.embedded.maintenance.ClickPurgeDuty;
+import gotourl.store.embedded.maintenance.Compactor;
+import gotourl.store.embedded.maintenance.Maintenance;
+import gotourl.store.embedded.maintenance.SecondaryIndexBuilder;
+import gotourl.store.embedded.maintenance.TimelineDuty;
+import gotourl.store.embedded.table.LinkTable;
+import gotourl.store.embedded.table.StoreTables;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The background work of an embedded store, such as purges, compaction and checkpoints. */
+public final class StoreMaintenance {
+
+  private static final Logger LOG = System.getLogger(EmbeddedStore.class.getName());
+
+  private static final Duration PURGE_POLL = Duration.ofMillis(20);
+
+  private final LinkTable links;
+  private final Compactor compactor;
+  private final Checkpointing checkpointing;
+  private final ClickPurgeDuty clickPurge;
+  private final Maintenance.Duty compaction = this::compact;
+  private final Maintenance maintenance;
+
+  StoreMaintenance(
+      StoreTables tables,
+      Segments segments,
+      Compactor compactor,
+      Checkpointing checkpointing,
+      Maintenance.Duty preloading,
+      TimelineDuty timeline) {
+    this.links = tables.links();
+    this.compactor = compactor;
+    this.checkpointing = checkpointing;
+    this.clickPurge = new ClickPurgeDuty(links);
+    this.maintenance =
+        new Maintenance(
+            List.of(
+                segments::closeRetired,
+                preloading,
+                clickPurge,
+                compaction,
+                checkpointing,
+                new SecondaryIndexBuilder(tables),
+                links.summaries()::warmUp,
+                timeline));
+  }
+
+  void start() {
+    maintenance.start("goto-maintenance");
+  }
+
+  /** Runs one round, for a store without a maintenance thread. */
+  public void maintainOnce() {
+    maintenance.maintainOnce();
+  }
+
+  /**
+   * Declares that the data directory contains click data. Purges then do not complete until {@link
+   * #purgeClicksIn} has provided the click store.
+   */
+  public void expectClicks() {
+    clickPurge.expectClicks();
+  }
+
+  /** Sets the click store from which the clicks of purged links are deleted. */
+  public void purgeClicksIn(ClickStore clicks) {
+    clickPurge.deleteFrom(clicks);
+  }
+
+  /** Whether frames or clicks of a purged link may still be on disk. */
+  public boolean isPurging() {
+    return !links.purging().isEmpty() || clickPurge.isWaiting() || compactor.isDropping();
+  }
+
+  /**
+   * Returns why the pending purges cannot continue: a disk error, or damage that remains after
+   * everything else has been erased.
+   */
+  public Optional<String> purgeObstacle() {
+    return maintenance
+        .failure(clickPurge)
+        .or(() -> maintenance.failure(compaction))
+        .or(() -> compactor.purgeObstacle().filter(_ -> !clickPurge.isWaiting()));
+  }
+
+  /**
+   * Waits until all purges are complete. Returns false if the timeout expires first, or if there is
+   * an {@linkplain #purgeObstacle obstacle}.
+   */
+  public boolean awaitPurged(Duration timeout) throws InterruptedException {
+    long begin = System.nanoTime();
+    while (isPurging()) {
+      if (purgeObstacle().isPresent() || System.nanoTime() - begin > timeout.toNanos()) {
+        return false;
+      }
+      Thread.sleep(PURGE_POLL);
+    }
+    return true;
+  }
+
+  private void compact() throws IOException {
+    compactor.perform(maintenance::rest);
+  }
+
+  void writeCheckpoint() {
+    try {
+      checkpointing.atStop();
+    } catch (IOException e) {
+      LOG.log(
+          Level.WARNING,
+          "cannot write the checkpoint: " + e + "; the next startup will take longer");
+    }
+  }
+
+  void measure(Metrics metrics) {
+    metrics.read(Metric.CHECKPOINT_TIME, this::checkpointSeconds);
+    metrics.read(Metric.CHECKPOINT_LACKS_BYTES, checkpointing::unsaved);
+    metrics.read(Metric.COMPACTION_WRITTEN_BYTES, compactor::bytesWritten);
+    metrics.read(Metric.COMPACTION_DROPPED_BYTES, compactor::bytesDropped);
+  }
+
+  private double checkpointSeconds() {
+    Instant at = checkpointing.writtenAt();
+    return at == null ? 0 : at.toEpochMilli() / 1e3;
+  }
+
+  void stop() {
+    maintenance.close();
+    compactor.finish();
+  }
+}
