@@ -3,7 +3,8 @@ package gotourl.link;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
-import gotourl.link.rule.Rules.Visit;
+import gotourl.link.rule.RulesReader;
+import gotourl.link.rule.Visit;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.Visitor;
 import gotourl.visitor.VisitorFactory;
@@ -109,7 +110,7 @@ public final class RulesBench {
   }
 
   private static Rules rules(List<RuleText> texts) {
-    return switch (Rules.read(texts)) {
+    return switch (RulesReader.read(texts)) {
       case Rules.Valid(Rules rules) -> rules;
       case Rules.Invalid invalid -> throw new IllegalArgumentException("" + invalid.faults());
     };

@@ -10,6 +10,7 @@ import gotourl.link.domain.DomainName;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.link.url.LinkReference;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.OwnerRules;
@@ -151,7 +152,7 @@ public final class LinkService {
   }
 
   public Rules.Parsed check(List<RuleText> rules) {
-    return Rules.parse(rules, policy);
+    return RulesReader.parse(rules, policy);
   }
 
   public CompletionStage<Optional<Link>> find(Key key) {

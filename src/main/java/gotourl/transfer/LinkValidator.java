@@ -12,6 +12,7 @@ import gotourl.link.code.Key;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Rule.RuleFault;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
 import gotourl.text.Utf16;
@@ -294,7 +295,7 @@ final class LinkValidator {
     if (link.rules().isEmpty()) {
       return link.settings();
     }
-    return switch (Rules.parse(link.rules(), policy)) {
+    return switch (RulesReader.parse(link.rules(), policy)) {
       case Rules.Valid(Rules rules) -> link.settings().withRules(rules);
       case Rules.Invalid(List<RuleFault> faults) ->
           throw refused(

@@ -10,6 +10,7 @@ import gotourl.link.LinkSettings;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.support.RandomLinkContent;
 import gotourl.support.Seed;
 import java.io.IOException;
@@ -231,7 +232,7 @@ class LinkWithRulesTest {
   }
 
   private static Rules rules(RuleText... texts) {
-    return switch (Rules.read(List.of(texts))) {
+    return switch (RulesReader.read(List.of(texts))) {
       case Rules.Valid(Rules rules) -> rules;
       case Rules.Invalid invalid -> throw new AssertionError(invalid.faults());
     };

@@ -9,6 +9,7 @@ import gotourl.link.SocialPreview;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.link.url.UrlTemplate;
 import gotourl.owner.Owner;
 import java.time.Instant;
@@ -109,7 +110,7 @@ public final class RandomLinkContent {
       }
       texts.add(new RuleText("https://example.org/" + random.nextInt(100), conditions));
     }
-    return switch (Rules.read(texts)) {
+    return switch (RulesReader.read(texts)) {
       case Rules.Valid(Rules rules) -> rules;
       case Rules.Invalid invalid -> throw new AssertionError(invalid.faults());
     };

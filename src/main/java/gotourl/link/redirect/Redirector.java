@@ -9,7 +9,7 @@ import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Explanation;
 import gotourl.link.rule.Rules;
-import gotourl.link.rule.Rules.Visit;
+import gotourl.link.rule.Visit;
 import gotourl.link.url.ForwardedQuery;
 import gotourl.link.url.PathSuffix;
 import gotourl.link.url.UrlPolicy;

@@ -1,7 +1,6 @@
 package gotourl.link.rule;
 
 import gotourl.json.Timestamp;
-import gotourl.link.rule.Rules.Visit;
 import gotourl.memory.Footprint;
 import gotourl.visitor.AddressBlock;
 import gotourl.visitor.Browser;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Condition.PrefersLanguage;
-import gotourl.link.rule.Rules.Visit;
 import gotourl.link.url.UrlPolicy;
 import gotourl.memory.Footprint;
 import gotourl.visitor.LanguageRange;

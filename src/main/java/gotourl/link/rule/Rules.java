@@ -2,10 +2,7 @@ package gotourl.link.rule;
 
 import gotourl.link.rule.Rule.RuleFault;
 import gotourl.link.rule.Rule.RuleText;
-import gotourl.link.url.UrlPolicy;
 import gotourl.memory.Footprint;
-import gotourl.visitor.LanguageRange;
-import gotourl.visitor.Visitor;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,10 +31,7 @@ public record Rules(List<Rule> rules) {
 
   public record Valid(Rules rules) implements Parsed {}
 
-  /**
-   * The rules are invalid. {@code faults} lists up to {@link RulesReader#MAX_FAULTS} errors in
-   * order.
-   */
+  /** The rules are invalid. {@code faults} lists the first errors in order. */
   public record Invalid(List<RuleFault> faults) implements Parsed {}
 
   public Rules {
@@ -46,19 +40,6 @@ public record Rules(List<Rule> rules) {
       throw new IllegalArgumentException(
           "a link may have at most " + MAX_RULES + " rules, not " + rules.size());
     }
-  }
-
-  /** Parses the rules in a request and checks their targets against the URL policy. */
-  public static Parsed parse(List<RuleText> texts, UrlPolicy policy) {
-    return RulesReader.parse(texts, policy::check);
-  }
-
-  /**
-   * Parses stored rules without checking their targets against the URL policy, because the chosen
-   * target is checked on every redirect anyway.
-   */
-  public static Parsed read(List<RuleText> texts) {
-    return RulesReader.ofStored(texts);
   }
 
   /** Estimates the heap usage in bytes, which can exceed 1 MB with long lists of values. */
@@ -170,17 +151,5 @@ public record Rules(List<Rule> rules) {
       results.add(new Explanation.OfRule(rule.target(), holds, conditions));
     }
     return new Explanation(results, decisive);
-  }
-
-  /**
-   * The input for evaluating rules: the visitor, the link number and the time of the visit.
-   *
-   * @param minLanguageRank the {@linkplain Visitor#rank rank} that a preferred language must reach
-   */
-  public record Visit(Visitor visitor, long link, Instant at, long minLanguageRank) {
-
-    public Visit(Visitor visitor, long link, Instant at) {
-      this(visitor, link, at, LanguageRange.NOT_ACCEPTED + 1);
-    }
   }
 }

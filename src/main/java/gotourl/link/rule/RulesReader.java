@@ -6,6 +6,7 @@ import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules.Invalid;
 import gotourl.link.rule.Rules.Parsed;
 import gotourl.link.rule.Rules.Valid;
+import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlPolicy.Accepted;
 import gotourl.link.url.UrlPolicy.Checked;
 import gotourl.link.url.UrlPolicy.Refused;
@@ -15,7 +16,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Parses rules and collects all errors in them. */
-final class RulesReader {
+public final class RulesReader {
 
   static final int MAX_FAULTS = 50;
 
@@ -33,12 +34,16 @@ final class RulesReader {
     this.isStored = isStored;
   }
 
-  static Parsed parse(List<RuleText> texts, Function<String, Checked> targetCheck) {
-    return new RulesReader(targetCheck, false).parse(texts);
+  /** Parses the rules in a request and checks their targets against the URL policy. */
+  public static Parsed parse(List<RuleText> texts, UrlPolicy policy) {
+    return new RulesReader(policy::check, false).parse(texts);
   }
 
-  /** Parses stored rules. Length limits do not apply, as the stored form may exceed the input. */
-  static Parsed ofStored(List<RuleText> texts) {
+  /**
+   * Parses stored rules. Length limits do not apply, as the stored form may exceed the input.
+   * Neither does the URL policy, because the chosen target is checked on every redirect anyway.
+   */
+  public static Parsed read(List<RuleText> texts) {
     return new RulesReader(Accepted::new, true).parse(texts);
   }
 

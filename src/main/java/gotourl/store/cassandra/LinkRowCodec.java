@@ -17,6 +17,7 @@ import gotourl.link.code.Key;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
 import java.time.Instant;
@@ -163,7 +164,7 @@ final class LinkRowCodec {
     if (stored.isEmpty()) {
       return Rules.NONE;
     }
-    return switch (Rules.read(stored.stream().map(LinkRowCodec::rule).toList())) {
+    return switch (RulesReader.read(stored.stream().map(LinkRowCodec::rule).toList())) {
       case Rules.Valid(Rules rules) -> rules;
       // Fail the lookup, because ignoring invalid rules could send the visitor to the wrong target.
       case Rules.Invalid _ ->

@@ -48,7 +48,7 @@ class RulesReaderTest {
     for (ConditionText condition : conditions) {
       Rules rules = valid(rule(TARGET, condition));
       assertThat(rules.texts()).containsExactly(rule(TARGET, condition));
-      assertThat(Rules.read(rules.texts())).isEqualTo(new Valid(rules));
+      assertThat(RulesReader.read(rules.texts())).isEqualTo(new Valid(rules));
     }
   }
 
@@ -73,13 +73,13 @@ class RulesReaderTest {
             .mapToObj(i -> "1::" + Integer.toHexString(i) + ":1:1")
             .collect(Collectors.joining(","));
     Rules blocks = valid(rule(TARGET, on("address", addresses)));
-    assertThat(Rules.read(blocks.texts())).isEqualTo(new Valid(blocks));
+    assertThat(RulesReader.read(blocks.texts())).isEqualTo(new Valid(blocks));
     String date = "2026-11-26T12:00Z/2026-11-27T12:00Z";
     int others = (TARGET + "date" + date + "query" + "x").length();
     ConditionText filling = parameter("x", "y".repeat(Rules.MAX_CHARS / Rules.MAX_RULES - others));
     RuleText longest = rule(TARGET, on("date", date), filling);
     Rules rules = valid(Collections.nCopies(Rules.MAX_RULES, longest).toArray(RuleText[]::new));
-    assertThat(Rules.read(rules.texts())).isEqualTo(new Valid(rules));
+    assertThat(RulesReader.read(rules.texts())).isEqualTo(new Valid(rules));
   }
 
   @Test
@@ -99,7 +99,8 @@ class RulesReaderTest {
 
   @Test
   void aStoredTargetIsNotJudgedAgain() {
-    assertThat(Rules.read(List.of(rule("mailto:a@example.com", IOS)))).isInstanceOf(Valid.class);
+    assertThat(RulesReader.read(List.of(rule("mailto:a@example.com", IOS))))
+        .isInstanceOf(Valid.class);
   }
 
   @Test
@@ -233,14 +234,14 @@ class RulesReaderTest {
   }
 
   private List<RuleFault> faults(List<RuleText> texts) {
-    return switch (Rules.parse(texts, policy)) {
+    return switch (RulesReader.parse(texts, policy)) {
       case Valid valid -> throw new AssertionError(valid.rules());
       case Invalid(List<RuleFault> faults) -> faults;
     };
   }
 
   private Rules valid(RuleText... texts) {
-    return switch (Rules.parse(List.of(texts), policy)) {
+    return switch (RulesReader.parse(List.of(texts), policy)) {
       case Valid(Rules rules) -> rules;
       case Invalid invalid -> throw new AssertionError(invalid.faults());
     };

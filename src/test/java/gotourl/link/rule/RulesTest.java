@@ -9,7 +9,6 @@ import gotourl.link.rule.Condition.OfShare;
 import gotourl.link.rule.Explanation.OfCondition;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules.Valid;
-import gotourl.link.rule.Rules.Visit;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.Visitor;
 import gotourl.visitor.VisitorFactory;
@@ -351,7 +350,7 @@ class RulesTest {
   }
 
   private static Rules rules(RuleText... texts) {
-    return switch (Rules.read(List.of(texts))) {
+    return switch (RulesReader.read(List.of(texts))) {
       case Valid(Rules rules) -> rules;
       case Rules.Invalid invalid -> throw new AssertionError(invalid.faults());
     };

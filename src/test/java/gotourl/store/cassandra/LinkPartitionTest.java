@@ -12,6 +12,7 @@ import gotourl.link.LinkStore.Recalled;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -71,7 +72,7 @@ class LinkPartitionTest {
   void olderServersSeeALinkWithAPreferredLanguageAsDisabledAndWithoutRules() {
     RuleText rule =
         new RuleText("http://b/", List.of(new ConditionText("preferredLanguage", null, "de")));
-    Rules rules = ((Rules.Valid) Rules.read(List.of(rule))).rules();
+    Rules rules = ((Rules.Valid) RulesReader.read(List.of(rule))).rules();
     Instant now = Instant.ofEpochSecond(1_798_000_000);
     for (boolean enabled : new boolean[] {true, false}) {
       LinkContent content =

@@ -13,6 +13,7 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.transfer.row.ListedLinks;
@@ -131,6 +132,6 @@ class StaticLinkFilterTest {
   private static Rules rules() {
     RuleText rule =
         new RuleText("https://example.org/", List.of(new ConditionText("device", null, "android")));
-    return ((Rules.Valid) Rules.read(List.of(rule))).rules();
+    return ((Rules.Valid) RulesReader.read(List.of(rule))).rules();
   }
 }

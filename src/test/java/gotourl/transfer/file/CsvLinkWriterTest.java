@@ -23,6 +23,7 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.link.url.BaseUrl;
 import gotourl.support.MemoryStore;
 import gotourl.support.Seed;
@@ -160,8 +161,9 @@ class CsvLinkWriterTest {
         List.of(
             new RuleText(
                 "https://example.com/ios", List.of(new ConditionText("device", null, "ios"))));
-    assertThat(Rules.read(texts)).isInstanceOf(Rules.Valid.class);
-    LinkSettings settings = LinkSettings.NONE.withRules(((Rules.Valid) Rules.read(texts)).rules());
+    assertThat(RulesReader.read(texts)).isInstanceOf(Rules.Valid.class);
+    LinkSettings settings =
+        LinkSettings.NONE.withRules(((Rules.Valid) RulesReader.read(texts)).rules());
     String file = export(link(0, key(MAIN, "ruled"), settings, LinkMetadata.EMPTY));
 
     assertThat(unsaid).containsExactly("code \"ruled\": its rules were not exported");

@@ -27,6 +27,7 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;
@@ -172,7 +173,7 @@ class RoundTripTest {
   private static LinkSettings settings() {
     Rules rules =
         ((Rules.Valid)
-                Rules.read(
+                RulesReader.read(
                     List.of(
                         new RuleText(
                             "https://example.com/de",

@@ -19,6 +19,7 @@ import gotourl.link.field.LinkAttribute;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.store.cassandra.snapshot.RedirectSnapshot.SavedLink;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -272,7 +273,7 @@ final class SnapshotFormat {
     if (texts.isEmpty()) {
       return Rules.NONE;
     }
-    if (Rules.read(texts) instanceof Rules.Valid(Rules rules)) {
+    if (RulesReader.read(texts) instanceof Rules.Valid(Rules rules)) {
       return rules;
     }
     throw new IOException("it contains redirect rules from a newer version of Goto");

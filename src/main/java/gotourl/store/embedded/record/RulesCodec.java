@@ -7,6 +7,7 @@ import gotourl.io.Varint;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +101,7 @@ final class RulesCodec {
     for (int i = 0; i < count; i++) {
       texts.add(rule(in));
     }
-    return switch (Rules.read(texts)) {
+    return switch (RulesReader.read(texts)) {
       case Rules.Valid(Rules rules) -> rules;
       case Rules.Invalid invalid ->
           throw new MalformedRecordException(

@@ -20,6 +20,7 @@ import gotourl.link.code.Key;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
 import gotourl.owner.Owner;
@@ -132,7 +133,7 @@ class RecordCodecTest {
   void olderVersionsSeeALinkWithAPreferredLanguageAsDisabledAndWithoutRules() {
     RuleText rule =
         new RuleText("http://b/", List.of(new ConditionText("preferredLanguage", null, "de")));
-    Rules rules = ((Rules.Valid) Rules.read(List.of(rule))).rules();
+    Rules rules = ((Rules.Valid) RulesReader.read(List.of(rule))).rules();
     for (boolean enabled : new boolean[] {true, false}) {
       LinkSettings settings = LinkSettings.NONE.withEnabled(enabled).withRules(rules);
       LinkContent content = LinkContent.to("http://a/").withSettings(settings);
@@ -156,7 +157,7 @@ class RecordCodecTest {
         new RuleText(
             target,
             Collections.nCopies(Rules.MAX_CONDITIONS, new ConditionText("query", "€", value)));
-    return switch (Rules.read(Collections.nCopies(Rules.MAX_RULES, rule))) {
+    return switch (RulesReader.read(Collections.nCopies(Rules.MAX_RULES, rule))) {
       case Rules.Valid(Rules rules) -> rules;
       case Rules.Invalid invalid -> throw new AssertionError(invalid.faults());
     };
