@@ -3,7 +3,9 @@ package gotourl.store.embedded.record;
 import gotourl.access.PackedUser;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.stream.IntStream;
 
 /**
@@ -55,21 +57,29 @@ public final class AuxiliaryCodec {
    * @throws MalformedRecordException if this version of Goto could not have written it
    */
   public static LinkRecord.Auxiliary decode(long epochMillis, int kind, ByteBuffer in) {
+    try {
+      return decode(Instant.ofEpochMilli(epochMillis + Varint.readZigzag(in)), kind, in);
+    } catch (BufferUnderflowException e) {
+      throw new MalformedRecordException("the payload is truncated");
+    }
+  }
+
+  private static LinkRecord.Auxiliary decode(Instant time, int kind, ByteBuffer in) {
     if (VisitCodec.isVisits(kind)) {
-      return VisitCodec.decode(epochMillis, in);
+      return VisitCodec.decode(time, in);
     }
     if (DocumentCodec.isDocument(kind)) {
-      return DocumentCodec.decode(epochMillis, kind, in);
+      return DocumentCodec.decode(time, kind, in);
     }
     if (UserCodec.isUser(kind)) {
-      return UserCodec.decode(epochMillis, kind, in);
+      return UserCodec.decode(time, kind, in);
     }
     if (TagCodec.isTag(kind)) {
-      return TagCodec.decode(epochMillis, kind, in);
+      return TagCodec.decode(time, kind, in);
     }
     return DomainCodec.isDomain(kind)
-        ? DomainCodec.decode(epochMillis, kind, in)
-        : CredentialCodec.decode(epochMillis, kind, in);
+        ? DomainCodec.decode(time, kind, in)
+        : CredentialCodec.decode(time, kind, in);
   }
 
   /** Copies a payload from another segment, adjusting its time to the new epoch. */

@@ -9,10 +9,7 @@ import gotourl.access.StoredCredential;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import gotourl.link.LinkMetadata;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -117,7 +114,7 @@ public final class CredentialCodec {
       Varint.writeZigzag(out, expires.toEpochMilli() - stored.created().toEpochMilli());
     }
     Varint.write(out, credential.limits().creationsPerHour());
-    writeText(out, credential.name());
+    RecordText.write(out, credential.name());
     writeTexts(out, credential.limits().domains());
     writeTexts(out, credential.limits().tags());
     return SECRET;
@@ -135,42 +132,27 @@ public final class CredentialCodec {
   /** Writes the strings in sorted order, so that equal sets have equal encodings. */
   private static void writeTexts(ByteBuffer out, Set<String> texts) {
     Varint.write(out, texts.size());
-    new TreeSet<>(texts).forEach(text -> writeText(out, text));
+    new TreeSet<>(texts).forEach(text -> RecordText.write(out, text));
   }
 
-  private static void writeText(ByteBuffer out, String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    Varint.write(out, bytes.length);
-    out.put(bytes);
-  }
-
-  /**
-   * Reads the payload of a frame for which {@link #isCredential} is true.
-   *
-   * @throws MalformedRecordException if this version of Goto could not have written it
-   */
-  static LinkRecord.OfCredential decode(long epochMillis, int kind, ByteBuffer in) {
-    try {
-      Instant time = Instant.ofEpochMilli(epochMillis + Varint.readZigzag(in));
-      long number = Varint.read(in);
-      if (number < CredentialTable.MIN_NUMBER || number > CredentialTable.MAX_NUMBER) {
-        throw new MalformedRecordException("invalid credential number " + number);
-      }
-      LinkRecord.OfCredential record =
-          switch (kind) {
-            case SECRET -> new LinkRecord.Issued(decodeSecret(in, time, (int) number));
-            case REVOKE -> new LinkRecord.Revoked((int) number, time);
-            case USE -> new LinkRecord.Used((int) number, time);
-            default -> throw new IllegalArgumentException("unexpected frame kind " + kind);
-          };
-      if (in.hasRemaining()) {
-        // Reject the credential, because the unknown field may restrict its permissions.
-        throw new NewerVersionException("a credential has unknown fields");
-      }
-      return record;
-    } catch (BufferUnderflowException e) {
-      throw new MalformedRecordException("the payload is truncated");
+  /** Reads the part of a payload that follows its time. */
+  static LinkRecord.OfCredential decode(Instant time, int kind, ByteBuffer in) {
+    long number = Varint.read(in);
+    if (number < CredentialTable.MIN_NUMBER || number > CredentialTable.MAX_NUMBER) {
+      throw new MalformedRecordException("invalid credential number " + number);
     }
+    LinkRecord.OfCredential record =
+        switch (kind) {
+          case SECRET -> new LinkRecord.Issued(decodeSecret(in, time, (int) number));
+          case REVOKE -> new LinkRecord.Revoked((int) number, time);
+          case USE -> new LinkRecord.Used((int) number, time);
+          default -> throw new IllegalArgumentException("unexpected frame kind " + kind);
+        };
+    if (in.hasRemaining()) {
+      // Reject the credential, because the unknown field may restrict its permissions.
+      throw new NewerVersionException("a credential has unknown fields");
+    }
+    return record;
   }
 
   private static StoredCredential decodeSecret(ByteBuffer in, Instant created, int number) {
@@ -186,7 +168,7 @@ public final class CredentialCodec {
     if (quota < CredentialLimits.NO_QUOTA || quota > NewCredential.MAX_CREATIONS) {
       throw new MalformedRecordException("invalid quota " + quota);
     }
-    String name = readText(in);
+    String name = RecordText.read(in);
     Set<String> domains = readTexts(in);
     Set<String> tags = readTexts(in);
     Credential credential =
@@ -218,22 +200,8 @@ public final class CredentialCodec {
     }
     Set<String> texts = new TreeSet<>();
     for (int i = 0; i < count; i++) {
-      texts.add(readText(in));
+      texts.add(RecordText.read(in));
     }
     return texts;
-  }
-
-  private static String readText(ByteBuffer in) {
-    long length = Varint.read(in);
-    if (length < 0 || length > in.remaining()) {
-      throw new MalformedRecordException("the payload is truncated");
-    }
-    ByteBuffer bytes = in.slice(in.position(), (int) length);
-    in.position(in.position() + (int) length);
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-    } catch (CharacterCodingException e) {
-      throw new MalformedRecordException("a string is not valid UTF-8");
-    }
   }
 }

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * revoked credentials. One thread writes it (first recovery, then the save loop), and any thread
  * may read it.
  */
-public final class CredentialTable {
+public final class CredentialTable
+    implements AuxiliaryTable<CredentialTable, LinkRecord.OfCredential> {
 
   /** The placeholder hash of a revoked credential, which matches no API key. */
   private static final SecretHash NO_HASH = SecretHash.of(new byte[SecretHash.BYTES]);
@@ -58,7 +59,7 @@ public final class CredentialTable {
 
   private volatile int nextNumber = MIN_NUMBER;
 
-  /** Returns a copy. The caller must prevent concurrent writes. */
+  @Override
   public CredentialTable copy() {
     CredentialTable copy = new CredentialTable();
     byNumber.values().forEach(copy::put);
@@ -68,6 +69,7 @@ public final class CredentialTable {
     return copy;
   }
 
+  @Override
   public void apply(LinkRecord.OfCredential record) {
     int number = record.number();
     switch (record) {

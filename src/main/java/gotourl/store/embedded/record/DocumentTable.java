@@ -11,13 +11,13 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * The table of documents, restored from the journal. One thread writes it (first recovery, then the
  * save loop), and any thread may read it.
  */
-public final class DocumentTable {
+public final class DocumentTable implements AuxiliaryTable<DocumentTable, LinkRecord.Document> {
 
   private final Map<String, LinkRecord.Document> records = new ConcurrentHashMap<>();
   private final NavigableMap<String, String> bodies = new ConcurrentSkipListMap<>();
   private volatile long nextRevision;
 
-  /** Returns a copy. The caller must prevent concurrent writes. */
+  @Override
   public DocumentTable copy() {
     DocumentTable copy = new DocumentTable();
     copy.records.putAll(records);
@@ -26,6 +26,7 @@ public final class DocumentTable {
     return copy;
   }
 
+  @Override
   public void apply(LinkRecord.Document record) {
     if (record.body().isPresent()) {
       records.put(record.name(), record);

@@ -9,7 +9,6 @@ import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlTemplate;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -101,31 +100,22 @@ public final class DomainCodec {
     OTHER_OPTIONS.writeTexts(out, domain);
   }
 
-  /**
-   * Reads the payload of a frame for which {@link #isDomain} is true.
-   *
-   * @throws MalformedRecordException if this version of Goto could not have written it
-   */
-  static LinkRecord.OfDomain decode(long epochMillis, int kind, ByteBuffer in) {
-    try {
-      Instant time = Instant.ofEpochMilli(epochMillis + Varint.readZigzag(in));
-      long number = Varint.read(in);
-      if (number < 0 || number > DomainTable.MAX_NUMBER || (number == 0 && kind == REMOVED)) {
-        throw new MalformedRecordException("invalid domain number " + number);
-      }
-      LinkRecord.OfDomain record =
-          switch (kind) {
-            case SET -> new LinkRecord.DomainSet(decodeSet(in, (int) number), time);
-            case OPTIONS -> new LinkRecord.DomainOptionsSet((int) number, decodeOptions(in), time);
-            default -> new LinkRecord.DomainRemoved((int) number, time);
-          };
-      if (in.hasRemaining()) {
-        throw new NewerVersionException("a domain has unknown fields");
-      }
-      return record;
-    } catch (BufferUnderflowException e) {
-      throw new MalformedRecordException("the payload is truncated");
+  /** Reads the part of a payload that follows its time. */
+  static LinkRecord.OfDomain decode(Instant time, int kind, ByteBuffer in) {
+    long number = Varint.read(in);
+    if (number < 0 || number > DomainTable.MAX_NUMBER || (number == 0 && kind == REMOVED)) {
+      throw new MalformedRecordException("invalid domain number " + number);
     }
+    LinkRecord.OfDomain record =
+        switch (kind) {
+          case SET -> new LinkRecord.DomainSet(decodeSet(in, (int) number), time);
+          case OPTIONS -> new LinkRecord.DomainOptionsSet((int) number, decodeOptions(in), time);
+          default -> new LinkRecord.DomainRemoved((int) number, time);
+        };
+    if (in.hasRemaining()) {
+      throw new NewerVersionException("a domain has unknown fields");
+    }
+    return record;
   }
 
   private static NamedDomain decodeSet(ByteBuffer in, int number) {

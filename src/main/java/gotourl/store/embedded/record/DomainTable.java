@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * The table of domains, restored from the journal. One thread writes it (first recovery, then the
  * save loop), and any thread may read it.
  */
-public final class DomainTable {
+public final class DomainTable implements AuxiliaryTable<DomainTable, LinkRecord.OfDomain> {
 
   public static final int MAX_NUMBER = Integer.MAX_VALUE - 1;
 
@@ -39,7 +39,7 @@ public final class DomainTable {
     list = list();
   }
 
-  /** Returns a copy. The caller must prevent concurrent writes. */
+  @Override
   public DomainTable copy() {
     DomainTable copy = new DomainTable();
     copy.byNumber.putAll(byNumber);
@@ -49,6 +49,7 @@ public final class DomainTable {
     return copy;
   }
 
+  @Override
   public void apply(LinkRecord.OfDomain record) {
     switch (record) {
       case LinkRecord.DomainSet set -> byNumber.put(set.number(), set);

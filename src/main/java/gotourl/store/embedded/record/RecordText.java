@@ -13,9 +13,7 @@ final class RecordText {
   private RecordText() {}
 
   static void write(ByteBuffer out, String text) {
-    byte[] bytes = text.getBytes(UTF_8);
-    Varint.write(out, bytes.length);
-    out.put(bytes);
+    Varint.writeText(out, text.getBytes(UTF_8));
   }
 
   static String read(ByteBuffer in) {

@@ -3,10 +3,7 @@ package gotourl.store.embedded.record;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import gotourl.link.TagName;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /**
@@ -47,9 +44,7 @@ public final class TagCodec {
     Varint.write(out, record.number());
     return switch (record) {
       case LinkRecord.TagNamed(int number, TagName name, Instant time, long links) -> {
-        byte[] bytes = name.text().getBytes(StandardCharsets.UTF_8);
-        Varint.write(out, bytes.length);
-        out.put(bytes);
+        RecordText.write(out, name.text());
         if (links > 0) {
           Varint.write(out, links);
         }
@@ -59,54 +54,36 @@ public final class TagCodec {
     };
   }
 
-  /**
-   * Reads the payload of a frame for which {@link #isTag} is true.
-   *
-   * @throws MalformedRecordException if this version of Goto could not have written it
-   */
-  static LinkRecord.OfTag decode(long epochMillis, int kind, ByteBuffer in) {
-    try {
-      Instant time = Instant.ofEpochMilli(epochMillis + Varint.readZigzag(in));
-      long number = Varint.read(in);
-      if (number < TagTable.MIN_NUMBER || number > TagTable.MAX_NUMBER) {
-        throw new MalformedRecordException("invalid tag number " + number);
-      }
-      LinkRecord.OfTag record =
-          switch (kind) {
-            case NAME -> decodeName(in, (int) number, time);
-            case DELETE -> new LinkRecord.TagDeleted((int) number, time);
-            default -> throw new IllegalArgumentException("unexpected frame kind " + kind);
-          };
-      if (in.hasRemaining()) {
-        throw new NewerVersionException("a tag has unknown fields");
-      }
-      return record;
-    } catch (BufferUnderflowException e) {
-      throw new MalformedRecordException("the payload is truncated");
+  /** Reads the part of a payload that follows its time. */
+  static LinkRecord.OfTag decode(Instant time, int kind, ByteBuffer in) {
+    long number = Varint.read(in);
+    if (number < TagTable.MIN_NUMBER || number > TagTable.MAX_NUMBER) {
+      throw new MalformedRecordException("invalid tag number " + number);
     }
+    LinkRecord.OfTag record =
+        switch (kind) {
+          case NAME -> decodeName(in, (int) number, time);
+          case DELETE -> new LinkRecord.TagDeleted((int) number, time);
+          default -> throw new IllegalArgumentException("unexpected frame kind " + kind);
+        };
+    if (in.hasRemaining()) {
+      throw new NewerVersionException("a tag has unknown fields");
+    }
+    return record;
   }
 
   private static LinkRecord.TagNamed decodeName(ByteBuffer in, int number, Instant time) {
-    long length = Varint.read(in);
-    if (length < 0 || length > in.remaining()) {
-      throw new MalformedRecordException("the payload is truncated");
-    }
-    ByteBuffer bytes = in.slice(in.position(), (int) length);
-    in.position(in.position() + (int) length);
+    ByteBuffer bytes = RecordText.readBytes(in);
     long links = in.hasRemaining() ? Varint.read(in) : 0;
     if (links < 0) {
       throw new MalformedRecordException("a tag has the invalid link count " + links);
     }
-    try {
-      String text = StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-      return switch (TagName.parse(text)) {
-        case TagName.Valid(TagName name) when name.text().equals(text) ->
-            new LinkRecord.TagNamed(number, name, time, links);
-        case TagName.Valid _, TagName.Invalid _ ->
-            throw new MalformedRecordException("a tag has an invalid name");
-      };
-    } catch (CharacterCodingException e) {
-      throw new MalformedRecordException("a string is not valid UTF-8");
-    }
+    String text = RecordText.decode(bytes);
+    return switch (TagName.parse(text)) {
+      case TagName.Valid(TagName name) when name.text().equals(text) ->
+          new LinkRecord.TagNamed(number, name, time, links);
+      case TagName.Valid _, TagName.Invalid _ ->
+          throw new MalformedRecordException("a tag has an invalid name");
+    };
   }
 }

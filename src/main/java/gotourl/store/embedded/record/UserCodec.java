@@ -3,7 +3,6 @@ package gotourl.store.embedded.record;
 import gotourl.access.PackedUser;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Optional;
@@ -44,14 +43,9 @@ public final class UserCodec {
     return SET;
   }
 
-  /**
-   * Reads the payload of a frame for which {@link #isUser} is true.
-   *
-   * @throws MalformedRecordException if this version of Goto could not have written it
-   */
-  static LinkRecord.OfUser decode(long epochMillis, int kind, ByteBuffer in) {
+  /** Reads the part of a payload that follows its time. */
+  static LinkRecord.OfUser decode(Instant time, int kind, ByteBuffer in) {
     try {
-      Instant time = Instant.ofEpochMilli(epochMillis + Varint.readZigzag(in));
       long sequence = Varint.read(in);
       if (kind == DELETE) {
         long number = Varint.read(in);
@@ -65,8 +59,6 @@ public final class UserCodec {
       }
       PackedUser user = PackedUser.read(in);
       return new LinkRecord.OfUser(sequence, user.number(), Optional.of(user), time);
-    } catch (BufferUnderflowException e) {
-      throw new MalformedRecordException("the payload is truncated");
     } catch (IllegalArgumentException e) {
       throw new MalformedRecordException(String.valueOf(e.getMessage()));
     }

@@ -9,12 +9,12 @@ import java.util.Optional;
  * The users, restored from the journal. One thread writes them (first recovery, then the save
  * loop), and any thread may read them.
  */
-public final class UserRecords {
+public final class UserRecords implements AuxiliaryTable<UserRecords, LinkRecord.OfUser> {
 
   private volatile UserTable table = UserTable.EMPTY;
   private volatile long nextSequence;
 
-  /** Returns a copy. The caller must prevent concurrent writes. */
+  @Override
   public UserRecords copy() {
     UserRecords copy = new UserRecords();
     copy.table = table;
@@ -22,6 +22,7 @@ public final class UserRecords {
     return copy;
   }
 
+  @Override
   public void apply(LinkRecord.OfUser record) {
     UserTable before = table;
     table = record.user().map(before::with).orElseGet(() -> before.without(record.number()));

@@ -2,7 +2,6 @@ package gotourl.store.embedded.record;
 
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 
@@ -49,25 +48,16 @@ public final class VisitCodec {
     return VISITS;
   }
 
-  /**
-   * Reads a payload.
-   *
-   * @throws MalformedRecordException if this version of Goto could not have written it
-   */
-  static LinkRecord.OfVisits decode(long epochMillis, ByteBuffer in) {
-    try {
-      Instant time = Instant.ofEpochMilli(epochMillis + Varint.readZigzag(in));
-      long number = Varint.read(in);
-      long counted = Varint.read(in);
-      if (number < 0 || counted < 0 || counted > 1L + Integer.MAX_VALUE || in.hasRemaining()) {
-        throw new MalformedRecordException(
-            "invalid visit record for link " + number + ": " + counted);
-      }
-      return counted == IN_DOUBT
-          ? new LinkRecord.VisitsInDoubt(number, time)
-          : new LinkRecord.Visited(number, (int) (counted - 1), time);
-    } catch (BufferUnderflowException e) {
-      throw new MalformedRecordException("the payload is truncated");
+  /** Reads the part of a payload that follows its time. */
+  static LinkRecord.OfVisits decode(Instant time, ByteBuffer in) {
+    long number = Varint.read(in);
+    long counted = Varint.read(in);
+    if (number < 0 || counted < 0 || counted > 1L + Integer.MAX_VALUE || in.hasRemaining()) {
+      throw new MalformedRecordException(
+          "invalid visit record for link " + number + ": " + counted);
     }
+    return counted == IN_DOUBT
+        ? new LinkRecord.VisitsInDoubt(number, time)
+        : new LinkRecord.Visited(number, (int) (counted - 1), time);
   }
 }

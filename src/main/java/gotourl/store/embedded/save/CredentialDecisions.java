@@ -5,35 +5,18 @@ import gotourl.access.StoredCredential;
 import gotourl.journal.Batch;
 import gotourl.store.embedded.record.CredentialTable;
 import gotourl.store.embedded.record.LinkRecord;
-import gotourl.store.embedded.save.AuxiliarySave.AuxiliaryFrames;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Writes credential changes to the journal. Only the save loop may use this class. */
-public final class CredentialDecisions {
-
-  private final CredentialTable saved;
-  private final Supplier<Instant> now;
-  private final AuxiliaryFrames frames = new AuxiliaryFrames();
-
-  /** A copy of the table with the current batch's changes, or {@code null} if there are none. */
-  private @Nullable CredentialTable unsaved;
+public final class CredentialDecisions
+    extends TableDecisions<CredentialTable, LinkRecord.OfCredential> {
 
   CredentialDecisions(CredentialTable saved, Supplier<Instant> now) {
-    this.saved = saved;
-    this.now = now;
-  }
-
-  void forget() {
-    unsaved = null;
-  }
-
-  public AuxiliaryFrames frames() {
-    return frames;
+    super(saved, now);
   }
 
   /** Returns a {@link CredentialRules} instance that writes its changes to the given batch. */
@@ -64,18 +47,6 @@ public final class CredentialDecisions {
     if (last >= CredentialTable.MIN_NUMBER && table().get(last) == null) {
       append(batch, new LinkRecord.Revoked(last, now.get()));
     }
-  }
-
-  private CredentialTable table() {
-    return unsaved == null ? saved : unsaved;
-  }
-
-  private void append(Batch batch, LinkRecord.OfCredential record) {
-    if (unsaved == null) {
-      unsaved = saved.copy();
-    }
-    frames.append(batch, record);
-    unsaved.apply(record);
   }
 
   /** Writes changes as journal records, which are synced under every sync policy. */

@@ -4,33 +4,15 @@ import gotourl.journal.Batch;
 import gotourl.link.DocumentStore;
 import gotourl.store.embedded.record.DocumentTable;
 import gotourl.store.embedded.record.LinkRecord;
-import gotourl.store.embedded.save.AuxiliarySave.AuxiliaryFrames;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Writes document changes to the journal. Only the save loop may use this class. */
-public final class DocumentDecisions {
-
-  private final DocumentTable saved;
-  private final Supplier<Instant> now;
-  private final AuxiliaryFrames frames = new AuxiliaryFrames();
-
-  /** A copy of the table with the current batch's changes, or {@code null} if there are none. */
-  private @Nullable DocumentTable unsaved;
+public final class DocumentDecisions extends TableDecisions<DocumentTable, LinkRecord.Document> {
 
   DocumentDecisions(DocumentTable saved, Supplier<Instant> now) {
-    this.saved = saved;
-    this.now = now;
-  }
-
-  void forget() {
-    unsaved = null;
-  }
-
-  public AuxiliaryFrames frames() {
-    return frames;
+    super(saved, now);
   }
 
   public DocumentStore.Outcome put(Batch batch, String name, String body) {
@@ -51,16 +33,7 @@ public final class DocumentDecisions {
     return new DocumentStore.Done();
   }
 
-  private DocumentTable table() {
-    return unsaved == null ? saved : unsaved;
-  }
-
   private void append(Batch batch, String name, Optional<String> body) {
-    if (unsaved == null) {
-      unsaved = saved.copy();
-    }
-    var record = new LinkRecord.Document(unsaved.nextRevision(), name, body, now.get());
-    frames.append(batch, record);
-    unsaved.apply(record);
+    append(batch, new LinkRecord.Document(table().nextRevision(), name, body, now.get()));
   }
 }

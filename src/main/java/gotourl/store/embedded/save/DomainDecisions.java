@@ -10,39 +10,21 @@ import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.store.embedded.record.DomainTable;
 import gotourl.store.embedded.record.LinkRecord;
-import gotourl.store.embedded.save.AuxiliarySave.AuxiliaryFrames;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** Writes domain changes to the journal. Only the save loop may use this class. */
-public final class DomainDecisions {
-
-  private final DomainTable saved;
-  private final Supplier<Instant> now;
-  private final AuxiliaryFrames frames = new AuxiliaryFrames();
-
-  /** A copy of the table with the current batch's changes, or {@code null} if there are none. */
-  private @Nullable DomainTable unsaved;
+public final class DomainDecisions extends TableDecisions<DomainTable, LinkRecord.OfDomain> {
 
   /** The domains that are being deleted and accept no new links. Thread-safe. */
   private final Set<Integer> closed = ConcurrentHashMap.newKeySet();
 
   DomainDecisions(DomainTable saved, Supplier<Instant> now) {
-    this.saved = saved;
-    this.now = now;
-  }
-
-  void forget() {
-    unsaved = null;
-  }
-
-  public AuxiliaryFrames frames() {
-    return frames;
+    super(saved, now);
   }
 
   boolean acceptsLinks(int domain) {
@@ -109,10 +91,6 @@ public final class DomainDecisions {
     return table().current();
   }
 
-  private DomainTable table() {
-    return unsaved == null ? saved : unsaved;
-  }
-
   /**
    * Writes the record twice, so that one damaged byte cannot hide all links of a domain. The batch
    * is always synced, because durable links may depend on the domain.
@@ -121,13 +99,5 @@ public final class DomainDecisions {
     batch.mustSync();
     append(batch, record);
     append(batch, record);
-  }
-
-  private void append(Batch batch, LinkRecord.OfDomain record) {
-    if (unsaved == null) {
-      unsaved = saved.copy();
-    }
-    frames.append(batch, record);
-    unsaved.apply(record);
   }
 }

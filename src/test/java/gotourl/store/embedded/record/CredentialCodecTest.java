@@ -72,7 +72,7 @@ class CredentialCodecTest {
     int kind = CredentialCodec.encode(out, EPOCH, issued);
     ByteBuffer moved = ByteBuffer.allocate(CredentialCodec.maxBytes());
     AuxiliaryCodec.encodeMoved(moved, EPOCH + 777, EPOCH, out.flip());
-    assertThat(CredentialCodec.decode(EPOCH + 777, kind, moved.flip())).isEqualTo(issued);
+    assertThat(AuxiliaryCodec.decode(EPOCH + 777, kind, moved.flip())).isEqualTo(issued);
   }
 
   @Test
@@ -106,7 +106,7 @@ class CredentialCodecTest {
       assertRefused(kind, ByteBuffer.wrap(out.array(), 0, whole));
       out.array()[at] ^= (byte) 0x80;
     }
-    assertThat(CredentialCodec.decode(EPOCH, kind, ByteBuffer.wrap(out.array(), 0, whole)))
+    assertThat(AuxiliaryCodec.decode(EPOCH, kind, ByteBuffer.wrap(out.array(), 0, whole)))
         .isInstanceOf(LinkRecord.Issued.class);
   }
 
@@ -121,7 +121,7 @@ class CredentialCodecTest {
   }
 
   private static void assertRefused(int kind, ByteBuffer payload) {
-    assertThatThrownBy(() -> CredentialCodec.decode(EPOCH, kind, payload))
+    assertThatThrownBy(() -> AuxiliaryCodec.decode(EPOCH, kind, payload))
         .isInstanceOf(MalformedRecordException.class);
   }
 
@@ -132,7 +132,7 @@ class CredentialCodecTest {
   private void assertReadBack(LinkRecord.OfCredential record) {
     int kind = CredentialCodec.encode(out.clear(), EPOCH, record);
     assertThat(CredentialCodec.isCredential(kind)).isTrue();
-    assertThat(CredentialCodec.decode(EPOCH, kind, out.flip())).isEqualTo(record);
+    assertThat(AuxiliaryCodec.decode(EPOCH, kind, out.flip())).isEqualTo(record);
   }
 
   private static Set<String> names(int length) {

@@ -76,12 +76,12 @@ class DomainsTest {
       out.flip();
       for (int bytes = 0; bytes < out.limit(); bytes++) {
         ByteBuffer cut = out.duplicate().limit(bytes);
-        assertThatThrownBy(() -> DomainCodec.decode(epoch, kind, cut))
+        assertThatThrownBy(() -> AuxiliaryCodec.decode(epoch, kind, cut))
             .isInstanceOf(MalformedRecordException.class);
       }
-      assertThat(DomainCodec.decode(epoch, kind, out.duplicate())).isEqualTo(record);
+      assertThat(AuxiliaryCodec.decode(epoch, kind, out.duplicate())).isEqualTo(record);
       ByteBuffer longer = ByteBuffer.allocate(out.limit() + 1).put(out).clear();
-      assertThatThrownBy(() -> DomainCodec.decode(epoch, kind, longer))
+      assertThatThrownBy(() -> AuxiliaryCodec.decode(epoch, kind, longer))
           .isInstanceOf(MalformedRecordException.class);
     }
   }
