@@ -28,9 +28,7 @@ public record LinkFilter(List<Condition> conditions) {
    */
   public sealed interface Condition
       permits TextFilter,
-          OfDomain,
-          WithPrefix,
-          WithCode,
+          OnKey,
           CreatedBetween,
           SavedBy,
           OwnedBy,
@@ -51,8 +49,19 @@ public record LinkFilter(List<Condition> conditions) {
     }
   }
 
+  /** A condition that depends only on the domain and code. */
+  public sealed interface OnKey extends Condition {
+    @Override
+    boolean canBeMetBy(Key key);
+
+    @Override
+    default boolean isMetBy(Link link) {
+      return canBeMetBy(link.key());
+    }
+  }
+
   /** Matches links in one of the domains with these numbers. */
-  public record OfDomain(Set<Integer> domains) implements Condition {
+  public record OfDomain(Set<Integer> domains) implements OnKey {
 
     public OfDomain {
       domains = Set.copyOf(domains);
@@ -60,11 +69,6 @@ public record LinkFilter(List<Condition> conditions) {
 
     public OfDomain(int domain) {
       this(Set.of(domain));
-    }
-
-    @Override
-    public boolean isMetBy(Link link) {
-      return canBeMetBy(link.key());
     }
 
     @Override
@@ -77,12 +81,7 @@ public record LinkFilter(List<Condition> conditions) {
    * Matches links whose code starts with a non-empty prefix, ignoring case. Unlike a text search,
    * this can use an index.
    */
-  public record WithPrefix(String prefix) implements Condition {
-
-    @Override
-    public boolean isMetBy(Link link) {
-      return canBeMetBy(link.key());
-    }
+  public record WithPrefix(String prefix) implements OnKey {
 
     @Override
     public boolean canBeMetBy(Key key) {
@@ -91,12 +90,7 @@ public record LinkFilter(List<Condition> conditions) {
   }
 
   /** Matches links by their code, without an index. The predicate must be fast and thread-safe. */
-  public record WithCode(Predicate<String> codes) implements Condition {
-
-    @Override
-    public boolean isMetBy(Link link) {
-      return canBeMetBy(link.key());
-    }
+  public record WithCode(Predicate<String> codes) implements OnKey {
 
     @Override
     public boolean canBeMetBy(Key key) {

@@ -3,6 +3,7 @@ package gotourl.store.clicks;
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.store.clicks.journal.ClickJournal;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -77,5 +78,16 @@ final class ClickRecording {
     recording.close();
     intake.recordRemaining();
     syncing.close();
+  }
+
+  /** Closes the journal after its last sync, and reports the clicks that it lacks. */
+  void closeJournal(System.Logger log) {
+    if (intake.unsaved() > 0) {
+      log.log(
+          Level.ERROR,
+          "{0} clicks were lost because they could not be written to disk",
+          intake.unsaved());
+    }
+    journal.close();
   }
 }

@@ -318,13 +318,7 @@ public final class ClusterClicks implements ServerClicks {
     attempt(this::share);
     // A journal that has failed could not complete its last file, which may still have clicks.
     boolean isSaved = recording.syncOnce() && intake.unsaved() == 0;
-    if (intake.unsaved() > 0) {
-      LOG.log(
-          Level.ERROR,
-          "{0} clicks were lost because they could not be written to disk",
-          intake.unsaved());
-    }
-    journal.close();
+    recording.closeJournal(LOG);
     if (isSaved && !isFailing) {
       attempt(() -> loader.finishIfUploaded(intake.position()));
     }

@@ -265,13 +265,7 @@ public final class EmbeddedClicks implements ServerClicks {
     maintenance.close();
     maintainer.awaitIdle();
     syncOnce();
-    if (intake.unsaved() > 0) {
-      LOG.log(
-          Level.ERROR,
-          "{0} clicks were lost because they could not be written to disk",
-          intake.unsaved());
-    }
-    journal.close();
+    recording.closeJournal(LOG);
     files.close();
   }
 

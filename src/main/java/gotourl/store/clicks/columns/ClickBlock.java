@@ -127,6 +127,11 @@ public interface ClickBlock {
 
   List<String> texts(ClickColumn column);
 
+  /** Returns the dictionary of a column. That of a missing column has only the empty string. */
+  default List<String> textsOrEmpty(ClickColumn column) {
+    return has(column) ? texts(column) : List.of("");
+  }
+
   default int value(ClickColumn column, int row, Batch batch) {
     read(column, row, 1, batch);
     return batch.numbers[0];

@@ -24,7 +24,7 @@ public interface DimensionColumn {
         switch (column) {
           case TARGET -> IntStream.range(0, block.targets()).mapToObj(Integer::toString).toList();
           case QR -> List.of("false", "true");
-          default -> block.has(column) ? block.texts(column) : List.of("");
+          default -> block.textsOrEmpty(column);
         };
     return new DimensionColumn() {
       @Override

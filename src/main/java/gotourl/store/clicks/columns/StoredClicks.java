@@ -143,6 +143,10 @@ public final class StoredClicks implements ClickBlock {
     }
   }
 
+  public static long totalRows(List<StoredClicks> blocks) {
+    return blocks.stream().mapToLong(StoredClicks::rows).sum();
+  }
+
   @Override
   public int rows() {
     return group.rows();

@@ -26,12 +26,7 @@ public final class ClickSnapshot implements AutoCloseable {
    * @param through the click position up to which the file covers that month
    */
   record Part(
-      Volume volume, boolean isMerged, long through, MappedFile file, List<StoredClicks> blocks) {
-
-    long rows() {
-      return blocks.stream().mapToLong(StoredClicks::rows).sum();
-    }
-  }
+      Volume volume, boolean isMerged, long through, MappedFile file, List<StoredClicks> blocks) {}
 
   private final List<Part> parts;
   private final List<RecentClicks.View> recent;

@@ -125,10 +125,6 @@ final class MergedDictionary {
     return union;
   }
 
-  private static List<String> texts(ClickColumn column, MergeInput input) {
-    return input.block().has(column) ? input.block().texts(column) : List.of("");
-  }
-
   private Candidate candidate(List<String> dictionary, int index) throws InterruptedIOException {
     String text = text(dictionary, index);
     Candidate candidate = candidates.get(Entry.of(text));
@@ -154,7 +150,7 @@ final class MergedDictionary {
   private boolean tryAddAll(ClickColumn column, List<MergeInput> inputs)
       throws InterruptedIOException {
     for (MergeInput input : inputs) {
-      List<String> own = texts(column, input);
+      List<String> own = input.block().textsOrEmpty(column);
       CharBuffer table = addTable(own.size());
       for (int i = 0; i < own.size(); i++) {
         Candidate candidate = candidate(own, i);
@@ -200,7 +196,7 @@ final class MergedDictionary {
       candidate(List.of(always), 0).clicks = Long.MAX_VALUE / 2;
     }
     for (int input = 0; input < inputs.size(); input++) {
-      List<String> own = texts(column, inputs.get(input));
+      List<String> own = inputs.get(input).block().textsOrEmpty(column);
       int[] clicks = clicks(column, inputs.get(input), own.size());
       for (int i = 0; i < clicks.length; i++) {
         if (clicks[i] > 0) {
@@ -249,7 +245,7 @@ final class MergedDictionary {
       throws InterruptedIOException {
     candidates.values().forEach(this::assignNumber);
     for (MergeInput input : inputs) {
-      List<String> own = texts(column, input);
+      List<String> own = input.block().textsOrEmpty(column);
       CharBuffer table = addTable(own.size());
       for (int i = 0; i < own.size(); i++) {
         Candidate candidate = candidates.get(Entry.of(text(own, i)));

@@ -1,6 +1,7 @@
 package gotourl.store.clicks.file;
 
 import gotourl.journal.Disk;
+import gotourl.store.clicks.columns.StoredClicks;
 import gotourl.store.clicks.columns.Volume;
 import gotourl.store.clicks.file.ClickSnapshot.Part;
 import gotourl.store.clicks.summary.Month;
@@ -34,8 +35,8 @@ final class SummaryFiles {
         boolean isMissing =
             part.isMerged()
                 && part.file().summary() == null
-                && part.rows() > 0
-                && budget.applyAsLong(part.rows()) > 0;
+                && StoredClicks.totalRows(part.blocks()) > 0
+                && budget.applyAsLong(StoredClicks.totalRows(part.blocks())) > 0;
         if (isMissing
             && !tryOpen(part)
             && (newest == null || part.volume().compareTo(newest.volume()) > 0)) {
@@ -43,7 +44,7 @@ final class SummaryFiles {
         }
       }
       if (newest != null) {
-        build(newest, budget.applyAsLong(newest.rows()));
+        build(newest, budget.applyAsLong(StoredClicks.totalRows(newest.blocks())));
       }
       return newest != null;
     }

@@ -61,10 +61,6 @@ public record Month(Volume volume, List<StoredClicks> blocks, ProgressCheck prog
     };
   }
 
-  long rows() {
-    return blocks.stream().mapToLong(StoredClicks::rows).sum();
-  }
-
   /** Visits all clicks in stored order. Returns false if a reader has aborted the scan. */
   boolean tryScan(Function<StoredClicks, Reader> readers, BatchVisitor visitor)
       throws InterruptedIOException {

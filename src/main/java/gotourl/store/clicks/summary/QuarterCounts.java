@@ -122,7 +122,7 @@ final class QuarterCounts {
       EarliestClicks last = new EarliestClicks(visitors, arena, month.progress());
       findLast(
           last,
-          month.rows(),
+          StoredClicks.totalRows(month.blocks()),
           () -> {
             var _ = month.tryScan(Month::visitors, offering(last));
           });

@@ -68,7 +68,10 @@ final class TimeSort {
     if (numbers.byteSize() == 0) {
       long busiest =
           IntStream.range(0, days()).mapToLong(day -> clicks(day, day + 1)).max().orElse(0);
-      numbers = arena.allocate(JAVA_INT, Math.max(busiest, Math.min(month.rows(), MAX_CLICKS)));
+      numbers =
+          arena.allocate(
+              JAVA_INT,
+              Math.max(busiest, Math.min(StoredClicks.totalRows(month.blocks()), MAX_CLICKS)));
     }
     for (int from = 0; from < days(); ) {
       int until = from + 1;
