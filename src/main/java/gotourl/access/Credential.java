@@ -26,10 +26,6 @@ public record Credential(
     this(number, name, scopes, limits, Ownership.NONE, false);
   }
 
-  public Credential(int number, String name, Set<Scope> scopes) {
-    this(number, name, scopes, CredentialLimits.NONE);
-  }
-
   /** Returns whether the credential has this scope. The admin scope includes all others. */
   public boolean allows(Scope scope) {
     return scopes.contains(scope) || scopes.contains(Scope.ADMIN);

@@ -112,10 +112,6 @@ public final class UserService {
     RECONNECT
   }
 
-  public Invited inviteAgain(int number) throws UserException {
-    return inviteAgain(number, Reset.KEEP);
-  }
-
   /** Replaces a user's invitation. */
   public Invited inviteAgain(int number, Reset reset) throws UserException {
     String token = SessionStore.randomToken(random);
@@ -167,12 +163,10 @@ public final class UserService {
     return Optional.of(new Invitation(SecretHash.ofText(token), now().plus(life)));
   }
 
-  /** Changes a profile. Disabling a user permanently ends their sessions, keys and invitation. */
-  public User edit(int number, UnaryOperator<UserProfile> change) throws UserException {
-    return edit(number, change, false);
-  }
-
-  /** Changes a profile, and optionally revokes the password as {@link Reset#REVOKE} does. */
+  /**
+   * Changes a profile, and optionally revokes the password as {@link Reset#REVOKE} does. Disabling
+   * a user permanently ends their sessions, keys and invitation.
+   */
   public User edit(int number, UnaryOperator<UserProfile> change, boolean revokesPassword)
       throws UserException {
     return writer.update(

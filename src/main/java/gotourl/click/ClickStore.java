@@ -130,10 +130,6 @@ public interface ClickStore {
   /** Returns the clicks that follow the cursor, newest first. */
   List<ListedClick> newest(ClickFilter filter, ClickCursor after, int limit, QueryBudget budget);
 
-  default List<ListedClick> newest(ClickFilter filter, ClickCursor after, int limit) {
-    return newest(filter, after, limit, QueryBudget.DEFAULT);
-  }
-
   interface Sink {
     void accept(Click click) throws IOException;
   }
@@ -161,11 +157,6 @@ public interface ClickStore {
   void writeParquet(
       ClickFilter filter, Function<Long, LinkName> names, OutputStream out, QueryBudget budget)
       throws IOException;
-
-  default void writeParquet(ClickFilter filter, Function<Long, LinkName> names, OutputStream out)
-      throws IOException {
-    writeParquet(filter, names, out, QueryBudget.DEFAULT);
-  }
 
   /**
    * Permanently deletes the clicks that match a filter, and returns how many were deleted.

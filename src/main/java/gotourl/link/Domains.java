@@ -57,11 +57,6 @@ public interface Domains {
    */
   CompletionStage<Changed> update(int number, UnaryOperator<NamedDomain> change);
 
-  /** Changes only the fallback targets of a domain. */
-  default CompletionStage<Changed> change(int number, UnaryOperator<Fallbacks> change) {
-    return update(number, domain -> domain.withFallbacks(change.apply(domain.fallbacks())));
-  }
-
   /** Deletes a non-default domain that has no links, not even in the trash. */
   CompletionStage<Removed> remove(int number);
 

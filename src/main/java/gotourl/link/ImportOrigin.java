@@ -73,8 +73,4 @@ public record ImportOrigin(
   public ImportOrigin withVisits(int count) {
     return new ImportOrigin(number, version, created, changed, count, previousCodes);
   }
-
-  public ImportOrigin withPreviousCodes(List<String> codes) {
-    return new ImportOrigin(number, version, created, changed, visits, codes);
-  }
 }

@@ -46,10 +46,6 @@ public record LinkEdit(
           UnaryOperator.identity(),
           LinkContent.NO_AUTHOR);
 
-  public static LinkEdit ofTarget(String target) {
-    return NONE.withTarget(Optional.of(target));
-  }
-
   static LinkEdit ofTrashed(boolean trashed, int author) {
     return new LinkEdit(
         Optional.empty(),
@@ -92,7 +88,7 @@ public record LinkEdit(
         author);
   }
 
-  LinkEdit withTarget(Optional<String> other) {
+  public LinkEdit withTarget(Optional<String> other) {
     return new LinkEdit(other, settings, metadata, author, code, aliases);
   }
 

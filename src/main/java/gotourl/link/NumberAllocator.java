@@ -32,9 +32,6 @@ final class NumberAllocator {
    */
   static final int MAX_COUNT = 4_096;
 
-  /** A crash wastes at most this many numbers: half the current range plus the prefetched range. */
-  static final int MAX_LOST = MAX_COUNT / 2 + MAX_COUNT;
-
   /** The capacity of the pool of returned numbers. Discarding further numbers is harmless. */
   private static final int MAX_RETURNED = 16_384;
 

@@ -110,14 +110,6 @@ public final class Shortener implements AutoCloseable {
     this.codeOptions = options;
   }
 
-  public CompletionStage<Shortened> shorten(String url) {
-    return shorten(url, CodeFormat.DEFAULT);
-  }
-
-  public CompletionStage<Shortened> shorten(String url, CodeFormat format) {
-    return shorten(LinkContent.to(url), format);
-  }
-
   /** Validates the target and creates a link with a generated code of this format. */
   public CompletionStage<Shortened> shorten(LinkContent requested, CodeFormat format) {
     return switch (policy.check(requested.target())) {
@@ -173,10 +165,6 @@ public final class Shortener implements AutoCloseable {
   /** Returns why no valid code can have this format, or empty if the format is usable. */
   public Optional<Key.Fault> formatFault(CodeFormat format) {
     return format.prefix().isEmpty() ? Optional.empty() : codes().fault(format);
-  }
-
-  public CompletionStage<Shortened> shorten(String url, String code) {
-    return shorten(LinkContent.to(url), code);
   }
 
   /** Validates the target and creates a link with a custom code. */

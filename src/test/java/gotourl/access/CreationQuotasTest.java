@@ -23,7 +23,7 @@ class CreationQuotasTest {
 
   @Test
   void whoeverHasNoQuotaMayMakeAnyNumber() {
-    Credential unlimited = new Credential(1, "a", Set.of(Scope.CREATE));
+    Credential unlimited = new Credential(1, "a", Set.of(Scope.CREATE), CredentialLimits.NONE);
     for (int i = 0; i < 10_000; i++) {
       assertThat(quotas.take(unlimited)).isZero();
     }

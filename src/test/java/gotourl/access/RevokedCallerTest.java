@@ -33,7 +33,8 @@ class RevokedCallerTest {
                     disable(eve);
                   }
                   return ADMIN;
-                }))
+                },
+                false))
         .isInstanceOfSatisfying(
             UserException.class,
             e -> assertThat(e.reason()).isEqualTo(UserException.Reason.ACCESS_LOST));
@@ -43,7 +44,8 @@ class RevokedCallerTest {
 
   private void disable(User user) {
     try {
-      users.edit(user.number(), old -> new UserProfile(old.name(), old.email(), old.role(), true));
+      users.edit(
+          user.number(), old -> new UserProfile(old.name(), old.email(), old.role(), true), false);
     } catch (UserException e) {
       throw new AssertionError(e);
     }

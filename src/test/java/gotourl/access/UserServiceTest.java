@@ -18,7 +18,7 @@ class UserServiceTest {
     ada.passkeys.addAll(TestUsers.external(1, ExternalIdentity.ofProxyUser("ada")).passkeys());
     store.users().put(PackedUser.of(ada.buildUnsaved()));
 
-    UserService.Invited reset = users.inviteAgain(1);
+    UserService.Invited reset = users.inviteAgain(1, UserService.Reset.KEEP);
 
     assertThat(reset.user().passkeys()).hasSize(1);
     assertThat(users.accept(reset.token(), "correct horse battery").passkeys()).isEmpty();

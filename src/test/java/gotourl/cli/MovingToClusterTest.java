@@ -1,6 +1,8 @@
 package gotourl.cli;
 
 import static gotourl.support.Keys.key;
+import static gotourl.support.SampleDomains.changeFallbacks;
+import static gotourl.support.Shortening.shortenUrl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -149,7 +151,8 @@ class MovingToClusterTest {
   /** Something of everything that a data directory can have. */
   private void fill(EmbeddedStore store) {
     done(
-        store.domains().change(0, _ -> Fallbacks.NONE.withBase(Optional.of("https://a.example/"))));
+        changeFallbacks(
+            store.domains(), 0, _ -> Fallbacks.NONE.withBase(Optional.of("https://a.example/"))));
     DomainKey other =
         ((Domains.Saved) done(store.domains().create("go.example", true, Fallbacks.NONE)))
             .domain()
@@ -182,7 +185,7 @@ class MovingToClusterTest {
 
   private static Link shorten(LinkStore store, String target) {
     try (Shortener shortener = new Shortener(store, POLICY, new Shortener.Options(7, false))) {
-      return saved(shortener.shorten(target));
+      return saved(shortenUrl(shortener, target));
     }
   }
 

@@ -1,5 +1,6 @@
 package gotourl.http;
 
+import static gotourl.support.SampleDomains.changeFallbacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.RawClient.Response;
@@ -74,7 +75,7 @@ class DomainsTest {
   }
 
   private void change(NamedDomain of, UnaryOperator<Fallbacks> change) {
-    server.store().domains().change(of.number(), change).toCompletableFuture().join();
+    changeFallbacks(server.store().domains(), of.number(), change).toCompletableFuture().join();
   }
 
   private static String get(String host, String path, String... fields) {
@@ -386,9 +387,10 @@ class DomainsTest {
       set.store().domains().create("d.example", false, Fallbacks.NONE);
       assertThat(set.ask(get("x", "/none")).one("Location")).isEqualTo("https://setting.example/");
       assertThat(set.ask(get("d.example", "/none")).status()).isEqualTo(404);
-      set.store()
-          .domains()
-          .change(0, _ -> Fallbacks.NONE.withUnknown(Optional.of("https://said.example/")));
+      changeFallbacks(
+          set.store().domains(),
+          0,
+          _ -> Fallbacks.NONE.withUnknown(Optional.of("https://said.example/")));
       assertThat(set.ask(get("x", "/none")).one("Location")).isEqualTo("https://said.example/");
     }
   }

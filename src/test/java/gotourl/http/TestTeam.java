@@ -55,7 +55,8 @@ final class TestTeam {
         .users()
         .edit(
             user(TestAccounts.ADA).number(),
-            old -> new UserProfile(old.name(), old.email(), old.role(), List.of(groups), false));
+            old -> new UserProfile(old.name(), old.email(), old.role(), List.of(groups), false),
+            false);
   }
 
   /** Creates a link as the admin. Its target and its tag are named after its code. */

@@ -1,5 +1,6 @@
 package gotourl.http;
 
+import static gotourl.support.SampleDomains.changeFallbacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.RawClient.Response;
@@ -231,7 +232,7 @@ class VisitLimitServedTest {
   }
 
   private void fallbacks(Fallbacks said) {
-    server.store().domains().change(0, _ -> said).toCompletableFuture().join();
+    changeFallbacks(server.store().domains(), 0, _ -> said).toCompletableFuture().join();
   }
 
   private void assertSameAsUnknown(String target) throws IOException {

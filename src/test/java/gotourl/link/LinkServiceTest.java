@@ -18,6 +18,7 @@ import gotourl.support.MemoryStore;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -215,7 +216,7 @@ class LinkServiceTest {
   }
 
   private static LinkEdit to(String target) {
-    return LinkEdit.ofTarget(target);
+    return LinkEdit.NONE.withTarget(Optional.of(target));
   }
 
   private static LinkService links(LinkStore store) {

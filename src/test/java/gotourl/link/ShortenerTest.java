@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import static gotourl.support.Shortening.shortenUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -50,7 +51,7 @@ class ShortenerTest {
   @Test
   void aUrlBecomesALinkWithACodeOfTheChosenLength() {
     for (int length = 1; length <= KeyGenerator.MAX_LENGTH; length++) {
-      Link link = made(shortener(store, length).shorten("HTTP://Example.com"));
+      Link link = made(shortenUrl(shortener(store, length), "HTTP://Example.com"));
       assertThat(link.target()).isEqualTo(URL);
       assertThat(link.key().code()).hasSize(length);
       assertThat(store.peek(link.key())).isEqualTo(new LinkStore.Peek.Found(link));
@@ -71,8 +72,8 @@ class ShortenerTest {
   void notEveryStringIsAUrl() {
     Shortener shortener = shortener(store, 7);
     for (String text : new String[] {"", "x", "not a url", "javascript:alert(1)"}) {
-      assertThat(now(shortener.shorten(text))).isInstanceOf(TargetRefused.class);
-      assertThat(now(shortener.shorten(text, "code"))).isInstanceOf(TargetRefused.class);
+      assertThat(now(shortenUrl(shortener, text))).isInstanceOf(TargetRefused.class);
+      assertThat(now(shortenUrl(shortener, text, "code"))).isInstanceOf(TargetRefused.class);
     }
     assertThat(store.size()).isZero();
   }
@@ -80,12 +81,12 @@ class ShortenerTest {
   @Test
   void aChosenCodeIsTaken() {
     Shortener shortener = shortener(store, 7);
-    Link link = made(shortener.shorten(URL, "mine/too"));
+    Link link = made(shortenUrl(shortener, URL, "mine/too"));
     assertThat(link.key().code()).isEqualTo("mine/too");
-    assertThat(now(shortener.shorten("http://other.example/", "mine/too")))
+    assertThat(now(shortenUrl(shortener, "http://other.example/", "mine/too")))
         .isEqualTo(new Taken(link));
-    assertThat(now(shortener.shorten(URL, "add"))).isEqualTo(new CodeRefused(Fault.RESERVED));
-    assertThat(now(shortener.shorten(URL, ""))).isEqualTo(new CodeRefused(Fault.EMPTY));
+    assertThat(now(shortenUrl(shortener, URL, "add"))).isEqualTo(new CodeRefused(Fault.RESERVED));
+    assertThat(now(shortenUrl(shortener, URL, ""))).isEqualTo(new CodeRefused(Fault.EMPTY));
     assertThat(store.size()).isEqualTo(1);
   }
 
@@ -94,7 +95,7 @@ class ShortenerTest {
     Shortener shortener = new Shortener(store, policy(), SEQUENTIAL);
     List<String> codes = new ArrayList<>();
     for (int i = 0; i < 64; i++) {
-      codes.add(code(shortener.shorten(URL)));
+      codes.add(code(shortenUrl(shortener, URL)));
     }
     assertThat(codes).startsWith("0", "1", "2").endsWith("Z", "10", "11");
   }
@@ -104,8 +105,8 @@ class ShortenerTest {
   void aGapInTheKeysNeverSpins() {
     take(store, "1");
     Shortener shortener = new Shortener(store, policy(), SEQUENTIAL);
-    assertThat(code(shortener.shorten(URL))).isEqualTo("2");
-    assertThat(code(shortener.shorten(URL))).isEqualTo("3");
+    assertThat(code(shortenUrl(shortener, URL))).isEqualTo("2");
+    assertThat(code(shortenUrl(shortener, URL))).isEqualTo("3");
   }
 
   /** The original: the 39,260th key is {@code add}, which its own page hides. */
@@ -113,15 +114,15 @@ class ShortenerTest {
   void aGeneratedCodeIsNeverReserved() {
     now(store.claim(0, 0, 39_259));
     Shortener shortener = new Shortener(store, policy(), SEQUENTIAL);
-    assertThat(code(shortener.shorten(URL))).isEqualTo("ade");
+    assertThat(code(shortenUrl(shortener, URL))).isEqualTo("ade");
   }
 
   @Test
   void aChosenCodeMayBeAFileThatBrowsersRequest() {
     Shortener shortener = shortener(store, 7);
-    assertThat(code(shortener.shorten(URL, "index.html"))).isEqualTo("index.html");
-    assertThat(code(shortener.shorten(URL, "sitemap.xml"))).isEqualTo("sitemap.xml");
-    assertThat(now(shortener.shorten(URL, "robots.txt")))
+    assertThat(code(shortenUrl(shortener, URL, "index.html"))).isEqualTo("index.html");
+    assertThat(code(shortenUrl(shortener, URL, "sitemap.xml"))).isEqualTo("sitemap.xml");
+    assertThat(now(shortenUrl(shortener, URL, "robots.txt")))
         .isEqualTo(new CodeRefused(Fault.RESERVED));
   }
 
@@ -130,7 +131,7 @@ class ShortenerTest {
     Shortener shortener = shortener(store, 7);
     Set<String> codes = new HashSet<>();
     for (int i = 0; i < 62 * 62 - 1; i++) {
-      codes.add(code(shortener.shorten(URL, shape(2, "sw."))));
+      codes.add(code(shortenUrl(shortener, URL, shape(2, "sw."))));
     }
     assertThat(codes).hasSize(62 * 62 - 1).allMatch(code -> code.length() == 5);
     assertThat(codes).doesNotContain("sw.js");
@@ -141,27 +142,27 @@ class ShortenerTest {
     Shortener shortener = shortener(store, 1);
     Set<String> codes = new HashSet<>();
     for (int i = 0; i < 62; i++) {
-      codes.add(code(shortener.shorten(URL)));
+      codes.add(code(shortenUrl(shortener, URL)));
     }
     assertThat(codes).hasSize(62).allMatch(code -> code.length() == 1);
     for (int i = 0; i < 62 * 62; i++) {
-      codes.add(code(shortener.shorten(URL)));
+      codes.add(code(shortenUrl(shortener, URL)));
     }
     assertThat(codes).hasSize(62 + 62 * 62).allMatch(code -> code.length() <= 2);
-    assertThat(code(shortener.shorten(URL))).hasSize(3);
-    assertThat(code(shortener(store, 1).shorten(URL))).hasSize(3);
+    assertThat(code(shortenUrl(shortener, URL))).hasSize(3);
+    assertThat(code(shortenUrl(shortener(store, 1), URL))).hasSize(3);
   }
 
   @Test
   void aCodeCanBeOfAnotherLengthAndHaveAPrefix() {
     Shortener shortener = shortener(store, 7);
-    assertThat(code(shortener.shorten(URL, shape(4, "")))).hasSize(4);
-    assertThat(code(shortener.shorten(URL, shape(3, "team/")))).startsWith("team/").hasSize(8);
+    assertThat(code(shortenUrl(shortener, URL, shape(4, "")))).hasSize(4);
+    assertThat(code(shortenUrl(shortener, URL, shape(3, "team/")))).startsWith("team/").hasSize(8);
     CodeFormat prefixed = new CodeFormat(OptionalInt.empty(), "x-");
-    assertThat(code(shortener.shorten(URL, prefixed))).startsWith("x-").hasSize(9);
-    assertThat(code(new Shortener(store, policy(), SEQUENTIAL).shorten(URL, prefixed)))
+    assertThat(code(shortenUrl(shortener, URL, prefixed))).startsWith("x-").hasSize(9);
+    assertThat(code(shortenUrl(new Shortener(store, policy(), SEQUENTIAL), URL, prefixed)))
         .startsWith("x-");
-    assertThat(code(new Shortener(store, policy(), SEQUENTIAL).shorten(URL, shape(5, ""))))
+    assertThat(code(shortenUrl(new Shortener(store, policy(), SEQUENTIAL), URL, shape(5, ""))))
         .hasSize(5);
   }
 
@@ -171,25 +172,25 @@ class ShortenerTest {
       Shortener shortener =
           new Shortener(new MemoryStore(), policy(), new Shortener.Options(3, sequential));
       for (int i = 0; i < 62; i++) {
-        assertThat(code(shortener.shorten(URL, shape(1, "")))).hasSize(1);
+        assertThat(code(shortenUrl(shortener, URL, shape(1, "")))).hasSize(1);
       }
-      assertThat(code(shortener.shorten(URL, shape(1, "")))).hasSize(2);
+      assertThat(code(shortenUrl(shortener, URL, shape(1, "")))).hasSize(2);
       // All of one digit are taken by now; the sequence goes on behind them.
-      assertThat(code(shortener.shorten(URL))).hasSize(sequential ? 2 : 3);
-      assertThat(code(shortener.shorten(URL, shape(2, "x")))).hasSize(3);
+      assertThat(code(shortenUrl(shortener, URL))).hasSize(sequential ? 2 : 3);
+      assertThat(code(shortenUrl(shortener, URL, shape(2, "x")))).hasSize(3);
     }
   }
 
   @Test
   void aPrefixThatNoCodeCanHaveIsRefused() {
     Shortener shortener = shortener(store, 7);
-    assertThat(now(shortener.shorten(URL, shape(3, "a b"))))
+    assertThat(now(shortenUrl(shortener, URL, shape(3, "a b"))))
         .isEqualTo(new CodeRefused(Fault.CHARACTER));
-    assertThat(now(shortener.shorten(URL, shape(3, "-/"))))
+    assertThat(now(shortenUrl(shortener, URL, shape(3, "-/"))))
         .isEqualTo(new CodeRefused(Fault.RESERVED));
-    assertThat(now(shortener.shorten(URL, shape(3, "x".repeat(253)))))
+    assertThat(now(shortenUrl(shortener, URL, shape(3, "x".repeat(253)))))
         .isEqualTo(new CodeRefused(Fault.TOO_LONG));
-    assertThat(code(shortener.shorten(URL, shape(3, "x".repeat(252))))).hasSize(255);
+    assertThat(code(shortenUrl(shortener, URL, shape(3, "x".repeat(252))))).hasSize(255);
     assertThat(store.size()).isEqualTo(1);
   }
 
@@ -203,9 +204,9 @@ class ShortenerTest {
     long capacity = generator.capacity(10);
     now(store.claim(10, capacity - 2, 1));
     Shortener shortener = shortener(store, 10);
-    assertThat(code(shortener.shorten(URL))).isEqualTo(generator.code(10, capacity - 1));
-    assertThat(now(shortener.shorten(URL))).isEqualTo(new NoFreeCode());
-    assertThat(now(shortener.shorten(URL))).isEqualTo(new NoFreeCode());
+    assertThat(code(shortenUrl(shortener, URL))).isEqualTo(generator.code(10, capacity - 1));
+    assertThat(now(shortenUrl(shortener, URL))).isEqualTo(new NoFreeCode());
+    assertThat(now(shortenUrl(shortener, URL))).isEqualTo(new NoFreeCode());
   }
 
   @Test
@@ -214,26 +215,26 @@ class ShortenerTest {
     Shortener shortener = shortener(folding, 1);
     Set<String> codes = new HashSet<>();
     for (int i = 0; i < 36; i++) {
-      codes.add(code(shortener.shorten(URL)));
+      codes.add(code(shortenUrl(shortener, URL)));
     }
     assertThat(codes).hasSize(36).allMatch(code -> code.matches("[0-9a-z]"));
-    assertThat(code(shortener.shorten(URL))).matches("[0-9a-z]{2}");
-    assertThat(code(shortener.shorten(URL, "MiXed"))).isEqualTo("mixed");
+    assertThat(code(shortenUrl(shortener, URL))).matches("[0-9a-z]{2}");
+    assertThat(code(shortenUrl(shortener, URL, "MiXed"))).isEqualTo("mixed");
   }
 
   @Test
   void sixtyFourTakenCodesInARowAreSkipped() {
     takeSequential(64);
     Shortener shortener = new Shortener(store, policy(), SEQUENTIAL);
-    assertThat(code(shortener.shorten(URL))).isEqualTo("24");
+    assertThat(code(shortenUrl(shortener, URL))).isEqualTo("24");
   }
 
   @Test
   void sixtyFiveTakenCodesInARowAreTooMany() {
     takeSequential(65);
     Shortener shortener = new Shortener(store, policy(), SEQUENTIAL);
-    assertThat(now(shortener.shorten(URL))).isEqualTo(new NoFreeCode());
-    assertThat(code(shortener.shorten(URL))).isEqualTo("26");
+    assertThat(now(shortenUrl(shortener, URL))).isEqualTo(new NoFreeCode());
+    assertThat(code(shortenUrl(shortener, URL))).isEqualTo("26");
   }
 
   @Test
@@ -241,21 +242,21 @@ class ShortenerTest {
     held.hideIndex();
     take(held, "1");
     Shortener shortener = new Shortener(held, policy(), SEQUENTIAL);
-    assertThat(code(shortener.shorten(URL))).isEqualTo("2");
+    assertThat(code(shortenUrl(shortener, URL))).isEqualTo("2");
   }
 
   @Test
   void whatTheStoreRefusesIsNotSaved() {
     Shortener shortener = shortener(store, 7);
     store.refuseWith(DISK);
-    assertThat(now(shortener.shorten(URL))).as("no claim").isEqualTo(DISK);
-    assertThat(now(shortener.shorten(URL, "mine"))).isEqualTo(DISK);
+    assertThat(now(shortenUrl(shortener, URL))).as("no claim").isEqualTo(DISK);
+    assertThat(now(shortenUrl(shortener, URL, "mine"))).isEqualTo(DISK);
     store.refuseWith(null);
-    made(shortener.shorten(URL));
+    made(shortenUrl(shortener, URL));
     store.refuseWith(DISK);
-    assertThat(now(shortener.shorten(URL))).as("no add").isEqualTo(DISK);
+    assertThat(now(shortenUrl(shortener, URL))).as("no add").isEqualTo(DISK);
     store.refuseWith(null);
-    made(shortener.shorten(URL));
+    made(shortenUrl(shortener, URL));
     assertThat(store.size()).isEqualTo(2);
   }
 
@@ -265,7 +266,7 @@ class ShortenerTest {
     Shortener shortener = shortener(held, 7);
     List<CompletionStage<Shortened>> stages = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
-      stages.add(shortener.shorten(URL));
+      stages.add(shortenUrl(shortener, URL));
     }
     assertThat(held.heldClaims()).isEqualTo(1);
     assertThat(stages).noneMatch(stage -> stage.toCompletableFuture().isDone());
@@ -279,9 +280,9 @@ class ShortenerTest {
     Shortener shortener = shortener(held, 7);
     List<CompletionStage<Shortened>> stages = new ArrayList<>();
     for (int i = 0; i < Shortener.Options.MAX_WAITING; i++) {
-      stages.add(shortener.shorten(URL));
+      stages.add(shortenUrl(shortener, URL));
     }
-    assertThat(now(shortener.shorten(URL)))
+    assertThat(now(shortenUrl(shortener, URL)))
         .isInstanceOfSatisfying(
             Unsaved.class, it -> assertThat(it.cause()).isEqualTo(Unsaved.Cause.QUEUE_FULL));
     held.letGo();
@@ -294,9 +295,9 @@ class ShortenerTest {
     held.hold();
     Shortener shortener =
         new Shortener(held, policy(), new Shortener.Options(7, false, CodeAlphabet.FULL, 2));
-    CompletionStage<Shortened> one = shortener.shorten(URL);
-    CompletionStage<Shortened> other = shortener.shorten(URL);
-    assertThat(now(shortener.shorten(URL))).isInstanceOf(Unsaved.class);
+    CompletionStage<Shortened> one = shortenUrl(shortener, URL);
+    CompletionStage<Shortened> other = shortenUrl(shortener, URL);
+    assertThat(now(shortenUrl(shortener, URL))).isInstanceOf(Unsaved.class);
     held.letGo();
     made(one);
     made(other);
@@ -306,8 +307,8 @@ class ShortenerTest {
   void addsThatWaitForARefusedClaimAreNotSaved() {
     held.hold();
     Shortener shortener = shortener(held, 7);
-    CompletionStage<Shortened> one = shortener.shorten(URL);
-    CompletionStage<Shortened> other = shortener.shorten(URL);
+    CompletionStage<Shortened> one = shortenUrl(shortener, URL);
+    CompletionStage<Shortened> other = shortenUrl(shortener, URL);
     held.memory().refuseWith(DISK);
     held.letGo();
     assertThat(now(one)).isEqualTo(DISK);
@@ -317,13 +318,13 @@ class ShortenerTest {
   @Test
   void aFullQueueCostsNoNumbers() {
     Shortener shortener = new Shortener(held, policy(), SEQUENTIAL);
-    made(shortener.shorten(URL));
+    made(shortenUrl(shortener, URL));
     held.memory().refuseWith(FULL);
     for (int i = 0; i < 1_000; i++) {
-      assertThat(now(shortener.shorten(URL))).isEqualTo(FULL);
+      assertThat(now(shortenUrl(shortener, URL))).isEqualTo(FULL);
     }
     held.memory().refuseWith(null);
-    Link next = made(shortener.shorten(URL));
+    Link next = made(shortenUrl(shortener, URL));
     assertThat(next.key().code()).isEqualTo(new KeyGenerator(held.secret(), false).sequential(1));
     assertThat(held.claims).hasSize(1);
   }
@@ -332,17 +333,17 @@ class ShortenerTest {
   void whoeverWaitsForANumberHearsOfAFullQueueWithoutWaitingForTheClaim() {
     Shortener shortener = new Shortener(held, policy(), SEQUENTIAL);
     for (int i = 1; i < NumberAllocator.COUNT_FIRST / 2; i++) {
-      made(shortener.shorten(URL));
+      made(shortenUrl(shortener, URL));
     }
     held.hold();
     for (int i = NumberAllocator.COUNT_FIRST / 2; i < NumberAllocator.COUNT_FIRST; i++) {
-      made(shortener.shorten(URL));
+      made(shortenUrl(shortener, URL));
     }
     held.holdAdds();
-    CompletionStage<Shortened> last = shortener.shorten(URL);
+    CompletionStage<Shortened> last = shortenUrl(shortener, URL);
     List<CompletionStage<Shortened>> waiting = new ArrayList<>();
     for (int i = 0; i < Shortener.Options.MAX_WAITING; i++) {
-      waiting.add(shortener.shorten(URL));
+      waiting.add(shortenUrl(shortener, URL));
     }
     assertThat(last.toCompletableFuture()).isNotDone();
     held.memory().refuseWith(FULL);
@@ -357,7 +358,7 @@ class ShortenerTest {
     held.breakClaims();
     Shortener shortener = shortener(held, 7);
     for (int i = 0; i < 3; i++) {
-      CompletableFuture<Shortened> stage = shortener.shorten(URL).toCompletableFuture();
+      CompletableFuture<Shortened> stage = shortenUrl(shortener, URL).toCompletableFuture();
       assertThat(stage).isCompletedExceptionally();
       assertThat(stage.exceptionNow()).hasMessageContaining("on purpose");
     }
@@ -367,11 +368,11 @@ class ShortenerTest {
   void theNextNumbersAreClaimedBeforeTheyAreNeeded() {
     Shortener shortener = shortener(held, 7);
     for (int i = 0; i < NumberAllocator.COUNT_FIRST / 2; i++) {
-      made(shortener.shorten(URL));
+      made(shortenUrl(shortener, URL));
     }
     held.hold();
     for (int i = 0; i < NumberAllocator.COUNT_FIRST / 2 + 2 * NumberAllocator.COUNT_FIRST; i++) {
-      assertThat(now(shortener.shorten(URL))).isInstanceOf(Saved.class);
+      assertThat(now(shortenUrl(shortener, URL))).isInstanceOf(Saved.class);
     }
   }
 
@@ -382,19 +383,21 @@ class ShortenerTest {
     int adds = 100_000;
     long maxLost = 0;
     for (int i = 0; i < adds; i++) {
-      made(shortener.shorten(URL));
+      made(shortenUrl(shortener, URL));
       maxLost = Math.max(maxLost, held.claims.getLast().end() - i - 1);
     }
     assertThat(held.claims).hasSizeLessThan(adds / NumberAllocator.MAX_COUNT + 10);
     assertThat(held.claims.getFirst()).isEqualTo(new Range(0, NumberAllocator.COUNT_FIRST));
-    assertThat(maxLost).isLessThanOrEqualTo(NumberAllocator.MAX_LOST);
+    // A crash wastes at most half the current range plus the prefetched range.
+    assertThat(maxLost)
+        .isLessThanOrEqualTo(NumberAllocator.MAX_COUNT / 2 + NumberAllocator.MAX_COUNT);
   }
 
   @Test
   void closingGivesUnusedNumbersBack() {
     try (Shortener shortener = shortener(store, 7)) {
       for (int i = 0; i < 1_000; i++) {
-        made(shortener.shorten(URL));
+        made(shortenUrl(shortener, URL));
       }
     }
     assertThat(now(store.claim(7, 0, 1))).isEqualTo(new Range(1_000, 1_001));
@@ -404,7 +407,7 @@ class ShortenerTest {
   void closingGivesBackWhatIsClaimedAhead() {
     held.hold();
     Shortener shortener = shortener(held, 7);
-    CompletionStage<Shortened> waiting = shortener.shorten(URL);
+    CompletionStage<Shortened> waiting = shortenUrl(shortener, URL);
     Thread closing = Thread.ofVirtual().start(shortener::close);
     Unsaved outcome = (Unsaved) waiting.toCompletableFuture().join();
     assertThat(outcome.cause()).isEqualTo(Unsaved.Cause.CLOSED);
@@ -416,17 +419,17 @@ class ShortenerTest {
   @Test
   void aClosedShortenerGeneratesNothing() {
     Shortener shortener = shortener(store, 7);
-    made(shortener.shorten(URL));
+    made(shortenUrl(shortener, URL));
     shortener.close();
     shortener.close();
-    assertThat(now(shortener.shorten(URL))).isEqualTo(NumberAllocator.CLOSED);
+    assertThat(now(shortenUrl(shortener, URL))).isEqualTo(NumberAllocator.CLOSED);
   }
 
   @Test
   void closingWhenNothingWasClaimedTouchesNothing() {
     Shortener shortener = shortener(held, 7);
     shortener.close();
-    assertThat(now(shortener.shorten(URL))).isEqualTo(NumberAllocator.CLOSED);
+    assertThat(now(shortenUrl(shortener, URL))).isEqualTo(NumberAllocator.CLOSED);
     assertThat(held.claims).isEmpty();
     assertThat(held.releases).isEmpty();
   }
@@ -440,7 +443,7 @@ class ShortenerTest {
       for (int life = 0; life < 30; life++) {
         Shortener shortener = new Shortener(links, policy(), options);
         for (int i = 0; i < 10 * life; i++) {
-          Link link = made(shortener.shorten(URL));
+          Link link = made(shortenUrl(shortener, URL));
           codes.add(link.key().code());
           now(links.remove(link.key(), LinkStore.ANY_VERSION));
           made++;
@@ -458,8 +461,8 @@ class ShortenerTest {
     List<String> codes = new ArrayList<>();
     for (int life = 0; life < 3; life++) {
       try (Shortener shortener = new Shortener(store, policy(), SEQUENTIAL)) {
-        codes.add(code(shortener.shorten(URL)));
-        codes.add(code(shortener.shorten(URL)));
+        codes.add(code(shortenUrl(shortener, URL)));
+        codes.add(code(shortenUrl(shortener, URL)));
       }
     }
     assertThat(codes).containsExactly("0", "1", "2", "3", "4", "5");
@@ -477,7 +480,7 @@ class ShortenerTest {
                   Thread.ofPlatform()
                       .start(() -> {
                         for (int i = 0; i < 5_000; i++) {
-                          codes.add(code(shortener.shorten(URL)));
+                          codes.add(code(shortenUrl(shortener, URL)));
                         }
                       }))
               .toList();
@@ -509,7 +512,7 @@ class ShortenerTest {
   }
 
   private static void addUntilClosed(Shortener shortener, Set<String> codes) {
-    while (shortener.shorten(URL).toCompletableFuture().join() instanceof Saved(Link link)) {
+    while (shortenUrl(shortener, URL).toCompletableFuture().join() instanceof Saved(Link link)) {
       assertThat(codes.add(link.key().code())).isTrue();
     }
   }
@@ -521,7 +524,7 @@ class ShortenerTest {
     Shortener shortener = shortener(held, 7);
     List<CompletionStage<Shortened>> stages = new ArrayList<>();
     for (int i = 0; i < Shortener.Options.MAX_WAITING; i++) {
-      stages.add(shortener.shorten(URL));
+      stages.add(shortenUrl(shortener, URL));
     }
     CompletableFuture<Boolean> went = new CompletableFuture<>();
     Thread small =

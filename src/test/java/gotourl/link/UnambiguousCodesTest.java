@@ -2,6 +2,7 @@ package gotourl.link;
 
 import static gotourl.link.code.CodeAlphabet.FULL;
 import static gotourl.link.code.CodeAlphabet.UNAMBIGUOUS;
+import static gotourl.support.Shortening.shortenUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.LinkStore.Saved;
@@ -96,7 +97,7 @@ class UnambiguousCodesTest {
       try (Shortener full = shortener(store, sequential, FULL);
           Shortener unambiguous = shortener(store, sequential, UNAMBIGUOUS)) {
         for (int i = 0; i < 200; i++) {
-          Key key = key((i % 3 == restart % 3 ? full : unambiguous).shorten(URL));
+          Key key = key(shortenUrl((i % 3 == restart % 3 ? full : unambiguous), URL));
           published.add(key.code());
           assertThat(store.purge(key, LinkStore.ANY_VERSION).toCompletableFuture()).isDone();
           assertThat(store.peek(key)).isNotInstanceOf(LinkStore.Peek.Found.class);
@@ -115,7 +116,7 @@ class UnambiguousCodesTest {
 
   private static List<String> codes(Shortener shortener, int count) {
     return new ArrayList<>(
-        Stream.generate(() -> key(shortener.shorten(URL)).code()).limit(count).toList());
+        Stream.generate(() -> key(shortenUrl(shortener, URL)).code()).limit(count).toList());
   }
 
   private static Key key(CompletionStage<Shortened> stage) {

@@ -17,6 +17,7 @@ import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
+import gotourl.journal.JournalCopy.Companion;
 import gotourl.link.UnreachableException;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.copy.StoreBackup;
@@ -319,7 +320,7 @@ class AdminSecretTest {
   void aBackupHasTheCredentialAndNotTheFile() throws Exception {
     start(Map.of());
     Path copy = dir.resolve("copy");
-    StoreBackup.create(dir.resolve("data"), copy);
+    StoreBackup.create(dir.resolve("data"), copy, Companion.NONE, _ -> true);
     assertThat(copy.resolve("admin-secret")).doesNotExist();
     Secret secret = inFile();
     Configuration configuration = configuration(Map.of("GOTO_FILE", copy.toString()));

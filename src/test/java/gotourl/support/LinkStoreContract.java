@@ -1,6 +1,7 @@
 package gotourl.support;
 
 import static gotourl.support.Keys.key;
+import static gotourl.support.SampleDomains.changeFallbacks;
 import static gotourl.support.TagCounts.name;
 import static gotourl.support.TagCounts.tagged;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -600,9 +601,10 @@ public abstract class LinkStoreContract {
     assertThat(join(store.domains().create("d.example", false, Fallbacks.NONE)))
         .isEqualTo(new Domains.Exists(made));
     Fallbacks fallbacks = Fallbacks.NONE.withExpiredIsGone(true);
-    assertThat(join(store.domains().change(made.number(), _ -> fallbacks)))
+    assertThat(join(changeFallbacks(store.domains(), made.number(), _ -> fallbacks)))
         .isEqualTo(new Domains.Saved(made.withFallbacks(fallbacks)));
-    assertThat(join(store.domains().change(99, _ -> fallbacks))).isEqualTo(new Domains.Missing());
+    assertThat(join(changeFallbacks(store.domains(), 99, _ -> fallbacks)))
+        .isEqualTo(new Domains.Missing());
     Link link = added(store.add(key(made.domain(), "a"), "http://a/"));
     assertThat(join(store.domains().remove(made.number()))).isEqualTo(new Domains.InUse());
     join(store.remove(link.key(), ANY));

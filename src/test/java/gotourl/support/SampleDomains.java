@@ -1,10 +1,14 @@
 package gotourl.support;
 
+import gotourl.link.Domains;
 import gotourl.link.domain.AppLinkFile;
 import gotourl.link.domain.DomainOptions;
+import gotourl.link.domain.Fallbacks;
 import gotourl.link.url.UrlTemplate;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 
 /** Sample values for domains. */
 public final class SampleDomains {
@@ -22,4 +26,10 @@ public final class SampleDomains {
               "[{}]"));
 
   private SampleDomains() {}
+
+  /** Changes only the fallback targets of a domain. */
+  public static CompletionStage<Domains.Changed> changeFallbacks(
+      Domains domains, int number, UnaryOperator<Fallbacks> change) {
+    return domains.update(number, domain -> domain.withFallbacks(change.apply(domain.fallbacks())));
+  }
 }

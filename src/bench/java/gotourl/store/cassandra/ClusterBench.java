@@ -1,5 +1,7 @@
 package gotourl.store.cassandra;
 
+import static gotourl.support.Shortening.shortenUrl;
+
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
@@ -148,7 +150,7 @@ public final class ClusterBench {
   }
 
   private CompletionStage<?> add() {
-    return shortener.shorten(target());
+    return shortenUrl(shortener, target());
   }
 
   private CompletionStage<?> find() {

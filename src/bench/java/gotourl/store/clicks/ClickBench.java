@@ -10,6 +10,7 @@ import gotourl.click.Dimension;
 import gotourl.click.Interval;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
+import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import java.io.IOException;
@@ -162,8 +163,15 @@ final class ClickBench {
                 query(all.with(java.util.Map.of(Dimension.COUNTRY, Set.of("AB"))), always)));
     time(
         "50 newest of a link",
-        () -> clicks.newest(ClickFilter.of(LinkNumbers.of(middle.link())), ClickCursor.START, 50));
-    time("50 newest of all", () -> clicks.newest(ClickFilter.ALL, ClickCursor.START, 50));
+        () ->
+            clicks.newest(
+                ClickFilter.of(LinkNumbers.of(middle.link())),
+                ClickCursor.START,
+                50,
+                QueryBudget.DEFAULT));
+    time(
+        "50 newest of all",
+        () -> clicks.newest(ClickFilter.ALL, ClickCursor.START, 50, QueryBudget.DEFAULT));
     time("first page by clicks", () -> clicks.ranking(Rank.FIRST, 100));
     long[] page = clicks.ranking(Rank.FIRST, 100).stream().mapToLong(Rank::link).toArray();
     time(

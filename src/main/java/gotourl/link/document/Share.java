@@ -44,11 +44,7 @@ public record Share(String token, Subject subject, ZoneId zone, Instant created)
    *     member from seeing a link through a share after giving the link away.
    */
   public record OfLink(String domain, String code, Instant created, Owner owner)
-      implements Subject {
-    public OfLink(String domain, String code, Instant created) {
-      this(domain, code, created, Owner.NONE);
-    }
-  }
+      implements Subject {}
 
   public record OfTag(TagName tag) implements Subject {}
 

@@ -17,7 +17,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,12 +143,6 @@ final class EntryScan {
     }
     adapt(found.size(), seen, isWhole);
     return found;
-  }
-
-  /** Returns the remaining entries as a lazy stream. */
-  Stream<Entry> stream() {
-    return Stream.iterate(this, scan -> !scan.isAtEnd(), scan -> scan)
-        .flatMap(scan -> scan.next().stream());
   }
 
   /**

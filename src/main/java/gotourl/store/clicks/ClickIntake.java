@@ -411,10 +411,6 @@ final class ClickIntake implements ClickRings.Reader {
     }
   }
 
-  long recorded() {
-    return recorded.get();
-  }
-
   void measure(Metrics metrics) {
     metrics.read(Metric.CLICKS, recorded::get);
     metrics.read(Metric.CLICKS_WITHOUT_DETAILS, "private", untracked::get);

@@ -25,7 +25,6 @@ import gotourl.link.code.KeyGenerator.Generator;
 import gotourl.metrics.Histogram;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
-import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.maintenance.Retention;
 import gotourl.store.embedded.maintenance.TimelineDuty;
 import gotourl.store.embedded.save.AddSave;
@@ -51,7 +50,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -155,6 +153,11 @@ public final class EmbeddedStore implements LinkStore {
   /** Returns the credential store, which shares this store's journal and lifetime. */
   public CredentialStore credentials() {
     return credentials;
+  }
+
+  /** Returns the tables, for tests that check their state. */
+  public StoreTables tables() {
+    return tables;
   }
 
   public StoreMaintenance maintenance() {
@@ -315,11 +318,6 @@ public final class EmbeddedStore implements LinkStore {
     return submit(new RemoveSave(decisions, tables, links.hashed(key), version, true));
   }
 
-  /** Returns the size of the optional fields in the link's latest version. */
-  public int fieldsBytes(Key key) {
-    return links.fieldsBytes(links.hashed(key));
-  }
-
   /**
    * Skips all link numbers below {@code number}. With a relaxed sync policy, a power failure can
    * lose a link but not its clicks, which would then count for the next link with the same number.
@@ -370,11 +368,6 @@ public final class EmbeddedStore implements LinkStore {
   @Override
   public Stream<Link> crawlable(int ofDomain) {
     return tables.crawlable(ofDomain);
-  }
-
-  /** Returns a domain's crawlable link numbers without reading the links themselves. */
-  LongStream crawlableNumbers(int ofDomain) {
-    return tables.secondary().crawlable().newestFirst(ofDomain);
   }
 
   @Override
@@ -445,11 +438,6 @@ public final class EmbeddedStore implements LinkStore {
   /** Runs one iteration of the save loop, for a store without a save thread. */
   public boolean saveOnce() {
     return saveLoop.saveOnce();
-  }
-
-  /** Returns the position of the link's latest frame, for compaction tests. */
-  public long position(long number) {
-    return NumberEntry.position(links.entry(number));
   }
 
   @Override

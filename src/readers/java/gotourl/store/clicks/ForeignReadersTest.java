@@ -8,6 +8,7 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore.LinkName;
 import gotourl.click.Orphan;
+import gotourl.click.QueryBudget;
 import gotourl.readers.DuckDb;
 import gotourl.readers.ParquetReader;
 import gotourl.store.clicks.columns.ClickColumn;
@@ -175,7 +176,8 @@ class ForeignReadersTest {
         log.clicks.writeParquet(
             ClickFilter.of(Links.All.ALL),
             link -> new LinkName(link % 2 == 0 ? "" : "go.example", "é" + link),
-            out);
+            out,
+            QueryBudget.DEFAULT);
       }
       List<Object[]> expected =
           log.rows(YearMonth.of(2026, 12), false).stream()

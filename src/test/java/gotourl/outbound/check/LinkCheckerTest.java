@@ -177,7 +177,13 @@ class LinkCheckerTest {
     assertThat(broken(edited.withContent(LinkContent.to(site.url("/new"))))).isEmpty();
 
     site.on("/new", status(200));
-    join(links.changes().edit(edited.key(), VersionMatch.ANY, LinkEdit.ofTarget(site.url("/new"))));
+    join(
+        links
+            .changes()
+            .edit(
+                edited.key(),
+                VersionMatch.ANY,
+                LinkEdit.NONE.withTarget(Optional.of(site.url("/new")))));
     assertThat(checker.brokenLinks().contains(edited.number())).isFalse();
     checker.close();
     assertThat(new LinkCheckFiles(directory).failures()).hasSize(1);

@@ -3,6 +3,7 @@ package gotourl.outbound.page;
 import static gotourl.support.LoopbackSite.html;
 import static gotourl.support.LoopbackSite.respond;
 import static gotourl.support.LoopbackSite.status;
+import static gotourl.support.Shortening.shortenUrl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -93,9 +94,9 @@ class TitleFetcherTest {
     join(store.add(KEY, site.url("/imported")));
     edit(VersionMatch.ANY, metadata(old -> old.withNote("note")));
     fetchAll();
-    edit(VersionMatch.ANY, LinkEdit.ofTarget(site.url("/page")));
+    edit(VersionMatch.ANY, LinkEdit.NONE.withTarget(Optional.of(site.url("/page"))));
     fetchAll();
-    edit(VersionMatch.ANY, LinkEdit.ofTarget(site.url("/already-titled")));
+    edit(VersionMatch.ANY, LinkEdit.NONE.withTarget(Optional.of(site.url("/already-titled"))));
     fetchAll();
     assertThat(site.takeTargets()).containsExactly("/page");
     assertThat(link().metadata().title()).isEqualTo("Fetched");
@@ -198,9 +199,9 @@ class TitleFetcherTest {
   @Test
   void aBulkRequestIsSpacedOutAndLimitedPerHost() {
     for (int i = 0; i < TitleQueue.MAX_PER_HOST + 5; i++) {
-      join(shortener.shorten(site.url("/page")));
+      join(shortenUrl(shortener, site.url("/page")));
     }
-    join(shortener.shorten(site.url("other.test", "/other")));
+    join(shortenUrl(shortener, site.url("other.test", "/other")));
     assertThat(List.of(titles.fetchNext(), titles.fetchNext(), titles.fetchNext()))
         .containsExactly(true, true, false);
     assertThat(site.takeTargets()).containsExactly("/page", "/other");
@@ -215,7 +216,7 @@ class TitleFetcherTest {
   @Test
   void theQueueIsLimited() {
     for (int i = 0; i <= TitleQueue.CAPACITY; i++) {
-      join(shortener.shorten(site.url(i + ".test", "/")));
+      join(shortenUrl(shortener, site.url(i + ".test", "/")));
     }
     assertThat(dropped()).isEqualTo(1);
   }

@@ -15,6 +15,7 @@ import gotourl.click.Interval;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
 import gotourl.click.Periods;
+import gotourl.click.QueryBudget;
 import gotourl.click.StatisticsQuery;
 import gotourl.support.MemoryClicks;
 import gotourl.support.RandomClicks;
@@ -154,8 +155,8 @@ class ClickModelTest {
   private void compareNewest(ClickFilter filter, int page) {
     ClickCursor after = ClickCursor.START;
     while (after != null) {
-      List<ListedClick> listed = clicks.newest(filter, after, page);
-      assertThat(listed).isEqualTo(expected.newest(filter, after, page));
+      List<ListedClick> listed = clicks.newest(filter, after, page, QueryBudget.DEFAULT);
+      assertThat(listed).isEqualTo(expected.newest(filter, after, page, QueryBudget.DEFAULT));
       after = listed.isEmpty() ? null : listed.getLast().cursor();
     }
   }

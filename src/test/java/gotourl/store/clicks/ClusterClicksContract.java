@@ -19,6 +19,7 @@ import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
 import gotourl.click.Periods;
+import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.Statistics.Value;
 import gotourl.click.StatisticsQuery;
@@ -322,14 +323,15 @@ abstract class ClusterClicksContract {
     List<ListedClick> all = new ArrayList<>();
     ClickCursor at = ClickCursor.START;
     while (true) {
-      List<ListedClick> next = clicks.newest(filter, at, page);
+      List<ListedClick> next = clicks.newest(filter, at, page, QueryBudget.DEFAULT);
       all.addAll(next);
       if (next.size() < page) {
         break;
       }
       at = next.getLast().cursor();
     }
-    List<ListedClick> wanted = expected.newest(filter, ClickCursor.START, Integer.MAX_VALUE);
+    List<ListedClick> wanted =
+        expected.newest(filter, ClickCursor.START, Integer.MAX_VALUE, QueryBudget.DEFAULT);
     assertThat(all)
         .extracting(ListedClick::cursor)
         .isEqualTo(wanted.stream().map(ListedClick::cursor).toList());

@@ -21,6 +21,7 @@ import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
 import gotourl.click.Periods;
+import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.Statistics.Breakdown;
 import gotourl.click.StatisticsQuery;
@@ -232,7 +233,10 @@ class ClusterClicksStepsTest {
     Instant recorded = now;
     now = now.plus(Duration.ofDays(ClusterServer.FULL_DAYS + 31));
     assertThat(one.clicks().areDetailsExpired(recorded)).isTrue();
-    assertThat(one.clicks().newest(ClickFilter.of(LinkNumbers.of(3)), ClickCursor.START, 9))
+    assertThat(
+            one.clicks()
+                .newest(
+                    ClickFilter.of(LinkNumbers.of(3)), ClickCursor.START, 9, QueryBudget.DEFAULT))
         .singleElement()
         .satisfies(listed ->
             assertThat(listed.click())
@@ -391,12 +395,14 @@ class ClusterClicksStepsTest {
     refuses("cannot be sorted by clicks", () -> clicks.ranking(Rank.FIRST, 9));
     refuses(
         "Individual clicks cannot be listed",
-        () -> clicks.newest(ClickFilter.ALL, ClickCursor.START, 9));
+        () -> clicks.newest(ClickFilter.ALL, ClickCursor.START, 9, QueryBudget.DEFAULT));
     refuses("Individual clicks cannot be exported", () -> clicks.checkExport(ClickFilter.ALL));
     refuses("Individual clicks cannot be exported", () -> clicks.forEach(ClickFilter.ALL, _ -> {}));
     refuses(
         "Individual clicks cannot be exported",
-        () -> clicks.writeParquet(ClickFilter.ALL, _ -> null, new ByteArrayOutputStream()));
+        () ->
+            clicks.writeParquet(
+                ClickFilter.ALL, _ -> null, new ByteArrayOutputStream(), QueryBudget.DEFAULT));
     refuses("not by visitor", () -> clicks.purge(ClickFilter.ALL.ofVisitor(7)));
   }
 
@@ -408,6 +414,6 @@ class ClusterClicksStepsTest {
     assertThat(statistics(one.clicks(), Links.Orphans.ORPHANS).clicks()).isEqualTo(1);
     assertThat(one.clicks().count()).isEqualTo(Count.NONE);
     ClickFilter ofDomain = ClickFilter.of(Orphan.ofDomains(2)).by(Audience.PEOPLE);
-    assertThat(one.clicks().newest(ofDomain, ClickCursor.START, 9)).hasSize(1);
+    assertThat(one.clicks().newest(ofDomain, ClickCursor.START, 9, QueryBudget.DEFAULT)).hasSize(1);
   }
 }

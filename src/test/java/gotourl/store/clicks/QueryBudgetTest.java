@@ -210,11 +210,13 @@ class QueryBudgetTest {
     ClickFilter filter = ClickFilter.of(LINKS).by(Audience.PEOPLE);
     ClickCursor after = ClickCursor.START;
     for (int page = 0; page < 14; page++) {
-      List<ListedClick> listed = cluster.clicks().newest(filter, after, 7);
-      assertThat(listed).isNotEmpty().isEqualTo(expected.newest(filter, after, 7));
+      List<ListedClick> listed = cluster.clicks().newest(filter, after, 7, QueryBudget.DEFAULT);
+      assertThat(listed)
+          .isNotEmpty()
+          .isEqualTo(expected.newest(filter, after, 7, QueryBudget.DEFAULT));
       after = listed.getLast().cursor();
     }
-    assertThat(cluster.clicks().newest(filter, after, 7)).isEmpty();
+    assertThat(cluster.clicks().newest(filter, after, 7, QueryBudget.DEFAULT)).isEmpty();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package gotourl.store.embedded;
 
 import static gotourl.support.Keys.key;
+import static gotourl.support.SampleDomains.changeFallbacks;
 
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
@@ -343,9 +344,8 @@ final class CrashOracle {
   private CompletableFuture<?> change(EmbeddedStore store, NamedDomain domain) {
     String target = "http://t/" + targets++;
     inFlight.add(model -> model.put(DOMAIN + domain.name(), new State(LinkContent.to(target), 1)));
-    return store
-        .domains()
-        .change(domain.number(), old -> old.withUnknown(Optional.of(target)))
+    return changeFallbacks(
+            store.domains(), domain.number(), old -> old.withUnknown(Optional.of(target)))
         .toCompletableFuture();
   }
 

@@ -21,7 +21,7 @@ public final class CrawlableTruth {
           links.stream()
               .filter(link -> link.key().domain() == domain.number() && link.settings().crawlable())
               .toList();
-      assertThat(store.crawlableNumbers(domain.number()).toArray())
+      assertThat(store.tables().secondary().crawlable().newestFirst(domain.number()).toArray())
           .as("crawlable in domain " + domain.number())
           .containsExactly(expected.stream().mapToLong(Link::number).toArray());
       assertThat(store.hasCrawlable(domain.number())).isEqualTo(!expected.isEmpty());

@@ -12,6 +12,7 @@ import gotourl.access.Scope;
 import gotourl.access.Secret;
 import gotourl.access.SecretService;
 import gotourl.journal.Journal;
+import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore;
 import gotourl.store.embedded.copy.Repair;
@@ -371,9 +372,9 @@ class CredentialsTest {
     EmbeddedStore store = open();
     Life life = new Life(store);
     SimDisk copy = new SimDisk(2);
-    StoreBackup.create(disk, copy);
+    StoreBackup.create(disk, copy, Companion.NONE, _ -> true);
     revoke(store, 1);
-    StoreBackup.create(disk, copy);
+    StoreBackup.create(disk, copy, Companion.NONE, _ -> true);
     disk = copy;
     EmbeddedStore other = open();
     life.isRevoked.put(1, true);
@@ -518,7 +519,9 @@ class CredentialsTest {
         if (isRevoked.getOrDefault(number, false)) {
           assertThat(who).isEmpty();
         } else {
-          assertThat(who).contains(new Credential(number, "n" + number, Set.of(Scope.READ)));
+          assertThat(who)
+              .contains(
+                  new Credential(number, "n" + number, Set.of(Scope.READ), CredentialLimits.NONE));
         }
       });
       saveAll(store);

@@ -1,6 +1,7 @@
 package gotourl.store.embedded;
 
 import static gotourl.support.Keys.key;
+import static gotourl.support.SampleDomains.changeFallbacks;
 
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
@@ -321,17 +322,18 @@ final class GoldenJournal {
     domains.create("xn--mnchen-3ya.example", true, Fallbacks.NONE.withExpiredIsGone(true));
     domains.create("gone.example", false, Fallbacks.NONE);
     Optional<String> unknown = Optional.of("https://example.org/unknown");
-    domains.change(DomainKey.DEFAULT_NUMBER, old -> old.withUnknown(unknown));
+    changeFallbacks(domains, DomainKey.DEFAULT_NUMBER, old -> old.withUnknown(unknown));
     first.saveOnce();
     addInEach(first, clock, "Same");
     for (int i = 0; i < LINKS; i++) {
       clock.now = clock.now.plusMillis(17);
-      domains.change(2, old -> old.withUnknown(Optional.of("https://example.org/" + clock.now)));
+      changeFallbacks(
+          domains, 2, old -> old.withUnknown(Optional.of("https://example.org/" + clock.now)));
       add(first, clock, "Link/" + i, "https://example.org/" + i);
       first.remove(key(first.domain(), "Link/" + i), 0);
       first.saveOnce();
     }
-    domains.change(2, _ -> FALLBACKS);
+    changeFallbacks(domains, 2, _ -> FALLBACKS);
     var removal = domains.remove(3).toCompletableFuture();
     while (!removal.isDone()) {
       first.saveOnce();

@@ -1,6 +1,7 @@
 package gotourl.store.embedded;
 
 import static gotourl.support.Keys.key;
+import static gotourl.support.Shortening.shortenUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.journal.SyncPolicy;
@@ -227,7 +228,7 @@ class OriginTest {
   }
 
   private static String make(EmbeddedStore store, Shortener shortener, int i) {
-    var made = shortener.shorten("https://example.org/" + i).toCompletableFuture();
+    var made = shortenUrl(shortener, "https://example.org/" + i).toCompletableFuture();
     for (int turn = 0; turn < 10 && !made.isDone(); turn++) {
       store.saveOnce();
     }

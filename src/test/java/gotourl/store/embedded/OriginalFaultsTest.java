@@ -1,6 +1,7 @@
 package gotourl.store.embedded;
 
 import static gotourl.support.Keys.key;
+import static gotourl.support.Shortening.shortenUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.LinkChangeService.TargetRefused;
@@ -58,7 +59,7 @@ class OriginalFaultsTest {
     made("http://a/");
     List<CompletableFuture<Shortened>> answers = new ArrayList<>();
     for (int i = 0; i < 2_000; i++) {
-      answers.add(shortener.shorten("http://a/" + i, "chosen" + i).toCompletableFuture());
+      answers.add(shortenUrl(shortener, "http://a/" + i, "chosen" + i).toCompletableFuture());
     }
     List<Unsaved.Cause> refused =
         answers.stream()
@@ -126,7 +127,7 @@ class OriginalFaultsTest {
   }
 
   private CompletableFuture<Shortened> shorten(String url) {
-    return shortener.shorten(url).toCompletableFuture();
+    return shortenUrl(shortener, url).toCompletableFuture();
   }
 
   private Key made(String url) {

@@ -12,6 +12,7 @@ import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
 import gotourl.link.TextFilter;
+import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.maintenance.Retention;
 import gotourl.store.embedded.search.BlockScan;
 import gotourl.support.Listings;
@@ -165,7 +166,8 @@ class ScanRaceTest {
   private static List<Long> positions(EmbeddedStore store) {
     List<Long> positions = new ArrayList<>();
     for (long number = 0; number < LINKS; number++) {
-      positions.add(isLeftAlone(number) ? store.position(number) : 0);
+      positions.add(
+          isLeftAlone(number) ? NumberEntry.position(store.tables().links().entry(number)) : 0);
     }
     return positions;
   }

@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.journal.FileDisk;
+import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.Timeline;
 import gotourl.link.LinkStore.Continued;
 import gotourl.link.LinkStore.Range;
@@ -46,7 +47,7 @@ class TimelineTest {
     /** As goto backup does it, at any moment. */
     SimDisk copied() throws IOException {
       SimDisk copy = new SimDisk(random.nextLong());
-      StoreBackup.create(disk, copy);
+      StoreBackup.create(disk, copy, Companion.NONE, _ -> true);
       return copy;
     }
   }

@@ -4,6 +4,7 @@ import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.journal.Journal;
+import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -190,9 +191,9 @@ class VisitsTest {
     EmbeddedStore store = open();
     Life life = new Life(store);
     SimDisk copy = new SimDisk(2);
-    StoreBackup.create(disk, copy);
+    StoreBackup.create(disk, copy, Companion.NONE, _ -> true);
     life.spendOneOfEach(store);
-    StoreBackup.create(disk, copy);
+    StoreBackup.create(disk, copy, Companion.NONE, _ -> true);
     disk = copy;
     life.assertIsIn(open());
   }

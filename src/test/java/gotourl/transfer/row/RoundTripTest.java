@@ -1,6 +1,7 @@
 package gotourl.transfer.row;
 
 import static gotourl.support.Keys.key;
+import static gotourl.support.SampleDomains.changeFallbacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.CredentialLimits;
@@ -128,9 +129,8 @@ class RoundTripTest {
                     .toCompletableFuture()
                     .join())
             .domain();
-    store
-        .domains()
-        .change(
+    changeFallbacks(
+            store.domains(),
             DomainKey.DEFAULT_NUMBER,
             _ -> Fallbacks.NONE.withUnknown(Optional.of("https://u.org/")))
         .toCompletableFuture()

@@ -107,10 +107,6 @@ public final class DaySum {
     return Objects.requireNonNull(tables.get(dimension), dimension.apiName());
   }
 
-  public void add(Click click) {
-    add(click, false, Map.of());
-  }
-
   /**
    * Adds a click, as {@link #erase} would leave it if one of the deletions covers it. The deletions
    * must already have been applied to this aggregate.

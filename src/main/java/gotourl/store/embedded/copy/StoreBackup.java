@@ -37,17 +37,8 @@ public record StoreBackup(long bytes, int segments, Instant time) {
   /**
    * Creates a backup, or updates an earlier one in the same directory.
    *
-   * @throws OpenException with a one-line message if the backup fails
-   */
-  public static StoreBackup create(Path source, Path target) throws OpenException {
-    return create(source, target, Companion.NONE, bytes -> true);
-  }
-
-  /**
-   * Like {@link #create(Path, Path)}, but also copies data outside the journal and can be
-   * cancelled.
-   *
    * @param shouldContinue receives the bytes copied so far, and returns whether to continue
+   * @throws OpenException with a one-line message if the backup fails
    */
   public static StoreBackup create(
       Path source, Path target, Companion companion, LongPredicate shouldContinue)
@@ -67,11 +58,7 @@ public record StoreBackup(long bytes, int segments, Instant time) {
     }
   }
 
-  public static StoreBackup create(Disk from, Disk to) throws IOException {
-    return create(from, to, Companion.NONE, bytes -> true);
-  }
-
-  private static StoreBackup create(
+  public static StoreBackup create(
       Disk from, Disk to, Companion companion, LongPredicate shouldContinue) throws IOException {
     try (JournalCopy copy = open(from, to)) {
       copy.setCompanion(companion);

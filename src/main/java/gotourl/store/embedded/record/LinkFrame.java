@@ -246,11 +246,6 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
     return fieldsBytes;
   }
 
-  /** Reads the link's tag numbers without decoding its other fields. */
-  public int[] tags() {
-    return TagField.in(bytes, fieldsAt, fieldsBytes);
-  }
-
   /** Like {@link #tags}, but empty for a trashed link, which is excluded from tag counts. */
   public int[] countedTags() {
     return TagField.countedIn(bytes, fieldsAt, fieldsBytes);

@@ -45,16 +45,12 @@ final class TagField {
     return count == numbers.length ? numbers : Arrays.copyOf(numbers, count);
   }
 
-  static int[] in(byte[] fields, int from, int count) {
-    return count == 0 ? NumberedTags.NO_NUMBERS : in(ByteBuffer.wrap(fields, from, count), false);
-  }
-
-  /** Like {@link #in}, but empty for a trashed link, which is excluded from tag counts. */
+  /** Reads only the tag numbers. A trashed link has none, as it is excluded from tag counts. */
   static int[] countedIn(byte[] fields, int from, int count) {
-    return count == 0 ? NumberedTags.NO_NUMBERS : in(ByteBuffer.wrap(fields, from, count), true);
+    return count == 0 ? NumberedTags.NO_NUMBERS : in(ByteBuffer.wrap(fields, from, count));
   }
 
-  private static int[] in(ByteBuffer fields, boolean counted) {
+  private static int[] in(ByteBuffer fields) {
     int[] numbers = NumberedTags.NO_NUMBERS;
     long flags = 0;
     try {
@@ -75,6 +71,6 @@ final class TagField {
     } catch (BufferUnderflowException e) {
       throw new MalformedRecordException("a field is truncated");
     }
-    return counted && (flags & LinkFields.TRASHED) != 0 ? NumberedTags.NO_NUMBERS : numbers;
+    return (flags & LinkFields.TRASHED) != 0 ? NumberedTags.NO_NUMBERS : numbers;
   }
 }

@@ -19,10 +19,6 @@ public record TableReplay(
     Recovery recovery, StoreTables tables, InstantSource clock, @Nullable CheckpointFile checkpoint)
     implements Journal.Owner {
 
-  TableReplay(Recovery recovery, StoreTables tables, InstantSource clock) {
-    this(recovery, tables, clock, null);
-  }
-
   @Override
   public @Nullable ReplayStart resumption() {
     return checkpoint == null ? null : checkpoint.map().resumption();

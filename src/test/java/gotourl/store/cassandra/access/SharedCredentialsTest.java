@@ -87,7 +87,9 @@ class SharedCredentialsTest extends CredentialStoreContract {
     String token = second.sessions(second).signIn(user, UserAgent.of(""), true).token();
     assertThat(sessions.authenticate(token)).as("before the next poll").isPresent();
 
-    second.users().edit(user.number(), _ -> new UserProfile("Ada", ada.email(), ada.role(), true));
+    second
+        .users()
+        .edit(user.number(), _ -> new UserProfile("Ada", ada.email(), ada.role(), true), false);
     here.users().refresh();
     assertThat(sessions.find(token)).isEmpty();
   }

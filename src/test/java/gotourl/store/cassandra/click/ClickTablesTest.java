@@ -237,7 +237,7 @@ class ClickTablesTest {
     DaySum allTime = new DaySum();
     for (String page : pages) {
       Click click = Click.at(clicked, start).referrerPage(page).visitor(page.hashCode()).build();
-      day.add(click);
+      day.add(click, false, Map.of());
       allTime.count(click);
     }
     server

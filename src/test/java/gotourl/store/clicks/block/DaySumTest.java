@@ -35,7 +35,7 @@ class DaySumTest {
   private static DaySum full(int clicksEach) {
     DaySum sum = new DaySum();
     for (int i = 0; i < clicksEach * FrequentValues.MAX_VALUES; i++) {
-      sum.add(from("early" + i / clicksEach));
+      sum.add(from("early" + i / clicksEach), false, Map.of());
     }
     return sum;
   }
@@ -52,7 +52,7 @@ class DaySumTest {
   void aFrequentValueDisplacesEarlierOnesEvenIfEachClickIsFollowedByAReload() {
     DaySum sum = full(2);
     for (int i = 0; i < 20; i++) {
-      sum.add(from(FREQUENT));
+      sum.add(from(FREQUENT), false, Map.of());
       sum = reloaded(sum);
     }
     assertCounted(sum, 18, 20);
@@ -62,7 +62,7 @@ class DaySumTest {
   void aFrequentValueDisplacesEarlierOnesAmidManyRareOnes() {
     DaySum sum = full(10);
     for (int i = 0; i < 30_000; i++) {
-      sum.add(from(i % 300 == 0 ? FREQUENT : "rare" + i));
+      sum.add(from(i % 300 == 0 ? FREQUENT : "rare" + i), false, Map.of());
     }
     assertCounted(sum, 80, 100);
   }

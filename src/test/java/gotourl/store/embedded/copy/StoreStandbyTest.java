@@ -8,6 +8,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.INSTANT;
 import gotourl.journal.CopyRefusedException;
 import gotourl.journal.CopyTime;
 import gotourl.journal.JournalCopy;
+import gotourl.journal.JournalCopy.Companion;
 import gotourl.link.Link;
 import gotourl.link.code.SipHash;
 import gotourl.store.embedded.EmbeddedStore;
@@ -96,7 +97,7 @@ class StoreStandbyTest {
     store.close();
     store = SimStore.open(source);
     assertThat(source.list()).contains(CheckpointFile.NAME);
-    StoreBackup.create(source, target);
+    StoreBackup.create(source, target, Companion.NONE, _ -> true);
     assertThat(target.list()).doesNotContain(CheckpointFile.NAME);
     SimStore.open(target).close();
     assertThat(target.list()).contains(CheckpointFile.NAME);
@@ -165,16 +166,16 @@ class StoreStandbyTest {
 
   @Test
   void aCopyOfACopyIsOfTheSameTime() throws Exception {
-    Instant first = StoreBackup.create(source, target).time();
+    Instant first = StoreBackup.create(source, target, Companion.NONE, _ -> true).time();
     SimDisk disk = new SimDisk(4);
-    assertThat(StoreBackup.create(target, disk).time()).isEqualTo(first);
+    assertThat(StoreBackup.create(target, disk, Companion.NONE, _ -> true).time()).isEqualTo(first);
     assertThat(CopyTime.read(disk)).contains(first);
     assertThat(CopyTime.read(source)).isEmpty();
   }
 
   @Test
   void aDirectoryThatAServerHasAppendedToIsNoCopyOfAnyTime() throws Exception {
-    StoreBackup.create(source, target);
+    StoreBackup.create(source, target, Companion.NONE, _ -> true);
     EmbeddedStore opened = SimStore.open(target);
     opened.add(key("new"), "http://t/new");
     opened.saveOnce();
@@ -222,7 +223,7 @@ class StoreStandbyTest {
   @Test
   void aBackupOpensAsItIs() throws Exception {
     SimDisk disk = new SimDisk(4);
-    StoreBackup.create(source, disk);
+    StoreBackup.create(source, disk, Companion.NONE, _ -> true);
     EmbeddedStore opened = SimStore.open(disk);
     assertThat(SimStore.links(opened)).isEqualTo(SimStore.links(store));
     assertThat(opened.secret()).isEqualTo(store.secret());
@@ -239,7 +240,7 @@ class StoreStandbyTest {
     for (String name : source.list()) {
       Files.write(data.resolve(name), source.bytes(name));
     }
-    StoreBackup.create(data, directory.resolve("backup"));
+    StoreBackup.create(data, directory.resolve("backup"), Companion.NONE, _ -> true);
     Repair.repair(data, directory.resolve("repaired"), line -> {});
     try (Stream<Path> files = Files.walk(directory)) {
       assertThat(files.filter(file -> file.endsWith(DailyVisitors.FILE)))
@@ -251,12 +252,13 @@ class StoreStandbyTest {
   void aBackupThatWasNotFinishedIsNoStore() throws Exception {
     SimDisk disk = new SimDisk(4);
     disk.faultAfter(8, SimDisk.Fault.ERROR);
-    assertThatThrownBy(() -> StoreBackup.create(source, disk)).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> StoreBackup.create(source, disk, Companion.NONE, _ -> true))
+        .isInstanceOf(IOException.class);
     disk.heal();
     assertThatThrownBy(() -> SimStore.open(disk)).hasMessageContaining("unfinished copy");
     assertThatThrownBy(() -> Verification.verify(disk, line -> {}))
         .hasMessageContaining("unfinished copy");
-    StoreBackup.create(source, disk);
+    StoreBackup.create(source, disk, Companion.NONE, _ -> true);
     assertThat(SimStore.open(disk).size()).isEqualTo(links);
   }
 

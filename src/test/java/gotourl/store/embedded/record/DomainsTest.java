@@ -1,10 +1,12 @@
 package gotourl.store.embedded.record;
 
 import static gotourl.support.Keys.key;
+import static gotourl.support.SampleDomains.changeFallbacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.io.MalformedRecordException;
+import gotourl.journal.JournalCopy.Companion;
 import gotourl.link.Domains;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
@@ -90,7 +92,7 @@ class DomainsTest {
   void aDomainIsThereAfterAStartWithAndWithoutACheckpoint() throws Exception {
     EmbeddedStore store = open();
     NamedDomain made = made(store, "d.example", true);
-    saved(store, store.domains().change(DomainKey.DEFAULT_NUMBER, _ -> FALLBACKS));
+    saved(store, changeFallbacks(store.domains(), DomainKey.DEFAULT_NUMBER, _ -> FALLBACKS));
     Link there = added(store, made, "abc");
     Link here = ((LinkStore.Saved) saved(store, store.add(key("abc"), "http://here/"))).link();
     store.close();
@@ -195,7 +197,8 @@ class DomainsTest {
     NamedDomain domain = made(store, "d.example", false);
     disk.faultAfter(0, SimDisk.Fault.ERRORS);
     var removal = store.domains().remove(domain.number()).toCompletableFuture();
-    var change = store.domains().change(domain.number(), _ -> FALLBACKS).toCompletableFuture();
+    var change =
+        changeFallbacks(store.domains(), domain.number(), _ -> FALLBACKS).toCompletableFuture();
     assertThat(done(store, removal)).isInstanceOf(LinkStore.Unsaved.class);
     assertThat(done(store, change)).isInstanceOf(LinkStore.Unsaved.class);
     assertThat(store.domains().current().named("d.example")).contains(domain);
@@ -233,7 +236,7 @@ class DomainsTest {
     NamedDomain gone = made(store, "gone.example", false);
     for (int i = 0; i < 50; i++) {
       Optional<String> target = Optional.of("https://example.org/" + i);
-      saved(store, store.domains().change(kept.number(), old -> old.withUnknown(target)));
+      saved(store, changeFallbacks(store.domains(), kept.number(), old -> old.withUnknown(target)));
     }
     assertThat(removed(store, gone.number())).isEqualTo(new Domains.Gone(gone));
     Link link = added(store, kept, "abc");
@@ -258,7 +261,7 @@ class DomainsTest {
       assertThat(store.peek(key(kept.domain(), "out"))).isEqualTo(Peek.Absent.ABSENT);
       assertThat(made(store, "n" + checkpoint + ".example", false).number())
           .isEqualTo(checkpoint ? 3 : 4);
-      saved(store, store.domains().change(0, _ -> Fallbacks.NONE));
+      saved(store, changeFallbacks(store.domains(), 0, _ -> Fallbacks.NONE));
       assertThat(removed(store, checkpoint ? 3 : 4)).isInstanceOf(Domains.Gone.class);
       store.close();
     }
@@ -351,7 +354,7 @@ class DomainsTest {
     NamedDomain domain = made(store, "d.example", true);
     Link link = added(store, domain, "abc");
     SimDisk target = new SimDisk(random.nextLong());
-    StoreBackup.create(disk, target);
+    StoreBackup.create(disk, target, Companion.NONE, _ -> true);
     EmbeddedStore copy = SimStore.open(target, SEGMENT_BYTES, clock, NO_HISTORY);
     assertThat(copy.domains().current().all()).isEqualTo(store.domains().current().all());
     assertThat(copy.peek(link.key())).isEqualTo(new Peek.Found(link));

@@ -170,7 +170,7 @@ class FormatDocTest {
     byte[] hash = HexFormat.of().parseHex("b0b1b2b3b4b5b6b7".repeat(4));
     CredentialLimits limits = new CredentialLimits(Set.of("go.example"), Set.of("b", "a"), 300);
     Credential shop = new Credential(1, "shop", Set.of(Scope.CREATE, Scope.READ), limits);
-    Credential admin = new Credential(2, "admin", Set.of(Scope.ADMIN));
+    Credential admin = new Credential(2, "admin", Set.of(Scope.ADMIN), CredentialLimits.NONE);
     Instant soon = EPOCH.plusMillis(64);
     row(
         "7 secret of the credential 1, +3 ms, create and read, expires at +64 ms, 300 an hour, `shop`, domain `go.example`, tags `a` and `b`",

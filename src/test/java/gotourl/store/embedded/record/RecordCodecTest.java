@@ -369,7 +369,7 @@ class RecordCodecTest {
         link(new LinkContent("http://a/", LinkSettings.NONE, metadata, LinkContent.NO_AUTHOR), 1);
     int kind = put(link, LinkFields.NO_BYTES);
     LinkFrame frame = new LinkFrame().of(SEGMENT, kind, out.flip());
-    assertThat(frame.tags()).isEqualTo(numbers);
+    assertThat(frame.countedTags()).isEqualTo(numbers);
     assertThat(frame.fields().tags()).isEqualTo(numbers);
     LinkRecord.Put read = (LinkRecord.Put) RecordCodec.decode(SEGMENT, kind, out);
     assertThat(read.fields().write()).isEqualTo(frame.fields().write());

@@ -14,6 +14,7 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.TextFilter;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.SimStore;
+import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.record.FrameSource;
 import gotourl.support.Listings;
 import gotourl.support.Seed;
@@ -122,7 +123,9 @@ class PageScanTest {
     }
     written.close();
     try (EmbeddedStore store = SimStore.open(disk)) {
-      long apart = store.position(BlockScan.NUMBERS - 1L) - store.position(0);
+      long apart =
+          NumberEntry.position(store.tables().links().entry(BlockScan.NUMBERS - 1L))
+              - NumberEntry.position(store.tables().links().entry(0));
       assertThat(apart).isBetween(2L * RawFrameReader.MAX_BYTES, 4L * RawFrameReader.MAX_BYTES);
       for (Order order : List.of(Order.NEWEST, Order.OLDEST)) {
         assertThat(all(store, order, text("/t/x"))).hasSize(BlockScan.NUMBERS);

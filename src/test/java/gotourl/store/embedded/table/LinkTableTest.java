@@ -83,7 +83,7 @@ class LinkTableTest {
             disk,
             Journal.Options.of(RecordCodec.CONTENT, SyncPolicy.ALWAYS),
             segments,
-            new TableReplay(recovery, tables, InstantSource.system()),
+            new TableReplay(recovery, tables, InstantSource.system(), null),
             InstantSource.system(),
             new Random(4));
     SaveLoop loop = new SaveLoop(journal, new SaveLoop.Options(10, 1 << 20), () -> {});

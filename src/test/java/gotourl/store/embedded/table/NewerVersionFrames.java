@@ -42,7 +42,7 @@ public final class NewerVersionFrames {
               disk,
               Journal.Options.of(RecordCodec.CONTENT, SyncPolicy.ALWAYS),
               segments,
-              new TableReplay(new Recovery(tables, line -> {}), tables, clock),
+              new TableReplay(new Recovery(tables, line -> {}), tables, clock, null),
               clock,
               random);
       SaveLoop loop = new SaveLoop(journal, new SaveLoop.Options(1, 1 << 20), () -> {});

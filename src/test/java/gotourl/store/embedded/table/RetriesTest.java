@@ -132,10 +132,12 @@ class RetriesTest {
     EmbeddedStore store = open();
     add(store, "a", RETRY);
     saved(store, store.replace(key("a"), 1, "http://b/"));
-    assertThat(store.fieldsBytes(key("a"))).isEqualTo(RetryField.BYTES);
+    assertThat(store.tables().links().fieldsBytes(store.tables().links().hashed(key("a"))))
+        .isEqualTo(RetryField.BYTES);
     clock.now = clock.now.plus(IdempotencyKey.RETENTION);
     saved(store, store.replace(key("a"), 2, "http://c/"));
-    assertThat(store.fieldsBytes(key("a"))).isZero();
+    assertThat(store.tables().links().fieldsBytes(store.tables().links().hashed(key("a"))))
+        .isZero();
   }
 
   @Test
