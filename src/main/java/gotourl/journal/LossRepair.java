@@ -22,19 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Each step is durable before the next one starts. After a crash in between, the operator may have
  * to accept the loss again, but nothing more is lost.
  */
-final class LossRepair {
+record LossRepair(Disk disk, SegmentChain chain, List<RepairRange> ranges) {
 
   private static final int COPY_BYTES = 1 << 20;
-
-  private final Disk disk;
-  private final SegmentChain chain;
-  private final List<RepairRange> ranges;
-
-  LossRepair(Disk disk, SegmentChain chain, List<RepairRange> ranges) {
-    this.disk = disk;
-    this.chain = chain;
-    this.ranges = ranges;
-  }
 
   /**
    * A range of segment numbers to fill with a compacted segment.

@@ -7,26 +7,12 @@ import gotourl.metrics.Metrics;
 import gotourl.store.cassandra.session.CassandraSession;
 import java.util.List;
 
-final class ClusterMonitor {
-
-  private final CassandraSession session;
-  private final LinkCache cache;
-  private final LinkReader reader;
-  private final Refresher refresher;
-  private final QuorumProbe probe;
-
-  ClusterMonitor(
-      CassandraSession session,
-      LinkCache cache,
-      LinkReader reader,
-      Refresher refresher,
-      QuorumProbe probe) {
-    this.session = session;
-    this.cache = cache;
-    this.reader = reader;
-    this.refresher = refresher;
-    this.probe = probe;
-  }
+record ClusterMonitor(
+    CassandraSession session,
+    LinkCache cache,
+    LinkReader reader,
+    Refresher refresher,
+    QuorumProbe probe) {
 
   ClusterStatus status() {
     List<Node> nodes = session.nodes();

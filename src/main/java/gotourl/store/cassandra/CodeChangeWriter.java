@@ -22,22 +22,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Writes short code changes (see {@link CodeChangeRules}). All methods make blocking queries. */
-final class CodeChangeWriter {
+record CodeChangeWriter(
+    LinkPartition links, NumberBlocks numbers, SharedTags tags, VersionWriter writer) {
 
   private static final Logger LOG = System.getLogger(CassandraStore.class.getName());
-
-  private final LinkPartition links;
-  private final NumberBlocks numbers;
-  private final SharedTags tags;
-  private final VersionWriter writer;
-
-  CodeChangeWriter(
-      LinkPartition links, NumberBlocks numbers, SharedTags tags, VersionWriter writer) {
-    this.links = links;
-    this.numbers = numbers;
-    this.tags = tags;
-    this.writer = writer;
-  }
 
   /** Deletes the old short codes that a deleted link had before it was renamed. */
   void removePreviousCodes(Link link) {

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * finds a link by its exact code or short URL, or if every term matches one of its tags or starts a
  * word of its title, code or host (see {@link Labels#of}).
  */
-final class IndexedSearch {
+record IndexedSearch(
+    LinkPartition links, SpellingIndex spellings, SharedTags tags, Domains domains) {
 
   /** The number of words that are looked for in labels. The filter checks the remaining ones. */
   private static final int MAX_WORDS = 8;
@@ -46,18 +47,6 @@ final class IndexedSearch {
   }
 
   private record Word(String text, SearchTerm term) {}
-
-  private final LinkPartition links;
-  private final SpellingIndex spellings;
-  private final SharedTags tags;
-  private final Domains domains;
-
-  IndexedSearch(LinkPartition links, SpellingIndex spellings, SharedTags tags, Domains domains) {
-    this.links = links;
-    this.spellings = spellings;
-    this.tags = tags;
-    this.domains = domains;
-  }
 
   /** Plans the search for the filter's texts. This method makes blocking queries. */
   Plan plan(LinkFilter filter) {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * Counts the link writes that a server left unsaved in its slot because it was killed, stalled or
  * lost the quorum. Several servers may try at once, and a compare-and-set lets one of them succeed.
  */
-final class IntentResolver {
+record IntentResolver(CounterTables tables, LinkPartition links) {
 
   /** The limit on writes per step, so that a backlog does not delay the renewal of a lease. */
   private static final int MAX_WRITES = 100;
@@ -32,14 +32,6 @@ final class IntentResolver {
   record Resolution(Map<String, Long> changes, List<BoundStatement> deletions, boolean isComplete) {
 
     static final Resolution NONE = new Resolution(Map.of(), List.of(), true);
-  }
-
-  private final CounterTables tables;
-  private final LinkPartition links;
-
-  IntentResolver(CounterTables tables, LinkPartition links) {
-    this.tables = tables;
-    this.links = links;
   }
 
   /** Finds out which writes of other runs were applied, and prevents the rest from applying. */

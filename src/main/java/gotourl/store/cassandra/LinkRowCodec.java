@@ -33,15 +33,7 @@ import org.jspecify.annotations.Nullable;
  * the simple fields.
  */
 @SuppressWarnings("CheckReturnValue") // Statement builders are mutable.
-final class LinkRowCodec {
-
-  private final PreparedQuery insert;
-  private final TagList.Source tags;
-
-  LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
-    this.insert = insert;
-    this.tags = tags;
-  }
+record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
 
   private static UserDefinedType elementType(Object list) {
     return (UserDefinedType) ((ListType) list).getElementType();

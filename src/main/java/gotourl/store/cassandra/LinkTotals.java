@@ -17,7 +17,7 @@ import java.util.Set;
  * Counts the links that pass a filter. It uses the {@link LinkCounters} if they have the answer,
  * and otherwise reads links until its time is up.
  */
-final class LinkTotals {
+record LinkTotals(LinkLists lists, LinkCounters counters, SharedTags tags) {
 
   /** The time limit of a scan, which is enough to read several thousand links. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(2);
@@ -26,16 +26,6 @@ final class LinkTotals {
   private static final LinkFilter TRASH =
       LinkFilter.of(
           new LinkFilter.InState(Set.of(LinkState.BINNED), new LinkStates(Instant.EPOCH, _ -> 0)));
-
-  private final LinkLists lists;
-  private final LinkCounters counters;
-  private final SharedTags tags;
-
-  LinkTotals(LinkLists lists, LinkCounters counters, SharedTags tags) {
-    this.lists = lists;
-    this.counters = counters;
-    this.tags = tags;
-  }
 
   /** Counts with blocking queries, and stops early if {@code pending} is cancelled. */
   Total count(LinkFilter filter, PendingPage pending) {

@@ -29,41 +29,21 @@ import org.jspecify.annotations.Nullable;
  * blocking queries, and throw {@link UnconfirmedWriteException} if the compare-and-set itself
  * fails.
  */
-final class VersionWriter {
+record VersionWriter(
+    LinkPartition links,
+    LinkDirectory directory,
+    SpellingIndex spellings,
+    ReuseTable reusable,
+    LinkCounters counters,
+    LinkCache cache,
+    VisitCounter visits,
+    InstantSource clock) {
 
   /**
    * The limit on attempts of one write. Each failed attempt means that another write succeeded, so
    * only a link that other servers change without a pause can reach it.
    */
   static final int MAX_ATTEMPTS = 1_000;
-
-  private final LinkPartition links;
-  private final LinkDirectory directory;
-  private final SpellingIndex spellings;
-  private final ReuseTable reusable;
-  private final LinkCounters counters;
-  private final LinkCache cache;
-  private final VisitCounter visits;
-  private final InstantSource clock;
-
-  VersionWriter(
-      LinkPartition links,
-      LinkDirectory directory,
-      SpellingIndex spellings,
-      ReuseTable reusable,
-      LinkCounters counters,
-      LinkCache cache,
-      VisitCounter visits,
-      InstantSource clock) {
-    this.links = links;
-    this.directory = directory;
-    this.spellings = spellings;
-    this.reusable = reusable;
-    this.counters = counters;
-    this.cache = cache;
-    this.visits = visits;
-    this.clock = clock;
-  }
 
   /** One attempt to change a link, based on its latest known state. */
   interface Decision<O> {

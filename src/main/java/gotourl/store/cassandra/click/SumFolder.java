@@ -22,7 +22,7 @@ import java.util.UUID;
  * row first and skip the rows that it names. A later run deletes those rows. Every version of the
  * folded row is thus correct on its own, wherever a run stops and whichever write wins.
  */
-final class SumFolder {
+record SumFolder(SumRows rows, SumDirectory directory, InstantSource clock) {
 
   /** How long a folded row must be unchanged, so that no reader still has its earlier version. */
   private static final Duration SETTLING_TIME = Duration.ofMinutes(10);
@@ -32,16 +32,6 @@ final class SumFolder {
 
   /** The number of folded rows after which a run begins no further day. They take a few minutes. */
   private static final int MAX_ROWS = 20_000;
-
-  private final SumRows rows;
-  private final SumDirectory directory;
-  private final InstantSource clock;
-
-  SumFolder(SumRows rows, SumDirectory directory, InstantSource clock) {
-    this.rows = rows;
-    this.directory = directory;
-    this.clock = clock;
-  }
 
   void fold(Snapshot deleted) {
     Map<Long, Set<UUID>> journalsByDay = new TreeMap<>();

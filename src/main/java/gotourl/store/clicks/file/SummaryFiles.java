@@ -11,15 +11,7 @@ import java.io.IOException;
 import java.util.function.LongUnaryOperator;
 
 /** Keeps a {@link MonthSummary} next to each large monthly file. Not thread-safe. */
-final class SummaryFiles {
-
-  private final ClickFiles files;
-  private final StopSignal stop;
-
-  SummaryFiles(ClickFiles files, StopSignal stop) {
-    this.files = files;
-    this.stop = stop;
-  }
+record SummaryFiles(ClickFiles files, StopSignal stop) {
 
   /**
    * Opens the existing summaries and builds at most one, so that other work is not delayed for

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Selects the sealed segments to compact next. The goal is to use at most 1.5 times the size of the
  * live data on disk, with few small files. Not thread-safe.
  */
-final class CompactionPolicy {
+record CompactionPolicy(SegmentUsage usage, long segmentBytes) {
 
   /**
    * The target ratio of live bytes to dead (obsolete) bytes. A ratio of 2 would leave no headroom
@@ -30,14 +30,6 @@ final class CompactionPolicy {
 
   /** The maximum number of segments per compaction, which limits the number of open files. */
   private static final int MAX_RUN = 64;
-
-  private final SegmentUsage usage;
-  private final long segmentBytes;
-
-  CompactionPolicy(SegmentUsage usage, long segmentBytes) {
-    this.usage = usage;
-    this.segmentBytes = segmentBytes;
-  }
 
   /** Returns whether enough of the bytes are obsolete to make a compaction worthwhile. */
   static boolean isWorthwhile(long dead, long bytes) {
