@@ -27,10 +27,11 @@ import java.util.regex.Pattern;
  */
 public final class Schema {
 
-  static final int VERSION = 4;
-
   private static final Pattern VERSION_LINE = Pattern.compile("(?m)^-- version \\d+$");
   private static final Pattern COMMENT = Pattern.compile("(?m)^--.*$");
+
+  /** The latest version in {@code schema.cql}. */
+  static final int VERSION = versions().size();
 
   /** The maximum replication factor of a new keyspace. */
   private static final int MAX_COPIES = 3;
