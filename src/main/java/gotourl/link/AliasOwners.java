@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
  * owner, so that lists can filter by it. The copies are saved after the link and can be out of date
  * after a crash, so decisions about a single code use {@link #withCurrentOwner}. Never blocks.
  */
-public record AliasOwners(LinkStore store) {
+public record AliasOwners(LinkStore store, LinkWrites writes) {
 
   private static final System.Logger LOG = System.getLogger(AliasOwners.class.getName());
 
@@ -34,13 +34,11 @@ public record AliasOwners(LinkStore store) {
             .thenApply(found -> found.filter(link -> link.isSuccessorOf(alias)).map(Link::owner));
   }
 
-  /** Like {@link #updateAll}, but only if a change has given the link another owner. */
-  public CompletionStage<Void> follow(Link before, Link after) {
-    return before.owner().equals(after.owner()) ? completedFuture(null) : updateAll(after);
-  }
-
-  /** Updates the other codes of a link. A failure is only logged, because the link is saved. */
-  CompletionStage<Void> updateAll(Link link) {
+  /** Updates the other codes if a saved change has given the link another owner. Logs failures. */
+  public CompletionStage<Void> follow(Link before, Link link) {
+    if (before.owner().equals(link.owner())) {
+      return completedFuture(null);
+    }
     return CompletableFuture.allOf(
         link.metadata().otherCodes().stream()
             .map(code ->
@@ -72,7 +70,7 @@ public record AliasOwners(LinkStore store) {
         .findLatest(key)
         .thenCompose(found -> {
           Link alias = found.filter(link -> link.successor().isPresent()).orElse(null);
-          if (alias == null || attempt > LinkService.MAX_ATTEMPTS) {
+          if (alias == null || attempt > LinkChangeService.MAX_ATTEMPTS) {
             return completedFuture(Optional.empty());
           }
           return currentOwner(alias)
@@ -87,7 +85,7 @@ public record AliasOwners(LinkStore store) {
 
   private CompletionStage<Optional<Unsaved>> save(
       Link alias, UnaryOperator<Owner> ifUnattached, int author, int attempt) {
-    return store
+    return writes
         .replace(alias.key(), alias.version(), alias.content().withAuthor(author))
         .thenCompose(outcome ->
             switch (outcome) {

@@ -4,6 +4,7 @@ import gotourl.audit.AuditLog;
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.concurrent.StopSignal;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkWrites;
 import gotourl.link.TrashCleanup;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -43,12 +44,13 @@ final class CleanupScheduler implements AutoCloseable {
    */
   CleanupScheduler(
       LinkStore store,
+      LinkWrites writes,
       TrashCleanup.Options options,
       @Nullable AuditLog audit,
       InstantSource clock,
       ClockMonitor monitor,
       BooleanSupplier tryAcquireTurn) {
-    this.cleanUp = new TrashCleanup(store, options, clock, closing::sleep);
+    this.cleanUp = new TrashCleanup(store, writes, options, clock, closing::sleep);
     this.cleansTrash = options.isOn();
     this.audit = audit;
     this.monitor = monitor;
@@ -58,6 +60,7 @@ final class CleanupScheduler implements AutoCloseable {
   /** Starts the background thread, unless cleanup is turned off. */
   static CleanupScheduler start(
       LinkStore store,
+      LinkWrites writes,
       TrashCleanup.Options options,
       @Nullable AuditLog audit,
       Path directory,
@@ -66,6 +69,7 @@ final class CleanupScheduler implements AutoCloseable {
     CleanupScheduler scheduler =
         new CleanupScheduler(
             store,
+            writes,
             options,
             audit,
             clock,

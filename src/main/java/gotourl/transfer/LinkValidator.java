@@ -12,6 +12,7 @@ import gotourl.link.code.Key;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Rule.RuleFault;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
 import gotourl.text.Utf16;
@@ -121,9 +122,12 @@ final class LinkValidator {
                   Code.INVALID_URL.of(link.target()));
         };
     LinkMetadata metadata =
-        new LinkMetadata(
-                title(link), note(link), tags(link), link.visits(), formerCodes(domain, link))
-            .withOwner(link.metadata().owner());
+        link.metadata()
+            .withAliases(List.of())
+            .withTitle(title(link))
+            .withNote(note(link))
+            .withTags(tags(link))
+            .withPreviousCodes(formerCodes(domain, link));
     LinkSettings settings = settings(link);
     if (settings.movedTo().isPresent()) {
       settings =
@@ -291,7 +295,7 @@ final class LinkValidator {
     if (link.rules().isEmpty()) {
       return link.settings();
     }
-    return switch (Rules.parse(link.rules(), policy)) {
+    return switch (RulesReader.parse(link.rules(), policy)) {
       case Rules.Valid(Rules rules) -> link.settings().withRules(rules);
       case Rules.Invalid(List<RuleFault> faults) ->
           throw refused(

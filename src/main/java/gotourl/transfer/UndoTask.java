@@ -237,7 +237,7 @@ final class UndoTask {
     switch (outcome) {
       case LinkStore.Saved(Link link) -> {
         changes.settled(Outcome.REPLACED, link);
-        new AliasOwners(store).follow(saving.link, link).toCompletableFuture().join();
+        new AliasOwners(store, store).follow(saving.link, link).toCompletableFuture().join();
         report(link.key(), saving.decision);
       }
       case Stale(Link now) ->

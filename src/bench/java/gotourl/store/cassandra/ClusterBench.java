@@ -1,5 +1,7 @@
 package gotourl.store.cassandra;
 
+import static gotourl.support.Shortening.shortenUrl;
+
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
@@ -148,7 +150,7 @@ public final class ClusterBench {
   }
 
   private CompletionStage<?> add() {
-    return shortener.shorten(target());
+    return shortenUrl(shortener, target());
   }
 
   private CompletionStage<?> find() {
@@ -212,7 +214,7 @@ public final class ClusterBench {
 
   /** Writes links as the store has them, until there are so many. */
   private void fill(int links) {
-    LinkRowCodec rows = new LinkRowCodec(session.prepare(LinkRowCodec.INSERT), () -> TagList.EMPTY);
+    LinkRowCodec rows = new LinkRowCodec(session.prepare(LinkColumns.INSERT), () -> TagList.EMPTY);
     PreparedQuery head =
         session.prepare("UPDATE links SET head = :head WHERE domain = 0 AND code = :code");
     LinkDirectory directory =

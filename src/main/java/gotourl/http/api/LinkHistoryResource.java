@@ -6,6 +6,7 @@ import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.PositiveInteger;
+import gotourl.link.LinkChangeService;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.PendingPage;
@@ -57,9 +58,10 @@ final class LinkHistoryResource {
     if (number.isEmpty()) {
       throw AccessDenied.notFound();
     }
-    LinkService.Edited restored =
+    LinkChangeService.Edited restored =
         access
             .of(credential)
+            .changes()
             .restore(key, EntityTags.ifMatch(call), number.getAsInt(), credential.number())
             .toCompletableFuture()
             .join();

@@ -21,6 +21,7 @@ import gotourl.link.Cursor;
 import gotourl.link.DocumentStore;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.Link;
+import gotourl.link.LinkChangeService;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
@@ -99,7 +100,8 @@ final class ResultMapper {
     return switch (shortened) {
       case Saved(Link link) -> created(link);
       case Existing(Link link) -> shown(200, link).with("Location", location(link));
-      case LinkService.TargetRefused(String reason) -> refused(LinkAttribute.LONG_URL, reason);
+      case LinkChangeService.TargetRefused(String reason) ->
+          refused(LinkAttribute.LONG_URL, reason);
       case Shortener.CodeRefused(Key.Fault fault) ->
           refused(LinkAttribute.SHORT_CODE, fault.message());
       case Taken(Link holder) -> taken(holder, mayRead);
@@ -190,11 +192,12 @@ final class ResultMapper {
     };
   }
 
-  ApiResponse of(LinkService.Edited edited, Credential credential) {
+  ApiResponse of(LinkChangeService.Edited edited, Credential credential) {
     boolean mayRead = credential.allows(Scope.READ);
     return switch (edited) {
       case Saved(Link link) -> mayRead ? shown(200, link) : ApiResponse.empty(204).uncached();
-      case LinkService.TargetRefused(String reason) -> refused(LinkAttribute.LONG_URL, reason);
+      case LinkChangeService.TargetRefused(String reason) ->
+          refused(LinkAttribute.LONG_URL, reason);
       case Shortener.CodeRefused(Key.Fault fault) ->
           refused(LinkAttribute.SHORT_CODE, fault.message());
       case Taken(Link holder) -> taken(holder, seesOtherLinks(credential));
@@ -207,7 +210,7 @@ final class ResultMapper {
               "cannot be changed, because the link has "
                   + LinkMetadata.MAX_PREVIOUS_CODES
                   + " previous codes and aliases; permanently delete one of them first");
-      case LinkService.HasMoved(Link previous) ->
+      case LinkChangeService.HasMoved(Link previous) ->
           Problem.of(
               Problem.MOVED,
               "The link's short code is now "
@@ -215,30 +218,31 @@ final class ResultMapper {
                   + ". Use that code to edit the link.");
       case Stale(Link now) -> outdated(now, mayRead);
       case Missing _ -> noSuchLink();
-      case LinkService.NoSuchVersion _ ->
+      case LinkChangeService.NoSuchVersion _ ->
           Problem.of(
               Problem.NOT_FOUND, "This version of the link does not exist or is no longer stored.");
       case Unlisted unlisted -> of(unlisted);
-      case LinkService.InTrash _ ->
+      case LinkChangeService.InTrash _ ->
           Problem.of(Problem.IN_BIN, "The link is in the trash. Restore it before you edit it.");
-      case LinkService.WouldLoseAccess _ ->
+      case LinkChangeService.WouldLoseAccess _ ->
           faulty(LinkAttribute.TAGS, AccessScope.mustHaveOneOf(credential));
-      case LinkService.NotOwner _ -> notOwner(mayRead);
-      case LinkService.OwnerRefused refused ->
+      case LinkChangeService.NotOwner _ -> notOwner(mayRead);
+      case LinkChangeService.OwnerRefused refused ->
           OwnerText.error(LinkAttribute.OWNER.label(), refused.owner(), refused.reason())
               .response();
-      case LinkService.NeverValid _ -> {
+      case LinkChangeService.NeverValid _ -> {
         FieldErrors faults = new FieldErrors();
         LinkField.addTimeFaults(faults);
         yield faults.response();
       }
-      case LinkService.TooDeepForPaths _ -> faulty(LinkAttribute.SHORT_CODE, LinkField.TOO_DEEP);
-      case LinkService.TooManyConflicts _ -> outrun();
+      case LinkChangeService.TooDeepForPaths _ ->
+          faulty(LinkAttribute.SHORT_CODE, LinkField.TOO_DEEP);
+      case LinkChangeService.TooManyConflicts _ -> outrun();
       case Unsaved unsaved -> of(unsaved);
     };
   }
 
-  ApiResponse binned(LinkService.Edited edited, Credential credential) {
+  ApiResponse binned(LinkChangeService.Edited edited, Credential credential) {
     return edited instanceof Saved ? ApiResponse.empty(204).uncached() : of(edited, credential);
   }
 
@@ -247,13 +251,13 @@ final class ResultMapper {
    *
    * @param mayRead whether the client may see the link
    */
-  ApiResponse of(LinkService.Removed removed, boolean mayRead) {
+  ApiResponse of(LinkChangeService.Removed removed, boolean mayRead) {
     return switch (removed) {
       case Deleted _ -> ApiResponse.empty(204).uncached();
-      case LinkService.NotOwner _ -> notOwner(mayRead);
+      case LinkChangeService.NotOwner _ -> notOwner(mayRead);
       case Stale(Link now) -> outdated(now, mayRead);
       case Missing _ -> noSuchLink();
-      case LinkService.TooManyConflicts _ -> outrun();
+      case LinkChangeService.TooManyConflicts _ -> outrun();
       case Unsaved unsaved -> of(unsaved);
     };
   }

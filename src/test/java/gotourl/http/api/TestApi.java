@@ -73,7 +73,7 @@ final class TestApi {
             secrets,
             made,
             shortener,
-            new LinkService(store, policy, AutoTitles.OFF, outbound),
+            new LinkService(store, store, policy, AutoTitles.OFF, outbound),
             clicks,
             Ranking::exact,
             new IdempotentCreation(store),

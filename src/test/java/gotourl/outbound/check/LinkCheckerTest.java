@@ -172,12 +172,18 @@ class LinkCheckerTest {
     Link deleted = add("deleted", site.url("/b"));
     runThreeTimes();
     LinkService links =
-        new LinkService(store, site.policy(), AutoTitles.OFF, checker.brokenLinks());
+        new LinkService(store, store, site.policy(), AutoTitles.OFF, checker.brokenLinks());
     assertThat(checker.brokenLinks().contains(edited.number())).isTrue();
     assertThat(broken(edited.withContent(LinkContent.to(site.url("/new"))))).isEmpty();
 
     site.on("/new", status(200));
-    join(links.edit(edited.key(), VersionMatch.ANY, LinkEdit.ofTarget(site.url("/new"))));
+    join(
+        links
+            .changes()
+            .edit(
+                edited.key(),
+                VersionMatch.ANY,
+                LinkEdit.NONE.withTarget(Optional.of(site.url("/new")))));
     assertThat(checker.brokenLinks().contains(edited.number())).isFalse();
     checker.close();
     assertThat(new LinkCheckFiles(directory).failures()).hasSize(1);

@@ -3,12 +3,14 @@ package gotourl.outbound.page;
 import static gotourl.support.LoopbackSite.html;
 import static gotourl.support.LoopbackSite.respond;
 import static gotourl.support.LoopbackSite.status;
+import static gotourl.support.Shortening.shortenUrl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.AddOptions;
 import gotourl.link.BrokenLinks;
 import gotourl.link.Link;
+import gotourl.link.LinkChangeService;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkEdit;
 import gotourl.link.LinkMetadata;
@@ -60,10 +62,10 @@ class TitleFetcherTest {
   private final UrlPolicy policy = site.policy();
   private final List<RequestUrl> prefetched = new ArrayList<>();
   private final TitleFetcher titles =
-      new TitleFetcher(store, new SiteClient(client, policy, () -> now), prefetched::add);
+      new TitleFetcher(store, store, new SiteClient(client, policy, () -> now), prefetched::add);
   private final Shortener shortener =
-      new Shortener(store, policy, new Shortener.Options(7, false), titles);
-  private final LinkService links = new LinkService(store, policy, titles, BrokenLinks.OFF);
+      new Shortener(store, store, policy, new Shortener.Options(7, false), titles);
+  private final LinkService links = new LinkService(store, store, policy, titles, BrokenLinks.OFF);
 
   @BeforeEach
   void publishPage() {
@@ -92,9 +94,9 @@ class TitleFetcherTest {
     join(store.add(KEY, site.url("/imported")));
     edit(VersionMatch.ANY, metadata(old -> old.withNote("note")));
     fetchAll();
-    edit(VersionMatch.ANY, LinkEdit.ofTarget(site.url("/page")));
+    edit(VersionMatch.ANY, LinkEdit.NONE.withTarget(Optional.of(site.url("/page"))));
     fetchAll();
-    edit(VersionMatch.ANY, LinkEdit.ofTarget(site.url("/already-titled")));
+    edit(VersionMatch.ANY, LinkEdit.NONE.withTarget(Optional.of(site.url("/already-titled"))));
     fetchAll();
     assertThat(site.takeTargets()).containsExactly("/page");
     assertThat(link().metadata().title()).isEqualTo("Fetched");
@@ -175,7 +177,7 @@ class TitleFetcherTest {
     join(store.remove(KEY, LinkStore.ANY_VERSION));
     create(content("/page"));
     fetchAll();
-    assertThat(join(links.remove(KEY, first))).isInstanceOf(LinkStore.Deleted.class);
+    assertThat(join(links.changes().remove(KEY, first))).isInstanceOf(LinkStore.Deleted.class);
   }
 
   @Test
@@ -197,9 +199,9 @@ class TitleFetcherTest {
   @Test
   void aBulkRequestIsSpacedOutAndLimitedPerHost() {
     for (int i = 0; i < TitleQueue.MAX_PER_HOST + 5; i++) {
-      join(shortener.shorten(site.url("/page")));
+      join(shortenUrl(shortener, site.url("/page")));
     }
-    join(shortener.shorten(site.url("other.test", "/other")));
+    join(shortenUrl(shortener, site.url("other.test", "/other")));
     assertThat(List.of(titles.fetchNext(), titles.fetchNext(), titles.fetchNext()))
         .containsExactly(true, true, false);
     assertThat(site.takeTargets()).containsExactly("/page", "/other");
@@ -214,7 +216,7 @@ class TitleFetcherTest {
   @Test
   void theQueueIsLimited() {
     for (int i = 0; i <= TitleQueue.CAPACITY; i++) {
-      join(shortener.shorten(site.url(i + ".test", "/")));
+      join(shortenUrl(shortener, site.url(i + ".test", "/")));
     }
     assertThat(dropped()).isEqualTo(1);
   }
@@ -240,8 +242,8 @@ class TitleFetcherTest {
     assertThat(join(shortener.shorten(content, KEY.code()))).isInstanceOf(Saved.class);
   }
 
-  private LinkService.Edited edit(VersionMatch versions, LinkEdit change) {
-    return join(links.edit(KEY, versions, change));
+  private LinkChangeService.Edited edit(VersionMatch versions, LinkEdit change) {
+    return join(links.changes().edit(KEY, versions, change));
   }
 
   private static LinkEdit metadata(UnaryOperator<LinkMetadata> change) {

@@ -1,6 +1,7 @@
 package gotourl.store.embedded;
 
 import static gotourl.support.Keys.key;
+import static gotourl.support.SampleDomains.changeFallbacks;
 
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
@@ -187,7 +188,7 @@ final class CrashOracle {
   /** Some turns of maintenance, each with what it asks of the save loop. */
   void maintain(EmbeddedStore store, int turns) {
     for (int turn = 0; turn < turns; turn++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
   }
@@ -343,9 +344,8 @@ final class CrashOracle {
   private CompletableFuture<?> change(EmbeddedStore store, NamedDomain domain) {
     String target = "http://t/" + targets++;
     inFlight.add(model -> model.put(DOMAIN + domain.name(), new State(LinkContent.to(target), 1)));
-    return store
-        .domains()
-        .change(domain.number(), old -> old.withUnknown(Optional.of(target)))
+    return changeFallbacks(
+            store.domains(), domain.number(), old -> old.withUnknown(Optional.of(target)))
         .toCompletableFuture();
   }
 

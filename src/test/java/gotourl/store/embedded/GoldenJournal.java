@@ -1,6 +1,7 @@
 package gotourl.store.embedded;
 
 import static gotourl.support.Keys.key;
+import static gotourl.support.SampleDomains.changeFallbacks;
 
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
@@ -156,7 +157,7 @@ final class GoldenJournal {
       first.saveOnce();
     }
     for (int turn = 0; turn < 200; turn++) {
-      first.maintainOnce();
+      first.maintenance().maintainOnce();
       first.saveOnce();
     }
     first.close();
@@ -203,7 +204,7 @@ final class GoldenJournal {
     store.replaceAdminSecret(
         grant("admin", Scope.ADMIN, CredentialLimits.NONE, null), secrets.get(4).hash());
     for (int turn = 0; turn < 200; turn++) {
-      first.maintainOnce();
+      first.maintenance().maintainOnce();
       first.saveOnce();
     }
     first.close();
@@ -256,7 +257,7 @@ final class GoldenJournal {
       first.saveOnce();
     }
     for (int turn = 0; turn < 200; turn++) {
-      first.maintainOnce();
+      first.maintenance().maintainOnce();
       first.saveOnce();
     }
     first.close();
@@ -278,7 +279,7 @@ final class GoldenJournal {
       first.saveOnce();
     }
     for (int turn = 0; turn < 200; turn++) {
-      first.maintainOnce();
+      first.maintenance().maintainOnce();
       first.saveOnce();
     }
     first.close();
@@ -321,24 +322,25 @@ final class GoldenJournal {
     domains.create("xn--mnchen-3ya.example", true, Fallbacks.NONE.withExpiredIsGone(true));
     domains.create("gone.example", false, Fallbacks.NONE);
     Optional<String> unknown = Optional.of("https://example.org/unknown");
-    domains.change(DomainKey.DEFAULT_NUMBER, old -> old.withUnknown(unknown));
+    changeFallbacks(domains, DomainKey.DEFAULT_NUMBER, old -> old.withUnknown(unknown));
     first.saveOnce();
     addInEach(first, clock, "Same");
     for (int i = 0; i < LINKS; i++) {
       clock.now = clock.now.plusMillis(17);
-      domains.change(2, old -> old.withUnknown(Optional.of("https://example.org/" + clock.now)));
+      changeFallbacks(
+          domains, 2, old -> old.withUnknown(Optional.of("https://example.org/" + clock.now)));
       add(first, clock, "Link/" + i, "https://example.org/" + i);
       first.remove(key(first.domain(), "Link/" + i), 0);
       first.saveOnce();
     }
-    domains.change(2, _ -> FALLBACKS);
+    changeFallbacks(domains, 2, _ -> FALLBACKS);
     var removal = domains.remove(3).toCompletableFuture();
     while (!removal.isDone()) {
       first.saveOnce();
-      first.scanOnce();
+      first.searches().loop().scanOnce();
     }
     for (int turn = 0; turn < 200; turn++) {
-      first.maintainOnce();
+      first.maintenance().maintainOnce();
       first.saveOnce();
     }
     first.close();
@@ -418,7 +420,7 @@ final class GoldenJournal {
       first.saveOnce();
     }
     for (int turn = 0; turn < 200; turn++) {
-      first.maintainOnce();
+      first.maintenance().maintainOnce();
       first.saveOnce();
     }
     first.close();

@@ -1,6 +1,7 @@
 package gotourl.store.embedded;
 
 import static gotourl.support.Keys.key;
+import static gotourl.support.Shortening.shortenUrl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.journal.SyncPolicy;
@@ -123,7 +124,7 @@ class OriginTest {
     }
     clock.now = clock.now.plusSeconds(400L * 86_400);
     for (int turn = 0; turn < 400; turn++) {
-      fresh.maintainOnce();
+      fresh.maintenance().maintainOnce();
       fresh.saveOnce();
     }
     assertThat(disk.list()).anyMatch(name -> name.matches("\\w{16}.\\w{8}.seg"));
@@ -227,7 +228,7 @@ class OriginTest {
   }
 
   private static String make(EmbeddedStore store, Shortener shortener, int i) {
-    var made = shortener.shorten("https://example.org/" + i).toCompletableFuture();
+    var made = shortenUrl(shortener, "https://example.org/" + i).toCompletableFuture();
     for (int turn = 0; turn < 10 && !made.isDone(); turn++) {
       store.saveOnce();
     }

@@ -12,6 +12,7 @@ import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
 import gotourl.link.TextFilter;
+import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.maintenance.Retention;
 import gotourl.store.embedded.search.BlockScan;
 import gotourl.support.Listings;
@@ -116,7 +117,7 @@ class ScanRaceTest {
       PendingPage pending = store.list(listing.from(next.get()));
       while (!pending.isDone()) {
         change(store);
-        store.scanOnce();
+        store.searches().loop().scanOnce();
       }
       Page page = Listings.page(pending);
       listed.addAll(page.links());
@@ -136,7 +137,7 @@ class ScanRaceTest {
           default -> save(store, store.replace(key("k" + number), 0, target(number)));
         }
       }
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
   }
@@ -165,7 +166,8 @@ class ScanRaceTest {
   private static List<Long> positions(EmbeddedStore store) {
     List<Long> positions = new ArrayList<>();
     for (long number = 0; number < LINKS; number++) {
-      positions.add(isLeftAlone(number) ? store.position(number) : 0);
+      positions.add(
+          isLeftAlone(number) ? NumberEntry.position(store.tables().links().entry(number)) : 0);
     }
     return positions;
   }

@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.journal.FileDisk;
+import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.Timeline;
 import gotourl.link.LinkStore.Continued;
 import gotourl.link.LinkStore.Range;
@@ -46,7 +47,7 @@ class TimelineTest {
     /** As goto backup does it, at any moment. */
     SimDisk copied() throws IOException {
       SimDisk copy = new SimDisk(random.nextLong());
-      StoreBackup.create(disk, copy);
+      StoreBackup.create(disk, copy, Companion.NONE, _ -> true);
       return copy;
     }
   }
@@ -80,7 +81,7 @@ class TimelineTest {
     for (int start = 0; start < 3; start++) {
       Life life = new Life(disk);
       assertThat(life.claims(10).first()).isEqualTo(10L * start);
-      life.store.maintainOnce();
+      life.store.maintenance().maintainOnce();
       life.store.close();
     }
   }
@@ -90,7 +91,7 @@ class TimelineTest {
     SimDisk copy = copyOfALife();
     Life first = new Life(copy);
     Range range = first.claims(10);
-    first.store.maintainOnce();
+    first.store.maintenance().maintainOnce();
     first.store.close();
     assertThat(new Life(copy).claims(10).first()).isEqualTo(range.end());
   }
@@ -99,7 +100,7 @@ class TimelineTest {
   void aCopyThatNobodyHasAddedToIsStillACopyAtTheNextStart() throws Exception {
     SimDisk copy = copyOfALife();
     Life idle = new Life(copy);
-    idle.store.maintainOnce();
+    idle.store.maintenance().maintainOnce();
     idle.store.close();
     assertThat(new Life(copy).claims(10).first()).isGreaterThan(1_000_000);
   }
@@ -120,7 +121,7 @@ class TimelineTest {
   void aDirectoryCopiedByAnyProgramIsACopy() throws Exception {
     Life life = new Life(new SimDisk(1));
     life.claims(10);
-    life.store.maintainOnce();
+    life.store.maintenance().maintainOnce();
     life.store.close();
     SimDisk copy = new SimDisk(2);
     for (String name : life.disk.list()) {
@@ -146,7 +147,7 @@ class TimelineTest {
     for (int start = 0; start < 3; start++) {
       Life life = new Life(disk);
       life.claims(10);
-      life.store.maintainOnce();
+      life.store.maintenance().maintainOnce();
       life.store.close();
     }
     disk.remove("0000000000000002.seg");
@@ -161,10 +162,10 @@ class TimelineTest {
     original.claims(10);
     for (boolean startsAgain : new boolean[] {false, true}) {
       Life other = new Life(new SimDisk(random.nextLong()));
-      other.store.maintainOnce();
+      other.store.maintenance().maintainOnce();
       adopt(other.store, original);
       if (startsAgain) {
-        other.store.maintainOnce();
+        other.store.maintenance().maintainOnce();
         other.store.close();
         other = new Life(other.disk);
       }

@@ -4,6 +4,7 @@ import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.journal.Journal;
+import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -147,7 +148,7 @@ class VisitsTest {
   void aStartFromACheckpointKnowsAllAndWhatCameAfterIt() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
-    store.maintainOnce();
+    store.maintenance().maintainOnce();
     assertThat(disk.list()).contains(CheckpointFile.NAME);
     byte[] checkpoint = disk.bytes(CheckpointFile.NAME);
     life.spendOneOfEach(store);
@@ -178,7 +179,7 @@ class VisitsTest {
     Link link = add(store, "a", 1_000_000);
     for (int i = 0; i < 5_000; i++) {
       assertThat(spend(store, link)).isInstanceOf(VisitCounted.class);
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
     }
     assertThat(frames()).isLessThan(2_000);
     EmbeddedStore again = reopenWithoutCheckpoint(store);
@@ -190,9 +191,9 @@ class VisitsTest {
     EmbeddedStore store = open();
     Life life = new Life(store);
     SimDisk copy = new SimDisk(2);
-    StoreBackup.create(disk, copy);
+    StoreBackup.create(disk, copy, Companion.NONE, _ -> true);
     life.spendOneOfEach(store);
-    StoreBackup.create(disk, copy);
+    StoreBackup.create(disk, copy, Companion.NONE, _ -> true);
     disk = copy;
     life.assertIsIn(open());
   }
@@ -365,10 +366,10 @@ class VisitsTest {
     saved(store, store.add(key("hot"), "http://hot/"));
     for (int i = 0; i < 3_000; i++) {
       saved(store, store.replace(key("hot"), LinkStore.ANY_VERSION, "http://hot/" + i));
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
     }
     for (int i = 0; i < 2_000; i++) {
-      store.maintainOnce();
+      store.maintenance().maintainOnce();
       store.saveOnce();
     }
   }

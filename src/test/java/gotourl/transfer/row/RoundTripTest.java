@@ -1,6 +1,7 @@
 package gotourl.transfer.row;
 
 import static gotourl.support.Keys.key;
+import static gotourl.support.SampleDomains.changeFallbacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.CredentialLimits;
@@ -27,6 +28,7 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.RulesReader;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;
@@ -127,9 +129,8 @@ class RoundTripTest {
                     .toCompletableFuture()
                     .join())
             .domain();
-    store
-        .domains()
-        .change(
+    changeFallbacks(
+            store.domains(),
             DomainKey.DEFAULT_NUMBER,
             _ -> Fallbacks.NONE.withUnknown(Optional.of("https://u.org/")))
         .toCompletableFuture()
@@ -172,7 +173,7 @@ class RoundTripTest {
   private static LinkSettings settings() {
     Rules rules =
         ((Rules.Valid)
-                Rules.read(
+                RulesReader.read(
                     List.of(
                         new RuleText(
                             "https://example.com/de",

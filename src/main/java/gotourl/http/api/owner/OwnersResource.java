@@ -20,6 +20,7 @@ import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
+import gotourl.link.LinkChangeService;
 import gotourl.link.LinkService;
 import gotourl.link.owner.Handover;
 import gotourl.owner.Owner;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public record OwnersResource(
     OwnerDirectory directory,
     Function<Credential, LinkService> linksOf,
-    BiFunction<LinkService.Edited, Credential, ApiResponse> failures) {
+    BiFunction<LinkChangeService.Edited, Credential, ApiResponse> failures) {
 
   private static final int DEFAULT_LIMIT = 20;
 
@@ -102,9 +103,9 @@ public record OwnersResource(
         new Handover(linksOf.apply(credential), from, to, credential.number(), System::nanoTime);
     return switch (handover.run(isWanted::get)) {
       case Handover.Step step -> ApiResponse.json(200, Json.STEP, step);
-      case Handover.Failed(LinkService.OwnerRefused refused) ->
+      case Handover.Failed(LinkChangeService.OwnerRefused refused) ->
           OwnerText.error(Json.TO.name(), to, refused.reason()).response();
-      case Handover.Failed(LinkService.Edited reason) -> failures.apply(reason, credential);
+      case Handover.Failed(LinkChangeService.Edited reason) -> failures.apply(reason, credential);
     };
   }
 
