@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApiClient {
 
+  /** The path of the statistics. */
+  static final String STATS = "stats";
+
   private static final String ROOT = "/-/api/v1/";
 
   /** A path that exists on every server and needs no authentication. */

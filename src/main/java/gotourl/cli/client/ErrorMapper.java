@@ -151,7 +151,7 @@ final class ErrorMapper {
       HttpReply reply, Map<String, @Nullable Object> problem, HttpRequest request) {
     String path = request.uri().getRawPath().replaceFirst("^.*?/-/api/v1/", "");
     // A statistics query can refer to a link, so its 404 may mean that the link does not exist.
-    boolean isAlwaysThere = !path.contains("/") && !path.equals(StatsCommand.PATH);
+    boolean isAlwaysThere = !path.contains("/") && !path.equals(ApiClient.STATS);
     boolean isHidden =
         reply.status() == 404
             && NOT_FOUND.equals(problem.get("type"))
@@ -173,7 +173,7 @@ final class ErrorMapper {
           status == 404
               ? "the read scope"
               : "no tag or domain restrictions, and the admin scope for -sensitive";
-      case StatsCommand.PATH -> status == 404 ? "the read scope" : "no tag restrictions";
+      case ApiClient.STATS -> status == 404 ? "the read scope" : "no tag restrictions";
       case "domains" -> "the " + (reads ? "read" : "admin") + " scope";
       default -> "the admin scope";
     };

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** {@code goto stats}: shows the clicks on links of a running server, with a chart. */
 public final class StatsCommand extends RemoteCommand {
 
-  static final String PATH = "stats";
-
   /** The default width for pipes, files and terminals of unknown size. */
   private static final int DEFAULT_WIDTH = 80;
 
@@ -211,7 +209,7 @@ public final class StatsCommand extends RemoteCommand {
   private static HttpReply statistics(ApiClient api, Map<String, List<String>> parameters)
       throws CommandException {
     try {
-      return api.get(PATH + ApiClient.query(parameters));
+      return api.get(ApiClient.STATS + ApiClient.query(parameters));
     } catch (CommandException failure) {
       if (failure.httpStatus() == 404 && !isKnown(api)) {
         throw new CommandException(
@@ -227,7 +225,7 @@ public final class StatsCommand extends RemoteCommand {
    */
   private static boolean isKnown(ApiClient api) throws CommandException {
     return api.get("openapi.json").object().get("paths") instanceof Map<?, ?> paths
-        && paths.containsKey("/" + PATH);
+        && paths.containsKey("/" + ApiClient.STATS);
   }
 
   /** Returns the target of each rule by its ID. Older servers do not send IDs. */
