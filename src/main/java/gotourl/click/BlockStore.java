@@ -3,7 +3,6 @@ package gotourl.click;
 import gotourl.click.ClickStore.Total;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -69,13 +68,8 @@ public interface BlockStore {
 
   record Quarter(long link, long quarter, ClickStore.Count count) {}
 
-  /** Returns the click counts of these links for each 15-minute interval that has clicks. */
-  List<Quarter> quarters(LinkNumbers links, long from, long until);
-
-  /** Streams the counts of {@link #quarters}, for callers that do not need them all in memory. */
-  default void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> each) {
-    quarters(links, from, until).forEach(each);
-  }
+  /** Streams the click counts of these links for each 15-minute interval that has clicks. */
+  void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> each);
 
   /** Like {@link ClickStore#totals}, but also accepts {@link Orphan} numbers. */
   Map<Long, Total> totals(LinkNumbers links);

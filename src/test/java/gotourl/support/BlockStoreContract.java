@@ -97,8 +97,9 @@ public abstract class BlockStoreContract {
     long quarter = inOrder.getFirst().key().quarter();
     assertThat(store.blocks(7, quarter, quarter + 1, false)).hasSize(1);
     assertThat(store.blocks(7, quarter + 1, quarter + 1, false)).isEmpty();
-    assertThat(store.quarters(LinkNumbers.of(7), quarter, quarter + 1))
-        .containsExactly(new BlockStore.Quarter(7, quarter, new Count(1, 1)));
+    List<BlockStore.Quarter> quarters = new ArrayList<>();
+    store.forEachQuarter(LinkNumbers.of(7), quarter, quarter + 1, quarters::add);
+    assertThat(quarters).containsExactly(new BlockStore.Quarter(7, quarter, new Count(1, 1)));
   }
 
   @Test

@@ -31,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * The shared clicks of a cluster in memory. Each single write can be the last one before the
@@ -163,7 +164,7 @@ public final class MemoryBlocks implements BlockStore {
   }
 
   @Override
-  public List<Quarter> quarters(LinkNumbers links, long from, long until) {
+  public void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> action) {
     Map<List<Long>, Count> counts = new HashMap<>();
     links.stream()
         .forEach(link ->
@@ -171,9 +172,9 @@ public final class MemoryBlocks implements BlockStore {
                 .forEach(block ->
                     counts.merge(
                         List.of(link, block.key().quarter()), block.count(), Count::plus)));
-    return counts.entrySet().stream()
+    counts.entrySet().stream()
         .map(each -> new Quarter(each.getKey().get(0), each.getKey().get(1), each.getValue()))
-        .toList();
+        .forEach(action);
   }
 
   @Override

@@ -187,13 +187,6 @@ final class SharedBlocks implements BlockStore {
   }
 
   @Override
-  public List<Quarter> quarters(LinkNumbers links, long from, long until) {
-    List<Quarter> quarters = new ArrayList<>();
-    forEachQuarter(links, from, until, quarters::add);
-    return quarters;
-  }
-
-  @Override
   public void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> each) {
     counter.count(
         months.overlapping(links, from, until),

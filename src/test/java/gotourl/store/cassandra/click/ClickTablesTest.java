@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -167,8 +168,9 @@ class ClickTablesTest {
         (int) quarter,
         journal);
     assertThat(total()).as("the blocks are not read again").isEqualTo(busy + 5);
-    assertThat(blocks.quarters(links, quarter, quarter + 1))
-        .containsExactly(new Quarter(link, quarter, new Count(busy, 0)));
+    List<BlockStore.Quarter> quarters = new ArrayList<>();
+    blocks.forEachQuarter(links, quarter, quarter + 1, quarters::add);
+    assertThat(quarters).containsExactly(new Quarter(link, quarter, new Count(busy, 0)));
 
     blocks.write(List.of(block(yesterday, 2_000, 7, 10)));
     for (int i = 0; i < 3; i++) {
