@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>No thread blocks. Each number is allocated once, unless it is {@linkplain #giveBack returned}.
  * Unallocated numbers go back to the store on {@link #close}. A crash loses the numbers that were
- * claimed but not used: at most {@link #MAX_LOST}, unless the store has a {@linkplain
- * LinkStore#claimInterval claim interval}.
+ * claimed but not used: at most one and a half times {@link #MAX_COUNT}, unless the store has a
+ * {@linkplain LinkStore#claimInterval claim interval}.
  */
 final class NumberAllocator {
 

@@ -42,11 +42,11 @@ public final class SampleLinkFields {
     return switch (type.kind()) {
       case BOOLEAN -> !Boolean.TRUE.equals(field.defaultValue());
       case INTEGER -> type.max();
-      case TIME -> Instant.ofEpochMilli(1_000L + field.ordinal());
+      case TIME -> Instant.ofEpochMilli(1_000L + LinkAttribute.ALL.indexOf(field));
       case LIST -> List.of("a", "b");
       case LINE, TEXT ->
           switch (type.format()) {
-            case ANY -> "é" + field.ordinal();
+            case ANY -> "é" + LinkAttribute.ALL.indexOf(field);
             case URL -> "https://example.org/a.png";
             case TEMPLATE -> "https://example.org/{1}";
             case OWNER -> "group:Sales";

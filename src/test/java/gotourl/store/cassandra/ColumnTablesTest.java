@@ -18,6 +18,7 @@ import gotourl.support.SampleDomains;
 import gotourl.support.SampleLinkFields;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,7 +51,7 @@ class ColumnTablesTest {
             .collect(Collectors.joining(" "));
     Matcher definition = Pattern.compile("[\\s(]" + column + " ([a-z<>]+)").matcher(statements);
     assertThat(definition.find()).as("schema.cql defines %s.%s", table, column).isTrue();
-    return TYPES.get(definition.group(1));
+    return Objects.requireNonNull(TYPES.get(definition.group(1)));
   }
 
   private static UdtValue emptyLinkRow() {

@@ -246,7 +246,7 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
     return fieldsBytes;
   }
 
-  /** Like {@link #tags}, but empty for a trashed link, which is excluded from tag counts. */
+  /** Reads only the tag numbers. A trashed link has none, as it is excluded from tag counts. */
   public int[] countedTags() {
     return TagField.countedIn(bytes, fieldsAt, fieldsBytes);
   }
