@@ -88,17 +88,17 @@ record AccessScope(LinkService links) {
     NamedDomain domain =
         new DomainAccess(links)
             .find(credential, name.domain().orElse(DomainKey.DEFAULT_NAME))
-            .orElseThrow(() -> new ApiException(ResultMapper.noSuchLink()));
+            .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink()));
     return switch (Key.parse(domain.domain(), name.code())) {
       case Key.Valid(Key key) -> key;
-      case Key.Invalid _ -> throw new ApiException(ResultMapper.noSuchLink());
+      case Key.Invalid _ -> throw new ApiException(AccessDenied.noSuchLink());
     };
   }
 
   /** Returns a link, or throws 404 if the credential cannot access it. */
   Link link(Credential credential, LinkName name) throws ApiException {
     return find(credential, key(credential, name))
-        .orElseThrow(() -> new ApiException(ResultMapper.noSuchLink()));
+        .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink()));
   }
 
   private Optional<Link> find(Credential credential, Key key) {
@@ -140,11 +140,11 @@ record AccessScope(LinkService links) {
     if (!credential.allows(Scope.WRITE)) {
       throw credential.allows(Scope.READ) && find(credential, key).isPresent()
           ? AccessDenied.forbidden()
-          : new ApiException(ResultMapper.noSuchLink());
+          : new ApiException(AccessDenied.noSuchLink());
     }
     if (credential.ownership().changesOnlyOwnLinks()
         && find(credential, key).filter(link -> !of(credential).mayChange(link)).isPresent()) {
-      throw new ApiException(ResultMapper.notOwner(credential.allows(Scope.READ)));
+      throw new ApiException(AccessDenied.notOwner(credential.allows(Scope.READ)));
     }
   }
 
@@ -179,5 +179,15 @@ record AccessScope(LinkService links) {
           : Optional.of(
               all(credential).stream().map(NamedDomain::number).collect(Collectors.toSet()));
     }
+  }
+
+  /**
+   * Returns whether the credential sees all links. Only such a credential can see the clicks of
+   * deleted links.
+   */
+  static boolean isUnlimited(Credential credential) {
+    return credential.limits().domains().isEmpty()
+        && credential.limits().tags().isEmpty()
+        && !credential.ownership().seesOnlyOwnLinks();
   }
 }

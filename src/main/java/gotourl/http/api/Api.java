@@ -12,7 +12,8 @@ import gotourl.audit.ExternalUserAudit;
 import gotourl.click.ClickStore;
 import gotourl.click.UnsupportedQueryException;
 import gotourl.http.api.ApiRoute.Streaming;
-import gotourl.http.api.audit.AuditLogResource;
+import gotourl.http.api.ApiRoutes.Resources;
+import gotourl.http.api.ApiRoutes.Row;
 import gotourl.http.api.audit.RouteAuditor;
 import gotourl.http.api.click.QueryPool;
 import gotourl.http.api.key.RegisteredKeys;
@@ -21,19 +22,10 @@ import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.RequestField;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.http.api.message.StreamingApiRequest;
-import gotourl.http.api.openapi.Examples;
-import gotourl.http.api.openapi.OpenApi;
-import gotourl.http.api.openapi.Operation;
-import gotourl.http.api.owner.OwnersResource;
 import gotourl.http.api.route.RouteTable.Match;
-import gotourl.http.api.user.AccountResource;
-import gotourl.http.api.user.IdentityResource;
-import gotourl.http.api.user.PasskeysResource;
-import gotourl.http.api.user.UserProblems;
-import gotourl.http.api.user.UsersResource;
-import gotourl.http.api.user.VisitTokensResource;
-import gotourl.http.api.webhook.WebhooksResource;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.Passwords;
@@ -53,7 +45,6 @@ import gotourl.transfer.Transfer;
 import gotourl.webhook.Webhooks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -69,61 +60,22 @@ import org.jspecify.annotations.Nullable;
 public final class Api {
 
   /** The path of the API, without the leading slash. */
-  public static final String ROOT = "-/api/v1";
+  public static final String ROOT = ApiRequest.ROOT;
 
-  /** The error message for a request whose caller loses access while it is running. */
-  public static final String ACCESS_LOST =
-      "The call was stopped because its API key was revoked or has expired, its session has ended,"
-          + " or its user has lost a scope. Changes made so far are kept.";
+  public static final String ACCESS_LOST = AccessDenied.ACCESS_LOST;
 
   /** The path of the OpenAPI document, which needs no authentication. */
   private static final List<String> DESCRIPTION = List.of("openapi.json");
 
-  /** How long a client is asked to wait before retrying when the server is busy. */
-  private static final int BUSY_RETRY_SECONDS = 1;
-
   private final BaseUrl base;
-  private final BearerAuthentication bearer;
-  private final CreationAuthorization creationAuthorization;
   private final AccessScope access;
   private final Authenticator credentials;
+  private final UserSessions sessions;
+  private final @Nullable SingleSignOn signOn;
+  private final AuditLog audit;
   private final Services services;
-  private final Webhooks webhooks;
-
-  // The resources that the handlers in ApiRoutes call.
-  final SessionResource session;
-  final SessionsResource sessions;
-  final SignInLinkResource signInLinks;
-  final VisitTokensResource visitTokens;
-
-  final LinksResource links;
-  final BulkCreation bulk;
-  final BulkChange changes;
-  final LinkResource link;
-  final LinkHistoryResource versions;
-  final ExplainResource explanation;
-  final QrCodeResource qrCodes;
-  final IconResource icons;
-  final SecretsResource secrets;
-  final UsersResource users;
-  final AccountResource account;
-  final PasskeysResource passkeys;
-  final IdentityResource identity;
-  final DomainsResource domains;
-  final TagsResource tags;
-  final HostResource hosts;
-  final OwnersResource owners;
-  final ClicksResource clicks;
-  final SharesResource shares;
-  final SharedStatisticsResource sharedStatistics;
-  final UtmTemplatesResource utmTemplates;
-  final ImportResource imports;
-  final ExportResource exports;
-  final JobsResource jobs;
-  final BackupResource backups;
-  final ServerResource server;
-  final AuditLogResource auditLog;
-  final RouteAuditor auditor;
+  private final Resources resources;
+  private final RouteAuditor auditor;
 
   /**
    * Creates the API. The caller must close {@code passwords}. The {@code server} supplier may
@@ -153,88 +105,65 @@ public final class Api {
     ShortUrls urls = new ShortUrls(base, links.domains());
     LinkClicks totals = new LinkClicks(links, clicks);
     QueryPool queries = new QueryPool();
-    ResultMapper mapper = new ResultMapper(urls, links, totals, directory);
     CreationQuotas quotas = new CreationQuotas(System::nanoTime);
-    UserSessions sessions = secrets.sessions(credentials);
+    Shares shares = new Shares(links);
+    this.sessions = secrets.sessions(credentials);
     secrets.setListener(new ExternalUserAudit(audit));
     this.base = base;
-    this.webhooks = webhooks;
     this.access = new AccessScope(links);
     this.credentials = credentials;
+    this.signOn = signOn;
+    this.audit = audit;
     this.services = new Services(links, totals, urls, queries);
-    this.bearer = new BearerAuthentication(credentials, sessions, secrets.remoteUsers());
-    this.users = new UsersResource(secrets.users(), base);
-    this.account = new AccountResource(secrets.users(), sessions);
-    this.passkeys = new PasskeysResource(secrets.passkeys(), account, base);
-    this.identity = new IdentityResource(account, signOn, base);
-    this.session =
-        new SessionResource(
-            credentials,
-            secrets.signInTokens(),
-            sessions,
-            account,
-            passkeys,
-            clicks.hasGroups(),
-            features,
-            base);
-    this.sessions = new SessionsResource(sessions);
-    this.signInLinks = new SignInLinkResource(secrets.signInTokens(), base, InstantSource.system());
-    this.visitTokens = new VisitTokensResource(secrets.visitPasses(credentials, sessions), urls);
-    this.creationAuthorization =
-        new CreationAuthorization(credentials, sessions, secrets.remoteUsers(), quotas, audit);
-    LinkCreation creation = new LinkCreation(shortener, links, passwords, quotas, directory);
-    this.links =
-        new LinksResource(
-            shortener,
-            links,
-            creation,
-            retries,
-            mapper,
-            urls,
-            ranking.apply(totals),
-            queries,
-            directory);
-    this.bulk = new BulkCreation(shortener, creation, mapper, urls);
-    this.changes = new BulkChange(shortener, links, passwords, mapper, urls, directory);
-    this.link = new LinkResource(shortener, links, passwords, mapper, directory);
-    this.versions = new LinkHistoryResource(links, mapper);
-    this.explanation = new ExplainResource(links, explainer);
-    this.qrCodes = new QrCodeResource(shortener, links, passwords, urls);
-    this.icons = new IconResource(features.icons());
-    this.secrets = new SecretsResource(secrets, links);
-    this.domains = new DomainsResource(links, urls);
-    Shares shared = new Shares(links);
-    this.tags = new TagsResource(links, shared);
-    this.hosts = new HostResource(links.changes().hostDisabling());
-    this.owners = new OwnersResource(directory, access::withinDomains, mapper::of);
-    this.clicks = new ClicksResource(links, totals, urls, queries);
-    this.shares = new SharesResource(shared, urls);
-    this.sharedStatistics = new SharedStatisticsResource(shared, this.clicks, urls);
-    this.utmTemplates = new UtmTemplatesResource(links.documents());
-    this.imports = new ImportResource(transfer, jobs, audit);
-    this.exports = new ExportResource(transfer, jobs, access, audit);
-    this.jobs = new JobsResource(jobs, transfer);
-    this.backups = new BackupResource(backup, jobs);
-    this.server = new ServerResource(server);
-    this.auditLog = new AuditLogResource(audit);
-    this.auditor = new RouteAuditor(audit, secrets::knownUsers);
+    this.resources =
+        new Resources(
+            new LinkApi(
+                shortener,
+                links,
+                totals,
+                ranking.apply(totals),
+                retries,
+                explainer,
+                passwords,
+                quotas,
+                directory,
+                shares,
+                features.icons(),
+                urls,
+                queries),
+            new ClickApi(links, totals, shares, urls, queries),
+            new DomainApi(links, urls),
+            new WebhookApi(webhooks, links),
+            new AccessApi(
+                credentials,
+                secrets,
+                sessions,
+                signOn,
+                quotas,
+                audit,
+                links,
+                clicks.hasGroups(),
+                features,
+                urls,
+                base),
+            new ServerApi(server, audit),
+            new JobApi(transfer, jobs, backup, access, audit));
+    this.auditor = new RouteAuditor(audit, secrets::knownUsers, this::get);
   }
 
   /** Returns the audit log, for sign-ins outside the API. */
   public AuditLog audit() {
-    return auditLog.audit();
-  }
-
-  /** Creates the resource on demand, so that a server without webhooks does not load it. */
-  WebhooksResource webhooks() {
-    return new WebhooksResource(webhooks.administration(), services.links);
+    return audit;
   }
 
   /** Calls a GET route on behalf of another call. */
-  ApiResponse get(RoutedCall call, List<String> path) throws IOException {
-    Match<ApiRoute> match = match(path);
+  private ApiResponse get(RoutedCall call, List<String> path) throws IOException {
+    Match<Row<?>> match = match(path);
     try {
-      return match.route("GET").orElseThrow(AccessDenied::notFound).handle(this, call.to(match));
+      return match
+          .route("GET")
+          .orElseThrow(AccessDenied::notFound)
+          .handle(resources, call.to(match.variables()), auditor);
     } catch (ApiException refused) {
       return refused.response();
     }
@@ -242,20 +171,20 @@ public final class Api {
 
   /** Returns the authorization for creating links outside the API, such as with the web form. */
   public CreationAuthorization creationAuthorization() {
-    return creationAuthorization;
+    return resources.access().creationAuthorization();
   }
 
   public VisitPasses visitPasses() {
-    return visitTokens.passes();
+    return resources.access().visitPasses();
   }
 
   /** Returns the OpenID Connect sign-in, or {@code null} if it is not configured. */
   public @Nullable SingleSignOn singleSignOn() {
-    return identity.signOn();
+    return signOn;
   }
 
   public UserSessions userSessions() {
-    return account.sessions();
+    return sessions;
   }
 
   /**
@@ -272,7 +201,7 @@ public final class Api {
    * @param token a token from {@link gotourl.access.SignInTokens}
    */
   public static String signInLink(BaseUrl base, String token) {
-    return SignInLinkResource.url(base, token);
+    return AccessApi.signInLink(base, token);
   }
 
   /**
@@ -291,7 +220,7 @@ public final class Api {
   }
 
   public RegisteredKeys registeredKeys() {
-    return secrets.registeredKeys();
+    return resources.access().registeredKeys();
   }
 
   public BaseUrl base() {
@@ -329,9 +258,9 @@ public final class Api {
     try {
       return step.run();
     } catch (UserSessions.NotEndedException e) {
-      throw new ApiException(UserProblems.response(e.reason()));
+      throw new ApiException(AccessApi.response(e));
     } catch (UnreachableException | CompletionException e) {
-      throw new ApiException(unreachable(e));
+      throw new ApiException(StoreFailures.unreachable(e));
     } catch (UnsupportedQueryException unanswered) {
       throw new ApiException(notSupported(unanswered));
     }
@@ -347,29 +276,18 @@ public final class Api {
     }
   }
 
-  /** Returns 503 if the cluster is unreachable, and rethrows any other failure. */
-  static ApiResponse unreachable(RuntimeException failure) {
-    return UnreachableException.in(failure)
-        .map(found ->
-            Problem.later(
-                Problem.BUSY,
-                "The database cannot be reached right now. Try again in a moment.",
-                found.retryAfter().toSeconds()))
-        .orElseThrow(() -> failure);
-  }
-
   /** Returns whether a request must go to {@link #handle(StreamingApiRequest)}. */
   public static boolean isStreamed(
       String method, @Nullable List<String> segments, String contentType, String accept) {
     return match(segments)
         .route(method)
-        .filter(route -> route.isStreamed(method, contentType, accept))
+        .filter(row -> row.route().isStreamed(method, contentType, accept))
         .isPresent();
   }
 
   /** Returns whether a streamed call is an event stream, which is long-lived but mostly idle. */
   public static boolean isLive(ApiRequest call) {
-    return streamedRoute(call).streaming() == Streaming.EVENTS;
+    return streamedRoute(call).route().streaming() == Streaming.EVENTS;
   }
 
   /**
@@ -377,14 +295,14 @@ public final class Api {
    * streamed responses are downloads, which are aborted when an error occurs.
    */
   public static boolean reportsErrorsInline(ApiRequest call) {
-    return streamedRoute(call).streaming() != Streaming.FILE;
+    return streamedRoute(call).route().streaming() != Streaming.FILE;
   }
 
-  private static ApiRoute streamedRoute(ApiRequest call) {
+  private static Row<?> streamedRoute(ApiRequest call) {
     return match(call.segments()).route(call.method()).orElseThrow();
   }
 
-  private static Match<ApiRoute> match(@Nullable List<String> segments) {
+  private static Match<Row<?>> match(@Nullable List<String> segments) {
     return ApiRoutes.TABLE.match(segments == null ? List.of() : segments);
   }
 
@@ -398,9 +316,9 @@ public final class Api {
   public @Nullable ApiResponse handle(StreamingApiRequest call) throws IOException {
     try {
       return streamedRoute(call).stream(
-          this, admit(call, match(call.segments()), authenticate(call)), call);
+          resources, admit(call, match(call.segments()), authenticate(call)), call);
     } catch (ApiException refused) {
-      return call.isAccessLost() ? accessLost() : refused.response();
+      return call.isAccessLost() ? AccessDenied.accessLost() : refused.response();
     } catch (UnsupportedQueryException unanswered) {
       return notSupported(unanswered);
     }
@@ -409,11 +327,11 @@ public final class Api {
   /** Authenticates a call, and makes it end early if its caller loses access. */
   private Caller authenticate(ApiRequest call) throws ApiException {
     try {
-      Caller caller = bearer.authenticate(call);
+      Caller caller = resources.access().authenticate(call);
       call.watchAccess(caller::hasAccess);
       return caller;
     } catch (UnreachableException | CompletionException e) {
-      throw new ApiException(unreachable(e));
+      throw new ApiException(StoreFailures.unreachable(e));
     }
   }
 
@@ -432,12 +350,12 @@ public final class Api {
     if (DESCRIPTION.equals(request.segments())) {
       return describe(request);
     }
-    Match<ApiRoute> match = match(request.segments());
-    Optional<ApiRoute> route = match.route(request.method());
-    boolean isPublic = route.filter(ApiRoute::isPublic).isPresent();
+    Match<Row<?>> match = match(request.segments());
+    Optional<Row<?>> route = match.route(request.method());
+    boolean isPublic = route.filter(row -> row.route().isPublic()).isPresent();
     RoutedCall call = admit(request, match, isPublic ? null : authentication.run());
     if (route.isPresent()) {
-      return route.get().handle(this, call);
+      return route.get().handle(resources, call, auditor);
     }
     if (request.method().equals("OPTIONS")) {
       return AccessDenied.options(match.allow());
@@ -449,15 +367,17 @@ public final class Api {
    * Runs the access checks that apply to every HTTP method on a path. If all routes on the path
    * need the admin scope, the path is hidden from callers without that scope.
    */
-  private RoutedCall admit(ApiRequest request, Match<ApiRoute> match, @Nullable Caller caller)
+  private RoutedCall admit(ApiRequest request, Match<Row<?>> match, @Nullable Caller caller)
       throws ApiException {
-    RoutedCall call = new RoutedCall(request, match, caller);
-    boolean isAdminOnly = match.routes().stream().allMatch(ApiRoute::needsAdmin);
+    List<RequestField> declared =
+        match.route(request.method()).map(row -> row.route().queryParameters()).orElse(List.of());
+    RoutedCall call = new RoutedCall(request, match.variables(), declared, caller);
+    boolean isAdminOnly = match.routes().stream().allMatch(row -> row.route().needsAdmin());
     if (match.routes().isEmpty() || (isAdminOnly && !call.credential().allows(Scope.ADMIN))) {
       throw AccessDenied.notFound();
     }
-    for (ApiRoute route : match.routes()) {
-      route.checkPath(this, call);
+    for (Row<?> row : match.routes()) {
+      row.checkPath(resources, call);
     }
     return call;
   }
@@ -466,38 +386,20 @@ public final class Api {
     if (!call.method().equals("GET") && !call.method().equals("HEAD")) {
       throw AccessDenied.notAllowed("GET, HEAD");
     }
-    List<Operation> operations =
-        ApiRoutes.TABLE.routes().stream().map(ApiRoute::operation).toList();
-    byte[] document =
-        OpenApi.document(
-            base.url() + "/" + ROOT,
-            operations,
-            ApiSchemas.all(),
-            Examples.json(DomainJson.example()));
+    byte[] document = ApiRoutes.document(base.url() + "/" + ROOT);
     return ApiResponse.json(200, document).with("Cache-Control", "no-cache");
   }
 
-  /**
-   * Returns the response for a request that the HTTP layer has rejected, with a full sentence as
-   * its detail.
-   */
   public static ApiResponse problem(int status, String detail) {
-    Problem problem = Problem.ofStatus(status);
-    return problem == Problem.BUSY
-        ? Problem.later(problem, detail, BUSY_RETRY_SECONDS)
-        : Problem.of(problem, detail);
+    return Problem.rejected(status, detail);
   }
 
-  /** Returns the 401 response for a request whose caller lost access while it was running. */
   public static ApiResponse accessLost() {
-    return Problem.of(Problem.UNAUTHENTICATED, ACCESS_LOST)
-        .with("WWW-Authenticate", BearerAuthentication.INVALID_TOKEN);
+    return AccessDenied.accessLost();
   }
 
-  /** Returns the 503 response that is sent when too many requests are in progress. */
   public static ApiResponse busy() {
-    return problem(
-        Problem.BUSY.status(), "Too many requests are in progress. Try again in a moment.");
+    return Problem.busy();
   }
 
   /**

@@ -4,6 +4,7 @@ import gotourl.access.Scope;
 import gotourl.audit.AuditAction;
 import gotourl.http.api.audit.AuditSubject;
 import gotourl.http.api.audit.RouteAudit;
+import gotourl.http.api.audit.RouteAuditor;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
@@ -13,10 +14,9 @@ import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.message.StreamingApiRequest;
 import gotourl.http.api.openapi.Operation;
 import gotourl.http.api.openapi.Operation.Content;
+import gotourl.http.api.openapi.Operation.ResponseHeader;
 import gotourl.http.api.openapi.Operation.Success;
-import gotourl.http.api.openapi.ResponseHeader;
 import gotourl.http.api.route.PathPattern;
-import gotourl.http.api.route.Route;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,29 +28,59 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** A route in {@link ApiRoutes}. Its setters are only called while that table is built. */
-final class ApiRoute implements Route {
+/**
+ * A route of the native API. Its setters are only called while the route table is built.
+ *
+ * @param <F> the feature, whose resources the handlers and guards call
+ */
+final class ApiRoute<F> {
+
+  /** The tags of the OpenAPI document, in the order in which it lists them. */
+  enum Section {
+    LINKS("Links"),
+    CLICKS("Clicks"),
+    SHARES("Shares"),
+    UTM_TEMPLATES("UTM templates"),
+    TAGS("Tags"),
+    OWNERS("Owners"),
+    DOMAINS("Domains"),
+    TRANSFER("Transfer"),
+    JOBS("Jobs"),
+    WEBHOOKS("Webhooks"),
+    API_KEYS("API keys"),
+    USERS("Users"),
+    ACCOUNT("Account"),
+    PASSKEYS("Passkeys"),
+    SESSIONS("Sessions"),
+    SERVER("Server");
+
+    private final String label;
+
+    Section(String label) {
+      this.label = label;
+    }
+  }
 
   /** Handles a request and returns a complete response, without streaming. */
-  interface Handler {
-    ApiResponse handle(Api api, RoutedCall call) throws ApiException, IOException;
+  interface Handler<F> {
+    ApiResponse handle(F api, RoutedCall call) throws ApiException, IOException;
   }
 
   /** Handles a request by streaming the response. */
-  interface StreamHandler {
-    void handle(Api api, RoutedCall call, StreamingApiRequest stream)
+  interface StreamHandler<F> {
+    void handle(F api, RoutedCall call, StreamingApiRequest stream)
         throws ApiException, IOException;
   }
 
   /** Handles a streamed request body. Returns the response, or null if it was already streamed. */
-  interface UploadHandler {
-    @Nullable ApiResponse handle(Api api, RoutedCall call, StreamingApiRequest stream)
+  interface UploadHandler<F> {
+    @Nullable ApiResponse handle(F api, RoutedCall call, StreamingApiRequest stream)
         throws ApiException, IOException;
   }
 
   /** Throws if the request must be rejected. */
-  interface Guard {
-    void check(Api api, RoutedCall call) throws ApiException;
+  interface Guard<F> {
+    void check(F api, RoutedCall call) throws ApiException;
   }
 
   enum Streaming {
@@ -67,7 +97,7 @@ final class ApiRoute implements Route {
   private final String method;
   private final PathPattern path;
   private final String id;
-  private final String tag;
+  private final Section section;
   private final String summary;
   private final List<RequestField> query = new ArrayList<>();
   private final List<Spec> headers = new ArrayList<>();
@@ -77,66 +107,71 @@ final class ApiRoute implements Route {
   private String description = "";
   private boolean isPublic;
   private @Nullable Scope scope;
-  private Guard guard = (_, _) -> {};
-  private Guard pathGuard = (_, _) -> {};
+  private Guard<F> guard = (_, _) -> {};
+  private Guard<F> pathGuard = (_, _) -> {};
   private @Nullable RouteAudit audit;
-  private @Nullable Handler handler;
+  private @Nullable Handler<F> handler;
   private @Nullable Streaming streaming;
-  private @Nullable UploadHandler streamHandler;
+  private @Nullable UploadHandler<F> streamHandler;
   private BiPredicate<String, String> streamCondition = (_, _) -> true;
 
-  ApiRoute(String method, String path, String id, String tag, String summary) {
+  ApiRoute(String method, String path, String id, Section section, String summary) {
     this.method = method;
     this.path = PathPattern.of(path);
     this.id = id;
-    this.tag = tag;
+    this.section = section;
     this.summary = summary;
   }
 
-  ApiRoute describe(String description) {
+  ApiRoute<F> describe(String description) {
     this.description = description;
     return this;
   }
 
-  ApiRoute anonymous() {
+  ApiRoute<F> anonymous() {
     this.isPublic = true;
     return this;
   }
 
-  ApiRoute needs(Scope scope) {
+  ApiRoute<F> needs(Scope scope) {
     this.scope = scope;
     return this;
   }
 
   /** Sets a check on the requested resource, which runs before the scope is checked. */
-  ApiRoute guard(Guard guard) {
+  ApiRoute<F> guard(Guard<F> guard) {
     this.guard = guard;
     return this;
   }
 
   /** Adds a check that runs for every method on this path, even for an unsupported one. */
-  ApiRoute pathGuard(Guard pathGuard) {
+  ApiRoute<F> pathGuard(Guard<F> pathGuard) {
     this.pathGuard = pathGuard;
     return this;
   }
 
   /** Records each successful request in the audit log, with the fields that it has changed. */
-  ApiRoute audit(AuditAction action, AuditSubject subject) {
+  ApiRoute<F> audit(AuditAction action, AuditSubject subject) {
     return audit(new RouteAudit.Change(action, subject));
   }
 
   /** Records each successful request in the audit log, with these request or response fields. */
-  ApiRoute audit(AuditAction action, String... details) {
+  ApiRoute<F> audit(AuditAction action, String... details) {
     return audit(new RouteAudit.Action(action, List.of(details)));
   }
 
   /** Declares that the route table records nothing for this route, and why. */
-  ApiRoute auditExempt(String reason) {
+  ApiRoute<F> auditExempt(String reason) {
     return audit(new RouteAudit.Exempt(reason));
   }
 
+  /** Records each successful or failed sign-in. The response must describe the new session. */
+  ApiRoute<F> auditSignIn() {
+    return audit(RouteAudit.SignIn.BY_FIELD);
+  }
+
   /** Sets what the audit log records for the requests that are not streamed. */
-  ApiRoute audit(RouteAudit audit) {
+  private ApiRoute<F> audit(RouteAudit audit) {
     this.audit = audit;
     return this;
   }
@@ -146,47 +181,47 @@ final class ApiRoute implements Route {
   }
 
   /** Declares query parameters. Their parser must report unknown names and invalid values. */
-  ApiRoute query(RequestField... parameters) {
+  ApiRoute<F> query(RequestField... parameters) {
     return query(List.of(parameters));
   }
 
-  ApiRoute query(Collection<? extends RequestField> parameters) {
+  ApiRoute<F> query(Collection<? extends RequestField> parameters) {
     query.addAll(parameters);
     return this;
   }
 
-  ApiRoute headers(Spec... headers) {
+  ApiRoute<F> headers(Spec... headers) {
     this.headers.addAll(List.of(headers));
     return this;
   }
 
-  ApiRoute body(Content... content) {
+  ApiRoute<F> body(Content... content) {
     body.addAll(List.of(content));
     return this;
   }
 
   /** Declares a successful response with a JSON body. */
-  ApiRoute returns(int status, String schema, ResponseHeader... headers) {
+  ApiRoute<F> returns(int status, String schema, ResponseHeader... headers) {
     return returns(status, List.of(Content.json(schema)), headers);
   }
 
   /** Declares a successful response without a body. */
-  ApiRoute returns(int status, ResponseHeader... headers) {
+  ApiRoute<F> returns(int status, ResponseHeader... headers) {
     return returns(status, List.of(), headers);
   }
 
-  ApiRoute returns(int status, List<Content> content, ResponseHeader... headers) {
+  ApiRoute<F> returns(int status, List<Content> content, ResponseHeader... headers) {
     successes.add(new Success(status, content, List.of(headers)));
     return this;
   }
 
   /** Declares error types in addition to those implied by the route's scope and request body. */
-  ApiRoute problems(Problem... problems) {
+  ApiRoute<F> problems(Problem... problems) {
     this.problems.addAll(List.of(problems));
     return this;
   }
 
-  ApiRoute streams(Streaming streaming, StreamHandler handler) {
+  ApiRoute<F> streams(Streaming streaming, StreamHandler<F> handler) {
     this.streaming = streaming;
     this.streamHandler =
         (api, call, stream) -> {
@@ -196,7 +231,7 @@ final class ApiRoute implements Route {
     return this;
   }
 
-  void upload(UploadHandler handler) {
+  void upload(UploadHandler<F> handler) {
     this.streaming = Streaming.FILE;
     this.streamHandler = handler;
   }
@@ -204,24 +239,26 @@ final class ApiRoute implements Route {
   /**
    * Streams only the requests whose {@code Content-Type} and {@code Accept} headers pass a test.
    */
-  ApiRoute streamsIf(BiPredicate<String, String> streamCondition) {
+  ApiRoute<F> streamsIf(BiPredicate<String, String> streamCondition) {
     this.streamCondition = streamCondition;
     return this;
   }
 
   /** Sets the handler of the requests that are not streamed, which include all HEAD requests. */
-  void handler(Handler handler) {
+  void handler(Handler<F> handler) {
     this.handler = handler;
   }
 
-  @Override
-  public String method() {
+  String method() {
     return method;
   }
 
-  @Override
-  public PathPattern path() {
+  PathPattern path() {
     return path;
+  }
+
+  Section section() {
+    return section;
   }
 
   boolean isPublic() {
@@ -246,19 +283,20 @@ final class ApiRoute implements Route {
         && streamCondition.test(contentType, accept);
   }
 
-  void checkPath(Api api, RoutedCall call) throws ApiException {
+  void checkPath(F api, RoutedCall call) throws ApiException {
     pathGuard.check(api, call);
   }
 
-  ApiResponse handle(Api api, RoutedCall call) throws ApiException, IOException {
+  ApiResponse handle(F api, RoutedCall call, RouteAuditor auditor)
+      throws ApiException, IOException {
     check(api, call);
-    Handler target = Objects.requireNonNull(handler, "the route is always streamed");
+    Handler<F> target = Objects.requireNonNull(handler, "the route is always streamed");
     if (audit == null) {
       return target.handle(api, call);
     }
-    return api.auditor.run(
+    return auditor.run(
         audit,
-        call.audited(path -> api.get(call, path)),
+        call,
         () -> {
           try {
             return target.handle(api, call);
@@ -268,14 +306,14 @@ final class ApiRoute implements Route {
         });
   }
 
-  @Nullable ApiResponse stream(Api api, RoutedCall call, StreamingApiRequest stream)
+  @Nullable ApiResponse stream(F api, RoutedCall call, StreamingApiRequest stream)
       throws ApiException, IOException {
     check(api, call);
     return Objects.requireNonNull(streamHandler, "the route is never streamed")
         .handle(api, call, stream);
   }
 
-  private void check(Api api, RoutedCall call) throws ApiException {
+  private void check(F api, RoutedCall call) throws ApiException {
     guard.check(api, call);
     if (scope != null) {
       call.require(scope);
@@ -312,7 +350,7 @@ final class ApiRoute implements Route {
         method,
         path,
         id,
-        tag,
+        section.label,
         summary,
         description,
         isPublic,

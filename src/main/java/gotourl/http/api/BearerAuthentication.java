@@ -9,6 +9,7 @@ import gotourl.access.Secret.SecretHash;
 import gotourl.access.SessionStore;
 import gotourl.access.UserException;
 import gotourl.http.api.Caller.Proof;
+import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiRequest.Parameter;
@@ -56,10 +57,6 @@ final class BearerAuthentication {
           "token",
           "x-api-key");
 
-  static final String SCHEME = "Bearer realm=\"Goto\"";
-
-  static final String INVALID_TOKEN = SCHEME + ", error=\"invalid_token\"";
-
   private final Authenticator credentials;
   private final SessionStore sessions;
   private final RemoteUsers users;
@@ -95,11 +92,14 @@ final class BearerAuthentication {
       }
     }
     if (header.isEmpty()) {
-      throw unauthenticated("Send an API key in the \"Authorization: Bearer\" header.", SCHEME);
+      throw unauthenticated(
+          "Send an API key in the \"Authorization: Bearer\" header.", AccessDenied.SCHEME);
     }
     throw secret(header).isEmpty()
-        ? unauthenticated("The Authorization header must have the form \"Bearer API_KEY\".", SCHEME)
-        : unauthenticated("The API key is invalid or has been revoked.", INVALID_TOKEN);
+        ? unauthenticated(
+            "The Authorization header must have the form \"Bearer API_KEY\".", AccessDenied.SCHEME)
+        : unauthenticated(
+            "The API key is invalid or has been revoked.", AccessDenied.INVALID_TOKEN);
   }
 
   private Optional<Caller> authenticateKey(String secret) {
@@ -115,7 +115,8 @@ final class BearerAuthentication {
       case RemoteUsers.SignedIn(Credential credential) -> credential;
       case RemoteUsers.NoAccess(String message) ->
           throw new ApiException(Problem.FORBIDDEN, message);
-      case RemoteUsers.InvalidName(String message) -> throw unauthenticated(message, SCHEME);
+      case RemoteUsers.InvalidName(String message) ->
+          throw unauthenticated(message, AccessDenied.SCHEME);
       case RemoteUsers.Unknown(UserException reason) ->
           throw new ApiException(UserProblems.response(reason));
     };

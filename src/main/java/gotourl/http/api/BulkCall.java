@@ -138,7 +138,7 @@ final class BulkCall {
     try {
       return JsonArrayLines.open(call.in());
     } catch (CallAbortedException cut) {
-      throw new ApiException(Api.problem(cut.status(), cut.message()));
+      throw new ApiException(Problem.rejected(cut.status(), cut.message()));
     }
   }
 
@@ -179,7 +179,7 @@ final class BulkCall {
       }
     } catch (CallAbortedException cut) {
       writeResults(0);
-      results.problem(rows.number() + 1, Api.problem(cut.status(), cut.message()));
+      results.problem(rows.number() + 1, Problem.rejected(cut.status(), cut.message()));
       results.finish();
     }
   }

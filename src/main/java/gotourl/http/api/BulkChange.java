@@ -12,6 +12,7 @@ import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.http.api.message.StreamingApiRequest;
 import gotourl.http.api.owner.OwnerText;
 import gotourl.http.api.parameter.RemoveParameter;
@@ -231,7 +232,7 @@ final class BulkChange {
 
   /** Fails only the row whose link cannot be read, so that the other rows still get results. */
   private static ApiResponse unreachable(Throwable failure) {
-    return Api.unreachable(
+    return StoreFailures.unreachable(
         failure instanceof CompletionException wrapped
             ? wrapped
             : new CompletionException(failure));

@@ -18,6 +18,7 @@ import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.OfDomain;
@@ -42,16 +43,6 @@ import java.util.function.Predicate;
  * access.
  */
 record ClickScope(LinkService links, LinkClicks totals) {
-
-  /**
-   * Returns whether the credential sees all links. Only such a credential can see the clicks of
-   * deleted links.
-   */
-  static boolean isUnlimited(Credential credential) {
-    return credential.limits().domains().isEmpty()
-        && credential.limits().tags().isEmpty()
-        && !credential.ownership().seesOnlyOwnLinks();
-  }
 
   /** Adds an error if the request names a domain that is unknown or inaccessible. */
   void check(Credential credential, Selection choice, FieldErrors faults) {
@@ -124,7 +115,7 @@ record ClickScope(LinkService links, LinkClicks totals) {
     if (choice.orphans()) {
       return orphans(credential, domain);
     }
-    if (choice.isEverything() && isUnlimited(credential)) {
+    if (choice.isEverything() && AccessScope.isUnlimited(credential)) {
       return Links.All.ALL;
     }
     boolean isCluster = totals.clicks().hasGroups();
@@ -183,7 +174,7 @@ record ClickScope(LinkService links, LinkClicks totals) {
     if (!credential.limits().tags().isEmpty()) {
       throw AccessDenied.limited();
     }
-    return domain.isEmpty() && isUnlimited(credential)
+    return domain.isEmpty() && AccessScope.isUnlimited(credential)
         ? Links.Orphans.ORPHANS
         : Orphan.ofDomains(
             domain
@@ -197,7 +188,7 @@ record ClickScope(LinkService links, LinkClicks totals) {
   private static Links selected(Outcome outcome, Reservation memory) throws ApiException {
     return switch (outcome) {
       case LinkSelection.Selected(LinkNumbers numbers) -> numbers;
-      case LinkSelection.SearchFailed(var why) -> throw new ApiException(ResultMapper.of(why));
+      case LinkSelection.SearchFailed(var why) -> throw new ApiException(StoreFailures.of(why));
       case LinkSelection.NoMemory _ when memory.isTooLarge() ->
           throw new ApiException(
               Problem.of(

@@ -29,8 +29,8 @@ import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.http.api.message.StreamingApiRequest;
-import gotourl.http.api.message.WriteFailures;
 import gotourl.json.JsonObject;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
@@ -218,7 +218,7 @@ final class ClicksResource {
                   + "only one of these three options"));
     }
     faults.throwIfAny();
-    if (visitor.isPresent() && !ClickScope.isUnlimited(credential)) {
+    if (visitor.isPresent() && !AccessScope.isUnlimited(credential)) {
       throw AccessDenied.limited();
     }
     if (choice.code().isPresent()) {
@@ -253,10 +253,10 @@ final class ClicksResource {
       }
     } catch (IOException e) {
       throw new ApiException(
-          WriteFailures.notSaved("the disk is not accepting writes right now", RETRY_AFTER));
+          StoreFailures.notSaved("the disk is not accepting writes right now", RETRY_AFTER));
     } catch (UnreachableException e) {
       throw new ApiException(
-          WriteFailures.outcomeUnknown(
+          StoreFailures.outcomeUnknown(
               Unsaved.Cause.UNCONFIRMED.message(),
               "Delete the clicks again to make sure.",
               e.retryAfter()));

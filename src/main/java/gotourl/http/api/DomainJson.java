@@ -7,6 +7,7 @@ import static gotourl.json.JsonType.TEXT;
 import static gotourl.link.domain.DomainOption.UNKNOWN_REDIRECT;
 import static gotourl.link.domain.DomainOption.UNKNOWN_TEMPLATE;
 
+import gotourl.http.api.message.ApiTypes;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
@@ -216,7 +217,7 @@ final class DomainJson {
     }
     return switch (links.check(text)) {
       case UrlPolicy.Accepted(String target) -> target;
-      case UrlPolicy.Refused refused -> throw FieldValidation.refused(refused);
+      case UrlPolicy.Refused refused -> throw ApiTypes.refused(refused);
     };
   }
 }

@@ -2,12 +2,13 @@ package gotourl.http.api;
 
 import gotourl.http.api.AccessScope.DomainAccess;
 import gotourl.http.api.message.ApiException;
+import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
-import gotourl.http.api.message.WriteFailures;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.link.Domains;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unlisted;
@@ -79,7 +80,7 @@ final class DomainsResource {
         .toCompletableFuture()
         .join()) {
       case Domains.Saved(NamedDomain domain) ->
-          shown(201, domain).with("Location", "/" + Api.ROOT + "/domains/" + domain.name());
+          shown(201, domain).with("Location", "/" + ApiRequest.ROOT + "/domains/" + domain.name());
       case Domains.Exists(NamedDomain domain) ->
           Problem.of(
               Problem.DOMAIN_EXISTS,
@@ -93,7 +94,7 @@ final class DomainsResource {
                   + Domains.MAX_DOMAINS
                   + " domains has been reached. Delete a domain first.");
       case Domains.NoRoom _ -> noRoom();
-      case Unsaved unsaved -> ResultMapper.of(unsaved);
+      case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
   }
 
@@ -134,11 +135,11 @@ final class DomainsResource {
       case Domains.Missing _ -> noSuchDomain();
       case Domains.NoRoom _ -> noRoom();
       case Unlisted(Unlisted.Reason reason, Duration retryAfter) ->
-          WriteFailures.outcomeUnknown(
+          StoreFailures.outcomeUnknown(
               "the domain's codes were not all indexed: " + reason.message(),
               "Repeat the request.",
               retryAfter);
-      case Unsaved unsaved -> ResultMapper.of(unsaved);
+      case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
   }
 
@@ -146,7 +147,7 @@ final class DomainsResource {
     return new DomainWithholding(links)
         .update(domain.number())
         .map(failure ->
-            WriteFailures.outcomeUnknown(
+            StoreFailures.outcomeUnknown(
                 "the domain's links were not all updated for older versions: " + failure.message(),
                 "Repeat the request.",
                 failure.retryAfter()))
@@ -167,9 +168,9 @@ final class DomainsResource {
               "The domain "
                   + domain.name()
                   + " still has links. Permanently delete them first, including those in the trash.");
-      case Unsaved unsaved -> ResultMapper.of(unsaved);
+      case Unsaved unsaved -> StoreFailures.of(unsaved);
       case Unlisted unlisted ->
-          WriteFailures.notSaved(unlisted.reason().message(), unlisted.retryAfter());
+          StoreFailures.notSaved(unlisted.reason().message(), unlisted.retryAfter());
     };
   }
 

@@ -3,6 +3,7 @@ package gotourl.http.api;
 import gotourl.access.Credential;
 import gotourl.http.api.AccessScope.DomainAccess;
 import gotourl.http.api.message.ApiException;
+import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.Problem;
 import gotourl.json.InvalidValueException;
 import gotourl.link.LinkService;
@@ -38,7 +39,7 @@ record FieldValidation(
   String target(String url) throws InvalidValueException {
     return switch (links.check(url)) {
       case UrlPolicy.Accepted(String target) -> target;
-      case UrlPolicy.Refused refused -> throw refused(refused);
+      case UrlPolicy.Refused refused -> throw ApiTypes.refused(refused);
     };
   }
 
@@ -114,18 +115,6 @@ record FieldValidation(
     if (fault.isPresent()) {
       throw refused(fault.get());
     }
-  }
-
-  static InvalidValueException refused(UrlPolicy.Refused refused) {
-    String code =
-        switch (refused.fault()) {
-          case INVALID -> "invalid-url";
-          case TOO_LONG -> "url-too-long";
-          case BLOCKED -> "blocked-host";
-          case SCHEME -> "forbidden-scheme";
-          case LOOP -> "redirect-loop";
-        };
-    return InvalidValueException.value("is not allowed: " + refused.reason(), code, "");
   }
 
   static InvalidValueException refused(Key.Fault fault) {

@@ -7,6 +7,7 @@ import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ApiTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.json.JsonObject;
 import gotourl.link.Cursor;
 import gotourl.link.DisableHostLinks;
@@ -40,8 +41,8 @@ final class HostResource {
     TargetHost host = ((TargetHost.Valid) parsed).host();
     return switch (disabling.disable(host, from, call.credential().number(), wanted::get)) {
       case DisableHostLinks.Disabled disabled -> ApiResponse.json(200, Json.DISABLED, disabled);
-      case Unlisted unlisted -> ResultMapper.of(unlisted);
-      case Unsaved unsaved -> ResultMapper.of(unsaved);
+      case Unlisted unlisted -> StoreFailures.of(unlisted);
+      case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
   }
 

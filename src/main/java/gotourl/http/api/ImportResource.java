@@ -5,6 +5,7 @@ import gotourl.audit.AuditLog;
 import gotourl.audit.AuditParty;
 import gotourl.http.api.job.ImportParameter;
 import gotourl.http.api.job.JobJson;
+import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ContentTypes;
@@ -67,7 +68,9 @@ final class ImportResource {
     if (job.state() == JobSummary.State.DONE) {
       return ApiResponse.json(200, JobJson.JOB, job);
     }
-    return call.isAccessLost() ? Api.accessLost() : Problem.of(Problem.NOT_FINISHED, sentence(job));
+    return call.isAccessLost()
+        ? AccessDenied.accessLost()
+        : Problem.of(Problem.NOT_FINISHED, sentence(job));
   }
 
   private static String sentence(JobSummary job) {

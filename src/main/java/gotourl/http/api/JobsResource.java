@@ -4,9 +4,11 @@ import gotourl.http.api.job.ImportParameter;
 import gotourl.http.api.job.JobJson;
 import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
+import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.http.api.message.StreamingApiRequest;
 import gotourl.link.UnreachableException;
 import gotourl.transfer.JobSummary;
@@ -40,7 +42,7 @@ final class JobsResource {
   }
 
   static String location(long id) {
-    return "/" + Api.ROOT + "/jobs/" + id;
+    return "/" + ApiRequest.ROOT + "/jobs/" + id;
   }
 
   /** Returns the error for a job that cannot start because of other jobs. */
@@ -106,7 +108,7 @@ final class JobsResource {
     try {
       return jobs.report(job.id());
     } catch (UnreachableException e) {
-      throw new ApiException(Api.unreachable(e));
+      throw new ApiException(StoreFailures.unreachable(e));
     }
   }
 
@@ -122,7 +124,7 @@ final class JobsResource {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (UnreachableException e) {
-      throw new ApiException(Api.unreachable(e));
+      throw new ApiException(StoreFailures.unreachable(e));
     }
   }
 }

@@ -6,6 +6,7 @@ import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.PositiveInteger;
+import gotourl.http.api.message.Problem;
 import gotourl.link.LinkChangeService;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
@@ -40,7 +41,7 @@ final class LinkHistoryResource {
       var _ = access.link(call.credential(), call.link()); // An alias may have an outdated owner.
     }
     if (!histories.tryReserve(LinkStore.MAX_VERSIONS_BYTES, WAIT)) {
-      return Api.busy();
+      return Problem.busy();
     }
     try {
       PendingPage pending = links.history(key);

@@ -3,11 +3,13 @@ package gotourl.http.api;
 import gotourl.access.Credential;
 import gotourl.http.api.ResultMapper.PageExtras;
 import gotourl.http.api.click.QueryPool;
+import gotourl.http.api.message.AccessDenied;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError.FieldErrors;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.http.api.owner.OwnerText;
 import gotourl.link.AddOptions;
 import gotourl.link.IdempotencyKey;
@@ -110,7 +112,7 @@ final class LinksResource {
       throws ApiException {
     return switch (search(call, credential, ListRequest.count(request.filter()))) {
       case Page page -> page.total();
-      case Unlisted unlisted -> throw new ApiException(ResultMapper.of(unlisted));
+      case Unlisted unlisted -> throw new ApiException(StoreFailures.of(unlisted));
     };
   }
 
@@ -184,7 +186,7 @@ final class LinksResource {
     if (begun instanceof Recalled.Created(Link link)
         && credential.ownership().seesOnlyOwnLinks()
         && access.of(credential).findUncached(link.key()).toCompletableFuture().join().isEmpty()) {
-      return ResultMapper.noSuchLink(); // It has been given to someone else since.
+      return AccessDenied.noSuchLink(); // It has been given to someone else since.
     }
     if (!(begun instanceof Recalled.Unknown)) {
       return mapper.of(begun);

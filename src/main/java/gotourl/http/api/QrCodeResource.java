@@ -84,7 +84,7 @@ final class QrCodeResource {
     String url = url(existingKey(call), options);
     ContentTypes.requireReadable(call, List.of(PngImage.CONTENT_TYPE));
     if (!logoMemory.tryReserve(QrLogo.MAX_DECODED_BYTES, LOGO_TIMEOUT)) {
-      return Api.busy();
+      return Problem.busy();
     }
     try {
       QrCode code =

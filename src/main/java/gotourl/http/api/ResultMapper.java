@@ -6,19 +6,17 @@ import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.http.api.click.ClickDays;
 import gotourl.http.api.message.AccessDenied;
-import gotourl.http.api.message.ApiException;
+import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.EntityTags;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.ListResults;
 import gotourl.http.api.message.Problem;
-import gotourl.http.api.message.WriteFailures;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.http.api.owner.OwnerText;
 import gotourl.json.InvalidValueException;
 import gotourl.link.Aliases;
 import gotourl.link.Cursor;
-import gotourl.link.DocumentStore;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.Link;
 import gotourl.link.LinkChangeService;
@@ -114,7 +112,7 @@ final class ResultMapper {
               "No unused short code was found. Try again, or request a longer code.",
               NO_CODE_RETRY_SECONDS);
       case Unsaved unsaved ->
-          of(
+          StoreFailures.of(
               unsaved,
               "Check whether the link exists before you create it again. If the request had an "
                   + "Idempotency-Key, you can safely repeat it with the same key.");
@@ -162,7 +160,7 @@ final class ResultMapper {
 
   private String location(Link link) {
     Key key = link.key();
-    String path = "/" + Api.ROOT + "/links/" + segment(key);
+    String path = "/" + ApiRequest.ROOT + "/links/" + segment(key);
     return urls.isInDefaultDomain(key)
         ? path
         : path + "?" + RoutedCall.DOMAIN.name() + "=" + urls.domainName(key);
@@ -188,7 +186,7 @@ final class ResultMapper {
           Problem.of(
               Problem.RETRY_GONE,
               "The link that was created with this Idempotency-Key has been deleted.");
-      case Unlisted unlisted -> of(unlisted);
+      case Unlisted unlisted -> StoreFailures.of(unlisted);
     };
   }
 
@@ -217,16 +215,16 @@ final class ResultMapper {
                   + previous.settings().movedTo().orElseThrow()
                   + ". Use that code to edit the link.");
       case Stale(Link now) -> outdated(now, mayRead);
-      case Missing _ -> noSuchLink();
+      case Missing _ -> AccessDenied.noSuchLink();
       case LinkChangeService.NoSuchVersion _ ->
           Problem.of(
               Problem.NOT_FOUND, "This version of the link does not exist or is no longer stored.");
-      case Unlisted unlisted -> of(unlisted);
+      case Unlisted unlisted -> StoreFailures.of(unlisted);
       case LinkChangeService.InTrash _ ->
           Problem.of(Problem.IN_BIN, "The link is in the trash. Restore it before you edit it.");
       case LinkChangeService.WouldLoseAccess _ ->
           faulty(LinkAttribute.TAGS, AccessScope.mustHaveOneOf(credential));
-      case LinkChangeService.NotOwner _ -> notOwner(mayRead);
+      case LinkChangeService.NotOwner _ -> AccessDenied.notOwner(mayRead);
       case LinkChangeService.OwnerRefused refused ->
           OwnerText.error(LinkAttribute.OWNER.label(), refused.owner(), refused.reason())
               .response();
@@ -238,7 +236,7 @@ final class ResultMapper {
       case LinkChangeService.TooDeepForPaths _ ->
           faulty(LinkAttribute.SHORT_CODE, LinkField.TOO_DEEP);
       case LinkChangeService.TooManyConflicts _ -> outrun();
-      case Unsaved unsaved -> of(unsaved);
+      case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
   }
 
@@ -254,11 +252,11 @@ final class ResultMapper {
   ApiResponse of(LinkChangeService.Removed removed, boolean mayRead) {
     return switch (removed) {
       case Deleted _ -> ApiResponse.empty(204).uncached();
-      case LinkChangeService.NotOwner _ -> notOwner(mayRead);
+      case LinkChangeService.NotOwner _ -> AccessDenied.notOwner(mayRead);
       case Stale(Link now) -> outdated(now, mayRead);
-      case Missing _ -> noSuchLink();
+      case Missing _ -> AccessDenied.noSuchLink();
       case LinkChangeService.TooManyConflicts _ -> outrun();
-      case Unsaved unsaved -> of(unsaved);
+      case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
   }
 
@@ -266,7 +264,7 @@ final class ResultMapper {
     return switch (listed) {
       case Page page ->
           page(page.links(), page.next().map(Cursor::text), page.isSearchExact(), true, extras);
-      case Unlisted unlisted -> of(unlisted);
+      case Unlisted unlisted -> StoreFailures.of(unlisted);
     };
   }
 
@@ -279,17 +277,8 @@ final class ResultMapper {
               ranked.isSearchExact(),
               ranked.isExact(),
               extras);
-      case LinkRanking.Refused(Unlisted why) -> of(why);
+      case LinkRanking.Refused(Unlisted why) -> StoreFailures.of(why);
     };
-  }
-
-  static ApiResponse of(Unlisted unlisted) {
-    if (unlisted.reason() == Unlisted.Reason.TOO_MANY_TO_SORT) {
-      return Problem.of(
-          Problem.NOT_SUPPORTED,
-          "The links cannot be listed: " + unlisted.reason().message() + ".");
-    }
-    return ListResults.failure(unlisted).response();
   }
 
   /**
@@ -301,7 +290,7 @@ final class ResultMapper {
   ApiResponse history(Listed listed, Predicate<Link> reaches) {
     return switch (listed) {
       case Page page when page.links().isEmpty() || !reaches.test(page.links().getFirst()) ->
-          noSuchLink();
+          AccessDenied.noSuchLink();
       case Page page ->
           ApiResponse.json(
               200,
@@ -309,7 +298,7 @@ final class ResultMapper {
               new LinkField.History(
                   views(page.links(), Optional.empty()),
                   page.hasReached(LinkStore.MAX_VERSIONS_BYTES)));
-      case Unlisted unlisted -> of(unlisted);
+      case Unlisted unlisted -> StoreFailures.of(unlisted);
     };
   }
 
@@ -339,17 +328,9 @@ final class ResultMapper {
         wait.plus(Duration.ofSeconds(1)).minusNanos(1).toSeconds());
   }
 
-  static ApiResponse notOwner(boolean mayRead) {
-    return mayRead ? AccessDenied.notOwner().response() : noSuchLink();
-  }
-
   /** Returns whether the caller may learn about a link that has the code they asked for. */
   static boolean seesOtherLinks(Credential credential) {
     return credential.allows(Scope.READ) && !credential.ownership().seesOnlyOwnLinks();
-  }
-
-  static ApiResponse noSuchLink() {
-    return Problem.of(Problem.NOT_FOUND, "There is no such link.");
   }
 
   private ApiResponse shown(int status, Link link, Optional<ClickDays> days) {
@@ -399,32 +380,6 @@ final class ResultMapper {
         Problem.BUSY,
         "The change was not saved because of concurrent updates to this link. Try again.",
         1);
-  }
-
-  /** Throws unless a share or a UTM template was saved or deleted. */
-  static void requireDone(DocumentStore.Outcome outcome) throws ApiException {
-    switch (outcome) {
-      case DocumentStore.Done _ -> {}
-      case DocumentStore.NoRoom _ ->
-          throw new ApiException(
-              Problem.NO_ROOM,
-              "The server has no room for more shares and UTM templates. Delete some that you no longer need.");
-      case Unsaved unsaved -> throw new ApiException(of(unsaved));
-    }
-  }
-
-  static ApiResponse of(Unsaved unsaved) {
-    return of(unsaved, "Check whether it took effect before you repeat it.");
-  }
-
-  /** Returns the response to a failed change. The advice is given if its outcome is unknown. */
-  private static ApiResponse of(Unsaved unsaved, String advice) {
-    if (unsaved.cause() == Unsaved.Cause.TOO_MANY_TAGS) {
-      return refused(LinkAttribute.TAGS, unsaved.cause().message());
-    }
-    return unsaved.mayBeSaved()
-        ? WriteFailures.outcomeUnknown(unsaved.cause().message(), advice, unsaved.retryAfter())
-        : WriteFailures.notSaved(unsaved.cause().message(), unsaved.retryAfter());
   }
 
   /**

@@ -12,18 +12,20 @@ import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.PasswordAttempts;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
-import gotourl.http.api.route.RouteTable.Match;
 import gotourl.json.JsonType;
 import gotourl.link.code.DomainKey;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A request after routing, with its authenticated caller, matching routes and path variables. */
-final class RoutedCall implements ApiRequest {
+/**
+ * A request after routing, with its authenticated caller, path variables and declared parameters.
+ */
+public final class RoutedCall implements ApiRequest {
 
   /** The query parameter that selects the domain of the short code in the path. */
   static final Spec DOMAIN =
@@ -35,7 +37,8 @@ final class RoutedCall implements ApiRequest {
   static final String SHORT_CODE = "shortCode";
 
   private final ApiRequest request;
-  private final Match<ApiRoute> match;
+  private final Map<String, String> variables;
+  private final List<RequestField> declared;
   private final @Nullable Caller caller;
   private final @Nullable List<Parameter> parameters;
   private final Optional<String> domain;
@@ -45,13 +48,18 @@ final class RoutedCall implements ApiRequest {
    * link's domain and is removed from the query parameters. {@code caller} is null for a public
    * route.
    */
-  RoutedCall(ApiRequest request, Match<ApiRoute> match, @Nullable Caller caller)
+  RoutedCall(
+      ApiRequest request,
+      Map<String, String> variables,
+      List<RequestField> declared,
+      @Nullable Caller caller)
       throws ApiException {
     this.request = request;
-    this.match = match;
+    this.variables = variables;
+    this.declared = declared;
     this.caller = caller;
     List<Parameter> all = request.parameters();
-    if (all == null || !match.variables().containsKey(SHORT_CODE)) {
+    if (all == null || !variables.containsKey(SHORT_CODE)) {
       this.parameters = all;
       this.domain = Optional.empty();
       return;
@@ -65,25 +73,26 @@ final class RoutedCall implements ApiRequest {
     this.domain = domains.stream().map(Parameter::value).findFirst();
   }
 
-  private RoutedCall(RoutedCall original, Match<ApiRoute> match) {
+  private RoutedCall(RoutedCall original, Map<String, String> variables) {
     this.request = original.request;
-    this.match = match;
+    this.variables = variables;
+    this.declared = List.of();
     this.caller = original.caller;
     this.parameters = List.of();
     this.domain = Optional.empty();
   }
 
   /** Returns a call by the same caller to another path, without parameters. */
-  RoutedCall to(Match<ApiRoute> other) {
-    return new RoutedCall(this, other);
+  RoutedCall to(Map<String, String> otherVariables) {
+    return new RoutedCall(this, otherVariables);
   }
 
-  AuditedCall audited(AuditedCall.Reader reader) {
+  public AuditedCall audited(AuditedCall.Reader reader) {
     return new AuditedCall(
         this,
         Optional.ofNullable(caller).map(Caller::credential),
         caller != null && caller.proof() == Caller.Proof.SECRET,
-        match.variables(),
+        variables,
         reader);
   }
 
@@ -103,7 +112,7 @@ final class RoutedCall implements ApiRequest {
   }
 
   String variable(String name) {
-    return Objects.requireNonNull(match.variables().get(name), name);
+    return Objects.requireNonNull(variables.get(name), name);
   }
 
   LinkName link() {
@@ -112,9 +121,7 @@ final class RoutedCall implements ApiRequest {
 
   /** Returns the query parameters of this type that the route declares. */
   <P extends RequestField> Set<P> declared(Class<P> type) {
-    return match.route(method()).orElseThrow().queryParameters().stream()
-        .map(type::cast)
-        .collect(Collectors.toSet());
+    return declared.stream().map(type::cast).collect(Collectors.toSet());
   }
 
   @Override

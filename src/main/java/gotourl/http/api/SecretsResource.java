@@ -18,7 +18,7 @@ import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.PositiveInteger;
 import gotourl.http.api.message.Problem;
-import gotourl.http.api.message.WriteFailures;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.link.DocumentStore;
 import gotourl.link.LinkService;
 import gotourl.link.domain.NamedDomain;
@@ -99,7 +99,7 @@ final class SecretsResource {
                   + CredentialStore.MAX_CREDENTIALS
                   + " API keys has been reached. Revoke a key first.");
       case CredentialStore.Unsaved unsaved ->
-          WriteFailures.of(
+          StoreFailures.of(
               unsaved, "If the key is in the list of API keys, revoke it and create another.");
     };
   }
@@ -152,7 +152,7 @@ final class SecretsResource {
       case CredentialStore.Missing _ ->
           Problem.of(Problem.NOT_FOUND, "There is no API key with this number.");
       case CredentialStore.Unsaved unsaved ->
-          WriteFailures.of(unsaved, "Revoke the key again to make sure.");
+          StoreFailures.of(unsaved, "Revoke the key again to make sure.");
     };
   }
 }

@@ -17,6 +17,7 @@ import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField;
 import gotourl.http.api.message.RequestField.Spec;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
@@ -133,12 +134,12 @@ final class SharesResource {
           "A link or tag can have at most " + MAX_PER_SUBJECT + " shares. Revoke one first.");
     }
     Share share = Share.create(subject, zone, links.states().at(), new SecureRandom());
-    ResultMapper.requireDone(shares.save(share));
+    StoreFailures.requireDone(shares.save(share));
     return ApiResponse.json(
         201,
         Json.SHARE,
         view(call.credential(), share)
-            .orElseThrow(() -> new ApiException(ResultMapper.noSuchLink())));
+            .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink())));
   }
 
   private static ZoneId zone(@Nullable String text, FieldErrors faults) {
@@ -155,11 +156,11 @@ final class SharesResource {
         shares
             .withId(call.variable("id"))
             .filter(found ->
-                (ClickScope.isUnlimited(call.credential())
+                (AccessScope.isUnlimited(call.credential())
                         && !call.credential().ownership().changesOnlyOwnLinks())
                     || view(call.credential(), found).isPresent())
             .orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such share."));
-    ResultMapper.requireDone(shares.revoke(share));
+    StoreFailures.requireDone(shares.revoke(share));
     return ApiResponse.empty(204).uncached();
   }
 
@@ -178,7 +179,7 @@ final class SharesResource {
                   new AccessScope(links)
                       .link(credential, new LinkName(code, Optional.ofNullable(domain))))
               .filter(current -> canSee(credential, current))
-              .orElseThrow(() -> new ApiException(ResultMapper.noSuchLink()));
+              .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink()));
       String domainName = links.domains().current().of(link.key().domain()).orElseThrow().name();
       Owner owner = credential.ownership().seesOnlyOwnLinks() ? link.owner() : Owner.NONE;
       return new Share.OfLink(domainName, link.key().code(), link.created(), owner);

@@ -14,6 +14,7 @@ import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
@@ -77,7 +78,7 @@ final class TagsResource {
     return switch (AccessibleTags.count(
         access.of(call.credential()), AccessScope.endAllWith(call))) {
       case AccessibleTags.Counted(List<Tag> counted) -> counted;
-      case AccessibleTags.SearchFailed(var why) -> throw new ApiException(ResultMapper.of(why));
+      case AccessibleTags.SearchFailed(var why) -> throw new ApiException(StoreFailures.of(why));
     };
   }
 
@@ -114,7 +115,7 @@ final class TagsResource {
     }
     return switch (tags.rename(name, wanted.get()).toCompletableFuture().join()) {
       case TagStore.Known(Tag tag) -> {
-        ResultMapper.requireDone(shares.rename(name, tag.name()));
+        StoreFailures.requireDone(shares.rename(name, tag.name()));
         yield shown(tag, call.credential());
       }
       case TagStore.NameTaken(Tag holder) ->
@@ -123,7 +124,7 @@ final class TagsResource {
               "A tag named " + holder.name() + " already exists.",
               List.of(FieldError.value(Json.NAME.name(), "is already used by another tag")));
       case TagStore.NoSuchTag _ -> noSuchTag();
-      case Unsaved unsaved -> ResultMapper.of(unsaved);
+      case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
   }
 
@@ -143,11 +144,11 @@ final class TagsResource {
 
   ApiResponse delete(RoutedCall call) throws ApiException {
     TagName name = name(call);
-    ResultMapper.requireDone(shares.revokeAll(name));
+    StoreFailures.requireDone(shares.revokeAll(name));
     return switch (tags.delete(name).toCompletableFuture().join()) {
       case TagStore.Gone _ -> ApiResponse.empty(204).uncached();
       case TagStore.NoSuchTag _ -> noSuchTag();
-      case Unsaved unsaved -> ResultMapper.of(unsaved);
+      case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
   }
 

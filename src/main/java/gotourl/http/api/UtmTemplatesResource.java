@@ -9,6 +9,7 @@ import gotourl.http.api.message.ContentTypes;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
@@ -43,7 +44,7 @@ record UtmTemplatesResource(DocumentStore documents) {
     }
     faults.throwIfAny();
     UtmTemplate template = new UtmTemplate(name, values);
-    ResultMapper.requireDone(
+    StoreFailures.requireDone(
         documents
             .put(UtmTemplate.documentName(name), template.body())
             .toCompletableFuture()
@@ -57,7 +58,7 @@ record UtmTemplatesResource(DocumentStore documents) {
     if (!documents.all().containsKey(document)) {
       throw new ApiException(Problem.NOT_FOUND, "There is no such UTM template.");
     }
-    ResultMapper.requireDone(documents.delete(document).toCompletableFuture().join());
+    StoreFailures.requireDone(documents.delete(document).toCompletableFuture().join());
     return ApiResponse.empty(204).uncached();
   }
 
@@ -67,7 +68,7 @@ record UtmTemplatesResource(DocumentStore documents) {
 
   /** A key that is restricted to some links must not change what the users of other links see. */
   private static void requireUnrestricted(RoutedCall call) throws ApiException {
-    if (!ClickScope.isUnlimited(call.credential())) {
+    if (!AccessScope.isUnlimited(call.credential())) {
       throw AccessDenied.limited();
     }
   }

@@ -9,8 +9,10 @@ public final class ApiRouteList {
 
   /** Returns each route as its method and path template. */
   public static List<String> all() {
-    return ApiRoutes.TABLE.routes().stream()
-        .map(route -> route.method() + " " + route.path().template())
-        .toList();
+    return routes().stream().map(route -> route.method() + " " + route.path().template()).toList();
+  }
+
+  public static List<ApiRoute<?>> routes() {
+    return ApiRoutes.TABLE.routes().stream().<ApiRoute<?>>map(ApiRoutes.Row::route).toList();
   }
 }

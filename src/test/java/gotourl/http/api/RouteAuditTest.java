@@ -21,7 +21,7 @@ class RouteAuditTest {
   @Test
   void everyChangingRouteDeclaresWhatTheAuditLogRecords() {
     assertThat(
-            ApiRoutes.TABLE.routes().stream()
+            ApiRouteList.routes().stream()
                 .filter(route -> !route.method().equals("GET"))
                 .filter(route -> !LINK_TAGS.contains(route.operation().tag()))
                 .filter(route -> route.declaredAudit() == null)
@@ -32,7 +32,7 @@ class RouteAuditTest {
 
   @Test
   void streamedRoutesRecordTheirOwnEvents() {
-    assertThat(ApiRoutes.TABLE.routes())
+    assertThat(ApiRouteList.routes())
         .filteredOn(route -> route.streaming() != null && route.declaredAudit() != null)
         .allMatch(route -> route.declaredAudit() instanceof RouteAudit.Exempt);
   }

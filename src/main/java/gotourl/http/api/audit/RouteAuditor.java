@@ -7,6 +7,7 @@ import gotourl.audit.AuditLog;
 import gotourl.audit.AuditParty;
 import gotourl.audit.AuditTrail;
 import gotourl.audit.SignInMethod;
+import gotourl.http.api.RoutedCall;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.json.JsonTree;
 import gotourl.link.UnreachableException;
@@ -29,16 +30,24 @@ public final class RouteAuditor {
     ApiResponse handle() throws IOException;
   }
 
-  private final AuditLog audit;
-  private final Supplier<UserTable> users;
-
-  public RouteAuditor(AuditLog audit, Supplier<UserTable> users) {
-    this.audit = audit;
-    this.users = users;
+  /** Calls a GET route on behalf of another call. */
+  public interface Router {
+    ApiResponse get(RoutedCall call, List<String> path) throws IOException;
   }
 
-  public ApiResponse run(RouteAudit declared, AuditedCall call, Handler handler)
+  private final AuditLog audit;
+  private final Supplier<UserTable> users;
+  private final Router router;
+
+  public RouteAuditor(AuditLog audit, Supplier<UserTable> users, Router router) {
+    this.audit = audit;
+    this.users = users;
+    this.router = router;
+  }
+
+  public ApiResponse run(RouteAudit declared, RoutedCall routed, Handler handler)
       throws IOException {
+    AuditedCall call = routed.audited(path -> router.get(routed, path));
     return switch (declared) {
       case RouteAudit.Change change -> change(change, call, handler);
       case RouteAudit.Action action -> action(action, call, handler.handle());

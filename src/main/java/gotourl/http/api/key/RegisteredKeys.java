@@ -10,7 +10,7 @@ import gotourl.access.StoredCredential;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.Problem;
-import gotourl.http.api.message.WriteFailures;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.link.DocumentStore;
 import gotourl.link.LinkStore;
 import gotourl.link.document.StoredSignatures;
@@ -100,7 +100,7 @@ public final class RegisteredKeys {
               "There is no room for the key's value. Delete a share or a UTM template first.");
       case LinkStore.Unsaved unsaved ->
           throw new ApiException(
-              WriteFailures.notSaved(unsaved.cause().message(), unsaved.retryAfter()));
+              StoreFailures.notSaved(unsaved.cause().message(), unsaved.retryAfter()));
     }
   }
 

@@ -8,6 +8,15 @@ import java.util.List;
 /** Creates the responses for denied or unsupported requests. */
 public final class AccessDenied {
 
+  /** The error message for a request whose caller loses access while it is running. */
+  public static final String ACCESS_LOST =
+      "The call was stopped because its API key was revoked or has expired, its session has ended,"
+          + " or its user has lost a scope. Changes made so far are kept.";
+
+  public static final String SCHEME = "Bearer realm=\"Goto\"";
+
+  public static final String INVALID_TOKEN = SCHEME + ", error=\"invalid_token\"";
+
   private AccessDenied() {}
 
   /** Returns the error for a client that may see the resource but lacks the required scope. */
@@ -75,5 +84,18 @@ public final class AccessDenied {
     parameters(call)
         .forEach(parameter -> faults.add(FieldError.shape(parameter.name(), "is unknown")));
     faults.throwIfAny();
+  }
+
+  public static ApiResponse noSuchLink() {
+    return Problem.of(Problem.NOT_FOUND, "There is no such link.");
+  }
+
+  public static ApiResponse notOwner(boolean mayRead) {
+    return mayRead ? notOwner().response() : noSuchLink();
+  }
+
+  /** Returns the 401 response for a request whose caller lost access while it was running. */
+  public static ApiResponse accessLost() {
+    return Problem.of(Problem.UNAUTHENTICATED, ACCESS_LOST).with("WWW-Authenticate", INVALID_TOKEN);
   }
 }

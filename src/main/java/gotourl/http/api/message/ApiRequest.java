@@ -9,12 +9,15 @@ import org.jspecify.annotations.Nullable;
 /** An HTTP request to the API, independent of the HTTP server implementation. */
 public interface ApiRequest {
 
+  /** The path of the API, without the leading slash. */
+  String ROOT = "-/api/v1";
+
   /** Returns the case-sensitive HTTP method, exactly as the client sent it. */
   String method();
 
   /**
-   * Returns the path segments after {@code Api.ROOT}, or {@code null} if the path cannot be
-   * decoded. Each segment is decoded separately, so it can contain an encoded slash.
+   * Returns the path segments after {@link #ROOT}, or {@code null} if the path cannot be decoded.
+   * Each segment is decoded separately, so it can contain an encoded slash.
    */
   @Nullable List<String> segments();
 

@@ -11,6 +11,7 @@ import gotourl.json.JsonType;
 import gotourl.link.LinkSettings;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
+import gotourl.link.url.UrlPolicy;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -128,5 +129,18 @@ public final class ApiTypes {
     } catch (DateTimeException noDay) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the error for a URL that the server does not redirect to. */
+  public static InvalidValueException refused(UrlPolicy.Refused refused) {
+    String code =
+        switch (refused.fault()) {
+          case INVALID -> "invalid-url";
+          case TOO_LONG -> "url-too-long";
+          case BLOCKED -> "blocked-host";
+          case SCHEME -> "forbidden-scheme";
+          case LOOP -> "redirect-loop";
+        };
+    return InvalidValueException.value("is not allowed: " + refused.reason(), code, "");
   }
 }

@@ -60,6 +60,9 @@ public enum Problem {
 
   private static final String NAMESPACE = "urn:goto:problem:";
 
+  /** How long a client is asked to wait before retrying when the server is busy. */
+  private static final int BUSY_RETRY_SECONDS = 1;
+
   private final int status;
   private final String title;
 
@@ -117,6 +120,20 @@ public enum Problem {
 
   public static ApiResponse later(Problem problem, String detail, long seconds) {
     return of(problem, detail).with("Retry-After", Long.toString(Math.max(1, seconds)));
+  }
+
+  /**
+   * Returns the response for a request that the HTTP layer has rejected, with a full sentence as
+   * its detail.
+   */
+  public static ApiResponse rejected(int status, String detail) {
+    Problem problem = ofStatus(status);
+    return problem == BUSY ? later(problem, detail, BUSY_RETRY_SECONDS) : of(problem, detail);
+  }
+
+  /** Returns the 503 response that is sent when too many requests are in progress. */
+  public static ApiResponse busy() {
+    return rejected(BUSY.status(), "Too many requests are in progress. Try again in a moment.");
   }
 
   private record Details(Problem problem, String detail, List<FieldError> faults) {}

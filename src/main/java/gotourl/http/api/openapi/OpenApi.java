@@ -9,6 +9,7 @@ import gotourl.access.Scope;
 import gotourl.http.api.message.Problem;
 import gotourl.http.api.message.RequestField.Spec;
 import gotourl.http.api.openapi.Operation.Content;
+import gotourl.http.api.openapi.Operation.ResponseHeader;
 import gotourl.http.api.openapi.Operation.Success;
 import gotourl.json.JsonTree;
 import gotourl.json.JsonType;
@@ -67,11 +68,12 @@ public final class OpenApi {
    *
    * @param server the absolute URL that the paths are relative to
    * @param schemas the named types that the operations refer to
-   * @param examples the JSON object of {@link Examples}
+   * @param domain the example of a domain, as JSON
    */
   public static byte[] document(
-      String server, List<Operation> operations, List<JsonType<?>> schemas, String examples) {
-    return JsonWriter.bytes(out -> new OpenApi(out).write(server, operations, schemas, examples));
+      String server, List<Operation> operations, List<JsonType<?>> schemas, String domain) {
+    return JsonWriter.bytes(
+        out -> new OpenApi(out).write(server, operations, schemas, Examples.json(domain)));
   }
 
   private void write(

@@ -2,8 +2,8 @@ package gotourl.http.api.shlink;
 
 import gotourl.click.ClickStore;
 import gotourl.http.api.message.ApiException;
-import gotourl.http.api.message.ListResults;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
@@ -213,6 +213,6 @@ record LinkSearch(LinkFilter filter, Predicate<Link> isKept, LinkFilter dropped)
     PendingPage pending = call.services().links().list(request);
     call.watch(pending);
     call.pause();
-    return ListResults.orThrow(pending.join());
+    return StoreFailures.orThrow(pending.join());
   }
 }

@@ -11,8 +11,8 @@ import gotourl.http.api.Api.Services;
 import gotourl.http.api.compat.NativeReply;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
-import gotourl.http.api.message.ListResults;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.json.JsonTree;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
@@ -93,7 +93,7 @@ record ShlinkTagsResource(ListResponses lists) {
             ? links.tags().all()
             : switch (AccessibleTags.count(links, call::watch)) {
               case AccessibleTags.Counted(List<Tag> counted) -> counted;
-              case AccessibleTags.SearchFailed(var why) -> throw ListResults.failure(why);
+              case AccessibleTags.SearchFailed(var why) -> throw StoreFailures.failure(why);
             };
     String term = TextFilter.normalize(call.query().text("searchTerm").orElse(""));
     return tags.stream().filter(tag -> tag.name().folded().contains(term)).toList();

@@ -17,8 +17,8 @@ import gotourl.http.api.compat.NativeReply;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest.Parameter;
 import gotourl.http.api.message.ApiResponse;
-import gotourl.http.api.message.ListResults;
 import gotourl.http.api.message.Problem;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.json.JsonTree;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkService;
@@ -131,7 +131,7 @@ record VisitsResource(ListResponses lists) {
     LinkFilter listed = LinkSearch.outsideTrash(filter).filter();
     return switch (call.isCluster() ? selection.few(listed) : selection.clicked(listed)) {
       case LinkSelection.Selected(LinkNumbers numbers) -> numbers;
-      case LinkSelection.SearchFailed(var why) -> throw ListResults.failure(why);
+      case LinkSelection.SearchFailed(var why) -> throw StoreFailures.failure(why);
       case LinkSelection.NoMemory _ -> throw QueryPool.busy();
     };
   }

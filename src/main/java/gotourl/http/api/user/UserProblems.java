@@ -6,7 +6,7 @@ import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.Problem;
-import gotourl.http.api.message.WriteFailures;
+import gotourl.http.api.message.StoreFailures;
 
 /** Turns the failures of {@link UserService} into responses. */
 public final class UserProblems {
@@ -84,7 +84,7 @@ public final class UserProblems {
       case BUSY ->
           Problem.later(
               Problem.BUSY, "Too many requests are in progress. Try again in a moment.", 1);
-      case UNSAVED -> WriteFailures.of(failure.unsaved(), "Check the user before you try again.");
+      case UNSAVED -> StoreFailures.of(failure.unsaved(), "Check the user before you try again.");
     };
   }
 

@@ -6,7 +6,7 @@ import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.Problem;
-import gotourl.http.api.message.WriteFailures;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.UnreachableException;
@@ -143,8 +143,8 @@ public record WebhooksResource(WebhookAdministration webhooks, LinkService links
         String reason = unsaved.cause().message();
         throw new ApiException(
             unsaved.mayBeSaved()
-                ? WriteFailures.outcomeUnknown(reason, advice, unsaved.retryAfter())
-                : WriteFailures.notSaved(reason, unsaved.retryAfter()));
+                ? StoreFailures.outcomeUnknown(reason, advice, unsaved.retryAfter())
+                : StoreFailures.notSaved(reason, unsaved.retryAfter()));
       }
     };
   }

@@ -4,7 +4,7 @@ import gotourl.click.QueryBudget;
 import gotourl.http.api.Api;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
-import gotourl.http.api.message.ListResults;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
@@ -85,7 +85,7 @@ record CountedLinks(Api.Services services) {
   }
 
   Page page(ListRequest request) throws ApiException {
-    return ListResults.orThrow(services.links().list(request).join());
+    return StoreFailures.orThrow(services.links().list(request).join());
   }
 
   static List<Link> withoutAliases(Page page) {

@@ -2,7 +2,7 @@ package gotourl.http.api.yourls;
 
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
-import gotourl.http.api.message.ListResults;
+import gotourl.http.api.message.StoreFailures;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
@@ -82,7 +82,7 @@ final class NewestListing implements YourlsListing {
                 && listed instanceof Unlisted why
                 && why.reason() == Unlisted.Reason.TOO_MANY_TO_SORT
             ? source.page(request.from(Cursor.start(Order.NEWEST)))
-            : ListResults.orThrow(listed);
+            : StoreFailures.orThrow(listed);
     List<Link> links = CountedLinks.withoutAliases(page);
     offset += links.size();
     next = page.next();
