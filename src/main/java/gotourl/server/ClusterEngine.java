@@ -7,7 +7,7 @@ import gotourl.config.ClusterSettings;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
-import gotourl.http.api.ServerReport.Finding;
+import gotourl.http.api.server.ServerReport.Finding;
 import gotourl.http.handler.Health.Check;
 import gotourl.link.LinkCheckStore;
 import gotourl.link.LinkStore;

@@ -14,7 +14,7 @@ import gotourl.click.Click;
 import gotourl.http.ApiClient.Reply;
 import gotourl.http.TestAccounts.Caller;
 import gotourl.http.TestServer.Setup;
-import gotourl.http.api.BackupResource;
+import gotourl.http.api.job.BackupResource;
 import gotourl.link.DocumentStore;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;

@@ -1,6 +1,14 @@
 package gotourl.http.api;
 
-import gotourl.http.api.audit.RouteAuditor;
+import gotourl.http.api.access.AccessApi;
+import gotourl.http.api.click.ClickApi;
+import gotourl.http.api.domain.DomainApi;
+import gotourl.http.api.endpoint.ApiRoute;
+import gotourl.http.api.endpoint.RouteAuditor;
+import gotourl.http.api.endpoint.RouteGroup;
+import gotourl.http.api.endpoint.RoutedCall;
+import gotourl.http.api.job.JobApi;
+import gotourl.http.api.link.LinkApi;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiResponse;
 import gotourl.http.api.message.Problem;
@@ -11,6 +19,8 @@ import gotourl.http.api.openapi.Operation;
 import gotourl.http.api.route.PathPattern;
 import gotourl.http.api.route.Route;
 import gotourl.http.api.route.RouteTable;
+import gotourl.http.api.server.ServerApi;
+import gotourl.http.api.webhook.WebhookApi;
 import gotourl.json.JsonType;
 import java.io.IOException;
 import java.util.ArrayList;

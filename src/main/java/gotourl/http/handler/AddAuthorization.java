@@ -5,7 +5,7 @@ import gotourl.access.RemoteUser;
 import gotourl.access.UserSessions;
 import gotourl.audit.AuditParty;
 import gotourl.audit.SignInMethod;
-import gotourl.http.api.CreationAuthorization;
+import gotourl.http.api.access.CreationAuthorization;
 import gotourl.http.message.Form;
 import gotourl.http.message.Header;
 import gotourl.http.message.PercentDecoder;

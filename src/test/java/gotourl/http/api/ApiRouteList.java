@@ -1,5 +1,6 @@
 package gotourl.http.api;
 
+import gotourl.http.api.endpoint.ApiRoute;
 import java.util.List;
 
 /** Exposes the route table to tests in other packages. */

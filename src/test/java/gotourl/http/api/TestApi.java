@@ -5,6 +5,8 @@ import gotourl.access.SecretService;
 import gotourl.click.ClickStore;
 import gotourl.http.TestWebhooks;
 import gotourl.http.api.message.ApiResponse;
+import gotourl.http.api.server.Features;
+import gotourl.http.api.server.ServerReport;
 import gotourl.link.AutoTitles;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;

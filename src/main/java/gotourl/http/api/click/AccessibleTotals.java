@@ -15,7 +15,7 @@ import java.util.stream.Gatherers;
  * Counts clicks for a live stream whose caller can lose links to another owner while it runs. The
  * links are checked again whenever there is something new to report. Not thread-safe.
  */
-public final class AccessibleTotals implements Supplier<Count> {
+final class AccessibleTotals implements Supplier<Count> {
 
   /** The maximum number of links to read concurrently. */
   private static final int MAX_READS = 64;
@@ -26,7 +26,7 @@ public final class AccessibleTotals implements Supplier<Count> {
   private Count ofSelected = Count.NONE;
   private Count ofAccessible = Count.NONE;
 
-  public AccessibleTotals(ClickStore clicks, LinkService accessible, LinkNumbers selected) {
+  AccessibleTotals(ClickStore clicks, LinkService accessible, LinkNumbers selected) {
     this.clicks = clicks;
     this.accessible = accessible;
     this.selected = selected;

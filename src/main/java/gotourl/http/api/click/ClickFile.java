@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The file formats for downloading clicks. A client chooses one with its {@code Accept} header. */
-public enum ClickFile {
+enum ClickFile {
   CSV("text/csv", "csv"),
   NDJSON("application/x-ndjson", "ndjson"),
   /** The format of the server's own click files, with the links' domains and codes added. */
@@ -28,7 +28,7 @@ public enum ClickFile {
     this.ending = ending;
   }
 
-  public String type() {
+  String type() {
     return type;
   }
 
@@ -36,7 +36,7 @@ public enum ClickFile {
    * Returns the first supported file format listed in an Accept header. Returns empty if the header
    * lists JSON first or lists no supported format.
    */
-  public static Optional<ClickFile> accepted(String accept) {
+  static Optional<ClickFile> accepted(String accept) {
     for (String range : accept.split(",", -1)) {
       String named = range.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
       Optional<ClickFile> file =
@@ -48,13 +48,13 @@ public enum ClickFile {
     return Optional.empty();
   }
 
-  public ApiResponse head() {
+  ApiResponse head() {
     return ApiResponse.streamed(200, type)
         .with("Content-Disposition", "attachment; filename=\"goto-clicks." + ending + "\"");
   }
 
   /** Writes all clicks that match the filter, grouped by link as they are in the store. */
-  public void write(
+  void write(
       ClickStore clicks,
       ClickFilter filter,
       LinkLabels labels,

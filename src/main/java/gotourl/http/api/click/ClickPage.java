@@ -29,7 +29,7 @@ import java.util.zip.CRC32C;
  * text = base64url of  second i64 big endian | link i64 | index i32 | CRC32C u32
  * </pre>
  */
-public final class ClickPage {
+final class ClickPage {
 
   private static final int CHECK_AT = 2 * Long.BYTES + Integer.BYTES;
   private static final int BYTES = CHECK_AT + Integer.BYTES;
@@ -93,7 +93,7 @@ public final class ClickPage {
   private static final JsonObject<ApiTypes.Page<Row>> ROWS =
       ApiTypes.page("clicks", CLICK).named("ClickPage");
 
-  public static final JsonType<?> PAGE = ROWS;
+  static final JsonType<?> PAGE = ROWS;
 
   private ClickPage() {}
 
@@ -102,7 +102,7 @@ public final class ClickPage {
    *
    * @param clicks up to {@code limit + 1} clicks; an extra one means that there is a next page
    */
-  public static byte[] json(List<ListedClick> clicks, int limit, LinkLabels labels) {
+  static byte[] json(List<ListedClick> clicks, int limit, LinkLabels labels) {
     Map<Long, Label> known = new HashMap<>();
     List<Row> rows =
         clicks.stream()

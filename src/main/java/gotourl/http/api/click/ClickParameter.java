@@ -3,6 +3,7 @@ package gotourl.http.api.click;
 import gotourl.click.Dimension;
 import gotourl.click.Interval;
 import gotourl.click.StatisticsQuery;
+import gotourl.http.api.message.ClickDays;
 import gotourl.http.api.message.RequestField;
 import gotourl.json.JsonType;
 import gotourl.link.click.TagClicks;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The query parameters of all requests about clicks. */
 @SuppressWarnings("ImmutableEnumChecker") // A Spec is immutable.
-public enum ClickParameter implements RequestField {
+enum ClickParameter implements RequestField {
   CODE("code", "Selects the clicks on the link with this short code.", JsonType.TEXT),
   DOMAIN(
       "domain",
@@ -95,15 +96,15 @@ public enum ClickParameter implements RequestField {
       "The UTC day that the visitor number applies to.",
       JsonType.TEXT.with("format", "date"));
 
-  public static final Set<ClickParameter> OF_STATISTICS =
+  static final Set<ClickParameter> OF_STATISTICS =
       Collections.unmodifiableSet(EnumSet.range(CODE, PATH));
 
-  public static final Set<ClickParameter> OF_LIST = ofList();
+  static final Set<ClickParameter> OF_LIST = ofList();
 
   /** The parameters for downloading clicks as a file, which has no limit or cursor. */
-  public static final Set<ClickParameter> OF_FILE = ofFile();
+  static final Set<ClickParameter> OF_FILE = ofFile();
 
-  public static final Set<ClickParameter> OF_DELETION =
+  static final Set<ClickParameter> OF_DELETION =
       Collections.unmodifiableSet(EnumSet.of(CODE, DOMAIN, ORPHANS, VISITOR, DAY));
 
   private final Spec spec;

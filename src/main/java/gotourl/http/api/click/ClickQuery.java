@@ -1,6 +1,6 @@
 package gotourl.http.api.click;
 
-import static gotourl.http.api.click.ClickDays.positiveInteger;
+import static gotourl.http.api.message.ClickDays.positiveInteger;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
@@ -13,6 +13,7 @@ import gotourl.click.Periods;
 import gotourl.click.StatisticsQuery;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
+import gotourl.http.api.message.ClickDays;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
 import gotourl.http.api.message.RequestField;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * The query parameters of a request about clicks. Each method parses some {@link ClickParameter}s
  * and collects their errors, so that the client gets all errors at once.
  */
-public final class ClickQuery {
+final class ClickQuery {
 
   static final int DEFAULT_TOP = 10;
   static final int DEFAULT_LIMIT = 100;
@@ -56,7 +57,7 @@ public final class ClickQuery {
   }
 
   /** Reads the allowed parameters. Default dates are calculated relative to {@code now}. */
-  public static ClickQuery read(
+  static ClickQuery read(
       ApiRequest call, Set<ClickParameter> allowed, Instant now, FieldErrors faults)
       throws ApiException {
     return new ClickQuery(RequestField.texts(call, allowed, faults), faults, now);
@@ -85,15 +86,15 @@ public final class ClickQuery {
    *
    * @param domain the domain name as the client sent it
    */
-  public record Selection(
+  record Selection(
       Optional<String> code, Optional<String> domain, Optional<TagName> tag, boolean orphans) {
 
-    public boolean isEverything() {
+    boolean isEverything() {
       return code.isEmpty() && domain.isEmpty() && tag.isEmpty() && !orphans;
     }
   }
 
-  public Selection choice() {
+  Selection choice() {
     boolean orphans = value(ClickParameter.ORPHANS, false, ClickQuery::flag);
     Set<ClickParameter> chosen = EnumSet.noneOf(ClickParameter.class);
     chosen.addAll(texts.keySet());
@@ -137,7 +138,7 @@ public final class ClickQuery {
     return value(ClickParameter.ZONE, ClickDays.DEFAULT_ZONE, ClickDays::zone);
   }
 
-  public Timespan timespan() {
+  Timespan timespan() {
     ZoneId zone = zone();
     ZonedDateTime until =
         value(ClickParameter.TO, Timespan.endOfToday(now, zone), text -> Timespan.end(text, zone));
@@ -157,7 +158,7 @@ public final class ClickQuery {
   }
 
   /** Returns the filter for a list of clicks, whose time range may be open at either end. */
-  public ClickFilter listFilter() {
+  ClickFilter listFilter() {
     ZoneId zone = zone();
     Instant from =
         value(ClickParameter.FROM, Instant.MIN, text -> Timespan.begin(text, zone).toInstant());
@@ -168,7 +169,7 @@ public final class ClickQuery {
   }
 
   /** Returns the bot and dimension filters, without any restriction by link or time. */
-  public ClickFilter filter() {
+  ClickFilter filter() {
     Audience audience = value(ClickParameter.BOTS, Audience.PEOPLE, ClickQuery::audience);
     Map<Dimension, Set<String>> values = new EnumMap<>(Dimension.class);
     for (ClickParameter parameter : texts.keySet()) {
@@ -192,7 +193,7 @@ public final class ClickQuery {
     };
   }
 
-  public StatisticsOptions statisticsOptions() {
+  StatisticsOptions statisticsOptions() {
     Timespan time = timespan();
     Interval interval = value(ClickParameter.INTERVAL, Interval.DAY, ClickQuery::interval);
     Set<String> by = value(ClickParameter.BY, Set.<String>of(), ClickQuery::breakdowns);
@@ -209,7 +210,7 @@ public final class ClickQuery {
   }
 
   /** Returns the options of a query that is limited to whole days and to these dimensions. */
-  public StatisticsOptions dailyOptions(ZoneId zone, Set<Dimension> allowed) {
+  StatisticsOptions dailyOptions(ZoneId zone, Set<Dimension> allowed) {
     texts.put(ClickParameter.ZONE, zone.getId());
     for (ClickParameter end : List.of(ClickParameter.FROM, ClickParameter.TO)) {
       if (value(end, Optional.empty(), text -> Optional.of(Timespan.date(text))).isEmpty()) {
@@ -236,7 +237,7 @@ public final class ClickQuery {
    * @param by the dimensions to break the clicks down by
    * @param top the maximum number of values in each breakdown
    */
-  public record StatisticsOptions(
+  record StatisticsOptions(
       Timespan time,
       Interval interval,
       Periods periods,
@@ -282,11 +283,11 @@ public final class ClickQuery {
     return names;
   }
 
-  public int limit() {
+  int limit() {
     return value(ClickParameter.LIMIT, DEFAULT_LIMIT, text -> positiveInteger(text, MAX_LIMIT));
   }
 
-  public ClickCursor cursor() {
+  ClickCursor cursor() {
     return value(
         ClickParameter.CURSOR,
         ClickCursor.START,
@@ -298,9 +299,9 @@ public final class ClickQuery {
   }
 
   /** Identifies a visitor. A visitor number is only valid for one UTC day. */
-  public record VisitorDay(int visitor, LocalDate day) {
+  record VisitorDay(int visitor, LocalDate day) {
 
-    public ClickFilter filter(ClickFilter.Links links) {
+    ClickFilter filter(ClickFilter.Links links) {
       return ClickFilter.of(links)
           .ofVisitor(visitor)
           .between(
@@ -310,7 +311,7 @@ public final class ClickQuery {
   }
 
   /** Returns the visitor whose clicks are to be deleted, or empty if the request names none. */
-  public Optional<VisitorDay> visitorDay() {
+  Optional<VisitorDay> visitorDay() {
     int visitor = value(ClickParameter.VISITOR, ClickFilter.ANY_VISITOR, ClickQuery::visitor);
     LocalDate day = value(ClickParameter.DAY, LocalDate.EPOCH, Timespan::date);
     boolean hasVisitor = texts.containsKey(ClickParameter.VISITOR);

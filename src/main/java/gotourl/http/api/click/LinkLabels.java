@@ -12,14 +12,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Looks up the short code and domain for the link number that is stored with each click. */
-public record LinkLabels(LinkClicks totals, ShortUrls urls, boolean hidesInaccessible) {
+record LinkLabels(LinkClicks totals, ShortUrls urls, boolean hidesInaccessible) {
 
-  public LinkLabels(LinkClicks totals, ShortUrls urls) {
+  LinkLabels(LinkClicks totals, ShortUrls urls) {
     this(totals, urls, false);
   }
 
   /** Returns labels that treat the links that a caller cannot access as deleted. */
-  public LinkLabels hidingInaccessible() {
+  LinkLabels hidingInaccessible() {
     return new LinkLabels(totals, urls, true);
   }
 

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Streams click totals to a client as server-sent events. The totals are counted in memory. Each
  * client has a virtual thread, which sleeps between polls.
  */
-public final class LiveClicks {
+final class LiveClicks {
 
-  public static final String TYPE = "text/event-stream";
+  static final String TYPE = "text/event-stream";
 
   /** The polling interval, which is also the minimum time between two events. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -49,12 +49,12 @@ public final class LiveClicks {
    * Creates a stream that polls {@code totals} for click counts. {@code links} is the number of
    * links that those counts cover.
    */
-  public LiveClicks(Supplier<Count> totals, int links) {
+  LiveClicks(Supplier<Count> totals, int links) {
     this.totals = totals;
     this.pauseNanos = PAUSE.toNanos() * (1 + links / LINKS_A_SECOND);
   }
 
-  public static ApiResponse head() {
+  static ApiResponse head() {
     // Without this header, nginx buffers the response.
     return ApiResponse.streamed(200, TYPE).with("X-Accel-Buffering", "no");
   }
@@ -63,7 +63,7 @@ public final class LiveClicks {
    * Sends events until the client disconnects, the server stops, or ten minutes have passed. If the
    * caller loses access, the last event has the type {@code problem}.
    */
-  public void run(StreamingApiRequest call, OutputStream out) throws IOException {
+  void run(StreamingApiRequest call, OutputStream out) throws IOException {
     call.whenGivenUp(over::countDown);
     long begin = System.nanoTime();
     long lastSent = begin;

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param accessible the links whose titles the caller may see
  */
-public record StatisticsResponse(
+record StatisticsResponse(
     StatisticsOptions query,
     Statistics statistics,
     Optional<Breakdown> tags,
@@ -46,7 +46,7 @@ public record StatisticsResponse(
     LinkService accessible) {
 
   /** The link or tag of shared statistics. */
-  public record Subject(@Nullable String shortUrl, String title, @Nullable String tag) {}
+  record Subject(@Nullable String shortUrl, String title, @Nullable String tag) {}
 
   private record View(StatisticsResponse result, LinkLabels labels, @Nullable Subject subject) {}
 
@@ -132,8 +132,8 @@ public record StatisticsResponse(
           .doc("One breakdown for each requested property.")
           .named("Statistics");
 
-  public static final JsonType<?> BREAKDOWN = TOP;
-  public static final JsonType<?> STATISTICS = RESPONSE;
+  static final JsonType<?> BREAKDOWN = TOP;
+  static final JsonType<?> STATISTICS = RESPONSE;
 
   /** Returns the totals of a time range. {@code doc} keeps or drops their descriptions. */
   private static JsonObject<Statistics> totals(UnaryOperator<String> doc) {
@@ -174,7 +174,7 @@ public record StatisticsResponse(
   }
 
   /** Queries the store for both time ranges. This is CPU-intensive. */
-  public static StatisticsResponse compute(
+  static StatisticsResponse compute(
       ClickStore clicks,
       TagClicks tags,
       ClickFilter filter,
@@ -197,7 +197,7 @@ public record StatisticsResponse(
   }
 
   /** Returns the response body. Only shared statistics have a subject. */
-  public byte[] json(LinkLabels labels, @Nullable Subject subject) {
+  byte[] json(LinkLabels labels, @Nullable Subject subject) {
     return RESPONSE.toBytes(new View(this, labels, subject));
   }
 

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * @param from the start, accurate to the second
  * @param until the end, exclusive
  */
-public record Timespan(ZonedDateTime from, ZonedDateTime until) {
+record Timespan(ZonedDateTime from, ZonedDateTime until) {
 
   static final int DEFAULT_DAYS = 30;
 

@@ -1,7 +1,4 @@
-/**
- * The parameters, response formats and thread pool of the click API. The parent package decides
- * which clicks a caller may see.
- */
+/** The API of clicks: statistics, live totals, downloads and shares. */
 @NullMarked
 package gotourl.http.api.click;
 

@@ -5,7 +5,7 @@ import gotourl.access.CompatibilityKey;
 import gotourl.access.Credential;
 import gotourl.access.Secret.SecretHash;
 import gotourl.http.api.Api;
-import gotourl.http.api.key.RegisteredKeys;
+import gotourl.http.api.access.RegisteredKeys;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.PasswordAttempts;

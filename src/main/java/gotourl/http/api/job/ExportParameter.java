@@ -14,16 +14,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Parses the query parameters of an export. */
-public final class ExportParameter {
+final class ExportParameter {
 
-  public static final List<OptionParameter> ALL = OptionParameter.of(ExportOption.ALL);
+  static final List<OptionParameter> ALL = OptionParameter.of(ExportOption.ALL);
 
-  public static final OptionParameter FORM = new OptionParameter(ExportOption.FORM);
+  static final OptionParameter FORM = new OptionParameter(ExportOption.FORM);
   private static final OptionParameter SENSITIVE = new OptionParameter(ExportOption.SENSITIVE);
 
   private ExportParameter() {}
 
-  public static ExportOptions read(ApiRequest call) throws ApiException {
+  static ExportOptions read(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<OptionParameter, String> texts = RequestField.texts(call, ALL, faults);
     Optional<ExportFormat> form = ExportFormat.named(texts.getOrDefault(FORM, "goto"));

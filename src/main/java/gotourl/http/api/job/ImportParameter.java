@@ -15,21 +15,21 @@ import java.util.List;
 import java.util.Map;
 
 /** Parses the query parameters of an import. */
-public final class ImportParameter {
+final class ImportParameter {
 
-  public static final List<OptionParameter> ALL = OptionParameter.of(ImportOption.ALL);
+  static final List<OptionParameter> ALL = OptionParameter.of(ImportOption.ALL);
 
   private static final OptionParameter DRY_RUN = new OptionParameter(ImportOption.DRY_RUN);
   private static final OptionParameter ALL_ROWS = new OptionParameter(ImportOption.ALL_ROWS);
 
   /** The import parameters that are also accepted when an import is undone. */
-  public static final List<OptionParameter> OF_UNDO = List.of(DRY_RUN, ALL_ROWS);
+  static final List<OptionParameter> OF_UNDO = List.of(DRY_RUN, ALL_ROWS);
 
   private ImportParameter() {}
 
-  public record Read(ImportOptions options, boolean allRows) {}
+  record Read(ImportOptions options, boolean allRows) {}
 
-  public static Read read(ApiRequest call) throws ApiException {
+  static Read read(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     ImportOptionsParser input = new ImportOptionsParser();
     Map<OptionParameter, String> texts = new HashMap<>();
@@ -52,7 +52,7 @@ public final class ImportParameter {
     return new Read(((ImportOptionsParser.Valid) parsed).options(), allRows);
   }
 
-  public static UndoOptions readUndo(ApiRequest call) throws ApiException {
+  static UndoOptions readUndo(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<OptionParameter, String> texts = RequestField.texts(call, OF_UNDO, faults);
     UndoOptions options =

@@ -18,7 +18,7 @@ import gotourl.transfer.row.Report;
 import java.util.List;
 
 /** The JSON form of jobs. */
-public final class JobJson {
+final class JobJson {
 
   private static final JsonObject<Report> ROWS =
       new JsonObject<Report>()
@@ -47,7 +47,7 @@ public final class JobJson {
           .doc(
               "Links that were skipped because they have changed since the original job or cannot be restored. The report lists them.");
 
-  public static final JsonObject<JobSummary> JOB =
+  static final JsonObject<JobSummary> JOB =
       new JsonObject<JobSummary>()
           .field("id", POSITIVE, JobSummary::id)
           .doc("The job ID. Later jobs have higher IDs.")
@@ -85,7 +85,7 @@ public final class JobJson {
           .doc("The ID of the job that an undo reverts.")
           .named("Job");
 
-  public static final JsonObject<List<JobSummary>> LIST =
+  static final JsonObject<List<JobSummary>> LIST =
       JsonObject.of("jobs", JOB.list()).named("JobList");
 
   private JobJson() {}

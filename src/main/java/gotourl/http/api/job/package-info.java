@@ -1,4 +1,4 @@
-/** The parameters and responses of imports, exports and other jobs. */
+/** The API of imports, exports, backups and the jobs that run them. */
 @NullMarked
 package gotourl.http.api.job;
 

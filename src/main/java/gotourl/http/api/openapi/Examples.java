@@ -1,7 +1,7 @@
 package gotourl.http.api.openapi;
 
 /** The example bodies in the OpenAPI document, each named after the schema that it illustrates. */
-public final class Examples {
+final class Examples {
 
   private static final String LINK =
       """
@@ -69,7 +69,7 @@ public final class Examples {
   private Examples() {}
 
   /** Returns all examples as a JSON object. {@code domain} is the example of a domain. */
-  public static String json(String domain) {
+  static String json(String domain) {
     return """
     {"Link": {"value": %1$s},
      "LinkPage": {"value": {"links": [%1$s], "next": null}},

@@ -30,10 +30,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON forms of webhooks and their deliveries. */
-public final class WebhookJson {
+final class WebhookJson {
 
   /** A delivery with the request body that it has sent. */
-  public record Details(Delivery delivery, Optional<String> request) {}
+  record Details(Delivery delivery, Optional<String> request) {}
 
   static final JsonField<String> TARGET =
       JsonField.of(
@@ -86,7 +86,7 @@ public final class WebhookJson {
                   .formatted(SigningSecret.MIN_BYTES, SigningSecret.MAX_BYTES))
           .ignoringNull();
 
-  public static final JsonObject<RequestValues> NEW_WEBHOOK =
+  static final JsonObject<RequestValues> NEW_WEBHOOK =
       JsonObject.request(
               MISSING_FIRST,
               TARGET.required(),
@@ -97,7 +97,7 @@ public final class WebhookJson {
               ENABLED.ignoringNull(),
               SECRET)
           .named("NewWebhook");
-  public static final JsonObject<RequestValues> CHANGE =
+  static final JsonObject<RequestValues> CHANGE =
       JsonObject.request(AS_SENT, TARGET, DESCRIPTION, EVENTS, DOMAINS, TAGS, ENABLED)
           .named("WebhookChange");
 
@@ -125,7 +125,7 @@ public final class WebhookJson {
           .field("lastSuccessAt", TIME.asOptional(), WebhookStatus::lastSuccess)
           .doc("The time of the last successful delivery.");
 
-  public static final JsonObject<View> WEBHOOK =
+  static final JsonObject<View> WEBHOOK =
       new JsonObject<View>()
           .field("id", TEXT, view -> view.webhook().id())
           .include(SETTINGS, view -> view.webhook().settings())
@@ -137,12 +137,12 @@ public final class WebhookJson {
           .include(STATUS, View::status)
           .named("Webhook");
 
-  public static final JsonObject<View> WITH_SECRET =
+  static final JsonObject<View> WITH_SECRET =
       WEBHOOK.optional(SECRET, view -> view.webhook().secret()).named("WebhookWithSecret");
-  public static final JsonObject<List<View>> LIST =
+  static final JsonObject<List<View>> LIST =
       JsonObject.of("webhooks", WEBHOOK.list()).named("WebhookList");
 
-  public static final JsonObject<Delivery> DELIVERY =
+  static final JsonObject<Delivery> DELIVERY =
       new JsonObject<Delivery>()
           .field("id", TEXT, Delivery::id)
           .field("eventId", TEXT, Delivery::eventId)
@@ -168,14 +168,14 @@ public final class WebhookJson {
           .doc("How long the attempt took.")
           .named("Delivery");
 
-  public static final JsonObject<Details> DETAILS =
+  static final JsonObject<Details> DETAILS =
       new JsonObject<Details>()
           .include(DELIVERY, Details::delivery)
           .optional("request", TEXT.asOptional(), Details::request)
           .doc("The request body. Null for a test or an expired event.")
           .named("DeliveryDetails");
 
-  public static final JsonObject<List<Delivery>> DELIVERIES =
+  static final JsonObject<List<Delivery>> DELIVERIES =
       JsonObject.of("deliveries", DELIVERY.list()).named("DeliveryList");
 
   private WebhookJson() {}

@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Serves {@code webhooks}. The routes check the admin scope. */
-public record WebhooksResource(WebhookAdministration webhooks, LinkService links) {
+record WebhooksResource(WebhookAdministration webhooks, LinkService links) {
 
   /** How long a client is asked to wait after the event log has failed. */
   private static final int RETRY_SECONDS = 5;
@@ -33,7 +33,7 @@ public record WebhooksResource(WebhookAdministration webhooks, LinkService links
     T run() throws IOException;
   }
 
-  public ApiResponse list() throws ApiException {
+  ApiResponse list() throws ApiException {
     List<View> items = new ArrayList<>();
     for (Webhook webhook : webhooks.all()) {
       items.add(fromStore(() -> webhooks.view(webhook)));
@@ -41,12 +41,12 @@ public record WebhooksResource(WebhookAdministration webhooks, LinkService links
     return ApiResponse.json(200, WebhookJson.LIST, items);
   }
 
-  public ApiResponse show(String id) throws ApiException {
+  ApiResponse show(String id) throws ApiException {
     Webhook webhook = find(id);
     return ApiResponse.json(200, WebhookJson.WEBHOOK, fromStore(() -> webhooks.view(webhook)));
   }
 
-  public ApiResponse create(ApiRequest call) throws ApiException {
+  ApiResponse create(ApiRequest call) throws ApiException {
     WebhookInput input = WebhookInput.ofCreation(call, links);
     Outcome outcome =
         fromStore(() -> webhooks.create(input.applyTo(WebhookInput.DEFAULTS), input.secret()));
@@ -54,7 +54,7 @@ public record WebhooksResource(WebhookAdministration webhooks, LinkService links
     return ApiResponse.json(201, WebhookJson.WITH_SECRET, viewSaved(outcome, advice));
   }
 
-  public ApiResponse update(ApiRequest call, String id) throws ApiException {
+  ApiResponse update(ApiRequest call, String id) throws ApiException {
     WebhookInput input = WebhookInput.ofChange(call, links, find(id).settings());
     Outcome outcome =
         fromStore(() -> webhooks.update(id, input::applyTo, input.enablesExplicitly()));
@@ -62,35 +62,35 @@ public record WebhooksResource(WebhookAdministration webhooks, LinkService links
         200, WebhookJson.WEBHOOK, viewSaved(outcome, "Repeat the request to make sure."));
   }
 
-  public ApiResponse rotateSecret(String id) throws ApiException {
+  ApiResponse rotateSecret(String id) throws ApiException {
     String advice = "Rotate the secret again, and update the receiver at once.";
     return ApiResponse.json(
         200, WebhookJson.WITH_SECRET, viewSaved(webhooks.rotateSecret(id), advice));
   }
 
-  public ApiResponse delete(String id) throws ApiException {
+  ApiResponse delete(String id) throws ApiException {
     var _ = requireSaved(webhooks.delete(id), "Delete the webhook again to make sure.");
     return ApiResponse.empty(204).uncached();
   }
 
-  public ApiResponse test(String id) throws ApiException {
+  ApiResponse test(String id) throws ApiException {
     Webhook webhook = find(id);
     return ApiResponse.json(200, WebhookJson.DELIVERY, fromStore(() -> webhooks.test(webhook)));
   }
 
-  public ApiResponse listDeliveries(String id) throws ApiException {
+  ApiResponse listDeliveries(String id) throws ApiException {
     Webhook webhook = find(id);
     List<Delivery> deliveries = fromStore(() -> webhooks.deliveries(webhook));
     return ApiResponse.json(200, WebhookJson.DELIVERIES, deliveries);
   }
 
-  public ApiResponse showDelivery(String id, String deliveryId) throws ApiException {
+  ApiResponse showDelivery(String id, String deliveryId) throws ApiException {
     Delivery delivery = findDelivery(find(id), deliveryId);
     Optional<String> request = fromStore(() -> webhooks.body(delivery));
     return ApiResponse.json(200, WebhookJson.DETAILS, new WebhookJson.Details(delivery, request));
   }
 
-  public ApiResponse redeliver(String id, String deliveryId) throws ApiException {
+  ApiResponse redeliver(String id, String deliveryId) throws ApiException {
     Webhook webhook = find(id);
     Delivery earlier = findDelivery(webhook, deliveryId);
     return fromStore(() -> webhooks.redeliver(webhook, earlier))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.api.Api;
 import gotourl.http.api.TestCall;
-import gotourl.http.api.click.QueryPool;
+import gotourl.http.api.endpoint.QueryPool;
 import gotourl.http.api.message.ApiException;
 import gotourl.http.api.yourls.RankedListing.Score;
 import gotourl.link.LinkContent;

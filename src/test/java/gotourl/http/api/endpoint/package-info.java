@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.http.api.endpoint;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.http.api.link;
+
+import org.jspecify.annotations.NullMarked;
