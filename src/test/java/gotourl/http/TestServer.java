@@ -29,6 +29,7 @@ import gotourl.link.LinkWrites;
 import gotourl.link.Passwords;
 import gotourl.link.QuickLinkPasswords;
 import gotourl.link.Shortener;
+import gotourl.link.click.ClusterRanking;
 import gotourl.link.click.Ranking;
 import gotourl.link.code.Key;
 import gotourl.link.redirect.Explainer;
@@ -355,7 +356,10 @@ public final class TestServer implements AutoCloseable {
                     shortener,
                     new LinkService(around, recording, policy, AutoTitles.OFF, outbound),
                     clicks,
-                    Ranking::exact,
+                    totals ->
+                        totals.clicks().hasGroups()
+                            ? new ClusterRanking(totals, System::nanoTime)
+                            : Ranking.exact(totals),
                     new IdempotentCreation(around),
                     new Explainer(services.redirector(), services.visitors()),
                     passwords,

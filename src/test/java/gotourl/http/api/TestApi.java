@@ -12,6 +12,7 @@ import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.QuickLinkPasswords;
 import gotourl.link.Shortener;
+import gotourl.link.click.ClusterRanking;
 import gotourl.link.click.Ranking;
 import gotourl.link.code.Key;
 import gotourl.link.redirect.Explainer;
@@ -77,7 +78,10 @@ final class TestApi {
             shortener,
             new LinkService(store, store, policy, AutoTitles.OFF, outbound),
             clicks,
-            Ranking::exact,
+            totals ->
+                totals.clicks().hasGroups()
+                    ? new ClusterRanking(totals, System::nanoTime)
+                    : Ranking.exact(totals),
             new IdempotentCreation(store),
             explainer,
             QuickLinkPasswords.create(),
