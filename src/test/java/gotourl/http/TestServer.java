@@ -7,13 +7,13 @@ import gotourl.access.SecretService;
 import gotourl.accesslog.AccessLog;
 import gotourl.click.ClickRings;
 import gotourl.http.api.Api;
-import gotourl.http.api.BackupResource;
-import gotourl.http.api.Features;
-import gotourl.http.api.ServerReport;
-import gotourl.http.api.ServerReport.Finding;
-import gotourl.http.api.ServerReport.Flag;
-import gotourl.http.api.ServerReport.HostCertificate;
-import gotourl.http.api.ServerReport.State;
+import gotourl.http.api.job.BackupResource;
+import gotourl.http.api.server.Features;
+import gotourl.http.api.server.ServerReport;
+import gotourl.http.api.server.ServerReport.Finding;
+import gotourl.http.api.server.ServerReport.Flag;
+import gotourl.http.api.server.ServerReport.HostCertificate;
+import gotourl.http.api.server.ServerReport.State;
 import gotourl.http.handler.AddMode;
 import gotourl.http.handler.ApiOptions;
 import gotourl.http.handler.RedirectServices;
@@ -29,6 +29,7 @@ import gotourl.link.LinkWrites;
 import gotourl.link.Passwords;
 import gotourl.link.QuickLinkPasswords;
 import gotourl.link.Shortener;
+import gotourl.link.click.ClusterRanking;
 import gotourl.link.click.Ranking;
 import gotourl.link.code.Key;
 import gotourl.link.redirect.Explainer;
@@ -355,7 +356,10 @@ public final class TestServer implements AutoCloseable {
                     shortener,
                     new LinkService(around, recording, policy, AutoTitles.OFF, outbound),
                     clicks,
-                    Ranking::exact,
+                    totals ->
+                        totals.clicks().hasGroups()
+                            ? new ClusterRanking(totals, System::nanoTime)
+                            : Ranking.exact(totals),
                     new IdempotentCreation(around),
                     new Explainer(services.redirector(), services.visitors()),
                     passwords,

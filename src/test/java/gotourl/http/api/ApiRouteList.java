@@ -1,5 +1,6 @@
 package gotourl.http.api;
 
+import gotourl.http.api.endpoint.ApiRoute;
 import java.util.List;
 
 /** Exposes the route table to tests in other packages. */
@@ -9,8 +10,10 @@ public final class ApiRouteList {
 
   /** Returns each route as its method and path template. */
   public static List<String> all() {
-    return ApiRoutes.TABLE.routes().stream()
-        .map(route -> route.method() + " " + route.path().template())
-        .toList();
+    return routes().stream().map(route -> route.method() + " " + route.path().template()).toList();
+  }
+
+  public static List<ApiRoute<?>> routes() {
+    return ApiRoutes.TABLE.routes().stream().<ApiRoute<?>>map(ApiRoutes.Row::route).toList();
   }
 }

@@ -4,8 +4,8 @@ import gotourl.http.api.message.ApiException;
 import gotourl.http.api.message.ApiRequest;
 import gotourl.http.api.message.FieldError;
 import gotourl.http.api.message.FieldError.FieldErrors;
-import gotourl.http.api.message.OptionParameter;
 import gotourl.http.api.message.RequestField;
+import gotourl.http.api.message.RequestField.OptionParameter;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import gotourl.transfer.export.ExportOption;
@@ -14,16 +14,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Parses the query parameters of an export. */
-public final class ExportParameter {
+final class ExportParameter {
 
-  public static final List<OptionParameter> ALL = OptionParameter.of(ExportOption.ALL);
+  static final List<OptionParameter> ALL = OptionParameter.of(ExportOption.ALL);
 
-  public static final OptionParameter FORM = new OptionParameter(ExportOption.FORM);
+  static final OptionParameter FORM = new OptionParameter(ExportOption.FORM);
   private static final OptionParameter SENSITIVE = new OptionParameter(ExportOption.SENSITIVE);
 
   private ExportParameter() {}
 
-  public static ExportOptions read(ApiRequest call) throws ApiException {
+  static ExportOptions read(ApiRequest call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<OptionParameter, String> texts = RequestField.texts(call, ALL, faults);
     Optional<ExportFormat> form = ExportFormat.named(texts.getOrDefault(FORM, "goto"));
