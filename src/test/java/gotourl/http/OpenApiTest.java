@@ -24,6 +24,7 @@ import gotourl.link.PendingPage;
 import gotourl.link.code.Key;
 import gotourl.qr.QrLogo;
 import gotourl.qr.TestLogos;
+import gotourl.support.ClusterLikeStore;
 import gotourl.support.ForwardingStore;
 import gotourl.support.JsonSchema;
 import gotourl.support.KnownSecrets;
@@ -417,12 +418,7 @@ class OpenApiTest {
   /** What one server of many cannot answer. */
   private void useCluster(ApiDescription file) throws IOException {
     TestServer.storeIn(() ->
-        new MemoryStore() {
-          @Override
-          public boolean isShared() {
-            return true;
-          }
-
+        new ClusterLikeStore() {
           @Override
           public synchronized PendingPage list(ListRequest listing) {
             return PendingPage.of(
@@ -448,13 +444,7 @@ class OpenApiTest {
 
   /** Sorts more links by clicks than a cluster can sort exactly. */
   private void useLargeCluster(ApiDescription file) throws IOException {
-    TestServer.storeIn(() ->
-        new MemoryStore() {
-          @Override
-          public boolean isShared() {
-            return true;
-          }
-        });
+    TestServer.storeIn(ClusterLikeStore::new);
     try (TestServer shared = new TestServer(Setup.USUAL, secrets)) {
       for (int i = 0; i < 2_001; i++) {
         var _ = shared.store().add(shared.key("link" + i), "https://example.org/");

@@ -29,8 +29,6 @@ import gotourl.link.LinkWrites;
 import gotourl.link.Passwords;
 import gotourl.link.QuickLinkPasswords;
 import gotourl.link.Shortener;
-import gotourl.link.click.ClusterRanking;
-import gotourl.link.click.Ranking;
 import gotourl.link.code.Key;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.redirect.Redirector;
@@ -356,10 +354,7 @@ public final class TestServer implements AutoCloseable {
                     shortener,
                     new LinkService(around, recording, policy, AutoTitles.OFF, outbound),
                     clicks,
-                    totals ->
-                        totals.clicks().hasGroups()
-                            ? new ClusterRanking(totals, System::nanoTime)
-                            : Ranking.exact(totals),
+                    store::ranking,
                     new IdempotentCreation(around),
                     new Explainer(services.redirector(), services.visitors()),
                     passwords,

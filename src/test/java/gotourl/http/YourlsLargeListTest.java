@@ -8,6 +8,7 @@ import gotourl.http.RawClient.Response;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
+import gotourl.support.ClusterLikeStore;
 import gotourl.support.ForwardingStore;
 import gotourl.support.JsonTree;
 import gotourl.support.MemoryStore;
@@ -98,12 +99,7 @@ class YourlsLargeListTest {
   @Test
   void usesTheAggregatesOfALargeCluster() throws IOException {
     TestServer.storeIn(() ->
-        new MemoryStore() {
-          @Override
-          public boolean isShared() {
-            return true;
-          }
-
+        new ClusterLikeStore() {
           @Override
           public PendingPage list(ListRequest request) {
             return request.from().order() == ListRequest.Order.CREATED

@@ -1,6 +1,8 @@
 package gotourl.support;
 
 import gotourl.link.LinkStore;
+import gotourl.link.click.LinkClicks;
+import gotourl.link.click.Ranking;
 import org.jspecify.annotations.Nullable;
 
 /** The store of a test's server, which the test can make refuse. */
@@ -17,6 +19,10 @@ public interface TestStore extends LinkStore {
   /** Whether the server is to answer as one of a cluster does. */
   default boolean isShared() {
     return false;
+  }
+
+  default Ranking ranking(LinkClicks totals) {
+    return Ranking.exact(totals);
   }
 
   /** What {@link #reuse()} says from now on. */

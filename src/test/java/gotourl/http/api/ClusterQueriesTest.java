@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.api.message.ApiResponse;
+import gotourl.link.click.ClusterRanking;
 import gotourl.store.clicks.ClusterClicks;
+import gotourl.support.FakeOutbound;
 import gotourl.support.MemoryBlocks;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -38,7 +40,9 @@ class ClusterQueriesTest {
                 },
                 _ -> Map.of(),
                 clock));
-    api = new TestApi(clicks);
+    api =
+        new TestApi(
+            clicks, totals -> new ClusterRanking(totals, System::nanoTime), new FakeOutbound());
     api.link("docs", "https://example.org/");
   }
 

@@ -12,7 +12,7 @@ import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.QuickLinkPasswords;
 import gotourl.link.Shortener;
-import gotourl.link.click.ClusterRanking;
+import gotourl.link.click.LinkClicks;
 import gotourl.link.click.Ranking;
 import gotourl.link.code.Key;
 import gotourl.link.redirect.Explainer;
@@ -37,6 +37,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The API over a store in memory, without a wire. */
 final class TestApi {
@@ -62,6 +63,10 @@ final class TestApi {
   }
 
   TestApi(ClickStore clicks, FakeOutbound outbound) {
+    this(clicks, Ranking::exact, outbound);
+  }
+
+  TestApi(ClickStore clicks, Function<LinkClicks, Ranking> ranking, FakeOutbound outbound) {
     BaseUrl base = BaseUrl.parse("goto.example");
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(base, Set.of()));
     Shortener shortener = new Shortener(store, policy, new Shortener.Options(7, false));
@@ -78,10 +83,7 @@ final class TestApi {
             shortener,
             new LinkService(store, store, policy, AutoTitles.OFF, outbound),
             clicks,
-            totals ->
-                totals.clicks().hasGroups()
-                    ? new ClusterRanking(totals, System::nanoTime)
-                    : Ranking.exact(totals),
+            ranking,
             new IdempotentCreation(store),
             explainer,
             QuickLinkPasswords.create(),
