@@ -3,13 +3,13 @@ package gotourl.cli;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.api.Api;
 import gotourl.cli.command.CommandLineParser;
 import gotourl.config.Configuration;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
-import gotourl.http.api.Api;
 import gotourl.server.AdminSecret;
 import gotourl.server.ServerAssembly;
 import java.io.EOFException;

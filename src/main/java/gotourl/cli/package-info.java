@@ -1,11 +1,14 @@
 /**
- * The command-line program. {@code cli.command} parses command lines, {@code cli.client} contains
- * the commands for a running server, and {@code cli.data} contains the commands for a data
- * directory.
+ * The commands. {@code cli.command} parses command lines, and {@code cli.client} calls a server's
+ * API.
  *
- * <p>Entry point: {@link gotourl.cli.Main}. Results are printed to standard output, one per line.
- * Errors, warnings and logs are printed to standard error. External text is escaped before it is
- * printed. {@link gotourl.console.ExitCode} lists the exit codes.
+ * <p>The entry point is {@link gotourl.cli.Main}. A {@code RemoteCommand} needs a running server,
+ * which validates its input. The commands for a data directory, such as backup, import and export,
+ * use the API if a server is running on that directory.
+ *
+ * <p>Results are printed to standard output, one per line. Errors, warnings and logs are printed to
+ * standard error. External text is escaped before it is printed. {@link gotourl.console.ExitCode}
+ * lists the exit codes.
  */
 @NullMarked
 package gotourl.cli;

@@ -11,7 +11,7 @@ import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.outbound.oidc.OidcOptions;
 import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.embedded.maintenance.Retention;
+import gotourl.store.embedded.Retention;
 import gotourl.visitor.AddressBlock;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,11 +1,6 @@
 package gotourl.http;
 
-import gotourl.http.connection.ConnectionCloser;
-import gotourl.http.connection.EventLoopContext;
-import gotourl.http.connection.RequestStats;
 import gotourl.http.handler.AdminPages;
-import gotourl.http.http1.Http1Connection;
-import gotourl.http.http1.Http1Encoder;
 import gotourl.http.message.ConnectionLimits;
 import gotourl.http.message.Status;
 import gotourl.http.proxy.Peer;

@@ -1,11 +1,7 @@
 package gotourl.http;
 
 import gotourl.concurrent.Vital;
-import gotourl.http.connection.ClickRecorder;
-import gotourl.http.connection.ConnectionMemory;
-import gotourl.http.connection.EventLoopContext;
-import gotourl.http.connection.RequestLog;
-import gotourl.http.connection.RequestStats;
+import gotourl.http.message.ConnectionMemory;
 import gotourl.link.code.CodeBatch;
 import gotourl.link.url.BasePath;
 import io.netty.channel.Channel;

@@ -1,6 +1,5 @@
 package gotourl.http;
 
-import gotourl.http.connection.RequestStats;
 import gotourl.http.message.Status;
 import gotourl.metrics.Histogram;
 import gotourl.metrics.Metric;

@@ -1,10 +1,8 @@
 package gotourl.http;
 
 import gotourl.accesslog.AccessLog;
+import gotourl.api.Api;
 import gotourl.click.ClickRings;
-import gotourl.http.api.Api;
-import gotourl.http.connection.ClickRecorder;
-import gotourl.http.connection.RequestLog;
 import gotourl.http.handler.AcmeChallengeHandler;
 import gotourl.http.handler.AddMode;
 import gotourl.http.handler.AdminPages;
@@ -14,10 +12,9 @@ import gotourl.http.handler.HealthProbes;
 import gotourl.http.handler.HttpsRedirectHandler;
 import gotourl.http.handler.RedactedTarget;
 import gotourl.http.handler.RedirectServices;
+import gotourl.http.handler.RequestHandlers;
 import gotourl.http.handler.Router;
 import gotourl.http.handler.UnknownCodeHandler;
-import gotourl.http.http1.Http1Encoder;
-import gotourl.http.http2.Http2;
 import gotourl.http.message.ConnectionLimits;
 import gotourl.http.message.Status;
 import gotourl.http.proxy.TrustedProxies;

@@ -1,18 +1,10 @@
 package gotourl.http;
 
-import gotourl.http.connection.ConnectionCloser;
-import gotourl.http.connection.EventLoopContext;
-import gotourl.http.connection.RequestHandler;
-import gotourl.http.connection.TlsConnectionCloser;
 import gotourl.http.handler.HttpsRedirectHandler;
 import gotourl.http.handler.Router;
-import gotourl.http.http1.FastPathHandler;
-import gotourl.http.http1.Http1Connection;
-import gotourl.http.http1.Http1Encoder;
-import gotourl.http.http1.RequestDecoder;
-import gotourl.http.http2.Http2;
 import gotourl.http.message.ConnectionLimits;
 import gotourl.http.message.Request;
+import gotourl.http.message.RequestHandler;
 import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.proxy.Peer;

@@ -1,8 +1,5 @@
 package gotourl.http;
 
-import gotourl.http.connection.ConnectionCloser;
-import gotourl.http.connection.EventLoopContext;
-import gotourl.http.http2.Http2;
 import gotourl.http.proxy.Peer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

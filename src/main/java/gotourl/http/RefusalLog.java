@@ -1,7 +1,6 @@
 package gotourl.http;
 
 import gotourl.concurrent.StopSignal;
-import gotourl.http.connection.RequestStats;
 import gotourl.http.message.Status;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

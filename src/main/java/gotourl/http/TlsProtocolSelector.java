@@ -1,11 +1,8 @@
 package gotourl.http;
 
-import gotourl.http.connection.ClientFaults;
-import gotourl.http.connection.ConnectionMemory;
-import gotourl.http.connection.EventLoopContext;
-import gotourl.http.connection.EventLoopContext.TimedConnection;
-import gotourl.http.connection.TlsConnectionCloser;
+import gotourl.http.EventLoopContext.TimedConnection;
 import gotourl.http.message.ConnectionLimits;
+import gotourl.http.message.ConnectionMemory;
 import gotourl.http.proxy.Peer;
 import gotourl.http.tls.Protocol;
 import gotourl.http.tls.ServerNameHandler;

@@ -6,7 +6,8 @@
  * never block. {@code Http1Connection} and {@code Http2ServerConnection} implement the two HTTP
  * versions and pass requests to {@code Router}, which chooses the handler. {@code EventLoopContext}
  * times out slow connections, {@code StandardResponses} maps outcomes to statuses, and {@code
- * RequestHandler} is the error boundary.
+ * RequestHandler} is the error boundary. HTTP/1.1 has a fast path for plain redirects, and HTTP/2
+ * has no Netty channel for each stream. The state of a connection is confined to its event loop.
  */
 @NullMarked
 package gotourl.http;

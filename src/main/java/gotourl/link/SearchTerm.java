@@ -67,7 +67,7 @@ public final class SearchTerm {
   }
 
   /** Returns the term for a whole search text. */
-  static SearchTerm of(String given) {
+  public static SearchTerm of(String given) {
     return of(given, false);
   }
 

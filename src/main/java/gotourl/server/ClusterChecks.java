@@ -4,7 +4,7 @@ import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Observed;
 import gotourl.http.handler.Health.Verdict;
 import gotourl.store.cassandra.ClusterStatus;
-import gotourl.store.cassandra.durability.Durability;
+import gotourl.store.cassandra.Durability;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

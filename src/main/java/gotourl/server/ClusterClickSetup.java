@@ -1,11 +1,11 @@
 package gotourl.server;
 
 import gotourl.config.Configuration;
-import gotourl.link.click.LinkGroups;
 import gotourl.link.code.SipHash;
 import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.click.ClusterClicks;
 import gotourl.store.cassandra.click.SharedClicks;
-import gotourl.store.clicks.ClusterClicks;
+import gotourl.store.cassandra.ranking.LinkGroups;
 import gotourl.store.clicks.details.ClickDetails;
 import gotourl.visitor.DailyVisitors;
 import gotourl.visitor.VisitorFactory;

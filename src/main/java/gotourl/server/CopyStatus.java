@@ -4,7 +4,7 @@ import gotourl.console.CommandException;
 import gotourl.console.JsonInput;
 import gotourl.json.JsonTree;
 import gotourl.json.Timestamp;
-import gotourl.store.embedded.copy.StoreBackup;
+import gotourl.store.embedded.StoreBackup;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -49,7 +49,7 @@ public final class CopyStatusFiles {
    * because no server runs there.
    */
   public synchronized void write(CopyStatus note) {
-    if (gotourl.store.embedded.copy.StoreBackup.timeOf(data).isPresent()) {
+    if (gotourl.store.embedded.StoreBackup.timeOf(data).isPresent()) {
       return;
     }
     try {

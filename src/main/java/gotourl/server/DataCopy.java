@@ -3,7 +3,7 @@ package gotourl.server;
 import gotourl.store.audit.AuditCopy;
 import gotourl.store.clicks.ClickCopy;
 import gotourl.store.embedded.OpenException;
-import gotourl.store.embedded.copy.StoreBackup;
+import gotourl.store.embedded.StoreBackup;
 import java.nio.file.Path;
 import java.util.function.LongPredicate;
 

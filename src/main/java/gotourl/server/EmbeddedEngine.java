@@ -2,11 +2,11 @@ package gotourl.server;
 
 import gotourl.access.CredentialStore;
 import gotourl.access.SecretService;
+import gotourl.api.server.ServerReport.Finding;
 import gotourl.audit.AuditLog;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
-import gotourl.http.api.server.ServerReport.Finding;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Observed;
 import gotourl.http.handler.Health.Verdict;

@@ -1,7 +1,7 @@
 package gotourl.server;
 
-import gotourl.http.api.server.ServerReport.Finding;
-import gotourl.http.api.server.ServerReport.State;
+import gotourl.api.server.ServerReport.Finding;
+import gotourl.api.server.ServerReport.State;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Observed;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package gotourl.server;
 
+import gotourl.api.server.ServerReport;
+import gotourl.api.server.ServerReport.Finding;
+import gotourl.api.server.ServerReport.Flag;
 import gotourl.config.Configuration;
 import gotourl.config.EffectiveSetting;
 import gotourl.console.Version;
-import gotourl.http.api.server.ServerReport;
-import gotourl.http.api.server.ServerReport.Finding;
-import gotourl.http.api.server.ServerReport.Flag;
 import gotourl.http.handler.Health.Check;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.webhook.Webhooks;

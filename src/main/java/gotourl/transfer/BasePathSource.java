@@ -2,10 +2,10 @@ package gotourl.transfer;
 
 import gotourl.link.url.BasePath;
 import gotourl.transfer.file.ImportFormat;
-import gotourl.transfer.row.QuotedText;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Source;
-import gotourl.transfer.row.SourceLink.SourceName;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Source;
+import gotourl.transfer.model.SourceLink.SourceName;
 import java.io.IOException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

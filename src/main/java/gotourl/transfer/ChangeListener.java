@@ -2,7 +2,7 @@ package gotourl.transfer;
 
 import gotourl.link.Link;
 import gotourl.link.code.Key;
-import gotourl.transfer.row.RowReport.Outcome;
+import gotourl.transfer.model.RowReport.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**

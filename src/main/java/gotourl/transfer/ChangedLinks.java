@@ -5,7 +5,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.code.Key;
 import gotourl.transfer.UndoLogReader.Announced;
 import gotourl.transfer.UndoLogReader.Saved;
-import gotourl.transfer.row.BlockingReads;
+import gotourl.transfer.model.BlockingReads;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

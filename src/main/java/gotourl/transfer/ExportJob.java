@@ -5,7 +5,7 @@ import gotourl.transfer.Jobs.BusyException;
 import gotourl.transfer.Jobs.Job;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import gotourl.transfer.export.ExportTask;
-import gotourl.transfer.row.TransferException;
+import gotourl.transfer.model.TransferException;
 import java.io.IOException;
 import java.io.OutputStream;
 

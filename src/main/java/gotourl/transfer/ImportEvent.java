@@ -1,6 +1,6 @@
 package gotourl.transfer;
 
-import gotourl.transfer.row.Report;
+import gotourl.transfer.model.Report;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package gotourl.transfer;
 
 import gotourl.transfer.Jobs.Job;
-import gotourl.transfer.row.Report;
-import gotourl.transfer.row.TransferException;
+import gotourl.transfer.model.Report;
+import gotourl.transfer.model.TransferException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

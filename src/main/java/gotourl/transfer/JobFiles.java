@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * The server needs none of these files. Deleting them loses only reports and the ability to undo
  * those jobs.
  */
-final class JobFiles implements JobStore {
+public final class JobFiles implements JobStore {
 
   private static final String SUMMARY = ".json";
   private static final String REPORT = ".ndjson";
@@ -51,7 +51,7 @@ final class JobFiles implements JobStore {
   private long lastId;
 
   /** The directory is created when the first job starts. */
-  JobFiles(Path directory) {
+  public JobFiles(Path directory) {
     this.directory = directory;
   }
 
@@ -64,7 +64,7 @@ final class JobFiles implements JobStore {
   }
 
   /** Loads the summaries of past jobs by ID. A job that never finished is marked as interrupted. */
-  NavigableMap<Long, JobSummary> load() throws IOException {
+  public NavigableMap<Long, JobSummary> load() throws IOException {
     NavigableMap<Long, JobSummary> all = new TreeMap<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + SUMMARY)) {
       for (Path file : files) {
@@ -115,7 +115,7 @@ final class JobFiles implements JobStore {
   }
 
   /** Replaces the job's summary atomically. */
-  void write(JobSummary summary) throws IOException {
+  public void write(JobSummary summary) throws IOException {
     if (Files.notExists(directory)) {
       Files.createDirectories(directory, AtomicFile.permissions(directory, "rwx------"));
       FileOwner.inherit(directory);
@@ -157,7 +157,7 @@ final class JobFiles implements JobStore {
   }
 
   /** Saves a copy of the log that an undo reads, which is deleted with the undo's other files. */
-  Path copyUndoneLog(long undoId, InputStream log) throws IOException {
+  public Path copyUndoneLog(long undoId, InputStream log) throws IOException {
     Path file = create(file(undoId, UNDONE_LOG));
     try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.WRITE)) {
       log.transferTo(out);
@@ -165,15 +165,15 @@ final class JobFiles implements JobStore {
     return file;
   }
 
-  Path reportFile(long id) {
+  public Path reportFile(long id) {
     return file(id, REPORT);
   }
 
-  Path undoLogFile(long id) {
+  public Path undoLogFile(long id) {
     return file(id, UNDO_LOG);
   }
 
-  void delete(long id) throws IOException {
+  public void delete(long id) throws IOException {
     for (String suffix : List.of(UNDONE_LOG, UNDO_LOG, REPORT, SUMMARY)) {
       Files.deleteIfExists(file(id, suffix));
     }

@@ -1,8 +1,8 @@
 package gotourl.transfer;
 
 import gotourl.json.JsonWriter;
-import gotourl.transfer.row.RowReport;
-import gotourl.transfer.row.RowReport.Outcome;
+import gotourl.transfer.model.RowReport;
+import gotourl.transfer.model.RowReport.Outcome;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -5,9 +5,9 @@ import static gotourl.json.JsonType.TEXT;
 
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
-import gotourl.transfer.row.Diagnostic;
-import gotourl.transfer.row.RowLink;
-import gotourl.transfer.row.RowReport.Outcome;
+import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.RowLink;
+import gotourl.transfer.model.RowReport.Outcome;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -15,7 +15,7 @@ import java.util.function.LongFunction;
  * Stores jobs with their reports and undo logs. Implementations are thread-safe. In a cluster,
  * reads of other servers' jobs may throw {@link gotourl.link.UnreachableException}.
  */
-interface JobStore {
+public interface JobStore {
 
   /** The number of jobs to retain, enough for a few weeks. The oldest jobs are deleted first. */
   int MAX_KEPT = 50;

@@ -1,6 +1,6 @@
 package gotourl.transfer;
 
-import gotourl.transfer.row.Report;
+import gotourl.transfer.model.Report;
 import java.time.Instant;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public record JobSummary(
   static final String NOTHING_CHANGED = "nothing was changed";
 
   /** The prefix of an undo's subject, which is followed by the ID of the job that it reverts. */
-  static final String UNDONE_PREFIX = "job ";
+  public static final String UNDONE_PREFIX = "job ";
 
   /** Returns the ID of the job that this job reverts, if it is an undo. */
   public OptionalLong undoes() {
@@ -48,12 +48,12 @@ public record JobSummary(
   }
 
   /** Returns this job as it is shown after its server has stopped without finishing it. */
-  JobSummary asInterrupted() {
+  public JobSummary asInterrupted() {
     return unfinished(State.BROKEN_OFF, "the server stopped before the job finished; run it again");
   }
 
   /** Returns this job as it is shown while its server is still working on it. */
-  JobSummary asRunning() {
+  public JobSummary asRunning() {
     return unfinished(State.RUNNING, "");
   }
 

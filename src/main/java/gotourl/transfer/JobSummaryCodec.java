@@ -5,11 +5,11 @@ import gotourl.json.JsonWriter;
 import gotourl.json.Timestamp;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
-import gotourl.transfer.row.ClickReport;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.JsonValues;
-import gotourl.transfer.row.Report;
-import gotourl.transfer.row.RowReport.Outcome;
+import gotourl.transfer.model.ClickReport;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.JsonValues;
+import gotourl.transfer.model.Report;
+import gotourl.transfer.model.RowReport.Outcome;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -24,7 +24,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /** Converts a {@link JobSummary} to and from the JSON in which it is stored. */
-final class JobSummaryCodec {
+public final class JobSummaryCodec {
 
   private static final String CLICKS_NEW = "clicksNew";
   private static final String CLICKS_SAME = "clicksSame";
@@ -38,7 +38,7 @@ final class JobSummaryCodec {
   private JobSummaryCodec() {}
 
   /** Returns empty for a damaged summary, which is ignored because only a report is lost. */
-  static Optional<JobSummary> decode(byte[] json) {
+  public static Optional<JobSummary> decode(byte[] json) {
     try (JsonParser parser = JsonReader.parser(json)) {
       return Optional.of(summary(parser));
     } catch (JacksonException | InvalidRowException | IllegalArgumentException damaged) {
@@ -122,7 +122,7 @@ final class JobSummaryCodec {
         .orElseThrow(() -> new IllegalArgumentException(text));
   }
 
-  static byte[] encode(JobSummary summary) {
+  public static byte[] encode(JobSummary summary) {
     return JsonWriter.bytes(json -> write(json, summary));
   }
 

@@ -5,8 +5,8 @@ import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import gotourl.transfer.export.ExportTask;
-import gotourl.transfer.row.Diagnostic.Code;
-import gotourl.transfer.row.Report;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.Report;
 import gotourl.webhook.Webhooks;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +36,7 @@ public final class Jobs {
   static final int MAX_RUNNING = 2;
 
   /** Reports the progress of a running job, and cancels it. */
-  interface Work {
+  public interface Work {
     default Report report() {
       return Report.NONE;
     }
@@ -72,7 +72,7 @@ public final class Jobs {
     this(new JobFiles(directory), clock);
   }
 
-  Jobs(JobStore store, InstantSource clock) {
+  public Jobs(JobStore store, InstantSource clock) {
     this.store = store;
     this.clock = clock;
   }
@@ -85,15 +85,15 @@ public final class Jobs {
   /** Thrown when a job cannot start now, but may later. The message gives the reason. */
   public static sealed class BusyException extends Exception {
 
-    BusyException(String reason) {
+    public BusyException(String reason) {
       super(reason, null, false, false);
     }
   }
 
   /** Thrown when an undo cannot start because another undo of the same job is running. */
-  static final class UndoRunningException extends BusyException {
+  public static final class UndoRunningException extends BusyException {
 
-    UndoRunningException(long undo) {
+    public UndoRunningException(long undo) {
       super("job " + undo + " is already undoing it");
     }
   }
@@ -106,7 +106,7 @@ public final class Jobs {
     }
   }
 
-  final class Job {
+  public final class Job {
     private final long id;
     private final Kind kind;
     private final String what;
@@ -125,7 +125,7 @@ public final class Jobs {
       this.work = work;
     }
 
-    long id() {
+    public long id() {
       return id;
     }
 
@@ -146,15 +146,15 @@ public final class Jobs {
           work.isDryRun());
     }
 
-    Instant begun() {
+    public Instant begun() {
       return begun;
     }
 
-    JobSummary summary() {
+    public JobSummary summary() {
       return summary(State.RUNNING, null, "", Code.NONE);
     }
 
-    void cancel() {
+    public void cancel() {
       isCancelled = true;
       work.cancel();
     }
@@ -164,7 +164,7 @@ public final class Jobs {
     }
 
     /** Marks the job as failed, or as cancelled if cancellation was requested. */
-    JobSummary fail(String message) throws IOException {
+    public JobSummary fail(String message) throws IOException {
       return fail(message, Code.NONE);
     }
 
@@ -193,7 +193,7 @@ public final class Jobs {
   }
 
   /** Registers a new job, and deletes the oldest jobs if there are too many. */
-  synchronized Job begin(Kind kind, String what, int author, Work work)
+  public synchronized Job begin(Kind kind, String what, int author, Work work)
       throws BusyException, IOException {
     if (running.size() >= MAX_RUNNING) {
       throw new BusyException(

@@ -4,10 +4,10 @@ import gotourl.access.User;
 import gotourl.access.UserStore;
 import gotourl.access.UserTable;
 import gotourl.owner.Owner;
-import gotourl.transfer.row.Diagnostic.Code;
-import gotourl.transfer.row.QuotedText;
-import gotourl.transfer.row.ReportedNames;
-import gotourl.transfer.row.Row.RowPosition;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.ReportedNames;
+import gotourl.transfer.model.Row.RowPosition;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

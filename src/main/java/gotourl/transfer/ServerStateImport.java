@@ -10,9 +10,9 @@ import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.code.KeyGenerator.Generator;
 import gotourl.link.document.Documents;
-import gotourl.transfer.row.Diagnostic;
-import gotourl.transfer.row.QuotedText;
-import gotourl.transfer.row.Row.RowPosition;
+import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.Row.RowPosition;
 import gotourl.webhook.Webhook;
 import java.util.Optional;
 

@@ -6,7 +6,7 @@ import gotourl.transfer.JobSummary.State;
 import gotourl.transfer.Jobs.BusyException;
 import gotourl.transfer.Jobs.Job;
 import gotourl.transfer.UndoLogReader.LogHeader;
-import gotourl.transfer.row.TransferException;
+import gotourl.transfer.model.TransferException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;

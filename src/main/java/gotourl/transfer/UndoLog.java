@@ -3,8 +3,8 @@ package gotourl.transfer;
 import gotourl.io.Varint;
 import gotourl.link.Link;
 import gotourl.link.code.Key;
-import gotourl.transfer.row.RowReport.Outcome;
-import gotourl.transfer.row.SeenCodes;
+import gotourl.transfer.model.RowReport.Outcome;
+import gotourl.transfer.model.SeenCodes;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Integers are big-endian.
  */
-final class UndoLog implements ChangeListener, Closeable {
+public final class UndoLog implements ChangeListener, Closeable {
 
   /**
    * The maximum size of a log, enough for about 14 million links with eight-character codes. Job
@@ -84,7 +84,7 @@ final class UndoLog implements ChangeListener, Closeable {
   }
 
   /** Sets an action that runs after each flush, and so before the announced links are saved. */
-  void afterFlush(Runnable action) {
+  public void afterFlush(Runnable action) {
     afterFlush = action;
   }
 

@@ -1,6 +1,6 @@
 package gotourl.transfer;
 
-import gotourl.transfer.row.Report;
+import gotourl.transfer.model.Report;
 
 /**
  * The counts of an undo. Each link that the undone job created or changed is counted exactly once.

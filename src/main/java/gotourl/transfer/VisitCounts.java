@@ -2,7 +2,7 @@ package gotourl.transfer;
 
 import gotourl.link.code.Key;
 import gotourl.memory.NativeLongs;
-import gotourl.transfer.row.SeenCodes;
+import gotourl.transfer.model.SeenCodes;
 
 /**
  * A hash table that counts the imported visits of each link until the link's own row is read. It

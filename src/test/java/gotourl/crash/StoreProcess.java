@@ -8,7 +8,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.code.Key;
 import gotourl.store.embedded.BusyStore;
 import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.embedded.maintenance.Retention;
+import gotourl.store.embedded.Retention;
 import gotourl.support.Keys;
 import gotourl.support.Listings;
 import gotourl.support.TagCounts;

@@ -1,6 +1,5 @@
 package gotourl.http;
 
-import gotourl.http.message.RequestCheckTest;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -7,7 +7,6 @@ import gotourl.access.Scope;
 import gotourl.http.RawClient.Response;
 import gotourl.http.TestServer.Setup;
 import gotourl.http.handler.ApiHandler;
-import gotourl.http.http2.Http2ConnectionBuilder;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import gotourl.access.Scope;
+import gotourl.api.message.Problem;
 import gotourl.click.Click;
 import gotourl.http.RawClient.Response;
-import gotourl.http.api.message.Problem;
 import gotourl.support.JsonTree;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;

@@ -9,6 +9,7 @@ import gotourl.http.TestServer.Setup;
 import gotourl.http.handler.ApiOptions;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.support.KnownSecrets;
+import gotourl.support.TestWebhooks;
 import gotourl.webhook.WebhookAdministration;
 import gotourl.webhook.WebhookSender;
 import java.io.IOException;

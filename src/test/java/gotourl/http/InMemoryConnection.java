@@ -2,12 +2,7 @@ package gotourl.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import gotourl.http.connection.ConnectionCloser;
-import gotourl.http.connection.EventLoopContext;
 import gotourl.http.handler.Router;
-import gotourl.http.http1.FastPathHandler;
-import gotourl.http.http1.Http1Connection;
-import gotourl.http.http1.Http1Encoder;
 import gotourl.http.message.ConnectionLimits;
 import gotourl.http.proxy.Peer;
 import gotourl.http.proxy.TrustedProxies;

@@ -5,10 +5,10 @@ import static gotourl.http.TestTeam.column;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import gotourl.api.ApiRouteList;
 import gotourl.click.Orphan;
 import gotourl.http.ApiClient.Reply;
 import gotourl.http.TestAccounts.Caller;
-import gotourl.http.api.ApiRouteList;
 import gotourl.link.Link;
 import java.io.IOException;
 import java.util.Comparator;

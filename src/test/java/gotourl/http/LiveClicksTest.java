@@ -8,7 +8,6 @@ import gotourl.click.Click;
 import gotourl.http.RawClient.Response;
 import gotourl.http.TestServer.Setup;
 import gotourl.http.handler.ApiHandler;
-import gotourl.http.http2.Http2ConnectionBuilder;
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Saved;
 import gotourl.support.KnownSecrets;

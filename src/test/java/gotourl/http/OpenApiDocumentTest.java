@@ -4,9 +4,9 @@ import static gotourl.support.JsonSchema.object;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.Scope;
+import gotourl.api.ApiRouteList;
 import gotourl.http.RawClient.Response;
 import gotourl.http.TestServer.Setup;
-import gotourl.http.api.ApiRouteList;
 import gotourl.link.LinkState;
 import gotourl.support.JsonSchema;
 import gotourl.support.KnownSecrets;

@@ -4,9 +4,9 @@ import static gotourl.http.TestAccounts.ADA;
 import static gotourl.http.TestAccounts.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.api.ApiRouteList;
 import gotourl.http.ApiClient.Reply;
 import gotourl.http.TestAccounts.Caller;
-import gotourl.http.api.ApiRouteList;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,6 @@ package gotourl.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.http.connection.RequestStats;
 import gotourl.http.message.Response;
 import gotourl.http.message.Status;
 import gotourl.support.LogLines;

@@ -3,8 +3,8 @@ package gotourl.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.UserException;
+import gotourl.api.ApiRouteList;
 import gotourl.http.TestAccounts.Caller;
-import gotourl.http.api.ApiRouteList;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

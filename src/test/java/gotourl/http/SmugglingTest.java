@@ -3,14 +3,10 @@ package gotourl.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.RawClient.Response;
-import gotourl.http.connection.ConnectionMemory;
-import gotourl.http.connection.EventLoopContext;
-import gotourl.http.connection.NoRecording;
-import gotourl.http.connection.RequestHandler;
-import gotourl.http.connection.RequestStats;
 import gotourl.http.handler.Router;
-import gotourl.http.http1.Http1Connection;
-import gotourl.http.http1.Http1Encoder;
+import gotourl.http.handler.TestRouter;
+import gotourl.http.message.ConnectionMemory;
+import gotourl.http.message.RequestHandler;
 import gotourl.http.message.Status;
 import gotourl.link.Shortener;
 import gotourl.link.url.BasePath;

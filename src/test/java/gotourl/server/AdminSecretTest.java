@@ -20,7 +20,7 @@ import gotourl.console.Terminal;
 import gotourl.journal.JournalCopy.Companion;
 import gotourl.link.UnreachableException;
 import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.embedded.copy.StoreBackup;
+import gotourl.store.embedded.StoreBackup;
 import gotourl.support.LogLines;
 import gotourl.support.MemoryCredentials;
 import java.io.ByteArrayOutputStream;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import gotourl.acme.CertificateManager.Problem;
-import gotourl.http.api.server.ServerReport.HostCertificate;
-import gotourl.http.api.server.ServerReport.State;
+import gotourl.api.server.ServerReport.HostCertificate;
+import gotourl.api.server.ServerReport.State;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Observed;
 import gotourl.http.handler.Health.Verdict;

@@ -9,7 +9,7 @@ import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.SyncPolicy;
 import gotourl.server.CopyStatus.Kind;
 import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.embedded.copy.StoreBackup;
+import gotourl.store.embedded.StoreBackup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package gotourl.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.http.api.server.ServerReport.Finding;
-import gotourl.http.api.server.ServerReport.State;
+import gotourl.api.server.ServerReport.Finding;
+import gotourl.api.server.ServerReport.State;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Observed;
 import gotourl.http.handler.Health.Verdict;

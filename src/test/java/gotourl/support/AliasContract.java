@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.Aliases;
+import gotourl.link.DomainWithholding;
 import gotourl.link.Domains;
 import gotourl.link.Link;
 import gotourl.link.LinkChangeService.Edited;
@@ -25,7 +26,6 @@ import gotourl.link.code.Key;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
-import gotourl.link.privacy.DomainWithholding;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import java.time.Duration;

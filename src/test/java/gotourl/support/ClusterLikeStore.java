@@ -1,8 +1,8 @@
 package gotourl.support;
 
-import gotourl.link.click.ClusterRanking;
-import gotourl.link.click.LinkClicks;
-import gotourl.link.click.Ranking;
+import gotourl.link.ranking.LinkClicks;
+import gotourl.link.ranking.Ranking;
+import gotourl.store.cassandra.ranking.ClusterRanking;
 
 /** A store in memory whose test server counts and ranks clicks as a cluster does. */
 public class ClusterLikeStore extends MemoryStore {

@@ -2,11 +2,11 @@ package gotourl.support;
 
 import static java.util.Objects.requireNonNull;
 
-import gotourl.click.BlockStore.Block;
-import gotourl.click.BlockStore.BlockKey;
 import gotourl.click.ClickStore.Count;
-import gotourl.click.SumStore.Sum;
-import gotourl.click.SumStore.SumKey;
+import gotourl.store.cassandra.click.BlockStore.Block;
+import gotourl.store.cassandra.click.BlockStore.BlockKey;
+import gotourl.store.cassandra.click.SumStore.Sum;
+import gotourl.store.cassandra.click.SumStore.SumKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

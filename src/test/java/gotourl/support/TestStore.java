@@ -1,8 +1,8 @@
 package gotourl.support;
 
 import gotourl.link.LinkStore;
-import gotourl.link.click.LinkClicks;
-import gotourl.link.click.Ranking;
+import gotourl.link.ranking.LinkClicks;
+import gotourl.link.ranking.Ranking;
 import org.jspecify.annotations.Nullable;
 
 /** The store of a test's server, which the test can make refuse. */

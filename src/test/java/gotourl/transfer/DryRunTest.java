@@ -8,7 +8,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.code.Key;
 import gotourl.support.ForwardingStore;
 import gotourl.support.MemoryStore;
-import gotourl.transfer.row.Report;
+import gotourl.transfer.model.Report;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;

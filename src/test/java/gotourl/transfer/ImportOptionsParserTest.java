@@ -7,7 +7,7 @@ import gotourl.transfer.ImportOptionsParser.Invalid;
 import gotourl.transfer.ImportOptionsParser.Valid;
 import gotourl.transfer.file.TableOptions;
 import gotourl.transfer.file.TableOptions.Inactive;
-import gotourl.transfer.row.DateOrder;
+import gotourl.transfer.model.DateOrder;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

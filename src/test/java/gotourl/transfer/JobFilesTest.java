@@ -3,12 +3,12 @@ package gotourl.transfer;
 class JobFilesTest extends JobStoreContract {
 
   @Override
-  JobStore start() {
+  protected JobStore start() {
     return new JobFiles(directory);
   }
 
   @Override
-  Jobs reader() {
+  protected Jobs reader() {
     return jobs(start());
   }
 }

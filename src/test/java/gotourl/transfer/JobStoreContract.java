@@ -4,14 +4,14 @@ import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gotourl.link.JobTables;
 import gotourl.link.Link;
+import gotourl.store.cassandra.job.JobTables;
 import gotourl.support.MemoryStore;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
 import gotourl.transfer.Jobs.Job;
-import gotourl.transfer.row.Report;
+import gotourl.transfer.model.Report;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
@@ -24,26 +24,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The behaviour that {@link Jobs} has with every {@link JobStore}. */
-abstract class JobStoreContract {
+public abstract class JobStoreContract {
 
-  final MemoryStore links = new MemoryStore();
-  final TestImports imports = new TestImports(links);
-  volatile Instant now = Instant.parse("2026-01-31T12:00:00.123Z");
-  final InstantSource clock = () -> now;
+  protected final MemoryStore links = new MemoryStore();
+  protected final TestImports imports = new TestImports(links);
+  protected volatile Instant now = Instant.parse("2026-01-31T12:00:00.123Z");
+  protected final InstantSource clock = () -> now;
 
-  @TempDir Path directory;
+  @TempDir protected Path directory;
 
   /** Starts the server, or restarts it with its data directory. */
-  abstract JobStore start();
+  protected abstract JobStore start();
 
   /** Returns a server that must know the jobs that have ended so far. */
-  abstract Jobs reader();
+  protected abstract Jobs reader();
 
-  Jobs jobs(JobStore store) {
+  protected Jobs jobs(JobStore store) {
     return new Jobs(store, clock);
   }
 
-  Optional<Link> link(String code) {
+  protected Optional<Link> link(String code) {
     return links.find(key(code)).toCompletableFuture().join();
   }
 

@@ -16,7 +16,7 @@ import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.support.TestUsers;
 import gotourl.transfer.ImportOptions.OnConflict;
-import gotourl.transfer.row.RowReport.Outcome;
+import gotourl.transfer.model.RowReport.Outcome;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs imports and undos as jobs on one store. */
-final class TestImports {
+public final class TestImports {
 
   private static final BaseUrl BASE = new BaseUrl("http", "localhost:3000");
 
@@ -28,11 +28,11 @@ final class TestImports {
   }
 
   /** Imports links to {@code http://new/}, with a report of every row. */
-  JobSummary run(Jobs jobs, OnConflict onConflict, String... codes) throws Exception {
+  public JobSummary run(Jobs jobs, OnConflict onConflict, String... codes) throws Exception {
     return run(jobs, ImportOptions.DEFAULT.onConflict(onConflict), codes);
   }
 
-  JobSummary run(Jobs jobs, ImportOptions options, String... codes) throws Exception {
+  public JobSummary run(Jobs jobs, ImportOptions options, String... codes) throws Exception {
     String rows =
         Stream.of(codes)
             .map(code -> "{\"shortCode\":\"" + code + "\",\"longUrl\":\"http://new/\"}\n")
@@ -42,7 +42,7 @@ final class TestImports {
   }
 
   /** Undoes a job, and waits for the result. */
-  JobSummary undo(Jobs jobs, long id) throws Exception {
+  public JobSummary undo(Jobs jobs, long id) throws Exception {
     JobSummary undo =
         jobs.startUndo(transfer, jobs.find(id).orElseThrow(), new UndoOptions(false, true), 7);
     while (undo.state() == State.RUNNING) {
@@ -52,7 +52,7 @@ final class TestImports {
     return undo;
   }
 
-  static String report(Jobs jobs, long id) throws IOException {
+  public static String report(Jobs jobs, long id) throws IOException {
     try (InputStream in = jobs.report(id)) {
       return new String(in.readAllBytes(), UTF_8);
     }

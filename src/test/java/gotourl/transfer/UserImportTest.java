@@ -21,7 +21,7 @@ import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.support.TestUsers;
-import gotourl.transfer.row.RowReport.Outcome;
+import gotourl.transfer.model.RowReport.Outcome;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -21,7 +21,6 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
-import gotourl.store.cassandra.reuse.ReuseTable;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;

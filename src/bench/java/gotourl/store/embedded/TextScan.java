@@ -4,7 +4,6 @@ import gotourl.bench.alternatives.BytewiseFinder;
 import gotourl.bench.alternatives.HorspoolFinder;
 import gotourl.bench.alternatives.PairFinder;
 import gotourl.bench.alternatives.TextFinder;
-import gotourl.store.embedded.search.TextSearch;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;

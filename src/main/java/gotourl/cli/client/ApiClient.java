@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApiClient {
 
   /** The path of the statistics. */
-  static final String STATS = "stats";
+  public static final String STATS = "stats";
 
   private static final String ROOT = "/-/api/v1/";
 
@@ -88,7 +88,7 @@ public final class ApiClient {
   }
 
   /** Returns a suffix for result messages that names the server. */
-  String locationSuffix() {
+  public String locationSuffix() {
     return server.access().locationSuffix();
   }
 
@@ -109,16 +109,16 @@ public final class ApiClient {
     return parts.isEmpty() ? "" : "?" + String.join("&", parts);
   }
 
-  BasePath basePath() {
+  public BasePath basePath() {
     return server.access().base().path();
   }
 
-  String root() {
+  public String root() {
     return server.root();
   }
 
   /** Throws an exception if the server rejects the API key. The key may have any scope. */
-  void requireAccepted() throws CommandException {
+  public void requireAccepted() throws CommandException {
     HttpRequest request = request("links?limit=1").GET().build();
     HttpReply reply = server.exchange(request);
     boolean isLimited = reply.status() == 403 || reply.status() == 404;
@@ -132,7 +132,7 @@ public final class ApiClient {
   }
 
   /** Gets a resource, or returns empty if the response has one of these error statuses. */
-  Optional<HttpReply> find(String path, Integer... missing) throws CommandException {
+  public Optional<HttpReply> find(String path, Integer... missing) throws CommandException {
     try {
       return Optional.of(get(path));
     } catch (CommandException failure) {
@@ -143,7 +143,7 @@ public final class ApiClient {
     }
   }
 
-  interface PageReader {
+  public interface PageReader {
     void read(HttpReply page) throws CommandException;
   }
 
@@ -152,7 +152,7 @@ public final class ApiClient {
    *
    * @param member the member of a page that holds the items
    */
-  HttpReply readPages(
+  public HttpReply readPages(
       String path,
       String member,
       Map<String, List<String>> filters,
@@ -180,7 +180,7 @@ public final class ApiClient {
    * Creates a resource exactly once. An idempotency key makes it safe to retry if the connection is
    * lost or the outcome is unknown.
    */
-  HttpReply create(String path, Object body) throws CommandException {
+  public HttpReply create(String path, Object body) throws CommandException {
     byte[] key = new byte[IDEMPOTENCY_KEY_BYTES];
     new SecureRandom().nextBytes(key);
     HttpRequest request =
@@ -239,7 +239,7 @@ public final class ApiClient {
     return sendJson("POST", path, body);
   }
 
-  HttpReply post(String path, String contentType, byte[] body) throws CommandException {
+  public HttpReply post(String path, String contentType, byte[] body) throws CommandException {
     return send(
         request(path)
             .header("Content-Type", contentType)
@@ -247,7 +247,7 @@ public final class ApiClient {
             .build());
   }
 
-  HttpReply postRows(String path, String rows) throws CommandException {
+  public HttpReply postRows(String path, String rows) throws CommandException {
     return send(
         request(path)
             .timeout(BULK_TIMEOUT)
@@ -277,7 +277,7 @@ public final class ApiClient {
   }
 
   /** Sends a JSON body once, without retries. */
-  HttpReply sendJson(String method, String path, Object body) throws CommandException {
+  public HttpReply sendJson(String method, String path, Object body) throws CommandException {
     return send(
         request(path)
             .header("Content-Type", JSON)
@@ -285,7 +285,7 @@ public final class ApiClient {
             .build());
   }
 
-  HttpReply patch(String path, Map<String, @Nullable Object> change, String ifMatch)
+  public HttpReply patch(String path, Map<String, @Nullable Object> change, String ifMatch)
       throws CommandException {
     return send(
         onlyIf(request(path), ifMatch)

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts an error response of the server to a message for the user. */
-final class ErrorMapper {
+public final class ErrorMapper {
 
   /** The API fields, other than link fields, that have a flag of the same name in kebab case. */
   static final Set<String> FIELDS_WITH_FLAGS =
@@ -180,7 +180,7 @@ final class ErrorMapper {
   }
 
   /** Formats a problem as one line, using its field errors, its detail or its title. */
-  static String message(Map<String, @Nullable Object> problem) {
+  public static String message(Map<String, @Nullable Object> problem) {
     List<Map<String, @Nullable Object>> errors = errors(problem);
     if (errors.size() > 1) {
       return errors.stream()

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record HttpReply(int status, HttpHeaders headers, byte[] body) {
 
-  String text() {
+  public String text() {
     return new String(body, StandardCharsets.UTF_8).strip();
   }
 
   /** Returns the header's value, or an empty string if it is missing. */
-  String header(String name) {
+  public String header(String name) {
     return headers.firstValue(name).orElse("");
   }
 
@@ -26,7 +26,7 @@ public record HttpReply(int status, HttpHeaders headers, byte[] body) {
     return status >= 200 && status < 300;
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return body.length == 0;
   }
 
@@ -48,7 +48,7 @@ public record HttpReply(int status, HttpHeaders headers, byte[] body) {
   }
 
   /** Returns the cursor of the next page, or an empty string if this is the last page. */
-  String next() throws CommandException {
+  public String next() throws CommandException {
     return JsonTree.text(object(), "next");
   }
 

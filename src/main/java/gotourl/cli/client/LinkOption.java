@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LinkOption {
 
-  static final LinkOption LONG_URL = new LinkOption(LinkAttribute.LONG_URL);
-  static final LinkOption SHORT_CODE = new LinkOption(LinkAttribute.SHORT_CODE);
+  public static final LinkOption LONG_URL = new LinkOption(LinkAttribute.LONG_URL);
+  public static final LinkOption SHORT_CODE = new LinkOption(LinkAttribute.SHORT_CODE);
 
-  enum When {
+  public enum When {
     ADD,
     EDIT
   }
@@ -54,7 +54,7 @@ public final class LinkOption {
         };
   }
 
-  static LinkOption[] values() {
+  public static LinkOption[] values() {
     List<LinkOption> options = new ArrayList<>();
     for (LinkAttribute attribute : LinkAttribute.ALL) {
       if (!attribute.access().isReadOnly()) {
@@ -64,7 +64,7 @@ public final class LinkOption {
     return options.toArray(new LinkOption[0]);
   }
 
-  static List<CommandOption> options(When when) {
+  public static List<CommandOption> options(When when) {
     return Stream.concat(
             Stream.of(values()).filter(option -> option.isFor(when)).map(LinkOption::option),
             Stream.of(SET))
@@ -79,11 +79,11 @@ public final class LinkOption {
         .findFirst();
   }
 
-  String field() {
+  public String field() {
     return attribute.label();
   }
 
-  boolean isFor(When command) {
+  public boolean isFor(When command) {
     // The add command takes the target URL as a positional argument, so it has no option for that
     // field.
     return command == When.EDIT
@@ -133,7 +133,7 @@ public final class LinkOption {
     };
   }
 
-  static Map<String, @Nullable Object> read(CommandInput input, Terminal terminal)
+  public static Map<String, @Nullable Object> read(CommandInput input, Terminal terminal)
       throws CommandException {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     for (LinkOption option : values()) {

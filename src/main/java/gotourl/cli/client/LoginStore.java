@@ -19,11 +19,11 @@ import java.util.Optional;
  * directory. The file is a JSON object that maps server URLs to keys. The last entry is the default
  * server.
  */
-record LoginStore(Path directory) {
+public record LoginStore(Path directory) {
 
   static final String FILE = "logins.json";
 
-  Path file() {
+  public Path file() {
     return directory.resolve(FILE);
   }
 
@@ -32,12 +32,12 @@ record LoginStore(Path directory) {
   }
 
   /** Returns the server that the user most recently logged in to. */
-  Optional<BaseUrl> last() throws CommandException {
+  public Optional<BaseUrl> last() throws CommandException {
     return read().keySet().stream().reduce((_, next) -> next).map(BaseUrl::parse);
   }
 
   /** Stores an API key, replacing any previous one, and makes its server the default. */
-  void put(BaseUrl server, Secret secret) throws CommandException {
+  public void put(BaseUrl server, Secret secret) throws CommandException {
     Map<String, Secret> logins = read();
     logins.remove(key(server));
     logins.put(key(server), secret);
@@ -45,7 +45,7 @@ record LoginStore(Path directory) {
   }
 
   /** Deletes the API key for this server. Returns false if there is none. */
-  boolean remove(BaseUrl server) throws CommandException {
+  public boolean remove(BaseUrl server) throws CommandException {
     Map<String, Secret> logins = read();
     if (logins.remove(key(server)) == null) {
       return false;

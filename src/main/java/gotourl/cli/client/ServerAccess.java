@@ -30,13 +30,13 @@ public record ServerAccess(
    *     command finding it in a file
    * @param remedy a sentence that explains what to do if the server rejects the key
    */
-  record KnownSecret(Secret value, boolean isGiven, String remedy) {}
+  public record KnownSecret(Secret value, boolean isGiven, String remedy) {}
 
   String root() {
     return endpoint.text();
   }
 
-  boolean isSecretGiven() {
+  public boolean isSecretGiven() {
     return secret.isPresent() && secret.get().isGiven();
   }
 

@@ -69,7 +69,7 @@ public final class ServerClient implements AutoCloseable {
   }
 
   /** Creates a request to a percent-encoded path. */
-  HttpRequest.Builder request(String path) throws CommandException {
+  public HttpRequest.Builder request(String path) throws CommandException {
     String base =
         access.endpoint() instanceof ServerEndpoint.Socket
             ? "http://localhost" + access.base().path()
@@ -82,7 +82,7 @@ public final class ServerClient implements AutoCloseable {
   }
 
   /** Sends an unauthenticated request for plain text. Any status other than 200 is an error. */
-  HttpReply plain(HttpRequest.Builder request) throws CommandException {
+  public HttpReply plain(HttpRequest.Builder request) throws CommandException {
     HttpReply reply = exchange(request.header("Accept", "text/plain").build());
     if (reply.status() == UNAUTHORIZED) {
       throw access.secretMissing();

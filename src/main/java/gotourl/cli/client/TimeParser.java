@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 public final class TimeParser {
 
   /** The help text that lists the accepted time formats. */
-  static final String FORMS =
+  public static final String FORMS =
       "TIME is 2027-06-30, \"2027-06-30 18:00\", 2027-06-30T18:00Z, or a duration from "
           + "now: 12h, 30d, 2w, 6mo or 1y. Times without a zone use the local time zone (TZ).";
 
@@ -60,7 +60,7 @@ public final class TimeParser {
   private final InstantSource clock;
   private final ZoneId zone;
 
-  TimeParser(InstantSource clock, ZoneId zone) {
+  public TimeParser(InstantSource clock, ZoneId zone) {
     this.clock = clock;
     this.zone = zone;
   }
@@ -85,7 +85,7 @@ public final class TimeParser {
    *
    * @param flag the name of the flag, including its dash, for use in messages
    */
-  String read(String flag, String text, Meaning meaning, Terminal terminal)
+  public String read(String flag, String text, Meaning meaning, Terminal terminal)
       throws CommandException {
     if (API_FORM.matcher(text).matches()) {
       parse(text, meaning).ifPresent(time -> warnOfEnd(flag, time, meaning, terminal));
@@ -115,7 +115,7 @@ public final class TimeParser {
   }
 
   /** Parses a time, or returns empty if the text is invalid. */
-  Optional<ZonedDateTime> parse(String text, Meaning meaning) throws CommandException {
+  public Optional<ZonedDateTime> parse(String text, Meaning meaning) throws CommandException {
     try {
       Matcher date = DATE_AND_TIME.matcher(text);
       if (date.matches()) {

@@ -1,8 +1,6 @@
 /**
- * Commands for a running server, and the API client that they share.
- *
- * <p>{@code ServerLocator} finds the server and its API key, and {@code ServerClient} sends the
- * requests. Input is validated by the server.
+ * The API client of the commands. {@link gotourl.cli.client.ServerLocator} finds the server and its
+ * API key, and {@link gotourl.cli.client.ServerClient} sends the requests.
  */
 @NullMarked
 package gotourl.cli.client;

@@ -32,7 +32,7 @@ public record CommandInfo(
     return names.getFirst();
   }
 
-  long requiredArguments() {
+  public long requiredArguments() {
     return arguments.stream().filter(argument -> !argument.startsWith("[")).count();
   }
 

@@ -4,7 +4,7 @@ import gotourl.access.Role;
 import gotourl.click.Interval;
 import gotourl.link.ExtraPath;
 import gotourl.link.LinkState;
-import gotourl.link.click.TagClicks;
+import gotourl.link.ranking.TagClicks;
 import gotourl.qr.QrOption;
 import gotourl.transfer.ImportOption;
 import gotourl.transfer.export.ExportFormat;

@@ -1,7 +1,7 @@
 package gotourl.http.handler;
 
 import gotourl.access.Credential;
-import gotourl.http.api.access.CreationAuthorization;
+import gotourl.api.access.CreationAuthorization;
 import gotourl.http.handler.AddAuthorization.Visitor;
 import gotourl.http.message.Form;
 import gotourl.http.message.HandlerResult;

@@ -1,9 +1,9 @@
 package gotourl.http.handler;
 
 import gotourl.access.RemoteUser;
-import gotourl.http.api.message.ApiRequest;
-import gotourl.http.api.message.ApiResponse;
-import gotourl.http.api.message.PasswordAttempts;
+import gotourl.api.message.ApiRequest;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.PasswordAttempts;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;
 import java.util.List;

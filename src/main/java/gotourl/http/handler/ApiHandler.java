@@ -1,18 +1,18 @@
 package gotourl.http.handler;
 
 import gotourl.access.Credential;
+import gotourl.api.Api;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.JsonBody;
 import gotourl.audit.AuditAction;
 import gotourl.audit.AuditParty;
-import gotourl.http.api.Api;
-import gotourl.http.api.message.ApiResponse;
-import gotourl.http.api.message.JsonBody;
-import gotourl.http.connection.StreamingExchange;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Header;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.message.Status;
+import gotourl.http.message.StreamingExchange;
 import gotourl.link.url.BasePath;
 import gotourl.link.url.BaseUrl;
 import gotourl.memory.Footprint;

@@ -1,7 +1,7 @@
 package gotourl.http.handler;
 
-import gotourl.http.api.Api;
-import gotourl.http.api.message.ApiRequest.Parameter;
+import gotourl.api.Api;
+import gotourl.api.message.ApiRequest.Parameter;
 import gotourl.http.message.PercentDecoder;
 import gotourl.http.message.Request;
 import java.util.ArrayList;

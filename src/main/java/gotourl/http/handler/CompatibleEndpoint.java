@@ -1,14 +1,14 @@
 package gotourl.http.handler;
 
-import gotourl.http.api.Api;
-import gotourl.http.api.compat.CompatibleApi;
-import gotourl.http.api.compat.NativeReply;
-import gotourl.http.api.message.ApiException;
-import gotourl.http.api.message.ApiRequest.Parameter;
-import gotourl.http.api.message.ApiResponse;
-import gotourl.http.api.message.PasswordAttempts;
-import gotourl.http.api.shlink.ShlinkApi;
-import gotourl.http.api.yourls.YourlsApi;
+import gotourl.api.Api;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiRequest.Parameter;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.PasswordAttempts;
+import gotourl.compat.CompatibleApi;
+import gotourl.compat.NativeReply;
+import gotourl.compat.shlink.ShlinkApi;
+import gotourl.compat.yourls.YourlsApi;
 import gotourl.http.message.Form;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;

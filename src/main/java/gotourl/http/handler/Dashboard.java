@@ -2,8 +2,8 @@ package gotourl.http.handler;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.api.message.ApiRequest.Parameter;
 import gotourl.crypto.Sha256;
-import gotourl.http.api.message.ApiRequest.Parameter;
 import gotourl.http.handler.Assets.Asset;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Header;

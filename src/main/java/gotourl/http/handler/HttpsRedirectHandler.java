@@ -1,8 +1,8 @@
 package gotourl.http.handler;
 
-import gotourl.http.connection.RequestHandler;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Request;
+import gotourl.http.message.RequestHandler;
 import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.message.Status;

@@ -1,8 +1,8 @@
 package gotourl.http.handler;
 
-import gotourl.http.api.Api;
-import gotourl.http.api.message.ApiResponse;
-import gotourl.http.api.message.PasswordAttempts;
+import gotourl.api.Api;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.PasswordAttempts;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Request;
 import java.io.IOException;

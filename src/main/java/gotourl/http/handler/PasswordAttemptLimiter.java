@@ -1,6 +1,6 @@
 package gotourl.http.handler;
 
-import gotourl.http.api.message.PasswordAttempts;
+import gotourl.api.message.PasswordAttempts;
 import gotourl.http.proxy.ClientAddress;
 import java.time.Duration;
 import java.util.Optional;

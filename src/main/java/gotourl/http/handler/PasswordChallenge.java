@@ -2,7 +2,7 @@ package gotourl.http.handler;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import gotourl.http.api.message.ApiRequest.Parameter;
+import gotourl.api.message.ApiRequest.Parameter;
 import gotourl.http.message.Form;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.PercentDecoder;

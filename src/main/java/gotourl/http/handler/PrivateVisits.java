@@ -3,7 +3,7 @@ package gotourl.http.handler;
 import gotourl.access.SessionStore;
 import gotourl.access.User;
 import gotourl.access.VisitPasses;
-import gotourl.http.api.Api;
+import gotourl.api.Api;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Header;
 import gotourl.http.message.Request;

@@ -1,6 +1,6 @@
 package gotourl.http.handler;
 
-import gotourl.http.api.Api;
+import gotourl.api.Api;
 import gotourl.http.message.Form;
 import gotourl.http.message.Request;
 import java.util.ArrayList;

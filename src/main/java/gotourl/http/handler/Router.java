@@ -1,13 +1,13 @@
 package gotourl.http.handler;
 
-import gotourl.http.connection.RequestHandler;
-import gotourl.http.connection.StreamingExchange;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.HeaderLookup;
 import gotourl.http.message.Request;
+import gotourl.http.message.RequestHandler;
 import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.message.Status;
+import gotourl.http.message.StreamingExchange;
 import gotourl.http.proxy.Peer;
 import gotourl.link.code.CodeBatch;
 import gotourl.link.code.DomainKey;

@@ -5,7 +5,7 @@ import gotourl.access.Secret.SecretHash;
 import gotourl.access.SessionStore;
 import gotourl.access.User;
 import gotourl.access.UserSessions;
-import gotourl.http.api.message.ApiResponse;
+import gotourl.api.message.ApiResponse;
 import gotourl.http.message.Header;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;

@@ -3,7 +3,7 @@ package gotourl.http.handler;
 import gotourl.access.Credential;
 import gotourl.access.RemoteUser;
 import gotourl.access.Scope;
-import gotourl.http.api.Api;
+import gotourl.api.Api;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;

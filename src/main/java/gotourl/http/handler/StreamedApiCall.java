@@ -1,11 +1,11 @@
 package gotourl.http.handler;
 
-import gotourl.http.api.Api;
-import gotourl.http.api.message.ApiResponse;
-import gotourl.http.api.message.StreamingApiRequest;
-import gotourl.http.connection.StreamingExchange;
+import gotourl.api.Api;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.StreamingApiRequest;
 import gotourl.http.message.Request;
 import gotourl.http.message.Status;
+import gotourl.http.message.StreamingExchange;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;

@@ -117,7 +117,7 @@ public final class Request implements HeaderLookup {
   }
 
   /** Returns whether the target is in absolute form ({@code http://host/…}), as sent to proxies. */
-  static boolean isAbsolute(String uri) {
+  public static boolean isAbsolute(String uri) {
     String start = uri.substring(0, Math.min(uri.length(), 8)).toLowerCase(Locale.ROOT);
     return start.startsWith("http://") || start.startsWith("https://");
   }

@@ -39,7 +39,7 @@ public final class StandardResponses {
               Status.SERVICE_UNAVAILABLE,
               "Too many request bodies are being sent at once on this connection.")
           .with("Retry-After", "1");
-  static final Response VERSION_UNKNOWN =
+  public static final Response VERSION_UNKNOWN =
       refusal(
               Status.VERSION_NOT_SUPPORTED,
               "This HTTP version is not supported. Use HTTP/1.0, HTTP/1.1 or HTTP/2.")

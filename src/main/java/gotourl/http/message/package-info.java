@@ -1,6 +1,7 @@
 /**
- * Requests and responses, independent of the HTTP version. The types are immutable, except for
- * {@code Request}, and perform no I/O.
+ * Requests and responses, independent of the HTTP version, and the interface between connections
+ * and handlers: {@link gotourl.http.message.RequestHandler}. Responses are immutable, and nothing
+ * here performs I/O.
  */
 @NullMarked
 package gotourl.http.message;

@@ -4,7 +4,6 @@ import gotourl.link.Link;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Peek;
-import gotourl.link.code.CodeSpellings;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.link.url.PathSuffix;

@@ -4,7 +4,6 @@ import gotourl.link.Domains;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.SearchTerm;
-import gotourl.link.SearchWords;
 import gotourl.link.TextFilter;
 import gotourl.link.code.Key;
 import gotourl.store.cassandra.LinkDirectory.Entry;

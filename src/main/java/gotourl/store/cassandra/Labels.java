@@ -5,7 +5,6 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter.WithImportedVisits;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkState;
-import gotourl.link.SearchWords;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.link.code.KeyGenerator;

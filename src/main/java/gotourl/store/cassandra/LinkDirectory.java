@@ -9,7 +9,6 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
 import gotourl.store.cassandra.LinkHints.Hint;
 import gotourl.store.cassandra.session.CassandraSession;
-import gotourl.store.cassandra.session.CleanUp;
 import gotourl.store.cassandra.session.PreparedQuery;
 import java.util.ArrayList;
 import java.util.Collections;

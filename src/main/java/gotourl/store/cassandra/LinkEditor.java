@@ -22,7 +22,6 @@ import gotourl.link.LinkStore.Taken;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.Key;
 import gotourl.store.cassandra.VersionWriter.Precondition;
-import gotourl.store.cassandra.reuse.ReuseTable;
 import gotourl.store.cassandra.session.CassandraSession;
 import java.time.Instant;
 import java.util.Optional;

@@ -6,7 +6,6 @@ import gotourl.journal.Disk;
 import gotourl.link.Link;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.Key;
-import gotourl.store.cassandra.reuse.ReuseTable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

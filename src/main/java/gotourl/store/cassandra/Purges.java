@@ -14,7 +14,6 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.Key;
 import gotourl.store.cassandra.PendingPurge.IndexKeys;
-import gotourl.store.cassandra.reuse.ReuseTable;
 import gotourl.store.cassandra.session.CassandraSession;
 import java.io.IOException;
 import java.lang.System.Logger;

@@ -4,8 +4,6 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import gotourl.link.code.KeyGenerator;
-import gotourl.store.cassandra.durability.Durability;
-import gotourl.store.cassandra.durability.DurabilityProbe;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;

@@ -13,7 +13,6 @@ import gotourl.link.code.GeneratedCodes;
 import gotourl.link.code.Key;
 import gotourl.link.code.KeyGenerator;
 import gotourl.store.cassandra.session.CassandraSession;
-import gotourl.store.cassandra.session.CleanUp;
 import gotourl.store.cassandra.session.PreparedQuery;
 import java.time.Duration;
 import java.time.Instant;

@@ -10,7 +10,6 @@ import gotourl.link.LinkStore.Taken;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.Key;
-import gotourl.store.cassandra.reuse.ReuseTable;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.UnconfirmedWriteException;
 import java.time.Instant;

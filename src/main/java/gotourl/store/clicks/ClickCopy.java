@@ -2,8 +2,6 @@ package gotourl.store.clicks;
 
 import gotourl.journal.Disk;
 import gotourl.journal.Journal;
-import gotourl.store.clicks.file.ClickDirectories;
-import gotourl.store.clicks.journal.ClickJournal;
 import java.io.Closeable;
 import java.io.FileNotFoundException;
 import java.io.IOException;

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * the server can start on an unwritable disk. It inherits the data directory's owner, and changes
  * require the data directory's lock.
  */
-final class ClickDisk implements Disk {
+public final class ClickDisk implements Disk {
 
   private final Path data;
   private final Path directory;
   private final boolean isReadOnly;
   private @Nullable FileDisk open;
 
-  ClickDisk(Path data, Path directory, boolean isReadOnly) {
+  public ClickDisk(Path data, Path directory, boolean isReadOnly) {
     this.data = data;
     this.directory = directory;
     this.isReadOnly = isReadOnly;

@@ -1,7 +1,6 @@
 package gotourl.store.clicks;
 
 import gotourl.journal.Disk;
-import gotourl.store.clicks.file.ClickDirectories;
 import java.nio.file.Path;
 
 /** The directories that hold the click files and the click journal of a data directory. */

@@ -1,9 +1,5 @@
 package gotourl.store.clicks;
 
-import gotourl.store.clicks.columns.RecentClicks;
-import gotourl.store.clicks.file.ClickFiles;
-import gotourl.store.clicks.file.ClickMerger;
-import gotourl.store.clicks.journal.ClickJournal;
 import java.io.IOException;
 
 /**

@@ -6,9 +6,6 @@ import gotourl.click.LinkCounts;
 import gotourl.click.RecordedClick;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
-import gotourl.store.clicks.columns.RecentClicks;
-import gotourl.store.clicks.journal.ClickJournal;
-import gotourl.store.clicks.journal.JournalContent;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -31,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * counted, and they are stored without details after the disk recovers. Redirects are never
  * affected.
  */
-final class ClickIntake implements ClickRings.Reader {
+public final class ClickIntake implements ClickRings.Reader {
 
   private static final Logger LOG = System.getLogger(ClickIntake.class.getName());
 
@@ -90,7 +87,7 @@ final class ClickIntake implements ClickRings.Reader {
   private volatile long writtenNanos;
   private volatile long unsaved;
 
-  interface Listener {
+  public interface Listener {
 
     void blockStarted(RecentClicks clicks);
 
@@ -114,7 +111,7 @@ final class ClickIntake implements ClickRings.Reader {
   }
 
   /** Creates an intake. {@code position} is the number of clicks recorded so far. */
-  ClickIntake(
+  public ClickIntake(
       ClickRings rings,
       Function<RecordedClick, Click> details,
       Listener listener,
@@ -170,13 +167,13 @@ final class ClickIntake implements ClickRings.Reader {
   }
 
   /** Writes the buffered clicks immediately, ignoring the retry delay. */
-  synchronized void writeNow() {
+  public synchronized void writeNow() {
     retryNanos = nanos.getAsLong();
     write();
   }
 
   /** Moves clicks from the ring buffers to the journal. Returns the number of entries read. */
-  synchronized int recordOnce() {
+  public synchronized int recordOnce() {
     int read = rings.read(MAX_READ, this);
     emptyPolls = read > 0 ? 0 : Math.min(emptyPolls + 1, IDLE_POLLS);
     if (emptyPolls == IDLE_POLLS) {
@@ -188,7 +185,7 @@ final class ClickIntake implements ClickRings.Reader {
   }
 
   /** Reads and writes all remaining clicks. The event loops must have stopped. */
-  synchronized void recordRemaining() {
+  public synchronized void recordRemaining() {
     rings.readRemaining(this);
     while (overflowCounts.size() > 0 && !isBehind()) {
       drainOverflow();
@@ -206,7 +203,7 @@ final class ClickIntake implements ClickRings.Reader {
     }
   }
 
-  synchronized void observe(Consumer<List<Click>> other) {
+  public synchronized void observe(Consumer<List<Click>> other) {
     observer = other;
   }
 
@@ -372,7 +369,7 @@ final class ClickIntake implements ClickRings.Reader {
   }
 
   /** Handles a failed write or sync of the journal. The journal is rewritten after a delay. */
-  synchronized void failed(IOException e) {
+  public synchronized void failed(IOException e) {
     if (!isFailing) {
       isFailing = true;
       LOG.log(
@@ -395,23 +392,23 @@ final class ClickIntake implements ClickRings.Reader {
   }
 
   /** Releases all full blocks before this position, which the caller has made durable. */
-  synchronized void sealedBefore(long position) {
+  public synchronized void sealedBefore(long position) {
     waiting.removeIf(each -> each.position() < position);
   }
 
   /** Returns the number of clicks that were recorded before the current block. */
-  synchronized long position() {
+  public synchronized long position() {
     return recent.position();
   }
 
   /** Queues all clicks recorded so far to be flushed. */
-  synchronized void sealAll() {
+  public synchronized void sealAll() {
     if (recent.size() > 0) {
       startNextBlock();
     }
   }
 
-  void measure(Metrics metrics) {
+  public void measure(Metrics metrics) {
     metrics.read(Metric.CLICKS, recorded::get);
     metrics.read(Metric.CLICKS_WITHOUT_DETAILS, "private", untracked::get);
     metrics.read(Metric.CLICKS_WITHOUT_DETAILS, "overload", overflowed::get);
@@ -431,7 +428,7 @@ final class ClickIntake implements ClickRings.Reader {
   }
 
   /** Returns the number of clicks that were only in memory after the last write attempt. */
-  long unsaved() {
+  public long unsaved() {
     return unsaved;
   }
 }

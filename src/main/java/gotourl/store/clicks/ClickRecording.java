@@ -1,14 +1,13 @@
 package gotourl.store.clicks;
 
 import gotourl.concurrent.BackgroundLoop;
-import gotourl.store.clicks.journal.ClickJournal;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** The threads that read clicks from the event loops and sync the click journal. */
-final class ClickRecording {
+public final class ClickRecording {
 
   /**
    * How often the ring buffers are polled. If the process is killed, the clicks of the last
@@ -25,7 +24,7 @@ final class ClickRecording {
   private final BackgroundLoop syncing = new BackgroundLoop();
   private volatile boolean closing;
 
-  ClickRecording(ClickIntake intake, ClickJournal journal) {
+  public ClickRecording(ClickIntake intake, ClickJournal journal) {
     this.intake = intake;
     this.journal = journal;
   }
@@ -35,12 +34,12 @@ final class ClickRecording {
   }
 
   /** Starts the threads. {@code sync} runs every second and must call {@link #syncOnce}. */
-  void start(Runnable sync) {
+  public void start(Runnable sync) {
     recording.start(thread("goto-clicks", this::record));
     syncing.start(thread("goto-clicks-sync", () -> repeat(sync)));
   }
 
-  static Thread thread(String name, Runnable task) {
+  public static Thread thread(String name, Runnable task) {
     return Thread.ofPlatform().name(name).daemon().unstarted(task);
   }
 
@@ -59,7 +58,7 @@ final class ClickRecording {
   }
 
   /** Syncs the journal. Returns false if the disk is unwritable. */
-  boolean syncOnce() {
+  public boolean syncOnce() {
     if (!journal.isOpen()) {
       return false;
     }
@@ -73,7 +72,7 @@ final class ClickRecording {
   }
 
   /** Records the remaining clicks and stops the threads. The event loops must have stopped. */
-  void close() {
+  public void close() {
     closing = true;
     recording.close();
     intake.recordRemaining();
@@ -81,7 +80,7 @@ final class ClickRecording {
   }
 
   /** Closes the journal after its last sync, and reports the clicks that it lacks. */
-  void closeJournal(System.Logger log) {
+  public void closeJournal(System.Logger log) {
     if (intake.unsaved() > 0) {
       log.log(
           Level.ERROR,

@@ -1,9 +1,6 @@
 package gotourl.store.clicks;
 
 import gotourl.click.Orphan;
-import gotourl.store.clicks.columns.RecentClicks;
-import gotourl.store.clicks.file.ClickFiles;
-import gotourl.store.clicks.query.ClickTotals;
 
 /** Makes the clicks of a {@link ClickIntake} visible to queries and adds them to the totals. */
 final class IntakeListener implements ClickIntake.Listener {

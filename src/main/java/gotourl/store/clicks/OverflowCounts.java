@@ -2,7 +2,6 @@ package gotourl.store.clicks;
 
 import gotourl.click.Click;
 import gotourl.click.Orphan;
-import gotourl.store.clicks.query.ClickTotals;
 import java.lang.foreign.Arena;
 import java.time.Instant;
 import java.util.function.Consumer;

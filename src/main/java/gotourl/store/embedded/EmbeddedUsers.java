@@ -6,11 +6,6 @@ import gotourl.access.UserStore;
 import gotourl.access.UserTable;
 import gotourl.journal.Batch;
 import gotourl.journal.SaveLoop;
-import gotourl.store.embedded.record.RecordCodec;
-import gotourl.store.embedded.record.UserCodec;
-import gotourl.store.embedded.save.AuxiliarySave;
-import gotourl.store.embedded.save.UserDecisions;
-import gotourl.store.embedded.table.StoreTables;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 

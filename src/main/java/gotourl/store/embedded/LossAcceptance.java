@@ -2,10 +2,6 @@ package gotourl.store.embedded;
 
 import gotourl.journal.SaveLoop;
 import gotourl.link.LinkStore;
-import gotourl.store.embedded.record.LinkRecord;
-import gotourl.store.embedded.record.VisitTable;
-import gotourl.store.embedded.save.LinkDecisions;
-import gotourl.store.embedded.table.StoreTables;
 import java.util.List;
 
 /** Writes the records that let a store continue safely after journal segments were lost. */

@@ -2,8 +2,8 @@ package gotourl.transfer.export;
 
 import gotourl.link.code.Key;
 import gotourl.memory.NativeLongs;
-import gotourl.transfer.row.ExportedLinks;
-import gotourl.transfer.row.TransferException;
+import gotourl.transfer.model.ExportedLinks;
+import gotourl.transfer.model.TransferException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.function.ToLongFunction;

@@ -4,7 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import gotourl.transfer.row.TransferException;
+import gotourl.transfer.model.TransferException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

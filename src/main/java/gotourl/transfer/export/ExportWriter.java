@@ -1,8 +1,8 @@
 package gotourl.transfer.export;
 
-import static gotourl.transfer.row.ExportNames.*;
-import static gotourl.transfer.row.ExportNames.BODY;
-import static gotourl.transfer.row.ExportNames.DOCUMENT;
+import static gotourl.transfer.model.ExportNames.*;
+import static gotourl.transfer.model.ExportNames.BODY;
+import static gotourl.transfer.model.ExportNames.DOCUMENT;
 
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
@@ -32,10 +32,10 @@ import gotourl.link.field.LinkAttribute;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.transfer.click.ClickWriter;
-import gotourl.transfer.row.ExportNames;
-import gotourl.transfer.row.SourceClick;
-import gotourl.transfer.row.SourceDomain;
-import gotourl.transfer.row.SourceLink;
+import gotourl.transfer.model.ExportNames;
+import gotourl.transfer.model.SourceClick;
+import gotourl.transfer.model.SourceDomain;
+import gotourl.transfer.model.SourceLink;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;

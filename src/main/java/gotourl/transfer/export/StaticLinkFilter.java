@@ -10,7 +10,7 @@ import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlPolicy;
-import gotourl.transfer.row.QuotedText;
+import gotourl.transfer.model.QuotedText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

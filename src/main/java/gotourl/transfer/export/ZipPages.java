@@ -3,7 +3,7 @@ package gotourl.transfer.export;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.memory.SpooledOutput;
-import gotourl.transfer.row.TransferException;
+import gotourl.transfer.model.TransferException;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;

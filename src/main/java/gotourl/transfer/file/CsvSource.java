@@ -1,8 +1,8 @@
 package gotourl.transfer.file;
 
 import gotourl.transfer.file.Table.TableRow;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Source;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Source;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,17 +1,17 @@
 package gotourl.transfer.file;
 
-import static gotourl.transfer.row.ExportNames.LONG_URL;
-import static gotourl.transfer.row.ExportNames.SHORT_CODE;
-import static gotourl.transfer.row.ExportNames.TYPE;
+import static gotourl.transfer.model.ExportNames.LONG_URL;
+import static gotourl.transfer.model.ExportNames.SHORT_CODE;
+import static gotourl.transfer.model.ExportNames.TYPE;
 
 import gotourl.json.JsonReader;
 import gotourl.transfer.file.LookaheadBuffer.WindowStream;
-import gotourl.transfer.row.ExportNames;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.JsonFault;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Row.RowPosition;
-import gotourl.transfer.row.Source;
+import gotourl.transfer.model.ExportNames;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.JsonFault;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Row.RowPosition;
+import gotourl.transfer.model.Source;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

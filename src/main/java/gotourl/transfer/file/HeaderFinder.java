@@ -2,9 +2,9 @@ package gotourl.transfer.file;
 
 import gotourl.text.Whitespace;
 import gotourl.transfer.file.Table.TableRow;
-import gotourl.transfer.row.Diagnostic.Code;
-import gotourl.transfer.row.QuotedText;
-import gotourl.transfer.row.Row;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.Row;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

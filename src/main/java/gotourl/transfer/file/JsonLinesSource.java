@@ -1,9 +1,9 @@
 package gotourl.transfer.file;
 
-import gotourl.transfer.row.JsonFault;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Row.RowPosition;
-import gotourl.transfer.row.Source;
+import gotourl.transfer.model.JsonFault;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Row.RowPosition;
+import gotourl.transfer.model.Source;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;

@@ -4,7 +4,7 @@ import static gotourl.transfer.file.TableColumn.PASSWORD;
 import static gotourl.transfer.file.TableColumn.TARGET;
 
 import gotourl.transfer.file.Table.TableRow;
-import gotourl.transfer.structured.JsonMaps;
+import gotourl.transfer.redirects.JsonMaps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

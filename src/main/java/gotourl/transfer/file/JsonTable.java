@@ -1,10 +1,10 @@
 package gotourl.transfer.file;
 
-import gotourl.transfer.row.JsonFault;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.structured.JsonMaps;
-import gotourl.transfer.structured.YamlHead;
-import gotourl.transfer.structured.YamlToJson;
+import gotourl.transfer.model.JsonFault;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.redirects.JsonMaps;
+import gotourl.transfer.redirects.YamlHead;
+import gotourl.transfer.redirects.YamlToJson;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

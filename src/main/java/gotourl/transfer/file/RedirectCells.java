@@ -1,14 +1,14 @@
 package gotourl.transfer.file;
 
 import gotourl.link.LinkSettings;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.SourceLink;
+import gotourl.transfer.model.SourceValue;
 import gotourl.transfer.redirects.Redirect;
 import gotourl.transfer.redirects.Redirect.Syntax;
 import gotourl.transfer.redirects.Refusals;
-import gotourl.transfer.row.Diagnostic.Code;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.QuotedText;
-import gotourl.transfer.row.SourceLink;
-import gotourl.transfer.row.SourceValue;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -2,8 +2,8 @@ package gotourl.transfer.file;
 
 import gotourl.link.url.UrlParts;
 import gotourl.text.Whitespace;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.QuotedText;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.workbook.SheetCell;
 import java.util.Locale;
 import java.util.regex.Matcher;

@@ -3,8 +3,8 @@ package gotourl.transfer.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import gotourl.transfer.row.QuotedText;
-import gotourl.transfer.row.Source;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.Source;
 import gotourl.transfer.workbook.WorkbookArchive;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;

@@ -1,8 +1,8 @@
 package gotourl.transfer.file;
 
 import gotourl.text.Whitespace;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Row.RowPosition;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.workbook.SheetCell;
 import java.io.Closeable;
 import java.io.IOException;

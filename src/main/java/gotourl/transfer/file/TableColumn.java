@@ -2,12 +2,12 @@ package gotourl.transfer.file;
 
 import gotourl.link.field.LinkAttribute;
 import gotourl.text.Whitespace;
-import gotourl.transfer.row.Diagnostic;
-import gotourl.transfer.row.Diagnostic.Code;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.QuotedText;
-import gotourl.transfer.row.SourceLink;
-import gotourl.transfer.row.SourceValue;
+import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.SourceLink;
+import gotourl.transfer.model.SourceValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

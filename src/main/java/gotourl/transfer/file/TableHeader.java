@@ -1,7 +1,7 @@
 package gotourl.transfer.file;
 
 import gotourl.text.Whitespace;
-import gotourl.transfer.row.DateOrder;
+import gotourl.transfer.model.DateOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

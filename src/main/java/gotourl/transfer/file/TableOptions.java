@@ -1,6 +1,6 @@
 package gotourl.transfer.file;
 
-import gotourl.transfer.row.DateOrder;
+import gotourl.transfer.model.DateOrder;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;

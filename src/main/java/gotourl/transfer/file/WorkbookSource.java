@@ -1,11 +1,11 @@
 package gotourl.transfer.file;
 
-import gotourl.transfer.row.Diagnostic;
-import gotourl.transfer.row.Diagnostic.Code;
-import gotourl.transfer.row.QuotedText;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Row.RowPosition;
-import gotourl.transfer.row.Source;
+import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Row.RowPosition;
+import gotourl.transfer.model.Source;
 import gotourl.transfer.workbook.SheetReader;
 import gotourl.transfer.workbook.Workbook;
 import gotourl.transfer.workbook.Workbook.Sheet;

@@ -3,7 +3,7 @@ package gotourl.transfer.redirects;
 import gotourl.link.ExtraPath;
 import gotourl.link.LinkSettings;
 import gotourl.link.url.UrlTemplate;
-import gotourl.transfer.row.SourceLink;
+import gotourl.transfer.model.SourceLink;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

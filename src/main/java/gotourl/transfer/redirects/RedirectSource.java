@@ -1,8 +1,8 @@
 package gotourl.transfer.redirects;
 
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Source;
 import gotourl.transfer.redirects.RedirectRows.Precedence;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Source;
 import java.io.Closeable;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package gotourl.transfer.redirects;
 
-import gotourl.transfer.row.Diagnostic.Code;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.QuotedText;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.QuotedText;
 
 /** The reasons why a redirect rule cannot become a link, worded alike for all formats. */
 public final class Refusals {

@@ -1,8 +1,8 @@
 package gotourl.transfer.redirects;
 
 import gotourl.link.url.UrlParts;
+import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.redirects.SourcePattern.Rest;
-import gotourl.transfer.row.InvalidRowException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -2,14 +2,14 @@ package gotourl.transfer.redirects;
 
 import gotourl.link.LinkSettings;
 import gotourl.link.url.UrlTemplate;
+import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.SourceLink;
 import gotourl.transfer.redirects.LinkRoute.Origin;
 import gotourl.transfer.redirects.Redirect.Syntax;
 import gotourl.transfer.redirects.SourcePattern.Rest;
-import gotourl.transfer.row.Diagnostic;
-import gotourl.transfer.row.Diagnostic.Code;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.QuotedText;
-import gotourl.transfer.row.SourceLink;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 

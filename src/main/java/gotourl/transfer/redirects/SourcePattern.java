@@ -1,7 +1,7 @@
 package gotourl.transfer.redirects;
 
 import gotourl.link.url.UrlParts;
-import gotourl.transfer.row.InvalidRowException;
+import gotourl.transfer.model.InvalidRowException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package gotourl.transfer.redirects;
 
+import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.redirects.Redirect.Syntax;
-import gotourl.transfer.row.InvalidRowException;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;

@@ -2,9 +2,9 @@ package gotourl.transfer.redirects;
 
 import gotourl.link.url.UrlParts;
 import gotourl.link.url.UrlTemplate;
+import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.redirects.Redirect.Syntax;
 import gotourl.transfer.redirects.SourcePattern.Rest;
-import gotourl.transfer.row.InvalidRowException;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;

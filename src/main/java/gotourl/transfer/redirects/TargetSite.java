@@ -1,7 +1,7 @@
 package gotourl.transfer.redirects;
 
 import gotourl.link.url.WebUrl;
-import gotourl.transfer.row.SourceLink;
+import gotourl.transfer.model.SourceLink;
 import java.util.Optional;
 
 /**

@@ -1,9 +1,9 @@
 package gotourl.transfer.remote;
 
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.JsonMembers;
+import gotourl.transfer.model.SourceDomain;
 import gotourl.transfer.remote.RemoteAttempt.Done;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.JsonMembers;
-import gotourl.transfer.row.SourceDomain;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

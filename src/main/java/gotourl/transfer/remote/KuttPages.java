@@ -1,8 +1,8 @@
 package gotourl.transfer.remote;
 
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.JsonMembers;
 import gotourl.transfer.remote.RemoteAttempt.Done;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.JsonMembers;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.HashSet;

@@ -1,13 +1,13 @@
 package gotourl.transfer.remote;
 
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.JsonMembers;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Row.RowPosition;
-import gotourl.transfer.row.Source;
-import gotourl.transfer.row.SourceDomain;
-import gotourl.transfer.row.SourceLink;
-import gotourl.transfer.row.SourceLink.SourceName;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.JsonMembers;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Row.RowPosition;
+import gotourl.transfer.model.Source;
+import gotourl.transfer.model.SourceDomain;
+import gotourl.transfer.model.SourceLink;
+import gotourl.transfer.model.SourceLink.SourceName;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -2,11 +2,11 @@ package gotourl.transfer.remote;
 
 import gotourl.concurrent.Pause;
 import gotourl.concurrent.Retry;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.JsonMembers;
 import gotourl.transfer.remote.RemoteAttempt.Done;
 import gotourl.transfer.remote.RemoteAttempt.LimitedBody;
 import gotourl.transfer.remote.RemoteAttempt.RetryLater;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.JsonMembers;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;

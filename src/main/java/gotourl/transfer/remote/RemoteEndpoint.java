@@ -1,6 +1,6 @@
 package gotourl.transfer.remote;
 
-import gotourl.transfer.row.QuotedText;
+import gotourl.transfer.model.QuotedText;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,8 +1,8 @@
 package gotourl.transfer.remote;
 
 import gotourl.concurrent.Pause;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Source;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Source;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;

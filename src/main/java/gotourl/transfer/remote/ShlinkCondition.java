@@ -1,9 +1,9 @@
 package gotourl.transfer.remote;
 
 import gotourl.link.rule.Condition.ConditionText;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.JsonMembers;
-import gotourl.transfer.row.QuotedText;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.JsonMembers;
+import gotourl.transfer.model.QuotedText;
 import java.time.Instant;
 
 /**

@@ -2,12 +2,12 @@ package gotourl.transfer.remote;
 
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.DomainOption;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.JsonMembers;
-import gotourl.transfer.row.QuotedText;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Row.RowPosition;
-import gotourl.transfer.row.SourceDomain;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.JsonMembers;
+import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Row.RowPosition;
+import gotourl.transfer.model.SourceDomain;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

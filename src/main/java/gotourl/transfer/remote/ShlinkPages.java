@@ -1,7 +1,7 @@
 package gotourl.transfer.remote;
 
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.JsonMembers;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.JsonMembers;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.OffsetDateTime;

@@ -4,9 +4,9 @@ import static gotourl.transfer.remote.RemoteEndpoint.encoded;
 
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.JsonMembers;
 import gotourl.transfer.remote.RemoteAttempt.Done;
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.JsonMembers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

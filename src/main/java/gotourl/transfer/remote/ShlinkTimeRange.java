@@ -1,8 +1,8 @@
 package gotourl.transfer.remote;
 
-import gotourl.transfer.row.InvalidRowException;
-import gotourl.transfer.row.JsonMembers;
-import gotourl.transfer.row.SourceLink.SourceName;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.JsonMembers;
+import gotourl.transfer.model.SourceLink.SourceName;
 import java.io.IOException;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;

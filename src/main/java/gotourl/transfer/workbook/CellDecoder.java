@@ -1,6 +1,6 @@
 package gotourl.transfer.workbook;
 
-import gotourl.transfer.row.QuotedText;
+import gotourl.transfer.model.QuotedText;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.DateTimeException;

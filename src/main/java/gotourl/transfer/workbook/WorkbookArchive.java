@@ -3,7 +3,7 @@ package gotourl.transfer.workbook;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import gotourl.transfer.row.QuotedText;
+import gotourl.transfer.model.QuotedText;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

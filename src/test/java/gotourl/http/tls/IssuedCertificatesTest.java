@@ -3,12 +3,12 @@ package gotourl.http.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import gotourl.http.Http1Connection;
 import gotourl.http.HttpServer.Acme;
 import gotourl.http.Listener;
 import gotourl.http.RawClient;
 import gotourl.http.TestServer;
 import gotourl.http.TlsProtocolSelector;
-import gotourl.http.http1.Http1Connection;
 import gotourl.support.LogLines;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.http.BlockedAdds;
+import gotourl.http.Http1Connection;
 import gotourl.http.RawClient;
 import gotourl.http.RawClient.Response;
 import gotourl.http.SlowClientTest;
@@ -11,7 +12,6 @@ import gotourl.http.TestCertificate;
 import gotourl.http.TestServer;
 import gotourl.http.TestTransport;
 import gotourl.http.TlsProtocolSelector;
-import gotourl.http.http1.Http1Connection;
 import gotourl.http.message.ConnectionLimits;
 import gotourl.http.tls.Certificate.CertificateFiles;
 import gotourl.support.LogLines;

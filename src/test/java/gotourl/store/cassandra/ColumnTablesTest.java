@@ -13,7 +13,6 @@ import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.field.LinkAttribute;
 import gotourl.store.cassandra.DomainColumns.Column;
-import gotourl.store.cassandra.reuse.ReuseTable;
 import gotourl.support.SampleDomains;
 import gotourl.support.SampleLinkFields;
 import java.util.List;

@@ -12,7 +12,6 @@ import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Saved;
-import gotourl.store.cassandra.reuse.ReuseTable;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;

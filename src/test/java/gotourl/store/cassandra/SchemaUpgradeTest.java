@@ -7,15 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.cli.Main;
-import gotourl.click.SumStore;
-import gotourl.click.SumStore.Sum;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
+import gotourl.store.cassandra.click.DaySum;
 import gotourl.store.cassandra.click.SharedClicks;
+import gotourl.store.cassandra.click.SumStore;
+import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.PreparedQuery;
-import gotourl.store.clicks.block.DaySum;
 import gotourl.support.CassandraNodes;
 import gotourl.support.GotoProcess;
 import gotourl.support.JsonTree;

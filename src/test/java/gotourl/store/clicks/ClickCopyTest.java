@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.journal.Disk;
 import gotourl.journal.DiskFiles;
-import gotourl.store.clicks.file.ClickDirectories;
 import gotourl.support.Seed;
 import java.io.IOException;
 import java.io.UncheckedIOException;

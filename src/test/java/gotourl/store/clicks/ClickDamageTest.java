@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
-import gotourl.store.clicks.file.ClickDirectories;
 import gotourl.support.LogLines;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;

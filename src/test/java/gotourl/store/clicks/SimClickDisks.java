@@ -1,7 +1,6 @@
 package gotourl.store.clicks;
 
 import gotourl.journal.Disk;
-import gotourl.store.clicks.file.ClickDirectories;
 import gotourl.support.SimDisk;
 import gotourl.support.SimDisk.Fault;
 import java.io.IOException;

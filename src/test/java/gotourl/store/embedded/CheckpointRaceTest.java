@@ -8,7 +8,6 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Peek;
-import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.RandomLinkContent;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore;
-import gotourl.store.embedded.maintenance.Retention;
 import gotourl.support.SimDisk;
 import java.time.Duration;
 import java.util.Map;

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
-import gotourl.store.embedded.maintenance.Retention;
 import gotourl.support.Listings;
 import gotourl.support.SearchingStoreContract;
 import java.nio.file.Files;

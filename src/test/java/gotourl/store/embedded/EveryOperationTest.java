@@ -2,8 +2,6 @@ package gotourl.store.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.store.embedded.maintenance.Retention;
-import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
 import java.io.IOException;

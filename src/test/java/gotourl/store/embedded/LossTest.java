@@ -9,7 +9,6 @@ import gotourl.journal.SyncPolicy;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Peek;
-import gotourl.store.embedded.copy.Verification;
 import gotourl.support.SimDisk;
 import java.io.IOException;
 import java.time.InstantSource;

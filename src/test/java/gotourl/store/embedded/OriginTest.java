@@ -16,8 +16,6 @@ import gotourl.link.Shortener;
 import gotourl.link.code.KeyGenerator.Generator;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
-import gotourl.store.embedded.table.CheckpointFile;
-import gotourl.store.embedded.table.LinkTable;
 import gotourl.support.SimDisk;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -12,8 +12,6 @@ import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.owner.Owner;
-import gotourl.store.embedded.search.BlockScan;
-import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.RandomLinkContent;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;

@@ -3,7 +3,6 @@ package gotourl.store.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gotourl.store.embedded.maintenance.Retention;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
 import java.io.IOException;

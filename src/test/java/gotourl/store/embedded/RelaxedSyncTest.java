@@ -7,7 +7,6 @@ import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore.Claimed;
 import gotourl.link.LinkStore.Range;
 import gotourl.link.LinkStore.Saved;
-import gotourl.store.embedded.maintenance.Retention;
 import gotourl.support.SimDisk;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -13,8 +13,6 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
 import gotourl.link.TextFilter;
 import gotourl.store.embedded.index.NumberEntry;
-import gotourl.store.embedded.maintenance.Retention;
-import gotourl.store.embedded.search.BlockScan;
 import gotourl.support.Listings;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;

@@ -8,8 +8,6 @@ import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
 import gotourl.link.code.Key;
-import gotourl.store.embedded.maintenance.Retention;
-import gotourl.store.embedded.record.RecordCodec;
 import gotourl.support.Listings;
 import gotourl.support.SimDisk;
 import java.io.IOException;

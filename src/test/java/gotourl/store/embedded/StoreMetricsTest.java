@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.journal.SaveLoop;
 import gotourl.link.LinkStore;
 import gotourl.metrics.Metrics;
-import gotourl.store.embedded.maintenance.Retention;
-import gotourl.store.embedded.table.CheckpointFile;
 import gotourl.support.LogLines;
 import gotourl.support.Scrape;
 import gotourl.support.SimDisk;

@@ -8,8 +8,6 @@ import gotourl.journal.Timeline;
 import gotourl.link.LinkStore.Continued;
 import gotourl.link.LinkStore.Range;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.store.embedded.copy.Repair;
-import gotourl.store.embedded.copy.StoreBackup;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
 import java.io.IOException;

@@ -15,7 +15,7 @@ import gotourl.support.MemoryStore;
 import gotourl.support.Seed;
 import gotourl.transfer.RedirectsFile;
 import gotourl.transfer.RedirectsFile.Rule;
-import gotourl.transfer.row.ListedLinks;
+import gotourl.transfer.model.ListedLinks;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLDecoder;

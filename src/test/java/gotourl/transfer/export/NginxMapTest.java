@@ -10,7 +10,7 @@ import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
-import gotourl.transfer.row.ListedLinks;
+import gotourl.transfer.model.ListedLinks;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;

@@ -12,7 +12,7 @@ import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
 import gotourl.support.MemoryStore;
-import gotourl.transfer.row.ListedLinks;
+import gotourl.transfer.model.ListedLinks;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;

@@ -16,7 +16,7 @@ import gotourl.link.rule.Rules;
 import gotourl.link.rule.RulesReader;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
-import gotourl.transfer.row.ListedLinks;
+import gotourl.transfer.model.ListedLinks;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

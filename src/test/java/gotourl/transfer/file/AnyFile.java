@@ -2,8 +2,8 @@ package gotourl.transfer.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.transfer.row.RowText;
-import gotourl.transfer.row.Source;
+import gotourl.transfer.model.RowText;
+import gotourl.transfer.model.Source;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;

@@ -2,8 +2,8 @@ package gotourl.transfer.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.transfer.row.DateOrder;
-import gotourl.transfer.row.RowText;
+import gotourl.transfer.model.DateOrder;
+import gotourl.transfer.model.RowText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;

@@ -7,10 +7,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.transfer.file.LookaheadBuffer.WindowStream;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Row.RowPosition;
-import gotourl.transfer.row.RowText;
-import gotourl.transfer.row.SourceLink;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Row.RowPosition;
+import gotourl.transfer.model.RowText;
+import gotourl.transfer.model.SourceLink;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -6,7 +6,7 @@ import static gotourl.transfer.file.ImportFormat.TROTTO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.json.JsonTree;
-import gotourl.transfer.row.SourceLink;
+import gotourl.transfer.model.SourceLink;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

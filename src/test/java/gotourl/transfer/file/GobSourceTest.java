@@ -1,12 +1,12 @@
 package gotourl.transfer.file;
 
-import static gotourl.transfer.row.Golden.bytes;
-import static gotourl.transfer.row.Golden.complaints;
-import static gotourl.transfer.row.Golden.links;
-import static gotourl.transfer.row.Golden.rows;
+import static gotourl.transfer.model.Golden.bytes;
+import static gotourl.transfer.model.Golden.complaints;
+import static gotourl.transfer.model.Golden.links;
+import static gotourl.transfer.model.Golden.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.transfer.row.Row;
+import gotourl.transfer.model.Row;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

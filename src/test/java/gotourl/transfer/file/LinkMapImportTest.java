@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import gotourl.transfer.file.TableOptions.Inactive;
-import gotourl.transfer.row.Rows;
+import gotourl.transfer.model.Rows;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import gotourl.transfer.file.TableOptions.Inactive;
-import gotourl.transfer.row.Rows;
-import gotourl.transfer.row.SourceLink;
+import gotourl.transfer.model.Rows;
+import gotourl.transfer.model.SourceLink;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

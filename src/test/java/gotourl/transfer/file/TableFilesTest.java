@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gotourl.transfer.row.DateOrder;
-import gotourl.transfer.row.RowText;
+import gotourl.transfer.model.DateOrder;
+import gotourl.transfer.model.RowText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.ZoneOffset;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.support.Seed;
-import gotourl.transfer.row.DateOrder;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Source;
+import gotourl.transfer.model.DateOrder;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Source;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

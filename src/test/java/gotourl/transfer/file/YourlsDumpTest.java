@@ -3,7 +3,7 @@ package gotourl.transfer.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.transfer.row.RowText;
+import gotourl.transfer.model.RowText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -16,7 +16,7 @@ import gotourl.transfer.ImportOptionsParser;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
-import gotourl.transfer.row.Report;
+import gotourl.transfer.model.Report;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package gotourl.transfer.redirects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.redirects.Redirect.Syntax;
 import gotourl.transfer.redirects.RedirectRows.Precedence;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Row.RowPosition;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.domain.DomainOption;
 import gotourl.support.FakeShlink.Link;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Row.RowPosition;
-import gotourl.transfer.row.Rows;
-import gotourl.transfer.row.SourceDomain;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Row.RowPosition;
+import gotourl.transfer.model.Rows;
+import gotourl.transfer.model.SourceDomain;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.link.ImportOrigin;
 import gotourl.support.FakeShlink.Link;
-import gotourl.transfer.row.Row;
-import gotourl.transfer.row.Rows;
-import gotourl.transfer.row.SourceLink;
+import gotourl.transfer.model.Row;
+import gotourl.transfer.model.Rows;
+import gotourl.transfer.model.SourceLink;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.OffsetDateTime;

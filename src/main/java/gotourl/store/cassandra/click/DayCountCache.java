@@ -1,13 +1,12 @@
 package gotourl.store.cassandra.click;
 
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
-import gotourl.click.BlockStore.Block;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.Total;
 import gotourl.io.Varint;
+import gotourl.store.cassandra.click.BlockStore.Block;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
-import gotourl.store.cassandra.session.ReplicaBatches;
 import gotourl.store.cassandra.session.Rows;
 import gotourl.store.cassandra.session.StatementWindow;
 import gotourl.store.cassandra.session.TimeToLive;

@@ -2,12 +2,10 @@ package gotourl.store.cassandra.click;
 
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
-import gotourl.click.ClickDeletion;
-import gotourl.click.SumStore.Deletions;
+import gotourl.store.cassandra.click.SumStore.Deletions;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
 import gotourl.store.cassandra.session.StatementWindow;
-import gotourl.store.clicks.block.DaySum;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

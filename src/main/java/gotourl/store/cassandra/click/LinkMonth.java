@@ -1,7 +1,7 @@
 package gotourl.store.cassandra.click;
 
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
-import gotourl.click.BlockStore.BlockKey;
+import gotourl.store.cassandra.click.BlockStore.BlockKey;
 import gotourl.store.cassandra.session.PreparedQuery;
 
 /** The partition key of a link's blocks in one month. */

@@ -7,7 +7,6 @@ import gotourl.click.ClickStore.Total;
 import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
-import gotourl.store.cassandra.session.ReplicaBatches;
 import gotourl.store.cassandra.session.StatementWindow;
 import gotourl.store.cassandra.session.TimeToLive;
 import java.time.Instant;

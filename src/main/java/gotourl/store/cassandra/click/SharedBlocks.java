@@ -1,13 +1,11 @@
 package gotourl.store.cassandra.click;
 
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
-import gotourl.click.BlockStore;
 import gotourl.click.ClickStore.Total;
 import gotourl.click.LinkNumbers;
 import gotourl.store.cassandra.click.LinkMonths.Listed;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
-import gotourl.store.cassandra.session.ReplicaBatches;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;

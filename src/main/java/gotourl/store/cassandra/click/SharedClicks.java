@@ -1,7 +1,5 @@
 package gotourl.store.cassandra.click;
 
-import gotourl.click.BlockStore;
-import gotourl.click.SumStore;
 import gotourl.store.cassandra.session.CassandraSession;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;

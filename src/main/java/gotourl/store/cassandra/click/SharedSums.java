@@ -1,7 +1,5 @@
 package gotourl.store.cassandra.click;
 
-import gotourl.click.ClickDeletion;
-import gotourl.click.SumStore;
 import gotourl.store.cassandra.click.DeletionLog.Snapshot;
 import gotourl.store.cassandra.click.SumRows.Stored;
 import java.util.Collection;

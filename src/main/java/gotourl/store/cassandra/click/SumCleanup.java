@@ -1,10 +1,8 @@
 package gotourl.store.cassandra.click;
 
-import gotourl.click.ClickDeletion;
-import gotourl.click.SumStore;
-import gotourl.click.SumStore.SumKey;
 import gotourl.store.cassandra.click.DeletionLog.Snapshot;
 import gotourl.store.cassandra.click.SumRows.Stored;
+import gotourl.store.cassandra.click.SumStore.SumKey;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;

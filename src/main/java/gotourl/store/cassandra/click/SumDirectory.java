@@ -1,9 +1,8 @@
 package gotourl.store.cassandra.click;
 
-import gotourl.click.SumStore.SumKey;
+import gotourl.store.cassandra.click.SumStore.SumKey;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
-import gotourl.store.cassandra.session.ReplicaBatches;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -1,10 +1,9 @@
 package gotourl.store.cassandra.click;
 
-import gotourl.click.SumStore.Sum;
-import gotourl.click.SumStore.SumKey;
 import gotourl.store.cassandra.click.DeletionLog.Snapshot;
 import gotourl.store.cassandra.click.SumRows.Stored;
-import gotourl.store.clicks.block.DaySum;
+import gotourl.store.cassandra.click.SumStore.Sum;
+import gotourl.store.cassandra.click.SumStore.SumKey;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;

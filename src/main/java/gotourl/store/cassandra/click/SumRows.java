@@ -2,16 +2,12 @@ package gotourl.store.cassandra.click;
 
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
-import gotourl.click.SumStore;
-import gotourl.click.SumStore.Sum;
-import gotourl.click.SumStore.SumKey;
+import gotourl.store.cassandra.click.SumStore.Sum;
+import gotourl.store.cassandra.click.SumStore.SumKey;
 import gotourl.store.cassandra.session.CassandraSession;
-import gotourl.store.cassandra.session.PartitionRows;
 import gotourl.store.cassandra.session.PreparedQuery;
-import gotourl.store.cassandra.session.ReplicaBatches;
 import gotourl.store.cassandra.session.Rows;
 import gotourl.store.cassandra.session.StatementWindow;
-import gotourl.store.clicks.block.DaySum;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;

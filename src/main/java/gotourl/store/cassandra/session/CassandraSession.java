@@ -132,7 +132,7 @@ public final class CassandraSession implements AutoCloseable {
     return gate;
   }
 
-  CqlSession cql() {
+  public CqlSession cql() {
     CqlSession connected = cql;
     if (connected == null || isClosed) {
       throw SessionGate.notJoined();

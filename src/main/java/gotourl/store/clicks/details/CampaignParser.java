@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import gotourl.click.Campaign;
 import gotourl.click.RecordedClick.Field;
-import gotourl.link.click.UrlText;
+import gotourl.link.ranking.UrlText;
 import java.util.Arrays;
 
 /**

@@ -8,7 +8,7 @@ import gotourl.click.OptionalField;
 import gotourl.click.Orphan;
 import gotourl.click.RecordedClick;
 import gotourl.click.RecordedClick.Field;
-import gotourl.link.click.UrlText;
+import gotourl.link.ranking.UrlText;
 import gotourl.visitor.CountryLookup;
 import gotourl.visitor.DailyVisitors;
 import gotourl.visitor.Location;

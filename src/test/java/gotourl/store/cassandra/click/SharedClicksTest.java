@@ -2,10 +2,7 @@ package gotourl.store.cassandra.click;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.click.BlockStore;
-import gotourl.click.SumStore;
 import gotourl.store.cassandra.SharedClickTables;
-import gotourl.support.BlockStoreContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,0 +1,406 @@
+package gotourl.api.access;
+
+import static gotourl.access.Scope.ADMIN;
+import static gotourl.api.openapi.Operation.ResponseHeader.SET_COOKIE;
+
+import gotourl.access.Authenticator;
+import gotourl.access.CreationQuotas;
+import gotourl.access.SecretService;
+import gotourl.access.UserSessions;
+import gotourl.access.VisitPasses;
+import gotourl.api.endpoint.ApiRoute;
+import gotourl.api.endpoint.ApiRoute.Section;
+import gotourl.api.endpoint.AuditSubject;
+import gotourl.api.endpoint.Caller;
+import gotourl.api.endpoint.RouteGroup;
+import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.message.AccessDenied;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiRequest;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.Problem;
+import gotourl.api.openapi.Operation.Content;
+import gotourl.api.server.Features;
+import gotourl.audit.AuditAction;
+import gotourl.audit.AuditLog;
+import gotourl.json.JsonType;
+import gotourl.link.LinkService;
+import gotourl.link.ShortUrls;
+import gotourl.link.url.BaseUrl;
+import gotourl.outbound.oidc.SingleSignOn;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Authenticates requests, and serves API keys, users, accounts, passkeys and sessions. */
+public final class AccessApi {
+
+  private final BearerAuthentication bearer;
+  private final CreationAuthorization creationAuthorization;
+  private final SecretsResource secrets;
+  private final UsersResource users;
+  private final AccountResource account;
+  private final PasskeysResource passkeys;
+  private final IdentityResource identity;
+  private final SessionResource session;
+  private final SessionsResource sessions;
+  private final SignInLinkResource signInLinks;
+  private final VisitTokensResource visitTokens;
+
+  public AccessApi(
+      Authenticator credentials,
+      SecretService secrets,
+      UserSessions sessions,
+      @Nullable SingleSignOn signOn,
+      CreationQuotas quotas,
+      AuditLog audit,
+      LinkService links,
+      boolean hasGroups,
+      Features features,
+      ShortUrls urls,
+      BaseUrl base) {
+    this.bearer = new BearerAuthentication(credentials, sessions, secrets.remoteUsers());
+    this.creationAuthorization =
+        new CreationAuthorization(credentials, sessions, secrets.remoteUsers(), quotas, audit);
+    this.secrets = new SecretsResource(secrets, links);
+    this.users = new UsersResource(secrets.users(), base);
+    this.account = new AccountResource(secrets.users(), sessions);
+    this.passkeys = new PasskeysResource(secrets.passkeys(), account, base);
+    this.identity = new IdentityResource(account, signOn, base);
+    this.session =
+        new SessionResource(
+            credentials,
+            secrets.signInTokens(),
+            sessions,
+            account,
+            passkeys,
+            hasGroups,
+            features,
+            base);
+    this.sessions = new SessionsResource(sessions);
+    this.signInLinks = new SignInLinkResource(secrets.signInTokens(), base, InstantSource.system());
+    this.visitTokens = new VisitTokensResource(secrets.visitPasses(credentials, sessions), urls);
+  }
+
+  public Caller authenticate(ApiRequest call) throws ApiException {
+    return bearer.authenticate(call);
+  }
+
+  public CreationAuthorization creationAuthorization() {
+    return creationAuthorization;
+  }
+
+  public VisitPasses visitPasses() {
+    return visitTokens.passes();
+  }
+
+  public RegisteredKeys registeredKeys() {
+    return secrets.registeredKeys();
+  }
+
+  public static String signInLink(BaseUrl base, String token) {
+    return SignInLinkResource.url(base, token);
+  }
+
+  /** Returns the response for a session that could not be ended. */
+  public static ApiResponse response(UserSessions.NotEndedException failure) {
+    return UserProblems.response(failure.reason());
+  }
+
+  public static final class Routes extends RouteGroup<AccessApi> {
+
+    private static final String USER = "/users/{number}";
+
+    public Routes() {
+      secrets();
+      users();
+      account();
+      passkeys();
+      sessions();
+    }
+
+    @Override
+    public List<JsonType<?>> schemas() {
+      return List.of(
+          SecretField.KEY,
+          SecretField.CREATED,
+          SecretField.NEW_KEY,
+          SecretField.LIST,
+          SessionJson.SESSION,
+          SessionJson.SIGN_IN,
+          AccountJson.IDENTITY_REQUEST,
+          AccountJson.IDENTITY_REDIRECT,
+          SessionJson.LIST,
+          SessionJson.SIGN_IN_LINK,
+          VisitTokensResource.Json.REQUEST,
+          VisitTokensResource.Json.TOKEN,
+          UserJson.USER,
+          UserJson.PAGE,
+          UserJson.NEW_USER,
+          UserJson.CHANGE,
+          UserJson.GROUP_LIST,
+          UserJson.KEY,
+          AccountJson.NEW_KEY,
+          AccountJson.PASSWORD_CHANGE,
+          PasskeyJson.PASSKEY,
+          PasskeyJson.NEW_PASSKEY,
+          PasskeyJson.CHANGE,
+          AccountJson.CONFIRMATION,
+          PasskeyJson.OPTIONS);
+    }
+
+    private void secrets() {
+      section = Section.API_KEYS;
+      route("GET", "/secrets", "listSecrets", "List API keys, without their values")
+          .needs(ADMIN)
+          .returns(200, "SecretList")
+          .handler((api, _) -> api.secrets.list());
+      route("POST", "/secrets", "makeSecret", "Create an API key")
+          .describe("Only this response contains the value of the key.")
+          .needs(ADMIN)
+          .body(Content.json("NewSecret"))
+          .returns(201, "MadeSecret")
+          .problems(
+              Problem.TOO_MANY_SECRETS,
+              Problem.NO_ROOM,
+              Problem.REFUSED,
+              Problem.NOT_SAVED,
+              Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.KEY_CREATED, AuditSubject.KEY)
+          .handler((api, call) -> api.secrets.create(call));
+      route("DELETE", "/secrets/{number...}", "revokeSecret", "Revoke an API key")
+          .needs(ADMIN)
+          .returns(204)
+          .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.KEY_REVOKED, AuditSubject.KEY)
+          .handler((api, call) -> api.secrets.revoke(call));
+    }
+
+    private void users() {
+      section = Section.USERS;
+      route("GET", "/users", "listUsers", "List users")
+          .needs(ADMIN)
+          .query(UsersResource.PARAMETERS)
+          .returns(200, "UserPage")
+          .handler((api, call) -> api.users.list(call));
+      route("GET", "/groups", "listGroups", "List the groups of users")
+          .describe("The response has the first 200 groups by name. Use search to find others.")
+          .needs(ADMIN)
+          .query(UsersResource.GROUP_PARAMETERS)
+          .returns(200, "GroupList")
+          .handler((api, call) -> api.users.listGroups(call));
+      userChange("POST", "/users", "createUser", "Invite a user")
+          .describe("Only this response contains the invitation link. Goto sends no email.")
+          .body(Content.json("NewUser"))
+          .returns(201, "User")
+          .problems(Problem.EMAIL_TAKEN, Problem.TOO_MANY_USERS, Problem.REFUSED)
+          .audit(AuditAction.USER_INVITED, AuditSubject.USER)
+          .handler((api, call) -> api.users.create(call));
+      route("GET", USER, "showUser", "Get a user")
+          .needs(ADMIN)
+          .returns(200, "User")
+          .handler((api, call) -> api.users.show(call.variable("number")));
+      userChange("PATCH", USER, "editUser", "Update, disable or enable a user")
+          .body(Content.mergePatch("UserChange"))
+          .returns(200, "User")
+          .problems(Problem.EMAIL_TAKEN, Problem.TOO_MANY_USERS, Problem.REFUSED)
+          .audit(AuditAction.USER_UPDATED, AuditSubject.USER)
+          .handler((api, call) -> users(api, call).edit(call, call.variable("number")));
+      userChange("DELETE", USER, "deleteUser", "Delete a user")
+          .describe("The user's links are kept.")
+          .returns(204)
+          .audit(AuditAction.USER_DELETED, AuditSubject.USER)
+          .handler((api, call) -> api.users.delete(call.variable("number")));
+      userChange(
+              "POST", USER + "/invitation", "inviteUser", "Create a link to set a user's password")
+          .describe(
+              "This replaces any earlier link. Using it ends the user's sessions, passkeys and API keys.")
+          .query(UsersResource.INVITATION_PARAMETERS)
+          .returns(201, "User")
+          .problems(Problem.USER_DISABLED, Problem.TOO_MANY_USERS, Problem.REFUSED)
+          .audit(AuditAction.USER_LINK_CREATED, AuditSubject.USER)
+          .handler((api, call) -> users(api, call).invite(call, call.variable("number")));
+      userChange("DELETE", USER + "/keys/{id}", "revokeUserKey", "Revoke a user's API key")
+          .returns(204)
+          .audit(AuditAction.KEY_REVOKED, AuditSubject.USER)
+          .handler(
+              (api, call) -> api.users.revokeKey(call.variable("number"), call.variable("id")));
+    }
+
+    /** Keeps an admin who is being disabled or demoted from undoing that with a running request. */
+    private static UsersResource users(AccessApi api, RoutedCall call) {
+      return api.users.onlyWhile(call.caller()::hasAccess);
+    }
+
+    private ApiRoute<AccessApi> userChange(
+        String method, String path, String operationId, String summary) {
+      return route(method, path, operationId, summary)
+          .needs(ADMIN)
+          .problems(Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN);
+    }
+
+    private void account() {
+      section = Section.ACCOUNT;
+      accountRoute("GET", "/account", "showAccount", "Get your own user")
+          .returns(200, "User")
+          .handler((api, call) -> api.account.show(call.credential()));
+      accountRoute("POST", "/account/password", "changePassword", "Change your password")
+          .body(Content.json("PasswordChange"))
+          .returns(204, SET_COOKIE)
+          .problems(
+              Problem.REFUSED,
+              Problem.TOO_MANY_ATTEMPTS,
+              Problem.BUSY,
+              Problem.NOT_SAVED,
+              Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.USER_PASSWORD_CHANGED, AuditSubject.ACCOUNT)
+          .handler((api, call) -> api.account.changePassword(call, call.credential()));
+      accountRoute(
+              "POST",
+              "/account/identity",
+              "connectIdentity",
+              "Connect your account to single sign-on")
+          .body(Content.json("IdentityRequest"))
+          .returns(200, "IdentityRedirect", SET_COOKIE)
+          .problems(
+              Problem.REFUSED,
+              Problem.NO_PROVIDER,
+              Problem.TOO_MANY_ATTEMPTS,
+              Problem.BUSY,
+              Problem.PROVIDER_UNAVAILABLE)
+          .auditExempt("the account changes when the provider's callback arrives")
+          .handler((api, call) -> api.identity.connect(call, call.credential()));
+      accountRoute("POST", "/account/keys", "createPersonalKey", "Create a personal API key")
+          .body(Content.json("NewPersonalKey"))
+          .returns(201, "PersonalKey")
+          .problems(
+              Problem.TOO_MANY_SECRETS,
+              Problem.TOO_MANY_USERS,
+              Problem.REFUSED,
+              Problem.TOO_MANY_ATTEMPTS,
+              Problem.BUSY,
+              Problem.NOT_SAVED,
+              Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.KEY_CREATED, AuditSubject.ACCOUNT)
+          .handler((api, call) ->
+              api.account.onlyWhile(call.caller()::hasAccess).createKey(call, call.credential()));
+      accountRoute("DELETE", "/account/keys/{id}", "revokePersonalKey", "Revoke a personal API key")
+          .returns(204)
+          .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.KEY_REVOKED, AuditSubject.ACCOUNT)
+          .handler((api, call) -> api.account.revokeKey(call.credential(), call.variable("id")));
+    }
+
+    private void passkeys() {
+      section = Section.PASSKEYS;
+      accountRoute("POST", "/account/passkey-options", "beginPasskey", "Start adding a passkey")
+          .body(Content.json("PasswordConfirmation"))
+          .returns(200, "PasskeyOptions")
+          .problems(Problem.REFUSED, Problem.TOO_MANY_PASSKEYS, Problem.TOO_MANY_ATTEMPTS)
+          .auditExempt("this only issues a challenge")
+          .handler((api, call) -> api.passkeys.creationOptions(call, call.credential()));
+      accountRoute("POST", "/account/passkeys", "addPasskey", "Add a passkey")
+          .body(Content.json("NewPasskey"))
+          .returns(201, "Passkey")
+          .problems(Problem.REFUSED, Problem.TOO_MANY_PASSKEYS, Problem.TOO_MANY_USERS)
+          .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.USER_UPDATED, AuditSubject.ACCOUNT)
+          .handler((api, call) -> api.passkeys.add(call, call.credential()));
+      accountRoute("PATCH", "/account/passkeys/{id}", "renamePasskey", "Rename a passkey")
+          .body(Content.mergePatch("PasskeyChange"))
+          .returns(200, "Passkey")
+          .problems(Problem.NOT_FOUND, Problem.REFUSED, Problem.TOO_MANY_USERS)
+          .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.USER_UPDATED, AuditSubject.ACCOUNT)
+          .handler(
+              (api, call) -> api.passkeys.rename(call, call.credential(), call.variable("id")));
+      accountRoute("DELETE", "/account/passkeys/{id}", "removePasskey", "Remove a passkey")
+          .returns(204)
+          .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.USER_UPDATED, AuditSubject.ACCOUNT)
+          .handler(
+              (api, call) -> api.passkeys.remove(call.credential().number(), call.variable("id")));
+      userChange("DELETE", USER + "/passkeys/{id}", "removeUserPasskey", "Remove a user's passkey")
+          .returns(204)
+          .audit(AuditAction.USER_UPDATED, AuditSubject.USER)
+          .handler(
+              (api, call) -> api.passkeys.remove(call.variable("number"), call.variable("id")));
+      route("POST", "/session/passkey-options", "beginPasskeySignIn", "Start a passkey sign-in")
+          .describe("Only this server's dashboard can call this endpoint.")
+          .anonymous()
+          .returns(200, "PasskeyOptions")
+          .problems(Problem.FORBIDDEN)
+          .auditExempt("this only issues a challenge")
+          .handler((api, call) -> api.passkeys.requestOptions(call));
+    }
+
+    private ApiRoute<AccessApi> accountRoute(
+        String method, String path, String operationId, String summary) {
+      return route(method, path, operationId, summary)
+          .describe("This needs a user who has signed in as a person, not with an API key.")
+          .guard((_, call) -> AccountResource.requireSignedInUser(call.credential()))
+          .problems(Problem.FORBIDDEN);
+    }
+
+    private void sessions() {
+      section = Section.SESSIONS;
+      route("GET", "/session", "showSession", "Get the identity and permissions of the caller")
+          .pathGuard((_, call) -> AccessDenied.requireNoParameters(call))
+          .returns(200, "Session")
+          .handler((api, call) -> api.session.show(call));
+      route(
+              "POST",
+              "/session",
+              "beginSession",
+              "Sign in with a password, a passkey, an API key or a one-time link")
+          .describe("Only this server's dashboard can call this endpoint.")
+          .anonymous()
+          .body(Content.json("SignIn"))
+          .returns(201, "Session", SET_COOKIE)
+          .problems(Problem.UNAUTHENTICATED, Problem.FORBIDDEN, Problem.REFUSED)
+          .problems(
+              Problem.TOO_MANY_USERS,
+              Problem.TOO_MANY_ATTEMPTS,
+              Problem.BUSY,
+              Problem.NOT_SAVED,
+              Problem.OUTCOME_UNKNOWN)
+          .auditSignIn()
+          .handler((api, call) -> api.session.begin(call));
+      route("DELETE", "/session", "endSession", "Sign out")
+          .describe("Only this server's dashboard can call this endpoint.")
+          .returns(204, SET_COOKIE)
+          .problems(Problem.FORBIDDEN, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.SESSION_ENDED)
+          .handler((api, call) -> api.session.end(call));
+      route("GET", "/sessions", "listSessions", "List browser sessions")
+          .describe(
+              "Callers see the sessions of their own API key or account. An admin also sees all other sessions that were started without \"Stay signed in\".")
+          .returns(200, "SessionList")
+          .handler((api, call) -> api.sessions.list(call));
+      route("DELETE", "/sessions/{id}", "revokeSession", "End a browser session")
+          .returns(204)
+          .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.SESSION_REVOKED, AuditSubject.SESSION)
+          .handler((api, call) -> api.sessions.end(call));
+      route("POST", "/visit-tokens", "createVisitToken", "Let this browser follow private links")
+          .describe("Only this server's dashboard can call this endpoint.")
+          .body(Content.json("NewVisitToken"))
+          .returns(201, "VisitToken")
+          .problems(Problem.FORBIDDEN, Problem.REFUSED)
+          .auditExempt("visits to links are not tracked")
+          .handler((api, call) ->
+              switch (call.caller().proof()) {
+                case SESSION -> api.visitTokens.createForSession(call, call.credential());
+                case PROXY -> api.visitTokens.createForProxyUser(call, call.credential());
+                case SECRET -> throw VisitTokensResource.needsSession();
+              });
+      route("POST", "/sign-in-links", "makeSignin", "Create a one-time sign-in link")
+          .describe("The request must be authenticated with an API key, not with a session.")
+          .needs(ADMIN)
+          .returns(201, "SignInLink")
+          .problems(Problem.FORBIDDEN)
+          .audit(AuditAction.SESSION_LINK_CREATED)
+          .handler((api, call) -> api.signInLinks.create(call));
+    }
+  }
+}

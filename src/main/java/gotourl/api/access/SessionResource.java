@@ -1,0 +1,157 @@
+package gotourl.api.access;
+
+import gotourl.access.Authenticator;
+import gotourl.access.Credential;
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.SessionStore;
+import gotourl.access.SignInTokens;
+import gotourl.access.UserSessions;
+import gotourl.api.endpoint.Caller.Proof;
+import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiRequest;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.ContentTypes;
+import gotourl.api.message.FieldError;
+import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.Problem;
+import gotourl.api.server.Features;
+import gotourl.json.RequestValues;
+import gotourl.link.url.BaseUrl;
+import gotourl.visitor.UserAgent;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Serves {@code session}: signs a browser in and out, and identifies the caller. */
+final class SessionResource {
+
+  private final Authenticator credentials;
+  private final SignInTokens tokens;
+  private final SessionStore sessions;
+  private final AccountResource accounts;
+  private final PasskeysResource passkeys;
+  private final boolean isInCluster;
+  private final Features features;
+  private final BaseUrl base;
+
+  SessionResource(
+      Authenticator credentials,
+      SignInTokens tokens,
+      SessionStore sessions,
+      AccountResource accounts,
+      PasskeysResource passkeys,
+      boolean isInCluster,
+      Features features,
+      BaseUrl base) {
+    this.base = base;
+    this.features = features;
+    this.isInCluster = isInCluster;
+    this.credentials = credentials;
+    this.tokens = tokens;
+    this.sessions = sessions;
+    this.accounts = accounts;
+    this.passkeys = passkeys;
+  }
+
+  /** Starts a session. The request is authenticated only by its body. */
+  ApiResponse begin(ApiRequest call) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
+    faults.throwIfAny();
+    body.values().removeIf(Objects::isNull); // The remaining fields select the method.
+    if (AccountResource.isUserSignIn(body) || PasskeysResource.isSignIn(body)) {
+      return beginForUser(call, body);
+    }
+    RequestValues proof = proof(body);
+    Optional<String> token = proof.find(SessionJson.TOKEN);
+    if (call.sessionCookie("").isEmpty()) {
+      throw crossSiteError(); // Fail before the one-time token is consumed.
+    }
+    Optional<SecretHash> secret =
+        token.isPresent()
+            ? tokens.redeem(token.get())
+            : Optional.of(SecretHash.ofText(proof.get(SessionJson.SECRET)));
+    Credential credential =
+        secret
+            .flatMap(credentials::authenticate)
+            .orElseThrow(() ->
+                new ApiException(
+                    Problem.UNAUTHENTICATED,
+                    token.isPresent()
+                        ? "This sign-in link has expired or has already been used."
+                        : "The API key is invalid or has been revoked."));
+    endReplacedSession(call);
+    String session = sessions.create(secret.orElseThrow(), UserAgent.of(call.header("User-Agent")));
+    return begun(call, session, credential);
+  }
+
+  private ApiResponse beginForUser(ApiRequest call, Map<String, @Nullable Object> body)
+      throws ApiException {
+    if (call.sessionCookie("").isEmpty()) {
+      throw crossSiteError();
+    }
+    UserSessions.Started started =
+        PasskeysResource.isSignIn(body) ? passkeys.signIn(call, body) : accounts.signIn(call, body);
+    endReplacedSession(call);
+    return begun(call, started.token(), started.credential());
+  }
+
+  /**
+   * Ends the session whose cookie a sign-in overwrites. If that cannot be saved, the sign-in goes
+   * ahead, because a full disk must not lock out the admin who is about to look into it.
+   */
+  private void endReplacedSession(ApiRequest call) {
+    try {
+      sessions.end(call.session());
+    } catch (UserSessions.NotEndedException e) {
+      System.getLogger(SessionResource.class.getName())
+          .log(
+              System.Logger.Level.WARNING,
+              "A sign-in could not end the browser's previous session, which stays in the user's"
+                  + " list of sessions");
+    }
+  }
+
+  private ApiResponse begun(ApiRequest call, String token, Credential credential)
+      throws ApiException {
+    ApiResponse.Field cookie =
+        call.sessionCookie(token).orElseThrow(SessionResource::crossSiteError);
+    return identity(credential, Proof.SESSION, 201).with(cookie.name(), cookie.value());
+  }
+
+  /** Reads a body whose only member is an API key or a sign-in token. */
+  private static RequestValues proof(Map<String, @Nullable Object> body) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    RequestValues proof = SessionJson.KEY_SIGN_IN.read(body, new RequestValues(), faults);
+    String secret = SessionJson.SECRET.name();
+    if (body.containsKey(secret) == body.containsKey(SessionJson.TOKEN.name())) {
+      faults.add(FieldError.shape(secret, "or token is required, but not both"));
+    }
+    faults.throwIfAny();
+    return proof;
+  }
+
+  private static ApiException crossSiteError() {
+    return new ApiException(
+        Problem.FORBIDDEN, "A session can only be started or ended from a page on this server.");
+  }
+
+  ApiResponse show(RoutedCall call) {
+    return identity(call.credential(), call.caller().proof(), 200);
+  }
+
+  ApiResponse end(ApiRequest call) throws ApiException {
+    ApiResponse.Field cookie = call.sessionCookie("").orElseThrow(SessionResource::crossSiteError);
+    sessions.end(call.session());
+    return ApiResponse.empty(204).uncached().with(cookie.name(), cookie.value());
+  }
+
+  private ApiResponse identity(Credential credential, Proof proof, int status) {
+    return ApiResponse.json(
+        status,
+        SessionJson.SESSION,
+        new SessionJson.Identity(credential, proof, base, features, isInCluster));
+  }
+}

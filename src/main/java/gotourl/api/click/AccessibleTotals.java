@@ -1,0 +1,57 @@
+package gotourl.api.click;
+
+import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.Count;
+import gotourl.click.LinkNumbers;
+import gotourl.link.Link;
+import gotourl.link.LinkService;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
+
+/**
+ * Counts clicks for a live stream whose caller can lose links to another owner while it runs. The
+ * links are checked again whenever there is something new to report. Not thread-safe.
+ */
+final class AccessibleTotals implements Supplier<Count> {
+
+  /** The maximum number of links to read concurrently. */
+  private static final int MAX_READS = 64;
+
+  private final ClickStore clicks;
+  private final LinkService accessible;
+  private final LinkNumbers selected;
+  private Count ofSelected = Count.NONE;
+  private Count ofAccessible = Count.NONE;
+
+  AccessibleTotals(ClickStore clicks, LinkService accessible, LinkNumbers selected) {
+    this.clicks = clicks;
+    this.accessible = accessible;
+    this.selected = selected;
+  }
+
+  @Override
+  public Count get() {
+    Count now = clicks.count(selected);
+    if (!now.equals(ofSelected)) {
+      ofSelected = now;
+      ofAccessible = clicks.count(stillAccessible(clicks.clicked(selected)));
+    }
+    return ofAccessible;
+  }
+
+  private LinkNumbers stillAccessible(LinkNumbers numbers) {
+    LinkNumbers.Builder kept = new LinkNumbers.Builder();
+    numbers.stream()
+        .boxed()
+        .gather(Gatherers.windowFixed(MAX_READS))
+        .forEach(batch -> {
+          List<CompletableFuture<Optional<Link>>> reads =
+              batch.stream().map(number -> accessible.find(number).toCompletableFuture()).toList();
+          reads.forEach(read -> read.join().ifPresent(link -> kept.add(link.number())));
+        });
+    return kept.build();
+  }
+}

@@ -1,0 +1,132 @@
+package gotourl.api.click;
+
+import static gotourl.access.Scope.READ;
+import static gotourl.access.Scope.WRITE;
+import static gotourl.api.openapi.Operation.ResponseHeader.CONTENT_DISPOSITION;
+
+import gotourl.api.endpoint.ApiRoute.Guard;
+import gotourl.api.endpoint.ApiRoute.Section;
+import gotourl.api.endpoint.ApiRoute.Streaming;
+import gotourl.api.endpoint.QueryPool;
+import gotourl.api.endpoint.RouteGroup;
+import gotourl.api.message.Problem;
+import gotourl.api.openapi.Operation.Content;
+import gotourl.json.JsonType;
+import gotourl.link.LinkService;
+import gotourl.link.ShortUrls;
+import gotourl.link.document.Shares;
+import gotourl.link.ranking.LinkClicks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The API of clicks: statistics, live totals, downloads and shares. */
+public final class ClickApi {
+
+  private final ClicksResource clicks;
+  private final SharesResource shares;
+  private final SharedStatisticsResource sharedStatistics;
+
+  public ClickApi(
+      LinkService links, LinkClicks totals, Shares shared, ShortUrls urls, QueryPool queries) {
+    this.clicks = new ClicksResource(links, totals, urls, queries);
+    this.shares = new SharesResource(shared, urls);
+    this.sharedStatistics = new SharedStatisticsResource(shared, clicks, urls);
+  }
+
+  public static final class Routes extends RouteGroup<ClickApi> {
+
+    // A share lets its holder read statistics, so managing shares needs the read scope too.
+    private static final Guard<ClickApi> CAN_READ = (_, call) -> call.require(READ);
+
+    public Routes() {
+      clicks();
+      shares();
+    }
+
+    @Override
+    public List<JsonType<?>> schemas() {
+      return List.of(
+          SharesResource.Json.SHARE,
+          SharesResource.Json.NEW_SHARE,
+          SharesResource.Json.LIST,
+          StatisticsResponse.STATISTICS,
+          StatisticsResponse.BREAKDOWN,
+          ClickPage.PAGE,
+          ClicksResource.Json.DELETED);
+    }
+
+    private void clicks() {
+      section = Section.CLICKS;
+      List<Content> pageOrFile = new ArrayList<>(List.of(Content.json("ClickPage")));
+      Stream.of(ClickFile.values()).forEach(file -> pageOrFile.add(Content.file(file.type())));
+      route("GET", "/stats", "showStatistics", "Get click statistics")
+          .needs(READ)
+          .query(ClickParameter.OF_STATISTICS)
+          .returns(200, "Statistics")
+          .problems(Problem.FORBIDDEN, Problem.REFUSED, Problem.BUSY, Problem.NOT_SUPPORTED)
+          .handler((api, call) -> api.clicks.statistics(call));
+      route("GET", "/stats/live", "followClicks", "Stream click totals as server-sent events")
+          .needs(READ)
+          .query(ClickParameter.CODE, ClickParameter.DOMAIN, ClickParameter.TAG)
+          .returns(200, List.of(Content.file(LiveClicks.TYPE, "ClickEvents")))
+          .problems(Problem.BUSY, Problem.NOT_SUPPORTED)
+          .streams(Streaming.EVENTS, (api, call, stream) -> api.clicks.follow(call, stream))
+          .handler((api, call) -> api.clicks.liveHead(call));
+      route("GET", "/clicks", "listClicks", "List or download individual clicks")
+          .describe(
+              "JSON pages are sorted newest first. If the Accept header requests a file "
+                  + "format, the response has all matching clicks, grouped by link.")
+          .needs(READ)
+          .query(ClickParameter.OF_LIST)
+          .returns(200, pageOrFile, CONTENT_DISPOSITION)
+          .problems(Problem.FORBIDDEN, Problem.REFUSED, Problem.BUSY, Problem.NOT_SUPPORTED)
+          .streamsIf((_, accept) -> ClickFile.accepted(accept).isPresent())
+          .streams(Streaming.FILE, (api, call, stream) -> api.clicks.writeFile(call, stream))
+          .handler((api, call) -> api.clicks.list(call));
+      route("DELETE", "/clicks", "deleteClicks", "Permanently delete clicks")
+          .describe(
+              "Deletes a link's clicks, the orphan visits, or one visitor's clicks on one day.")
+          .needs(WRITE)
+          .query(ClickParameter.OF_DELETION)
+          .returns(200, "DeletedClicks")
+          .returns(204)
+          .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN, Problem.NOT_SUPPORTED)
+          .handler((api, call) -> api.clicks.delete(call));
+    }
+
+    private void shares() {
+      section = Section.SHARES;
+      route("GET", "/shares", "listShares", "List shared statistics")
+          .describe("This also needs the read scope.")
+          .needs(WRITE)
+          .guard(CAN_READ)
+          .query(SharesResource.PARAMETERS)
+          .returns(200, "ShareList")
+          .handler((api, call) -> api.shares.list(call));
+      route("POST", "/shares", "createShare", "Share the statistics of a link or tag")
+          .describe("This also needs the read scope. The share stays valid until it is revoked.")
+          .needs(WRITE)
+          .guard(CAN_READ)
+          .body(Content.json("NewShare"))
+          .returns(201, "Share")
+          .problems(Problem.NO_ROOM, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .handler((api, call) -> api.shares.create(call));
+      route("DELETE", "/shares/{id}", "revokeShare", "Revoke a share")
+          .describe("This also needs the read scope.")
+          .needs(WRITE)
+          .guard(CAN_READ)
+          .returns(204)
+          .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .handler((api, call) -> api.shares.revoke(call));
+      route("GET", "/shared-stats", "showSharedStatistics", "Get the statistics of a share")
+          .describe("Only whole days and some breakdowns are available.")
+          .anonymous()
+          .headers(SharedStatisticsResource.TOKEN)
+          .query(SharedStatisticsResource.PARAMETERS)
+          .returns(200, "Statistics")
+          .problems(Problem.NOT_FOUND, Problem.REFUSED, Problem.BUSY)
+          .handler((api, call) -> api.sharedStatistics.show(call));
+    }
+  }
+}

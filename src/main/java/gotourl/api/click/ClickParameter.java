@@ -1,0 +1,152 @@
+package gotourl.api.click;
+
+import gotourl.api.message.ClickDays;
+import gotourl.api.message.RequestField;
+import gotourl.click.Dimension;
+import gotourl.click.Interval;
+import gotourl.click.StatisticsQuery;
+import gotourl.json.JsonType;
+import gotourl.link.ranking.TagClicks;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The query parameters of all requests about clicks. */
+@SuppressWarnings("ImmutableEnumChecker") // A Spec is immutable.
+enum ClickParameter implements RequestField {
+  CODE("code", "Selects the clicks on the link with this short code.", JsonType.TEXT),
+  DOMAIN(
+      "domain",
+      "Selects the clicks on this domain. Use DEFAULT for the default domain. If \"code\""
+          + " is set, this is the link's domain and defaults to DEFAULT.",
+      JsonType.TEXT),
+  TAG("tag", "Selects the clicks on links that currently have this tag.", JsonType.TEXT),
+  ORPHANS(
+      "orphans",
+      "If true, selects orphan visits, which matched no active link, instead of clicks.",
+      JsonType.FLAG.withDefault(false)),
+  FROM(
+      "from",
+      "The start of the time range: a date in the given time zone, such as 2026-01-31, or"
+          + " a timestamp, such as 2026-01-31T08:00:00Z. By default, statistics cover the last "
+          + Timespan.DEFAULT_DAYS
+          + " days including today, and lists cover all clicks.",
+      JsonType.TEXT),
+  TO(
+      "to",
+      "The end of the time range: a date (inclusive) or a timestamp (exclusive). Defaults"
+          + " to the end of today.",
+      JsonType.TEXT),
+  ZONE("zone", ClickDays.ZONE_DESCRIPTION, JsonType.TEXT.withDefault("UTC")),
+  INTERVAL(
+      "interval",
+      "The length of each period in the time series. Weeks start on Monday.",
+      JsonType.oneOf(List.of(Interval.values()), Interval::apiName)
+          .withDefault(Interval.DAY.apiName())),
+  BY(
+      "by",
+      "Adds a breakdown by each of these comma-separated properties: "
+          + String.join(", ", TagClicks.BREAKDOWNS)
+          + ".",
+      JsonType.TEXT),
+  TOP(
+      "top",
+      "The maximum number of values in each breakdown.",
+      JsonType.integer(1, StatisticsQuery.MAX_TOP).withDefault(ClickQuery.DEFAULT_TOP)),
+  BOTS(
+      "bots",
+      "Whether clicks by known bots and tools are included.",
+      JsonType.oneOf("exclude", "include", "only").withDefault("exclude")),
+  REFERRER(Dimension.REFERRER, "Filters by the host of the referring page."),
+  REFERRER_PAGE(Dimension.REFERRER_PAGE, "Filters by the host and path of one referring page."),
+  COUNTRY(Dimension.COUNTRY, "Filters by ISO 3166 country code, such as DE."),
+  LANGUAGE(Dimension.LANGUAGE, "Filters by language, such as de."),
+  BROWSER(Dimension.BROWSER, "Filters by browser, such as chrome."),
+  SYSTEM(Dimension.SYSTEM, "Filters by operating system, such as android."),
+  DEVICE(Dimension.DEVICE, "Filters by device type: mobile, tablet, desktop or other."),
+  TARGET(Dimension.TARGET, "Filters by target: 0 is the link's own target, and n is its nth rule."),
+  RULE(Dimension.RULE, "Filters by the ID of a redirect rule, or by default if no rule matched."),
+  SOURCE(Dimension.SOURCE, "Filters by one source, such as Facebook. Case is ignored."),
+  CHANNEL(
+      Dimension.CHANNEL, "Filters by channel: " + String.join(", ", FilterValues.CHANNELS) + "."),
+  UTM_SOURCE(Dimension.UTM_SOURCE, "Filters by one exact value of utm_source."),
+  UTM_MEDIUM(Dimension.UTM_MEDIUM, "Filters by one exact value of utm_medium."),
+  UTM_CAMPAIGN(Dimension.UTM_CAMPAIGN, "Filters by one exact value of utm_campaign."),
+  QR(
+      Dimension.QR,
+      "If true, selects only scans of tracked QR codes. If false, selects all other clicks.",
+      JsonType.FLAG),
+  REGION(Dimension.REGION, "Filters by one region, exactly as the statistics name it."),
+  CITY(Dimension.CITY, "Filters by one city, exactly as the statistics name it."),
+  PATH(Dimension.PATH, "Filters orphan visits by one unknown path, without the leading slash."),
+  LIMIT(
+      "limit",
+      "The maximum number of clicks per page.",
+      JsonType.integer(1, ClickQuery.MAX_LIMIT).withDefault(ClickQuery.DEFAULT_LIMIT)),
+  CURSOR("cursor", CURSOR_DESCRIPTION, JsonType.TEXT),
+  VISITOR(
+      "visitor",
+      "Selects the clicks of the visitor with this number. Requires \"day\".",
+      JsonType.integer(1, 0xffff_ffffL)),
+  DAY(
+      "day",
+      "The UTC day that the visitor number applies to.",
+      JsonType.TEXT.with("format", "date"));
+
+  static final Set<ClickParameter> OF_STATISTICS =
+      Collections.unmodifiableSet(EnumSet.range(CODE, PATH));
+
+  static final Set<ClickParameter> OF_LIST = ofList();
+
+  /** The parameters for downloading clicks as a file, which has no limit or cursor. */
+  static final Set<ClickParameter> OF_FILE = ofFile();
+
+  static final Set<ClickParameter> OF_DELETION =
+      Collections.unmodifiableSet(EnumSet.of(CODE, DOMAIN, ORPHANS, VISITOR, DAY));
+
+  private final Spec spec;
+  private final @Nullable Dimension dimension;
+
+  ClickParameter(String name, String description, JsonType<?> type) {
+    this.spec = new Spec(name, description, type);
+    this.dimension = null;
+  }
+
+  ClickParameter(Dimension dimension, String description) {
+    this(
+        dimension,
+        description
+            + (dimension.mayContainCommas() ? "" : " Separate values with commas.")
+            + " An empty value matches unknown values.",
+        JsonType.TEXT);
+  }
+
+  ClickParameter(Dimension dimension, String description, JsonType<?> type) {
+    this.spec = new Spec(dimension.apiName(), description, type);
+    this.dimension = dimension;
+  }
+
+  private static Set<ClickParameter> ofList() {
+    Set<ClickParameter> all = EnumSet.range(CODE, CURSOR);
+    all.removeAll(EnumSet.of(INTERVAL, BY, TOP));
+    return Collections.unmodifiableSet(all);
+  }
+
+  private static Set<ClickParameter> ofFile() {
+    Set<ClickParameter> all = EnumSet.copyOf(OF_LIST);
+    all.removeAll(EnumSet.of(LIMIT, CURSOR));
+    return Collections.unmodifiableSet(all);
+  }
+
+  @Override
+  public Spec spec() {
+    return spec;
+  }
+
+  Optional<Dimension> dimension() {
+    return Optional.ofNullable(dimension);
+  }
+}

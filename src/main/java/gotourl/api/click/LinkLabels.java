@@ -1,0 +1,96 @@
+package gotourl.api.click;
+
+import gotourl.click.ClickStore.LinkName;
+import gotourl.click.Orphan;
+import gotourl.link.Link;
+import gotourl.link.ShortUrls;
+import gotourl.link.code.Key;
+import gotourl.link.domain.NamedDomain;
+import gotourl.link.ranking.LinkClicks;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Looks up the short code and domain for the link number that is stored with each click. */
+record LinkLabels(LinkClicks totals, ShortUrls urls, boolean hidesInaccessible) {
+
+  LinkLabels(LinkClicks totals, ShortUrls urls) {
+    this(totals, urls, false);
+  }
+
+  /** Returns labels that treat the links that a caller cannot access as deleted. */
+  LinkLabels hidingInaccessible() {
+    return new LinkLabels(totals, urls, true);
+  }
+
+  /**
+   * The label of a link or of an orphan visit (a visit that matched no link). All fields are empty
+   * for a deleted link.
+   *
+   * @param value the short code of the link, or the kind of orphan visit
+   * @param domain empty for the default domain
+   * @param shortUrl empty for an orphan visit
+   * @param title empty if the link has none, or if it is not shown
+   */
+  record Label(String value, String domain, String shortUrl, String title) {
+
+    static final Label REMOVED = new Label("", "", "", "");
+  }
+
+  /**
+   * Returns the label with the link's current short code and its title.
+   *
+   * @param isAccessible whether the caller may see a link. A previous code keeps its own tags, so
+   *     its clicks can be visible to a caller who must not see the title of the current link.
+   */
+  Label ofCurrentCode(long number, Predicate<Link> isAccessible) {
+    return label(
+        number,
+        visited -> {
+          Link current = totals.currentLink(visited);
+          if (isAccessible.test(current)) {
+            return label(current, current.metadata().title());
+          }
+          return hidesInaccessible ? Label.REMOVED : label(current, "");
+        });
+  }
+
+  /** Returns the label with the short code that was visited, which may be a previous code. */
+  Label of(long number) {
+    return label(number, visited -> label(visited, ""));
+  }
+
+  /** Returns the domain and code for a click export. A visit that matched no link has no code. */
+  LinkName name(long number) {
+    Label label = of(number);
+    return new LinkName(label.domain(), Orphan.isOrphan(number) ? "" : label.value());
+  }
+
+  private Optional<Link> link(long number) {
+    return totals.links().find(number).toCompletableFuture().join();
+  }
+
+  private Label label(long number, Function<Link, Label> ofLink) {
+    return Orphan.of(number)
+        .map(kind -> new Label(kind.apiName(), orphansDomain(number), "", ""))
+        .orElseGet(() -> link(number).map(ofLink).orElse(Label.REMOVED));
+  }
+
+  private Label label(Link link, String title) {
+    Key key = link.key();
+    return new Label(
+        key.code(),
+        urls.isInDefaultDomain(key) ? "" : urls.domainName(key),
+        urls.shortUrl(key),
+        title);
+  }
+
+  private String orphansDomain(long number) {
+    return urls.domains()
+        .current()
+        .of(Orphan.domain(number))
+        .filter(domain -> !domain.isDefault())
+        .map(NamedDomain::name)
+        .orElse("");
+  }
+}

@@ -1,0 +1,113 @@
+package gotourl.api.click;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.Problem;
+import gotourl.api.message.StreamingApiRequest;
+import gotourl.api.message.StreamingApiRequest.CallAbortedException;
+import gotourl.click.ClickStore.Count;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Streams click totals to a client as server-sent events. The totals are counted in memory. Each
+ * client has a virtual thread, which sleeps between polls.
+ */
+final class LiveClicks {
+
+  static final String TYPE = "text/event-stream";
+
+  /** The polling interval, which is also the minimum time between two events. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** The polling interval grows by a second per this many links, keeping CPU use near 0.1%. */
+  private static final int LINKS_A_SECOND = 10_000;
+
+  /** The heartbeat interval. Proxies close a response that is idle for 30 to 60 seconds. */
+  private static final Duration MAX_SILENCE = Duration.ofSeconds(15);
+
+  /**
+   * The maximum duration of a stream. Browsers reconnect automatically when it ends, and the new
+   * stream includes links that were created or tagged in the meantime.
+   */
+  private static final Duration MAX_LENGTH = Duration.ofMinutes(10);
+
+  private static final String BEGINNING = "retry: " + PAUSE.toMillis() + "\n\n";
+  private static final String HEARTBEAT = ":\n\n";
+
+  private final Supplier<Count> totals;
+  private final long pauseNanos;
+  private final CountDownLatch over = new CountDownLatch(1);
+
+  /**
+   * Creates a stream that polls {@code totals} for click counts. {@code links} is the number of
+   * links that those counts cover.
+   */
+  LiveClicks(Supplier<Count> totals, int links) {
+    this.totals = totals;
+    this.pauseNanos = PAUSE.toNanos() * (1 + links / LINKS_A_SECOND);
+  }
+
+  static ApiResponse head() {
+    // Without this header, nginx buffers the response.
+    return ApiResponse.streamed(200, TYPE).with("X-Accel-Buffering", "no");
+  }
+
+  /**
+   * Sends events until the client disconnects, the server stops, or ten minutes have passed. If the
+   * caller loses access, the last event has the type {@code problem}.
+   */
+  void run(StreamingApiRequest call, OutputStream out) throws IOException {
+    call.whenGivenUp(over::countDown);
+    long begin = System.nanoTime();
+    long lastSent = begin;
+    send(out, BEGINNING);
+    @Nullable Count sent = null;
+    Count now = Count.NONE;
+    long nextPoll = begin;
+    do {
+      if (System.nanoTime() - nextPoll >= 0) {
+        nextPoll = System.nanoTime() + pauseNanos;
+        now = totals.get();
+      }
+      if (!now.equals(sent)) {
+        send(out, event(now));
+        sent = now;
+        lastSent = System.nanoTime();
+      } else if (System.nanoTime() - lastSent > MAX_SILENCE.toNanos()) {
+        send(out, HEARTBEAT);
+        lastSent = System.nanoTime();
+      }
+    } while (!isOver() && System.nanoTime() - begin < MAX_LENGTH.toNanos());
+    try {
+      call.requireAccess();
+    } catch (CallAbortedException cut) {
+      ApiResponse problem = Problem.of(Problem.UNAUTHENTICATED, cut.message());
+      send(out, "event: problem\ndata: " + new String(problem.body(), UTF_8) + "\n\n");
+    }
+  }
+
+  private boolean isOver() throws IOException {
+    try {
+      // Many links are polled rarely, but the heartbeat must go on.
+      return over.await(Math.min(pauseNanos, MAX_SILENCE.toNanos()), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      throw new IOException("interrupted", e);
+    }
+  }
+
+  private static String event(Count count) {
+    return "data: {\"total\":%d,\"bots\":%d}\n\n".formatted(count.total(), count.bots());
+  }
+
+  private static void send(OutputStream out, String text) throws IOException {
+    out.write(text.getBytes(UTF_8));
+    out.flush();
+  }
+}

@@ -1,0 +1,139 @@
+package gotourl.api.click;
+
+import gotourl.access.Credential;
+import gotourl.access.CredentialLimits;
+import gotourl.access.Scope;
+import gotourl.api.click.ClickQuery.Selection;
+import gotourl.api.click.ClickQuery.StatisticsOptions;
+import gotourl.api.endpoint.QueryPool;
+import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.Problem;
+import gotourl.api.message.RequestField.Spec;
+import gotourl.click.Dimension;
+import gotourl.json.JsonType;
+import gotourl.link.Link;
+import gotourl.link.ShortUrls;
+import gotourl.link.TagName;
+import gotourl.link.document.Share;
+import gotourl.link.document.Shares;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Serves {@code shared-stats} to anyone who has the token of a share. It offers no filters and no
+ * periods shorter than a day, so that it shows only totals.
+ */
+final class SharedStatisticsResource {
+
+  /** A header rather than a parameter, so that the token appears in no access log. */
+  static final Spec TOKEN =
+      new Spec("Share-Token", "The token from the URL of a share.", JsonType.TEXT);
+
+  static final Set<ClickParameter> PARAMETERS =
+      EnumSet.of(
+          ClickParameter.FROM,
+          ClickParameter.TO,
+          ClickParameter.INTERVAL,
+          ClickParameter.BY,
+          ClickParameter.TOP);
+
+  private static final Set<Dimension> DIMENSIONS =
+      EnumSet.of(
+          Dimension.LINK,
+          Dimension.SOURCE,
+          Dimension.CHANNEL,
+          Dimension.UTM_CAMPAIGN,
+          Dimension.COUNTRY,
+          Dimension.DEVICE,
+          Dimension.BROWSER,
+          Dimension.SYSTEM,
+          Dimension.LANGUAGE);
+
+  /** The limit on anonymous queries, which leaves most of the query pool to signed-in users. */
+  private static final int MAX_QUERIES = 8;
+
+  private final Shares shares;
+  private final ClicksResource clicks;
+  private final ShortUrls urls;
+  private final Semaphore queries = new Semaphore(MAX_QUERIES);
+
+  SharedStatisticsResource(Shares shares, ClicksResource clicks, ShortUrls urls) {
+    this.shares = shares;
+    this.clicks = clicks;
+    this.urls = urls;
+  }
+
+  ApiResponse show(RoutedCall call) throws ApiException {
+    Share share =
+        shares
+            .withToken(call.header(TOKEN.name()))
+            .orElseThrow(SharedStatisticsResource::notShared);
+    FieldErrors faults = new FieldErrors();
+    ClickQuery query = ClickQuery.read(call, PARAMETERS, shares.links().states().at(), faults);
+    StatisticsOptions options = query.dailyOptions(share.zone(), DIMENSIONS);
+    faults.throwIfAny();
+    if (!queries.tryAcquire()) {
+      throw QueryPool.busy();
+    }
+    try {
+      Shared shared = select(share.subject());
+      return clicks.sharedStatistics(
+          call,
+          reader(shared.clicks),
+          shared.clicks,
+          shares::isShareable,
+          query.filter(),
+          options,
+          shared.subject);
+    } finally {
+      queries.release();
+    }
+  }
+
+  /** Restricts a query for a tag like a key for that tag, so that it reveals no other link. */
+  private static Credential reader(Selection selection) {
+    Set<String> tags = selection.tag().map(tag -> Set.of(tag.text())).orElse(Set.of());
+    return new Credential(
+        1,
+        "share",
+        Set.of(Scope.READ),
+        new CredentialLimits(Set.of(), tags, CredentialLimits.NO_QUOTA));
+  }
+
+  /** The clicks to count, and their description. */
+  private record Shared(Selection clicks, StatisticsResponse.Subject subject) {}
+
+  private Shared select(Share.Subject subject) throws ApiException {
+    return switch (subject) {
+      case Share.OfTag(TagName tag) ->
+          new Shared(
+              new Selection(Optional.empty(), Optional.empty(), Optional.of(tag), false),
+              new StatisticsResponse.Subject(null, "", tag.text()));
+      case Share.OfLink shared -> {
+        Link link =
+            shares
+                .link(shared)
+                .filter(found -> !found.settings().trashed() && shares.isShareable(found))
+                .orElseThrow(SharedStatisticsResource::notShared);
+        yield new Shared(
+            new Selection(
+                Optional.of(link.key().code()),
+                Optional.of(shared.domain()),
+                Optional.empty(),
+                false),
+            new StatisticsResponse.Subject(
+                urls.shortUrl(link.key()), link.metadata().title(), null));
+      }
+    };
+  }
+
+  private static ApiException notShared() {
+    return new ApiException(
+        Problem.NOT_FOUND, "These statistics are not shared, or are no longer shared.");
+  }
+}

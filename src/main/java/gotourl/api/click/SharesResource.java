@@ -1,0 +1,292 @@
+package gotourl.api.click;
+
+import static gotourl.json.JsonObject.Order.AS_SENT;
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.TIME;
+import static gotourl.json.JsonType.URL;
+
+import gotourl.access.Credential;
+import gotourl.api.endpoint.AccessScope;
+import gotourl.api.endpoint.AccessScope.LinkName;
+import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.message.AccessDenied;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.ClickDays;
+import gotourl.api.message.ContentTypes;
+import gotourl.api.message.FieldError;
+import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.Problem;
+import gotourl.api.message.RequestField;
+import gotourl.api.message.RequestField.Spec;
+import gotourl.api.message.StoreFailures;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.json.RequestValues;
+import gotourl.link.Link;
+import gotourl.link.LinkService;
+import gotourl.link.ShortUrls;
+import gotourl.link.TagName;
+import gotourl.link.TagStore;
+import gotourl.link.code.Key;
+import gotourl.link.document.Share;
+import gotourl.link.document.Shares;
+import gotourl.owner.Owner;
+import java.security.SecureRandom;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Serves {@code shares}: creates, lists and revokes the public URLs of statistics. */
+final class SharesResource {
+
+  private static final Spec CODE =
+      new Spec("code", "Selects the shares of the link with this short code.", JsonType.TEXT);
+
+  private static final Spec TAG_PARAMETER =
+      new Spec("tag", "Selects the shares of this tag.", JsonType.TEXT);
+
+  static final List<Spec> PARAMETERS = List.of(CODE, RoutedCall.DOMAIN, TAG_PARAMETER);
+
+  /** Keeps one link or tag from using up the storage limit for all shares. */
+  private static final int MAX_PER_SUBJECT = 20;
+
+  private final LinkService links;
+  private final Shares shares;
+  private final ShortUrls urls;
+
+  SharesResource(Shares shares, ShortUrls urls) {
+    this.links = shares.links();
+    this.shares = shares;
+    this.urls = urls;
+  }
+
+  ApiResponse list(RoutedCall call) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    Map<Spec, String> given = RequestField.texts(call, PARAMETERS, faults);
+    faults.throwIfAny();
+    if (given.keySet().equals(Set.of(TAG_PARAMETER))
+        && call.credential().ownership().changesOnlyOwnLinks()) {
+      return ApiResponse.json(
+          200, Json.LIST, List.of()); // A member must not learn which tags exist.
+    }
+    Optional<Share.Subject> wanted =
+        given.isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                subject(
+                    call.credential(),
+                    CODE.name(),
+                    given.get(CODE),
+                    given.get(RoutedCall.DOMAIN),
+                    given.get(TAG_PARAMETER)));
+    List<View> found = new ArrayList<>();
+    for (Share share : shares.all()) {
+      if (wanted.isEmpty() || isSame(wanted.get(), share.subject())) {
+        view(call.credential(), share).ifPresent(found::add);
+      }
+    }
+    return ApiResponse.json(200, Json.LIST, found);
+  }
+
+  /** Compares the creation times first, so that most shares need no lookup. */
+  private boolean isSame(Share.Subject one, Share.Subject other) {
+    if (one instanceof Share.OfLink first && other instanceof Share.OfLink second) {
+      return first.created().equals(second.created())
+          && shares.link(first).map(Link::key).equals(shares.link(second).map(Link::key));
+    }
+    return one.equals(other);
+  }
+
+  ApiResponse create(RoutedCall call) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    RequestValues body =
+        Json.NEW_SHARE.read(
+            ContentTypes.read(call, ContentTypes.JSON, faults), new RequestValues(), faults);
+    ZoneId zone = zone(body.find(Json.ZONE).orElse(null), faults);
+    faults.throwIfAny();
+    Share.Subject subject =
+        subject(
+            call.credential(),
+            Json.SHORT_CODE.name(),
+            body.find(Json.SHORT_CODE).orElse(null),
+            body.find(Json.DOMAIN).orElse(null),
+            body.find(Json.TAG).orElse(null));
+    if (subject instanceof Share.OfLink shared
+        && shares.link(shared).filter(link -> !mayManage(call.credential(), link)).isPresent()) {
+      throw AccessDenied.notOwner();
+    }
+    if (subject instanceof Share.OfLink shared
+        && shares.link(shared).filter(shares::isShareable).isEmpty()) {
+      throw new ApiException(
+          FieldError.value(
+                  Json.SHORT_CODE.name(), "is a private link, whose statistics cannot be shared")
+              .response());
+    }
+    if (shares.all().stream().filter(each -> isSame(subject, each.subject())).count()
+        >= MAX_PER_SUBJECT) {
+      throw new ApiException(
+          Problem.NO_ROOM,
+          "A link or tag can have at most " + MAX_PER_SUBJECT + " shares. Revoke one first.");
+    }
+    Share share = Share.create(subject, zone, links.states().at(), new SecureRandom());
+    StoreFailures.requireDone(shares.save(share));
+    return ApiResponse.json(
+        201,
+        Json.SHARE,
+        view(call.credential(), share)
+            .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink())));
+  }
+
+  private static ZoneId zone(@Nullable String text, FieldErrors faults) {
+    try {
+      return text == null ? ClickDays.DEFAULT_ZONE : ClickDays.zone(text);
+    } catch (InvalidValueException reason) {
+      reason.addTo(Json.ZONE.name(), faults);
+      return ClickDays.DEFAULT_ZONE;
+    }
+  }
+
+  ApiResponse revoke(RoutedCall call) throws ApiException {
+    Share share =
+        shares
+            .withId(call.variable("id"))
+            .filter(found ->
+                (AccessScope.isUnlimited(call.credential())
+                        && !call.credential().ownership().changesOnlyOwnLinks())
+                    || view(call.credential(), found).isPresent())
+            .orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such share."));
+    StoreFailures.requireDone(shares.revoke(share));
+    return ApiResponse.empty(204).uncached();
+  }
+
+  /** Finds the link or tag that a request names. Throws unless the caller can see all of it. */
+  private Share.Subject subject(
+      Credential credential,
+      String codeField,
+      @Nullable String code,
+      @Nullable String domain,
+      @Nullable String tag)
+      throws ApiException {
+    if (code != null && tag == null) {
+      Link link =
+          shares
+              .current(
+                  new AccessScope(links)
+                      .link(credential, new LinkName(code, Optional.ofNullable(domain))))
+              .filter(current -> canSee(credential, current))
+              .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink()));
+      String domainName = links.domains().current().of(link.key().domain()).orElseThrow().name();
+      Owner owner = credential.ownership().seesOnlyOwnLinks() ? link.owner() : Owner.NONE;
+      return new Share.OfLink(domainName, link.key().code(), link.created(), owner);
+    }
+    if (tag == null || code != null || domain != null) {
+      throw new ApiException(
+          FieldError.shape(codeField, "or tag is required, but not both, and a tag takes no domain")
+              .response());
+    }
+    if (!(TagName.parse(tag) instanceof TagName.Valid(TagName name))) {
+      throw noSuchTag();
+    }
+    AccessDenied.requireAllOwners(credential);
+    if (!canSee(credential, name)) {
+      throw AccessDenied.limited();
+    }
+    return links.tags().all().stream()
+        .map(TagStore.Tag::name)
+        .filter(name::equals)
+        .findFirst()
+        .map(Share.OfTag::new)
+        .orElseThrow(SharesResource::noSuchTag);
+  }
+
+  private static ApiException noSuchTag() {
+    return new ApiException(Problem.NOT_FOUND, "There is no such tag.");
+  }
+
+  private boolean canSee(Credential credential, Link link) {
+    return new AccessScope(links).withinDomains(credential).canAccess(link);
+  }
+
+  private boolean mayManage(Credential credential, Link link) {
+    return new AccessScope(links).withinDomains(credential).mayChange(link);
+  }
+
+  private static boolean canSee(Credential credential, TagName tag) {
+    Set<TagName> own = AccessScope.tags(credential);
+    return credential.limits().domains().isEmpty()
+        && !credential.ownership().changesOnlyOwnLinks()
+        && (own.isEmpty() || own.contains(tag));
+  }
+
+  /** Returns a share to show, or empty if its subject is deleted or the caller cannot share it. */
+  private Optional<View> view(Credential credential, Share share) {
+    return switch (share.subject()) {
+      case Share.OfTag(TagName tag) ->
+          Optional.of(new View(share, urls, null, tag.text())).filter(_ -> canSee(credential, tag));
+      case Share.OfLink shared ->
+          shares
+              .link(shared)
+              .filter(link -> mayManage(credential, link))
+              .map(link -> new View(share, urls, link.key(), null));
+    };
+  }
+
+  /** A share, with either the current key of its link or the name of its tag. */
+  record View(Share share, ShortUrls urls, @Nullable Key key, @Nullable String tag) {
+
+    /** The token is in the fragment, which browsers send neither to servers nor in a Referer. */
+    String url() {
+      return urls.base().url() + "/-/#/shared?token=" + share.token();
+    }
+
+    @Nullable String domain() {
+      return key == null || urls.isInDefaultDomain(key) ? null : urls.domainName(key);
+    }
+  }
+
+  static final class Json {
+    private static final JsonField<String> SHORT_CODE =
+        text("shortCode", "The short code of the link.");
+    private static final JsonField<String> DOMAIN =
+        text("domain", "The domain of the link. Null means the default domain.");
+    private static final JsonField<String> TAG = text("tag", "The tag, if no link is shared.");
+    private static final JsonField<String> ZONE =
+        text("zone", "The IANA time zone of the shared days. Defaults to UTC.");
+
+    static final JsonObject<RequestValues> NEW_SHARE =
+        JsonObject.request(AS_SENT, SHORT_CODE, DOMAIN, TAG, ZONE).named("NewShare");
+
+    static final JsonObject<View> SHARE =
+        new JsonObject<View>()
+            .field("id", TEXT, view -> view.share.id())
+            .field("url", URL, View::url)
+            .doc("The public page. Anyone who has this URL can see the statistics.")
+            .field(SHORT_CODE, view -> view.key == null ? null : view.key.code())
+            .field(DOMAIN, View::domain)
+            .field(
+                "shortUrl",
+                TEXT.orNull(),
+                view -> view.key == null ? null : view.urls.shortUrl(view.key))
+            .doc("The short URL of the link.")
+            .field(TAG, View::tag)
+            .field(ZONE.name(), TEXT, view -> view.share.zone().getId())
+            .field("createdAt", TIME, view -> view.share.created())
+            .named("Share");
+
+    static final JsonObject<List<View>> LIST =
+        JsonObject.of("shares", SHARE.list()).named("ShareList");
+
+    private static JsonField<String> text(String name, String description) {
+      return JsonField.of(name, TEXT.orNull(), description).ignoringNull();
+    }
+
+    private Json() {}
+  }
+}

@@ -1,0 +1,262 @@
+package gotourl.api.click;
+
+import static gotourl.json.JsonType.COUNT;
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.URL;
+
+import gotourl.api.click.ClickQuery.StatisticsOptions;
+import gotourl.api.click.LinkLabels.Label;
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickStore;
+import gotourl.click.Dimension;
+import gotourl.click.Periods;
+import gotourl.click.QueryBudget;
+import gotourl.click.Statistics;
+import gotourl.click.Statistics.Breakdown;
+import gotourl.click.Statistics.Value;
+import gotourl.click.StatisticsQuery;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.link.LinkService;
+import gotourl.link.ranking.TagClicks;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The click statistics for a time range, and for the preceding range as a comparison.
+ *
+ * @param accessible the links whose titles the caller may see
+ */
+record StatisticsResponse(
+    StatisticsOptions query,
+    Statistics statistics,
+    Optional<Breakdown> tags,
+    Timespan previous,
+    Statistics before,
+    LinkService accessible) {
+
+  /** The link or tag of shared statistics. */
+  record Subject(@Nullable String shortUrl, String title, @Nullable String tag) {}
+
+  private record View(StatisticsResponse result, LinkLabels labels, @Nullable Subject subject) {}
+
+  private record Period(ZonedDateTime start, Statistics.Count count) {}
+
+  /** A row of a breakdown. A null member is omitted. */
+  private record Row(
+      String value,
+      @Nullable String shortUrl,
+      @Nullable String title,
+      @Nullable String domain,
+      long clicks) {}
+
+  /** The rows that are listed, of a breakdown that may have more. */
+  private record Top(List<Row> rows, Breakdown all) {
+    long others() {
+      return all.values().stream().mapToLong(Value::clicks).sum()
+          + all.others()
+          - rows.stream().mapToLong(Row::clicks).sum();
+    }
+  }
+
+  private static final JsonType<ZonedDateTime> LOCAL_TIME =
+      TEXT.with("format", "date-time").from(Timespan::text);
+
+  private static final JsonObject<Subject> SUBJECT =
+      new JsonObject<Subject>()
+          .field("shortUrl", TEXT.orNull(), Subject::shortUrl)
+          .field("title", TEXT.nullFor(""), Subject::title)
+          .field("tag", TEXT.orNull(), Subject::tag);
+
+  private static final JsonObject<Row> ROW =
+      new JsonObject<Row>()
+          .field("value", TEXT, Row::value)
+          .doc(
+              "Empty if the value is unknown. In the breakdown by link, an empty value represents all deleted links. In the breakdown by tag, it represents clicks without a tag.")
+          .optional("shortUrl", URL, Row::shortUrl)
+          .doc("The short URL, in the breakdown by link.")
+          .optional("title", TEXT.nullFor(""), Row::title)
+          .doc(
+              "The link's title, in the breakdown by link. Null if it has none, or if the API key cannot access the link.")
+          .optional("domain", TEXT.nullFor(""), Row::domain)
+          .doc("The domain, in the breakdown by link. Null for the default domain.")
+          .field("clicks", COUNT, Row::clicks);
+
+  private static final JsonObject<Top> TOP =
+      new JsonObject<Top>()
+          .field("values", ROW.list(), Top::rows)
+          .doc("The values, most frequent first.")
+          .field("others", COUNT, Top::others)
+          .doc(
+              "The number of clicks with any other value. In the breakdown by tag, a click counts once for each tag, so this is the sum of the rows that are not listed.")
+          .named("ClickBreakdown");
+
+  private static final JsonObject<Period> PERIOD =
+      new JsonObject<Period>()
+          .field("from", LOCAL_TIME, Period::start)
+          .field("clicks", COUNT, period -> period.count.clicks())
+          .field("visitors", COUNT, period -> period.count.visitors());
+
+  private static final JsonObject<StatisticsResponse> PREVIOUS =
+      new JsonObject<StatisticsResponse>()
+          .field("from", LOCAL_TIME, result -> result.previous.from())
+          .field("to", LOCAL_TIME, result -> result.previous.until())
+          .include(totals(_ -> ""), StatisticsResponse::before);
+
+  private static final JsonObject<View> RESPONSE =
+      new JsonObject<View>()
+          .optional("subject", SUBJECT, View::subject)
+          .doc("The shared link or tag. Only in shared statistics.")
+          .field("from", LOCAL_TIME, view -> view.result.query.time().from())
+          .doc("The start of the time range.")
+          .field("to", LOCAL_TIME, view -> view.result.query.time().until())
+          .doc("The end of the time range (exclusive).")
+          .field("zone", TEXT, view -> view.result.query.time().from().getZone().getId())
+          .doc("The time zone of the periods.")
+          .field("interval", TEXT, view -> view.result.query.interval().apiName())
+          .include(totals(description -> description), view -> view.result.statistics)
+          .field("previous", PREVIOUS, View::result)
+          .doc("The totals for the preceding time range of the same length.")
+          .field("periods", PERIOD.list(), view -> view.result.periods())
+          .field("by", breakdowns(), view -> view)
+          .doc("One breakdown for each requested property.")
+          .named("Statistics");
+
+  static final JsonType<?> BREAKDOWN = TOP;
+  static final JsonType<?> STATISTICS = RESPONSE;
+
+  /** Returns the totals of a time range. {@code doc} keeps or drops their descriptions. */
+  private static JsonObject<Statistics> totals(UnaryOperator<String> doc) {
+    return new JsonObject<Statistics>()
+        .field("clicks", COUNT, Statistics::clicks)
+        .doc(
+            doc.apply(
+                "The number of matching clicks. Bots are excluded unless the bots parameter includes them."))
+        .field("bots", COUNT, Statistics::bots)
+        .doc(
+            doc.apply(
+                "The number of clicks by known bots and tools, regardless of the bots parameter."))
+        .field("visitors", COUNT, Statistics::visitors)
+        .doc(
+            doc.apply(
+                "The number of visitors whose first matching click of a UTC day is in the time range. This is the sum of the periods."))
+        .field("uniqueVisitors", COUNT, Statistics::uniqueVisitors)
+        .doc(
+            doc.apply(
+                "The number of visitors with a matching click in the time range. A visitor counts once per UTC day."))
+        .field("clicksWithoutVisitor", COUNT, Statistics::clicksWithoutVisitor)
+        .doc(
+            doc.apply(
+                "The number of matching clicks that have no visitor ID, for example because of Do Not Track. Months whose details have expired are not counted."))
+        .field("visitorsEstimated", FLAG, Statistics::areVisitorsEstimated)
+        .doc(
+            doc.apply(
+                "Whether the visitor counts may be inexact, because visitor IDs have expired or a cluster used a sample."));
+  }
+
+  private static JsonObject<View> breakdowns() {
+    JsonObject<View> by = new JsonObject<>();
+    for (Dimension dimension : Dimension.values()) {
+      by = by.optional(dimension.apiName(), TOP, view -> view.result.top(dimension, view.labels));
+    }
+    return by.optional(
+        TagClicks.API_NAME, TOP, view -> view.result.tags.map(view.result::topValues).orElse(null));
+  }
+
+  /** Queries the store for both time ranges. This is CPU-intensive. */
+  static StatisticsResponse compute(
+      ClickStore clicks,
+      TagClicks tags,
+      ClickFilter filter,
+      StatisticsOptions query,
+      QueryBudget budget) {
+    // Fetch extra rows, because the counts for a link's current and previous codes are merged
+    // later.
+    int top = query.by().contains(Dimension.LINK) ? StatisticsQuery.MAX_TOP : query.top();
+    Timespan previous = query.time().previous();
+    Periods before = Periods.one(previous.from().toInstant(), previous.until().toInstant());
+    return new StatisticsResponse(
+        query,
+        clicks.statistics(new StatisticsQuery(filter, query.periods(), query.by(), top), budget),
+        query.byTag()
+            ? Optional.of(tags.breakdown(filter, query.periods(), query.top(), budget))
+            : Optional.empty(),
+        previous,
+        clicks.statistics(new StatisticsQuery(filter, before, Set.of(), 1), budget),
+        tags.accessible());
+  }
+
+  /** Returns the response body. Only shared statistics have a subject. */
+  byte[] json(LinkLabels labels, @Nullable Subject subject) {
+    return RESPONSE.toBytes(new View(this, labels, subject));
+  }
+
+  private List<Period> periods() {
+    ZoneId zone = query.time().from().getZone();
+    return IntStream.range(0, query.periods().count())
+        .mapToObj(
+            i -> new Period(query.periods().start(i).atZone(zone), statistics.periods().get(i)))
+        .toList();
+  }
+
+  private @Nullable Top top(Dimension dimension, LinkLabels labels) {
+    Breakdown breakdown = statistics.by().get(dimension);
+    if (breakdown == null) {
+      return null;
+    }
+    return dimension == Dimension.LINK ? topLinks(breakdown, labels) : topValues(breakdown);
+  }
+
+  private Top topValues(Breakdown breakdown) {
+    return new Top(
+        breakdown.values().stream()
+            .limit(query.top())
+            .map(value -> new Row(value.value(), null, null, null, value.clicks()))
+            .toList(),
+        breakdown);
+  }
+
+  /**
+   * Returns the click count of each link. Clicks on a link's previous short codes count toward that
+   * link. All deleted links are combined into one row.
+   */
+  private Top topLinks(Breakdown breakdown, LinkLabels labels) {
+    Map<Label, Long> links = new HashMap<>();
+    for (Value value : breakdown.values()) {
+      Label label = labels.ofCurrentCode(Long.parseLong(value.value()), accessible::canAccess);
+      links.merge(label, value.clicks(), Long::sum);
+    }
+    List<Row> rows =
+        links.entrySet().stream()
+            .sorted(
+                Map.Entry.<Label, Long>comparingByValue()
+                    .reversed()
+                    .thenComparing(
+                        entry -> entry.getKey(),
+                        Comparator.comparing(Label::value).thenComparing(Label::domain)))
+            .limit(query.top())
+            .map(entry -> row(entry.getKey(), entry.getValue()))
+            .toList();
+    return new Top(rows, breakdown);
+  }
+
+  private static Row row(Label label, long clicks) {
+    boolean isLink = !label.shortUrl().isEmpty();
+    return new Row(
+        label.value(),
+        isLink ? label.shortUrl() : null,
+        isLink ? label.title() : null,
+        label.value().isEmpty() ? null : label.domain(),
+        clicks);
+  }
+}

@@ -1,0 +1,5 @@
+/** The API of domains. */
+@NullMarked
+package gotourl.api.domain;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,180 @@
+package gotourl.api.endpoint;
+
+import gotourl.access.Credential;
+import gotourl.access.Scope;
+import gotourl.api.endpoint.AccessScope.LinkName;
+import gotourl.api.message.AccessDenied;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiRequest;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.FieldError;
+import gotourl.api.message.PasswordAttempts;
+import gotourl.api.message.RequestField;
+import gotourl.api.message.RequestField.Spec;
+import gotourl.json.JsonType;
+import gotourl.link.code.DomainKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request after routing, with its authenticated caller, path variables and declared parameters.
+ */
+public final class RoutedCall implements ApiRequest {
+
+  /** The query parameter that selects the domain of the short code in the path. */
+  public static final Spec DOMAIN =
+      new Spec(
+          "domain",
+          "The domain of the link. Omit it or use DEFAULT for the default domain.",
+          JsonType.TEXT.withDefault(DomainKey.DEFAULT_NAME));
+
+  static final String SHORT_CODE = "shortCode";
+
+  private final ApiRequest request;
+  private final Map<String, String> variables;
+  private final List<RequestField> declared;
+  private final @Nullable Caller caller;
+  private final @Nullable List<Parameter> parameters;
+  private final Optional<String> domain;
+
+  /**
+   * Wraps a request. If the path contains a short code, the {@link #DOMAIN} parameter selects the
+   * link's domain and is removed from the query parameters. {@code caller} is null for a public
+   * route.
+   */
+  public RoutedCall(
+      ApiRequest request,
+      Map<String, String> variables,
+      List<RequestField> declared,
+      @Nullable Caller caller)
+      throws ApiException {
+    this.request = request;
+    this.variables = variables;
+    this.declared = declared;
+    this.caller = caller;
+    List<Parameter> all = request.parameters();
+    if (all == null || !variables.containsKey(SHORT_CODE)) {
+      this.parameters = all;
+      this.domain = Optional.empty();
+      return;
+    }
+    List<Parameter> domains =
+        all.stream().filter(each -> each.name().equals(DOMAIN.name())).toList();
+    if (domains.size() > 1) {
+      throw new ApiException(FieldError.shape(DOMAIN.name(), RequestField.REPEATED).response());
+    }
+    this.parameters = all.stream().filter(each -> !domains.contains(each)).toList();
+    this.domain = domains.stream().map(Parameter::value).findFirst();
+  }
+
+  private RoutedCall(RoutedCall original, Map<String, String> variables) {
+    this.request = original.request;
+    this.variables = variables;
+    this.declared = List.of();
+    this.caller = original.caller;
+    this.parameters = List.of();
+    this.domain = Optional.empty();
+  }
+
+  /** Returns a call by the same caller to another path, without parameters. */
+  public RoutedCall to(Map<String, String> otherVariables) {
+    return new RoutedCall(this, otherVariables);
+  }
+
+  AuditedCall audited(AuditedCall.Reader reader) {
+    return new AuditedCall(
+        this,
+        Optional.ofNullable(caller).map(Caller::credential),
+        caller != null && caller.proof() == Caller.Proof.SECRET,
+        variables,
+        reader);
+  }
+
+  public Caller caller() {
+    return Objects.requireNonNull(caller, "a public route has no caller");
+  }
+
+  public Credential credential() {
+    return caller().credential();
+  }
+
+  /** Requires a scope. Without it, throws 403 if the caller has read access, or else 404. */
+  public void require(Scope scope) throws ApiException {
+    if (!credential().allows(scope)) {
+      throw credential().allows(Scope.READ) ? AccessDenied.forbidden() : AccessDenied.notFound();
+    }
+  }
+
+  public String variable(String name) {
+    return Objects.requireNonNull(variables.get(name), name);
+  }
+
+  public LinkName link() {
+    return new LinkName(variable(SHORT_CODE), domain);
+  }
+
+  /** Returns the query parameters of this type that the route declares. */
+  public <P extends RequestField> Set<P> declared(Class<P> type) {
+    return declared.stream().map(type::cast).collect(Collectors.toSet());
+  }
+
+  @Override
+  public String method() {
+    return request.method();
+  }
+
+  @Override
+  public @Nullable List<String> segments() {
+    return request.segments();
+  }
+
+  @Override
+  public @Nullable List<Parameter> parameters() {
+    return parameters;
+  }
+
+  @Override
+  public String header(String name) {
+    return request.header(name);
+  }
+
+  @Override
+  public String session() {
+    return request.session();
+  }
+
+  @Override
+  public Optional<ApiResponse.Field> sessionCookie(String token) {
+    return request.sessionCookie(token);
+  }
+
+  @Override
+  public Optional<ApiResponse.Field> flowCookie(String value) {
+    return request.flowCookie(value);
+  }
+
+  @Override
+  public String clientIp() {
+    return request.clientIp();
+  }
+
+  @Override
+  public PasswordAttempts passwordAttempts() {
+    return request.passwordAttempts();
+  }
+
+  @Override
+  public byte[] body() {
+    return request.body();
+  }
+
+  @Override
+  public void whenGivenUp(Runnable giveUp) {
+    request.whenGivenUp(giveUp);
+  }
+}

@@ -1,0 +1,77 @@
+package gotourl.api.job;
+
+import gotourl.access.Credential;
+import gotourl.api.message.AccessDenied;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.ContentTypes;
+import gotourl.api.message.Problem;
+import gotourl.api.message.StreamingApiRequest;
+import gotourl.audit.AuditLog;
+import gotourl.audit.AuditParty;
+import gotourl.transfer.JobSummary;
+import gotourl.transfer.Jobs;
+import gotourl.transfer.Transfer;
+import java.io.IOException;
+import java.util.List;
+
+/** Serves {@code import}: imports the request body while it is streamed. */
+final class ImportResource {
+
+  /** The accepted content types. The actual file format is detected from the request body. */
+  static final List<String> TYPES =
+      List.of(
+          "application/octet-stream",
+          ContentTypes.NDJSON,
+          "text/csv",
+          "application/sql",
+          "application/gzip");
+
+  private static final String NAME = "the upload";
+
+  private final Transfer transfer;
+  private final Jobs jobs;
+  private final AuditLog audit;
+
+  ImportResource(Transfer transfer, Jobs jobs, AuditLog audit) {
+    this.transfer = transfer;
+    this.jobs = jobs;
+    this.audit = audit;
+  }
+
+  /** Runs the import. The response is not started until the last row has been saved. */
+  ApiResponse run(StreamingApiRequest call, Credential credential)
+      throws ApiException, IOException {
+
+    ImportParameter.Read wanted = ImportParameter.read(call);
+    ContentTypes.requireReadable(call, TYPES);
+    JobSummary job;
+    try {
+      job =
+          jobs.runImport(
+              transfer.withAudit(audit.by(AuditParty.of(credential), call.clientIp())),
+              NAME,
+              wanted.options(),
+              wanted.allRows(),
+              credential.number(),
+              call.in(),
+              id -> call.whenAccessLost(() -> jobs.cancel(id)));
+    } catch (Jobs.BusyException e) {
+      throw JobsResource.busy(e);
+    }
+    return response(job, call).with("Location", JobsResource.location(job.id()));
+  }
+
+  private static ApiResponse response(JobSummary job, StreamingApiRequest call) {
+    if (job.state() == JobSummary.State.DONE) {
+      return ApiResponse.json(200, JobJson.JOB, job);
+    }
+    return call.isAccessLost()
+        ? AccessDenied.accessLost()
+        : Problem.of(Problem.NOT_FINISHED, sentence(job));
+  }
+
+  private static String sentence(JobSummary job) {
+    return "Job " + job.id() + " failed: " + job.message() + ".";
+  }
+}

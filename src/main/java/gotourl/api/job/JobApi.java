@@ -1,0 +1,123 @@
+package gotourl.api.job;
+
+import static gotourl.access.Scope.ADMIN;
+import static gotourl.access.Scope.READ;
+import static gotourl.api.openapi.Operation.ResponseHeader.CONTENT_DISPOSITION;
+import static gotourl.api.openapi.Operation.ResponseHeader.LOCATION;
+
+import gotourl.api.endpoint.AccessScope;
+import gotourl.api.endpoint.ApiRoute.Section;
+import gotourl.api.endpoint.ApiRoute.Streaming;
+import gotourl.api.endpoint.RouteGroup;
+import gotourl.api.message.Problem;
+import gotourl.api.openapi.Operation.Content;
+import gotourl.audit.AuditAction;
+import gotourl.audit.AuditLog;
+import gotourl.json.JsonType;
+import gotourl.transfer.JobReportLine;
+import gotourl.transfer.Jobs;
+import gotourl.transfer.Transfer;
+import gotourl.transfer.export.ExportFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The API of imports, exports, backups and the jobs that run them. */
+public final class JobApi {
+
+  private final ImportResource imports;
+  private final ExportResource exports;
+  private final JobsResource jobs;
+  private final BackupResource backups;
+
+  public JobApi(
+      Transfer transfer,
+      Jobs jobs,
+      Optional<BackupResource.BackupTarget> backup,
+      AccessScope access,
+      AuditLog audit) {
+    this.imports = new ImportResource(transfer, jobs, audit);
+    this.exports = new ExportResource(transfer, jobs, access, audit);
+    this.jobs = new JobsResource(jobs, transfer);
+    this.backups = new BackupResource(backup, jobs);
+  }
+
+  public static final class Routes extends RouteGroup<JobApi> {
+
+    public Routes() {
+      transfer();
+      jobs();
+      backup();
+    }
+
+    @Override
+    public List<JsonType<?>> schemas() {
+      return List.of(JobJson.JOB, JobJson.LIST, JobReportLine.JSON);
+    }
+
+    private void transfer() {
+      section = Section.TRANSFER;
+      Stream<String> exportTypes =
+          Stream.of(ExportFormat.values()).map(ExportFormat::type).distinct();
+      route("POST", "/import", "importLinks", "Import links from a file")
+          .describe("The response is sent when all rows have been processed.")
+          .needs(ADMIN)
+          .query(ImportParameter.ALL)
+          .body(ImportResource.TYPES.stream().map(Content::file).toArray(Content[]::new))
+          .returns(200, "Job", LOCATION)
+          .problems(Problem.NOT_FINISHED)
+          .auditExempt("The import records each user, key and domain that it creates.")
+          .upload((api, call, stream) -> api.imports.run(stream, call.credential()));
+      route("GET", "/export", "exportLinks", "Export all links or clicks")
+          .needs(READ)
+          .query(ExportParameter.ALL)
+          .returns(200, exportTypes.map(Content::file).toList(), CONTENT_DISPOSITION, LOCATION)
+          .problems(Problem.FORBIDDEN)
+          .streams(
+              Streaming.FILE, (api, call, stream) -> api.exports.run(stream, call.credential()))
+          .handler((_, call) -> ExportResource.head(call));
+    }
+
+    private void jobs() {
+      section = Section.JOBS;
+      route("GET", "/jobs", "listJobs", "List running and recent jobs")
+          .describe("A job is an import, an export, a backup or an undo.")
+          .needs(ADMIN)
+          .returns(200, "JobList")
+          .handler((api, _) -> api.jobs.list());
+      route("GET", "/jobs/{id}", "showJob", "Get the progress or result of a job")
+          .needs(ADMIN)
+          .pathGuard((api, call) -> api.jobs.requireJob(call))
+          .returns(200, "Job")
+          .handler((api, call) -> api.jobs.show(call));
+      route("DELETE", "/jobs/{id}", "cancelJob", "Cancel a job")
+          .describe("The changes that the job has already made are kept.")
+          .needs(ADMIN)
+          .returns(202, "Job")
+          .handler((api, call) -> api.jobs.cancel(call));
+      route("GET", "/jobs/{id}/report", "jobReport", "Get the report of an import or undo")
+          .needs(ADMIN)
+          .returns(200, List.of(Content.rows("JobRow")))
+          .streams(Streaming.FILE, (api, call, stream) -> api.jobs.report(call, stream))
+          .handler((api, call) -> api.jobs.reportHead(call));
+      route("POST", "/jobs/{id}/undo", "undoJob", "Undo an import or an earlier undo")
+          .describe("Links that have changed since the job ran are skipped.")
+          .needs(ADMIN)
+          .query(ImportParameter.OF_UNDO)
+          .returns(202, "Job", LOCATION)
+          .problems(Problem.NOT_UNDOABLE)
+          .handler((api, call) -> api.jobs.undo(call));
+    }
+
+    private void backup() {
+      section = Section.SERVER;
+      route("POST", "/backup", "startBackup", "Start a backup")
+          .describe("Updates the backup in the directory set by -backup-dir.")
+          .needs(ADMIN)
+          .returns(202, "Job", LOCATION)
+          .problems(Problem.NO_BACKUP_DIRECTORY)
+          .audit(AuditAction.DATA_BACKUP_STARTED, "id")
+          .handler((api, call) -> api.backups.start(call));
+    }
+  }
+}

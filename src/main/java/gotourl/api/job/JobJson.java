@@ -1,0 +1,92 @@
+package gotourl.api.job;
+
+import static gotourl.json.JsonType.COUNT;
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.INTEGER;
+import static gotourl.json.JsonType.POSITIVE;
+import static gotourl.json.JsonType.TEXT;
+import static gotourl.json.JsonType.TIME;
+
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.transfer.JobSummary;
+import gotourl.transfer.JobSummary.Kind;
+import gotourl.transfer.JobSummary.State;
+import gotourl.transfer.UndoReport;
+import gotourl.transfer.model.ClickReport;
+import gotourl.transfer.model.Report;
+import java.util.List;
+
+/** The JSON form of jobs. */
+final class JobJson {
+
+  private static final JsonObject<Report> ROWS =
+      new JsonObject<Report>()
+          .field("new", COUNT, Report::added)
+          .field("same", COUNT, Report::same)
+          .field("replaced", COUNT, Report::replaced)
+          .field("renamed", COUNT, Report::renamed)
+          .field("taken", COUNT, Report::taken)
+          .field("refused", COUNT, Report::refused);
+
+  private static final JsonObject<ClickReport> CLICKS =
+      new JsonObject<ClickReport>()
+          .field("new", COUNT, ClickReport::added)
+          .field("same", COUNT, ClickReport::same)
+          .field("refused", COUNT, ClickReport::refused);
+
+  private static final JsonObject<UndoReport> UNDONE =
+      new JsonObject<UndoReport>()
+          .field("binned", COUNT, UndoReport::binned)
+          .doc("Links that were created by the original job and have been moved to the trash.")
+          .field("restored", COUNT, UndoReport::restored)
+          .doc("Links that were restored to their previous version.")
+          .field("unchanged", COUNT, UndoReport::unchanged)
+          .doc("Links that needed no change.")
+          .field("left", COUNT, UndoReport::left)
+          .doc(
+              "Links that were skipped because they have changed since the original job or cannot be restored. The report lists them.");
+
+  static final JsonObject<JobSummary> JOB =
+      new JsonObject<JobSummary>()
+          .field("id", POSITIVE, JobSummary::id)
+          .doc("The job ID. Later jobs have higher IDs.")
+          .field("kind", JsonType.oneOf(List.of(Kind.values()), Kind::word), JobSummary::kind)
+          .field("state", JsonType.oneOf(List.of(State.values()), State::word), JobSummary::state)
+          .doc("The state broken-off means that the server stopped before the job finished.")
+          .field("what", TEXT, JobSummary::what)
+          .doc("A description of the job's source or destination.")
+          .field("author", INTEGER.nullFor(0), JobSummary::author)
+          .doc("The number of the API key that started the job.")
+          .field("begunAt", TIME, JobSummary::begun)
+          .field("endedAt", TIME.orNull(), JobSummary::ended)
+          .field("rows", ROWS, JobSummary::report)
+          .doc("The rows that an import has processed so far, by outcome.")
+          .optional(
+              "clicks",
+              CLICKS,
+              job -> job.report().clicks().rows() > 0 ? job.report().clicks() : null)
+          .doc(
+              "The clicks that an import has processed so far, by outcome. Omitted if there are none.")
+          .optional("undone", UNDONE, job -> job.kind() == Kind.UNDO ? job.undone() : null)
+          .doc("The links that an undo has processed so far, by outcome.")
+          .field("done", COUNT, job -> job.kind() == Kind.IMPORT ? job.report().rows() : job.done())
+          .doc(
+              "The progress, counted in links for an export or undo, in bytes for a backup, and in rows for an import.")
+          .field("message", TEXT.nullFor(""), JobSummary::message)
+          .doc("Why the job failed, or a note on its result.")
+          .optional("code", TEXT, job -> job.code().isEmpty() ? null : job.code())
+          .doc(
+              "Identifies a common reason for a failure: unsupported-file, unknown-columns or ambiguous-date. Later versions may add more.")
+          .optional("dryRun", FLAG, job -> job.isDryRun() ? true : null)
+          .doc("True if the job only predicts its result. Omitted otherwise.")
+          .optional(
+              "undoes", POSITIVE, job -> job.undoes().isPresent() ? job.undoes().getAsLong() : null)
+          .doc("The ID of the job that an undo reverts.")
+          .named("Job");
+
+  static final JsonObject<List<JobSummary>> LIST =
+      JsonObject.of("jobs", JOB.list()).named("JobList");
+
+  private JobJson() {}
+}

@@ -1,0 +1,272 @@
+package gotourl.api.link;
+
+import static gotourl.json.JsonObject.Order.AS_SENT;
+import static gotourl.json.JsonType.TEXT;
+
+import gotourl.access.Credential;
+import gotourl.access.Scope;
+import gotourl.api.endpoint.AccessScope;
+import gotourl.api.endpoint.AccessScope.LinkName;
+import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.link.LinkField.Purpose;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.ContentTypes;
+import gotourl.api.message.FieldError;
+import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.StoreFailures;
+import gotourl.api.message.StreamingApiRequest;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.link.Link;
+import gotourl.link.LinkChangeService;
+import gotourl.link.LinkService;
+import gotourl.link.LinkStore.Deleted;
+import gotourl.link.LinkStore.Saved;
+import gotourl.link.Passwords;
+import gotourl.link.ShortUrls;
+import gotourl.link.Shortener;
+import gotourl.link.VersionMatch;
+import gotourl.link.code.Key;
+import gotourl.link.field.LinkAttribute;
+import gotourl.owner.OwnerDirectory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves {@code changes}: edits or deletes many links in one {@link BulkCall}. A row names a link,
+ * and either the fields to change or how to delete it.
+ */
+final class BulkChange {
+
+  /** The field of a row that selects how the link is deleted. */
+  private static final String REMOVE = "remove";
+
+  /** The field with the new short code. The {@code shortCode} field identifies the link. */
+  private static final String NEW_CODE = "newShortCode";
+
+  private static final String BIN = "bin";
+
+  private final Shortener shortener;
+  private final OwnerDirectory owners;
+  private final LinkService links;
+  private final Passwords passwords;
+  private final ResultMapper mapper;
+  private final ShortUrls urls;
+  private final AccessScope access;
+
+  BulkChange(
+      Shortener shortener,
+      LinkService links,
+      Passwords passwords,
+      ResultMapper mapper,
+      ShortUrls urls,
+      OwnerDirectory owners) {
+    this.owners = owners;
+    this.shortener = shortener;
+    this.links = links;
+    this.passwords = passwords;
+    this.mapper = mapper;
+    this.urls = urls;
+    this.access = new AccessScope(links);
+  }
+
+  void run(StreamingApiRequest call, Credential credential) throws ApiException, IOException {
+    BulkCall.run(call, List.of(ContentTypes.NDJSON, ApiResponse.JSON), new Run(credential));
+  }
+
+  /** The state of one request. */
+  private final class Run implements BulkCall.RowOperation {
+
+    private final Credential credential;
+
+    /**
+     * The changes in progress, by link. A later row for the same link waits for the earlier one.
+     */
+    private final Map<Key, CompletionStage<?>> inProgress = new HashMap<>();
+
+    Run(Credential credential) {
+      this.credential = credential;
+    }
+
+    @Override
+    public BulkCall.PendingRow begin(Map<String, @Nullable Object> row, FieldErrors faults)
+        throws ApiException {
+      Map<String, @Nullable Object> fields = new LinkedHashMap<>(row);
+      Optional<String> code = take(fields, LinkAttribute.SHORT_CODE.label(), faults);
+      Optional<String> domain = take(fields, RoutedCall.DOMAIN.name(), faults);
+      Optional<String> remove = take(fields, REMOVE, faults);
+      if (code.isEmpty()) {
+        faults.add(FieldError.shape(LinkAttribute.SHORT_CODE.label(), "is required"));
+      }
+      faults.throwIfAny();
+      Key key = access.key(credential, new LinkName(code.get(), domain));
+      if (remove.isPresent()) {
+        fields.values().removeIf(Objects::isNull);
+        return remove(key, remove.get(), fields, faults);
+      }
+      if (fields.containsKey(NEW_CODE)) {
+        fields.put(LinkAttribute.SHORT_CODE.label(), fields.remove(NEW_CODE));
+      }
+      return edit(key, fields, faults);
+    }
+
+    private BulkCall.PendingRow edit(
+        Key key, Map<String, @Nullable Object> fields, FieldErrors faults) throws ApiException {
+      LinkInput input =
+          LinkField.read(
+              fields,
+              Purpose.EDIT,
+              new FieldValidation(shortener, links, passwords, credential),
+              new OwnerText(owners, credential.ownership()),
+              faults);
+      faults.throwIfAny();
+      awaitBefore(key);
+      boolean isMoved = input.code != null;
+      // Other rows may refer to the new short code, so this row must not run concurrently.
+      if (isMoved) {
+        inProgress.values().forEach(before -> before.toCompletableFuture().join());
+      }
+      CompletionStage<LinkChangeService.Edited> stage =
+          access
+              .of(credential)
+              .changes()
+              .edit(key, VersionMatch.ANY, input.edit(credential.number()));
+      BulkCall.PendingRow row =
+          begun(
+              key,
+              settledEdit(stage),
+              edited ->
+                  edited instanceof Saved(Link link) && credential.allows(Scope.READ)
+                      ? BulkCall.PendingRow.link(200, link.key(), urls)
+                      : result(key, mapper.of(edited, credential)));
+      if (isMoved) {
+        awaitBefore(key);
+      }
+      return row;
+    }
+
+    private BulkCall.PendingRow remove(
+        Key key, String way, Map<String, @Nullable Object> fields, FieldErrors faults)
+        throws ApiException {
+      fields
+          .keySet()
+          .forEach(name -> faults.add(FieldError.shape(name, "cannot be combined with " + REMOVE)));
+      faults.throwIfAny();
+      awaitBefore(key);
+      LinkService within = access.of(credential);
+      boolean mayRead = credential.allows(Scope.READ);
+      if (way.equals(BIN)) {
+        return begun(
+            key,
+            settledEdit(within.changes().moveToTrash(key, VersionMatch.ANY, credential.number())),
+            binned -> result(key, mapper.binned(binned, credential)));
+      }
+      if (way.equals(RemoveParameter.RELEASE.label())) {
+        return begun(
+            key,
+            settledRemoval(within.changes().remove(key, VersionMatch.ANY)),
+            removed -> result(key, mapper.of(removed, mayRead)));
+      }
+      if (way.equals(RemoveParameter.PURGE.label())) {
+        return begun(
+            key,
+            settledRemoval(within.changes().purge(key, VersionMatch.ANY)),
+            removed -> result(key, mapper.of(removed, mayRead)));
+      }
+      faults.add(FieldError.shape(REMOVE, "must be \"bin\", \"release\" or \"purge\""));
+      throw new ApiException(faults.response());
+    }
+
+    private void awaitBefore(Key key) {
+      CompletionStage<?> before = inProgress.get(key);
+      if (before != null) {
+        var _ = before.toCompletableFuture().join();
+      }
+    }
+
+    private <O> BulkCall.PendingRow begun(
+        Key key, CompletionStage<O> stage, Function<O, BulkCall.PendingRow> toResult) {
+      CompletableFuture<BulkCall.PendingRow> result =
+          stage
+              .thenApply(toResult)
+              .exceptionally(failure -> BulkCall.PendingRow.problem(unreachable(failure)))
+              .toCompletableFuture();
+      inProgress.put(key, result);
+      return (number, results) -> {
+        BulkCall.PendingRow ended = result.join();
+        inProgress.remove(key, result);
+        ended.writeResult(number, results);
+      };
+    }
+
+    private static BulkCall.PendingRow result(Key key, ApiResponse response) {
+      return response.status() < 300
+          ? (number, results) -> results.done(number, response.status(), key.code())
+          : BulkCall.PendingRow.problem(response);
+    }
+  }
+
+  private static CompletionStage<LinkChangeService.Edited> settledEdit(
+      CompletionStage<LinkChangeService.Edited> edit) {
+    return BulkCall.settled(edit, Saved::new, unsaved -> unsaved);
+  }
+
+  private static CompletionStage<LinkChangeService.Removed> settledRemoval(
+      CompletionStage<LinkChangeService.Removed> removal) {
+    return BulkCall.settled(removal, Deleted::new, unsaved -> unsaved);
+  }
+
+  /** Fails only the row whose link cannot be read, so that the other rows still get results. */
+  private static ApiResponse unreachable(Throwable failure) {
+    return StoreFailures.unreachable(
+        failure instanceof CompletionException wrapped
+            ? wrapped
+            : new CompletionException(failure));
+  }
+
+  /** Removes and returns a string member that is not a link field, or empty if it is missing. */
+  private static Optional<String> take(
+      Map<String, @Nullable Object> fields, String name, FieldErrors faults) {
+    Object value = fields.remove(name);
+    if (value == null) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(TEXT.parse(value));
+    } catch (InvalidValueException reason) {
+      reason.addTo(name, faults);
+      return Optional.empty();
+    }
+  }
+
+  /** The schema of a row. Its link fields are read as those of {@link LinkField#CHANGE}. */
+  static JsonType<?> row() {
+    List<JsonField<?>> fields = new ArrayList<>();
+    fields.add(JsonField.of(LinkAttribute.SHORT_CODE.label(), TEXT).required());
+    fields.add(JsonField.of(RoutedCall.DOMAIN.name(), TEXT.orNull()));
+    fields.add(
+        JsonField.of(
+            REMOVE,
+            JsonType.oneOf(BIN, RemoveParameter.RELEASE.label(), RemoveParameter.PURGE.label()),
+            "Moves the link to the trash (bin), deletes it and frees its code (release), or also erases its history (purge). Cannot be combined with fields to change."));
+    fields.add(JsonField.of(NEW_CODE, TEXT, "The new short code."));
+    LinkAttribute.ALL.stream()
+        .filter(row -> row.access().allowsEdit() && row != LinkAttribute.SHORT_CODE)
+        .forEach(row -> fields.add(LinkField.input(row, Purpose.EDIT)));
+    return JsonObject.request(AS_SENT, fields).named("LinkRow");
+  }
+}

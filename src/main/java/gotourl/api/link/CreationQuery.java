@@ -1,0 +1,126 @@
+package gotourl.api.link;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import gotourl.access.Credential;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiRequest;
+import gotourl.api.message.FieldError;
+import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.Problem;
+import gotourl.api.message.RequestField;
+import gotourl.api.message.RequestField.Spec;
+import gotourl.crypto.Sha256;
+import gotourl.json.JsonType;
+import gotourl.link.AddOptions;
+import gotourl.link.IdempotencyKey;
+import gotourl.link.LinkStore;
+import gotourl.link.Shortener;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the options for creating links from the query and the headers. */
+final class CreationQuery {
+
+  static final Spec REUSE =
+      new Spec(
+          "reuse",
+          "If true and an identical link exists, that link is returned with status 200.",
+          JsonType.FLAG.withDefault(false));
+
+  /** The maximum length of an idempotency key, which is longer than any common random ID. */
+  static final int MAX_RETRY_KEY_CHARS = 255;
+
+  static final Spec RETRY_KEY =
+      new Spec(
+          "Idempotency-Key",
+          "For one day, a retry with the same key and body does not create a second link.",
+          JsonType.text(0, MAX_RETRY_KEY_CHARS));
+
+  private static final int LOADING_SECONDS = 5;
+
+  private CreationQuery() {}
+
+  static AddOptions read(ApiRequest call, Credential credential, Shortener shortener)
+      throws ApiException {
+    boolean reuses = reuses(call, shortener);
+    return new AddOptions(retryKey(call, credential, reuses), reuses);
+  }
+
+  /** Reads the options for bulk creation, which has no idempotency key. */
+  static AddOptions readForRows(ApiRequest call, Shortener shortener) throws ApiException {
+    if (!call.header(RETRY_KEY.name()).isEmpty()) {
+      throw new ApiException(
+          Problem.MALFORMED,
+          "Idempotency-Key is not supported for bulk requests. To make rows safe to "
+              + "resend, give each one a shortCode.");
+    }
+    return reuses(call, shortener) ? new AddOptions(Optional.empty(), true) : AddOptions.DEFAULT;
+  }
+
+  private static boolean reuses(ApiRequest call, Shortener shortener) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    boolean reuses =
+        RequestField.flag(RequestField.texts(call, List.of(REUSE), faults), REUSE, faults);
+    faults.throwIfAny();
+    if (reuses) {
+      requireReuse(shortener.reuse());
+    }
+    return reuses;
+  }
+
+  private static void requireReuse(LinkStore.Reuse reuse) throws ApiException {
+    switch (reuse) {
+      case OFF ->
+          throw new ApiException(
+              FieldError.value(REUSE.name(), "requires the server to be started with -reuse-index")
+                  .response());
+      case FILLING ->
+          throw new ApiException(
+              Problem.later(
+                  Problem.BUSY,
+                  "The server is still building its index of targets. Try again in a few "
+                      + "seconds.",
+                  LOADING_SECONDS));
+      case UPGRADING ->
+          throw new ApiException(
+              Problem.later(
+                  Problem.BUSY,
+                  "Links cannot be reused until the upgrade of the cluster is complete. Update "
+                      + "all servers, and then run \"goto cluster init\" again.",
+                  LOADING_SECONDS));
+      case READY -> {}
+    }
+  }
+
+  /**
+   * Returns the idempotency key. It includes the credential's number, so that the keys of different
+   * clients never collide.
+   */
+  private static Optional<IdempotencyKey> retryKey(
+      ApiRequest call, Credential credential, boolean reuses) throws ApiException {
+    String name = call.header(RETRY_KEY.name());
+    if (name.isEmpty()) {
+      return Optional.empty();
+    }
+    if (name.length() > MAX_RETRY_KEY_CHARS || !name.chars().allMatch(c -> c > ' ' && c < 0x7F)) {
+      throw new ApiException(
+          Problem.MALFORMED,
+          "Idempotency-Key must consist of at most "
+              + MAX_RETRY_KEY_CHARS
+              + " visible ASCII characters.");
+    }
+    ByteBuffer named =
+        ByteBuffer.wrap(sha256((credential.number() + " " + name).getBytes(UTF_8), new byte[0]));
+    ByteBuffer input = ByteBuffer.wrap(sha256((reuses + " ").getBytes(UTF_8), call.body()));
+    return Optional.of(new IdempotencyKey(named.getLong(), named.getLong(), input.getLong()));
+  }
+
+  private static byte[] sha256(byte[] first, byte[] then) {
+    MessageDigest digest = Sha256.newDigest();
+    digest.update(first);
+    return digest.digest(then);
+  }
+}

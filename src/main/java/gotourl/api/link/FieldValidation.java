@@ -1,0 +1,160 @@
+package gotourl.api.link;
+
+import gotourl.access.Credential;
+import gotourl.api.endpoint.AccessScope.DomainAccess;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiTypes;
+import gotourl.api.message.Problem;
+import gotourl.json.InvalidValueException;
+import gotourl.link.LinkService;
+import gotourl.link.PasswordHash;
+import gotourl.link.Passwords;
+import gotourl.link.Shortener;
+import gotourl.link.code.DomainKey;
+import gotourl.link.code.Key;
+import gotourl.link.domain.NamedDomain;
+import gotourl.link.rule.Rule.RuleText;
+import gotourl.link.rule.Rules;
+import gotourl.link.url.LinkReference;
+import gotourl.link.url.UrlPolicy;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Validates each link field as the request body is read, so that all errors are reported at once.
+ */
+record FieldValidation(
+    Shortener shortener, LinkService links, Passwords passwords, Credential credential) {
+
+  DomainKey domain(String name) throws InvalidValueException {
+    return new DomainAccess(links)
+        .find(credential, name)
+        .map(NamedDomain::domain)
+        .orElseThrow(() -> InvalidValueException.value("is not a domain of this server"));
+  }
+
+  /** The retry delay: about as long as {@link Passwords} takes to drain a full hashing queue. */
+  private static final int BUSY_RETRY_SECONDS = 4;
+
+  String target(String url) throws InvalidValueException {
+    return switch (links.check(url)) {
+      case UrlPolicy.Accepted(String target) -> target;
+      case UrlPolicy.Refused refused -> throw ApiTypes.refused(refused);
+    };
+  }
+
+  Rules.Parsed rules(List<RuleText> texts) {
+    return links.check(texts);
+  }
+
+  static String password(String password) throws InvalidValueException {
+    if (!PasswordHash.isPassword(password)) {
+      throw InvalidValueException.value(
+          "must be 1 to " + PasswordHash.MAX_PASSWORD_CHARS + " characters long",
+          "invalid-length",
+          Integer.toString(PasswordHash.MAX_PASSWORD_CHARS));
+    }
+    return password;
+  }
+
+  /** Hashes a valid password. Blocks, because hashing is slow. */
+  PasswordHash hash(String password) throws ApiException {
+    return passwords
+        .hash(password)
+        .orElseThrow(() ->
+            new ApiException(
+                Problem.later(
+                    Problem.BUSY,
+                    "Too many passwords are waiting to be hashed. Try again in a moment.",
+                    BUSY_RETRY_SECONDS)))
+        .toCompletableFuture()
+        .join();
+  }
+
+  /** Reads the short code of a link, which may also be given as a full short URL. */
+  void code(String text, LinkInput input) throws InvalidValueException {
+    LinkReference reference = links.reference(text);
+    // A value without a scheme or port is treated as a short code, even if it starts with this
+    // server's host name.
+    Optional<NamedDomain> domain = reference.isUrl() ? links.domainOf(reference) : Optional.empty();
+    if (domain.isEmpty() && reference.isUrl()) {
+      throw InvalidValueException.value(
+          "is not a short URL of this server", "foreign-short-url", "");
+    }
+    String code = domain.isPresent() ? reference.code() : reference.newCode();
+    checkCode(code);
+    input.code = code;
+    input.domainOfCode = domain.orElse(null);
+  }
+
+  void checkCode(String code) throws InvalidValueException {
+    if (Key.parse(links.domain(), code) instanceof Key.Invalid(Key.Fault fault)) {
+      throw fault == Key.Fault.CHARACTER ? invalidCharacter(code) : refused(fault);
+    }
+  }
+
+  /** Sets the domain of a link whose code was given as a short URL. */
+  void domainOfCode(LinkInput input) throws InvalidValueException {
+    NamedDomain named = input.domainOfCode;
+    if (named == null) {
+      return;
+    }
+    if (input.domain != null && !input.domain.equals(named.domain())) {
+      throw InvalidValueException.value(
+          "is a short URL whose domain does not match the \"domain\" field",
+          "foreign-short-url",
+          "");
+    }
+    if (!named.isDefault()) {
+      input.domain = domain(named.name());
+    }
+  }
+
+  void format(LinkInput input) throws InvalidValueException {
+    var fault = shortener.formatFault(input.format());
+    if (fault.isPresent()) {
+      throw refused(fault.get());
+    }
+  }
+
+  static InvalidValueException refused(Key.Fault fault) {
+    String code =
+        switch (fault) {
+          case EMPTY -> "empty-code";
+          case TOO_LONG -> "code-too-long";
+          case MALFORMED, CHARACTER, JOINER -> "invalid-character";
+          case EMPTY_SEGMENT, DOT_SEGMENT -> "invalid-segment";
+          case TRAILING_PLUS -> "trailing-plus";
+          case RESERVED -> "reserved-code";
+        };
+    return InvalidValueException.value("is not allowed: " + fault.message(), code, "");
+  }
+
+  /** Returns an error that names the first character of {@code code} that is not allowed. */
+  private InvalidValueException invalidCharacter(String code) {
+    Key.Invalid invalid = new Key.Invalid(Key.Fault.CHARACTER);
+    return code.codePoints()
+        .mapToObj(Character::toString)
+        .filter(character -> Key.parse(links.domain(), character).equals(invalid))
+        .findFirst()
+        .map(character ->
+            InvalidValueException.value(
+                "is not allowed: "
+                    + invalid.fault().message()
+                    + ", but this one contains "
+                    + describe(character),
+                "invalid-character",
+                character))
+        .orElseGet(() -> refused(invalid.fault()));
+  }
+
+  private static String describe(String character) {
+    int codePoint = character.codePointAt(0);
+    if (codePoint == ' ') {
+      return "a space (use a hyphen instead)";
+    }
+    return codePoint > ' ' && codePoint < 0x7f
+        ? '"' + character + '"'
+        : "U+%04X".formatted(codePoint);
+  }
+}

@@ -1,0 +1,360 @@
+package gotourl.api.link;
+
+import static gotourl.access.Scope.ADMIN;
+import static gotourl.access.Scope.CREATE;
+import static gotourl.access.Scope.READ;
+import static gotourl.access.Scope.WRITE;
+import static gotourl.api.openapi.Operation.ResponseHeader.ETAG;
+import static gotourl.api.openapi.Operation.ResponseHeader.LOCATION;
+import static gotourl.api.openapi.Operation.ResponseHeader.REPLAYED;
+
+import gotourl.access.CreationQuotas;
+import gotourl.api.endpoint.AccessScope;
+import gotourl.api.endpoint.ApiRoute;
+import gotourl.api.endpoint.ApiRoute.Guard;
+import gotourl.api.endpoint.ApiRoute.Section;
+import gotourl.api.endpoint.ApiRoute.Streaming;
+import gotourl.api.endpoint.QueryPool;
+import gotourl.api.endpoint.RouteGroup;
+import gotourl.api.link.QrCodeResource.Picture;
+import gotourl.api.message.AccessDenied;
+import gotourl.api.message.ContentTypes;
+import gotourl.api.message.Problem;
+import gotourl.api.message.RequestField.Spec;
+import gotourl.api.openapi.Operation.Content;
+import gotourl.audit.AuditAction;
+import gotourl.json.JsonType;
+import gotourl.link.IdempotentCreation;
+import gotourl.link.LinkService;
+import gotourl.link.Passwords;
+import gotourl.link.ShortUrls;
+import gotourl.link.Shortener;
+import gotourl.link.SiteIcons;
+import gotourl.link.document.Shares;
+import gotourl.link.ranking.LinkClicks;
+import gotourl.link.ranking.Ranking;
+import gotourl.link.redirect.Explainer;
+import gotourl.owner.OwnerDirectory;
+import java.util.List;
+
+/** The API of links, with their tags, owners and UTM templates. */
+public final class LinkApi {
+
+  private final LinksResource links;
+  private final BulkCreation bulk;
+  private final BulkChange changes;
+  private final LinkResource link;
+  private final LinkHistoryResource versions;
+  private final ExplainResource explanation;
+  private final QrCodeResource qrCodes;
+  private final IconResource icons;
+  private final TagsResource tags;
+  private final HostResource hosts;
+  private final OwnersResource owners;
+  private final UtmTemplatesResource utmTemplates;
+
+  public LinkApi(
+      Shortener shortener,
+      LinkService links,
+      LinkClicks totals,
+      Ranking ranking,
+      IdempotentCreation retries,
+      Explainer explainer,
+      Passwords passwords,
+      CreationQuotas quotas,
+      OwnerDirectory directory,
+      Shares shares,
+      SiteIcons icons,
+      ShortUrls urls,
+      QueryPool queries) {
+    ResultMapper mapper = new ResultMapper(urls, links, totals, directory);
+    LinkCreation creation = new LinkCreation(shortener, links, passwords, quotas, directory);
+    this.links =
+        new LinksResource(
+            shortener, links, creation, retries, mapper, urls, ranking, queries, directory);
+    this.bulk = new BulkCreation(shortener, creation, mapper, urls);
+    this.changes = new BulkChange(shortener, links, passwords, mapper, urls, directory);
+    this.link = new LinkResource(shortener, links, passwords, mapper, directory);
+    this.versions = new LinkHistoryResource(links, mapper);
+    this.explanation = new ExplainResource(links, explainer);
+    this.qrCodes = new QrCodeResource(shortener, links, passwords, urls);
+    this.icons = new IconResource(icons);
+    this.tags = new TagsResource(links, shares);
+    this.hosts = new HostResource(links.changes().hostDisabling());
+    this.owners = new OwnersResource(directory, new AccessScope(links)::withinDomains, mapper::of);
+    this.utmTemplates = new UtmTemplatesResource(links.documents());
+  }
+
+  public static final class Routes extends RouteGroup<LinkApi> {
+
+    /**
+     * The path of a link. Slashes in a short code need to be percent-encoded only if the code
+     * starts with a slash or ends with the name of a sub-route, such as "/explain".
+     */
+    private static final String LINK = "/links/{shortCode...}";
+
+    private static final Spec IF_MATCH =
+        new Spec(
+            "If-Match",
+            "The ETag that the link must have, a list of ETags, or *. Otherwise the response is 412.",
+            JsonType.TEXT);
+
+    private static final Spec IF_NONE_MATCH =
+        new Spec(
+            "If-None-Match",
+            "The ETag of the client's cached copy, a list of ETags, or *. On a match the response is 304.",
+            JsonType.TEXT);
+
+    private static final List<String> ICON_TYPES =
+        List.of("image/png", "image/jpeg", "image/gif", "image/webp", "image/x-icon");
+
+    private static final Guard<LinkApi> LINK_IS_WRITABLE =
+        (api, call) -> api.link.requireWritable(call);
+
+    private static final Guard<LinkApi> REFUSES_MEMBERS =
+        (_, call) -> AccessDenied.requireAllOwners(call.credential());
+    private static final Guard<LinkApi> TAG_IS_WRITABLE =
+        (api, call) -> api.tags.requireWritable(call);
+
+    public Routes() {
+      links();
+      linkDetails();
+      icons();
+      utmTemplates();
+      tags();
+      owners();
+    }
+
+    @Override
+    public List<JsonType<?>> schemas() {
+      JsonType<?> row = BulkChange.row();
+      return List.of(
+          LinkField.LINK,
+          LinkField.NEW_LINK,
+          LinkField.CHANGE,
+          LinkField.PAGE,
+          LinkField.HISTORY,
+          ExplainResource.Json.EXPLANATION,
+          HostResource.Json.DISABLED,
+          row,
+          row.list().named("LinkRows"),
+          RowResultWriter.RESULT,
+          RowResultWriter.RESULT.list().named("RowResults"),
+          TagsResource.Json.TAG,
+          TagsResource.Json.PAGE,
+          TagsResource.Json.CHANGE,
+          OwnersResource.Json.HANDOVER,
+          OwnersResource.Json.STEP,
+          OwnersResource.Json.LIST,
+          UtmTemplatesResource.Json.TEMPLATE,
+          UtmTemplatesResource.Json.PARAMETERS,
+          UtmTemplatesResource.Json.LIST);
+    }
+
+    private void links() {
+      section = Section.LINKS;
+      route("GET", "/links", "listLinks", "List links")
+          .needs(READ)
+          .query(ListParameter.values())
+          .returns(200, "LinkPage")
+          .problems(Problem.BUSY, Problem.NOT_SUPPORTED)
+          .handler((api, call) -> api.links.list(call));
+      route("POST", "/links", "makeLink", "Create a link")
+          .describe("To create many links, send NDJSON. The response has one result per row.")
+          .needs(CREATE)
+          .query(CreationQuery.REUSE)
+          .headers(CreationQuery.RETRY_KEY)
+          .body(Content.json("NewLink"), Content.rows("NewLink"))
+          .returns(200, List.of(Content.json("Link"), Content.rows("RowResult")), ETAG, LOCATION)
+          .returns(201, "Link", ETAG, LOCATION, REPLAYED)
+          .problems(Problem.CODE_TAKEN, Problem.RETRY_IN_HAND, Problem.RETRY_GONE, Problem.REFUSED)
+          .problems(
+              Problem.RETRY_KEY_REUSED,
+              Problem.QUOTA_USED_UP,
+              Problem.NOT_SAVED,
+              Problem.OUTCOME_UNKNOWN)
+          .streamsIf((contentType, _) -> ContentTypes.isOf(contentType, ContentTypes.NDJSON))
+          .streams(Streaming.ROWS, (api, call, stream) -> api.bulk.run(stream, call.credential()))
+          .handler((api, call) -> api.links.create(call));
+      route("GET", LINK, "showLink", "Get a link")
+          .needs(READ)
+          .query(ListParameter.DAYS, ListParameter.ZONE)
+          .headers(IF_MATCH, IF_NONE_MATCH)
+          .returns(200, "Link", ETAG)
+          .returns(304, ETAG)
+          .problems(Problem.OUTDATED)
+          .handler((api, call) -> api.link.show(call));
+      linkChange("PATCH", LINK, "editLink", "Update a link")
+          .body(Content.mergePatch("LinkChange"))
+          .returns(200, "Link", ETAG)
+          .problems(Problem.CODE_TAKEN, Problem.IN_BIN, Problem.MOVED, Problem.REFUSED)
+          .handler((api, call) -> api.link.edit(call));
+      linkChange("DELETE", LINK, "removeLink", "Move a link to the trash, or delete it permanently")
+          .query(RemoveParameter.values())
+          .handler((api, call) -> api.link.remove(call));
+      linkChange("POST", LINK + "/restore", "unbinLink", "Restore a link from the trash")
+          .describe("This has no effect if the link is not in the trash.")
+          .returns(200, "Link", ETAG)
+          .handler((api, call) -> api.link.restoreFromTrash(call));
+      route("POST", "/changes", "changeLinks", "Update or delete many links")
+          .describe("The response has one result per row, in the format of the request.")
+          .needs(WRITE)
+          .pathGuard((_, call) -> call.require(WRITE))
+          .body(Content.json("LinkRows"), Content.rows("LinkRow"))
+          .returns(200, List.of(Content.json("RowResults"), Content.rows("RowResult")))
+          .streams(
+              Streaming.ROWS, (api, call, stream) -> api.changes.run(stream, call.credential()));
+      route("POST", "/hosts/{host}/disable", "disableHost", "Disable all links to a host")
+          .describe("Includes subdomains. Repeat with the returned cursor until \"next\" is null.")
+          .needs(ADMIN)
+          .query(ListParameter.CURSOR)
+          .returns(200, "DisabledLinks")
+          .problems(Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .handler((api, call) -> api.hosts.disable(call));
+    }
+
+    private void linkDetails() {
+      route("GET", LINK + "/history", "linkHistory", "List the versions of a link")
+          .needs(READ)
+          .returns(200, "LinkHistory")
+          .problems(Problem.BUSY)
+          .handler((api, call) -> api.versions.list(call));
+      linkChange("POST", LINK + "/history/{version}/restore", "restoreLink", "Restore a version")
+          .returns(200, "Link", ETAG)
+          .problems(Problem.REFUSED)
+          .handler((api, call) -> api.versions.restore(call));
+      route("GET", LINK + "/explain", "explainLink", "Simulate a visit to a link")
+          .describe("Shows where the visitor would be redirected, and which rule applies.")
+          .needs(READ)
+          .query(ExplainParameter.values())
+          .returns(200, "LinkExplanation")
+          .handler((api, call) -> api.explanation.explain(call));
+      qrCode("/qr.svg", "qrSvg", "Get the QR code of a link as SVG", Picture.SVG);
+      qrCode("/qr.png", "qrPng", "Get the QR code of a link as PNG", Picture.PNG);
+      qrCodeWithLogo("/qr.svg", "qrSvgWithLogo", "Draw a QR code with a logo as SVG", Picture.SVG);
+      qrCodeWithLogo("/qr.png", "qrPngWithLogo", "Draw a QR code with a logo as PNG", Picture.PNG);
+      route("GET", "/qr.svg", "previewQrSvg", "Preview the QR code of a link before creating it")
+          .describe("The response does not depend on whether the short code is already in use.")
+          .needs(CREATE)
+          .query(QrCodeResource.PREVIEW_PARAMETERS)
+          .headers(IF_NONE_MATCH)
+          .returns(200, List.of(Content.file(Picture.SVG.type())), ETAG)
+          .returns(304, ETAG)
+          .problems(Problem.REFUSED)
+          .handler((api, call) -> api.qrCodes.preview(call));
+    }
+
+    /** Adds a route that changes one link. A caller without read access gets 204 on success. */
+    private ApiRoute<LinkApi> linkChange(
+        String method, String path, String operationId, String summary) {
+      return route(method, path, operationId, summary)
+          .needs(WRITE)
+          .guard(LINK_IS_WRITABLE)
+          .headers(IF_MATCH)
+          .returns(204)
+          .problems(Problem.OUTDATED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN);
+    }
+
+    private void qrCode(String file, String operationId, String summary, Picture picture) {
+      route("GET", LINK + file, operationId, summary)
+          .needs(READ)
+          .query(QrParameter.ALL)
+          .headers(IF_NONE_MATCH)
+          .returns(200, List.of(Content.file(picture.type())), ETAG)
+          .returns(304, ETAG)
+          .handler((api, call) -> api.qrCodes.show(call, picture));
+    }
+
+    private void qrCodeWithLogo(String file, String operationId, String summary, Picture picture) {
+      route("POST", LINK + file, operationId, summary)
+          .describe(
+              "The body is the logo, a PNG file of at most 64 KiB and about one megapixel. It is"
+                  + " drawn in the center of the code and is not stored.")
+          .needs(READ)
+          .query(QrParameter.ALL)
+          .body(Content.file(Picture.PNG.type()))
+          .returns(200, List.of(Content.file(picture.type())))
+          .problems(Problem.REFUSED)
+          .handler((api, call) -> api.qrCodes.showWithLogo(call, picture));
+    }
+
+    private void icons() {
+      route("GET", "/icons/{host}", "showIcon", "Get the icon of a site")
+          .describe(
+              "The response is 404 unless the server runs with -outbound and the site has an icon.")
+          .needs(READ)
+          .returns(200, ICON_TYPES.stream().map(Content::file).toList())
+          .handler((api, call) -> api.icons.show(call));
+    }
+
+    private void utmTemplates() {
+      section = Section.UTM_TEMPLATES;
+      route("GET", "/utm-templates", "listUtmTemplates", "List UTM templates")
+          .returns(200, "UtmTemplateList")
+          .handler((api, _) -> api.utmTemplates.list());
+      route(
+              "PUT",
+              "/utm-templates/{name...}",
+              "saveUtmTemplate",
+              "Create or replace a UTM template")
+          .needs(WRITE)
+          .guard(REFUSES_MEMBERS)
+          .body(Content.json("UtmParameters"))
+          .returns(200, "UtmTemplate")
+          .problems(Problem.NO_ROOM, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .handler((api, call) -> api.utmTemplates.save(call));
+      route("DELETE", "/utm-templates/{name...}", "deleteUtmTemplate", "Delete a UTM template")
+          .needs(WRITE)
+          .guard(REFUSES_MEMBERS)
+          .returns(204)
+          .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .handler((api, call) -> api.utmTemplates.delete(call));
+    }
+
+    private void tags() {
+      section = Section.TAGS;
+      route("GET", "/tags", "listTags", "List tags with their link counts")
+          .needs(READ)
+          .query(ListParameter.LIMIT, ListParameter.CURSOR, ListParameter.SEARCH)
+          .returns(200, "TagPage")
+          .problems(Problem.BUSY)
+          .handler((api, call) -> api.tags.list(call));
+      route("PATCH", "/tags/{tag...}", "renameTag", "Rename a tag")
+          .describe("This does not create new versions of the tagged links.")
+          .needs(WRITE)
+          .guard(TAG_IS_WRITABLE)
+          .body(Content.mergePatch("TagChange"))
+          .returns(200, "Tag")
+          .returns(204)
+          .problems(Problem.TAG_TAKEN, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .handler((api, call) -> api.tags.rename(call));
+      route("DELETE", "/tags/{tag...}", "deleteTag", "Remove a tag from all links")
+          .describe("This does not create new versions of the tagged links.")
+          .needs(WRITE)
+          .guard(TAG_IS_WRITABLE)
+          .returns(204)
+          .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .handler((api, call) -> api.tags.delete(call));
+    }
+
+    private void owners() {
+      section = Section.OWNERS;
+      route("GET", "/owners", "listOwners", "Find users and groups that can own links")
+          .describe("This needs the create or write scope, without limits on domains or tags.")
+          .guard((_, call) -> OwnersResource.requireDirectoryAccess(call.credential()))
+          .query(OwnersResource.PARAMETERS)
+          .returns(200, "OwnerList")
+          .problems(Problem.FORBIDDEN)
+          .handler((api, call) -> api.owners.list(call));
+      route("POST", "/owners/handover", "handOverLinks", "Give all links of one owner to another")
+          .describe("Includes the trash. Repeat the request until \"done\" is true.")
+          .needs(WRITE)
+          .guard(REFUSES_MEMBERS)
+          .body(Content.json("Handover"))
+          .returns(200, "HandoverStep")
+          .problems(Problem.REFUSED, Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.USER_LINKS_HANDED_OVER, "from", "to", "changed")
+          .handler((api, call) -> api.owners.handOver(call, call.credential()));
+    }
+  }
+}

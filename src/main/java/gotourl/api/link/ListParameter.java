@@ -1,0 +1,228 @@
+package gotourl.api.link;
+
+import gotourl.api.message.ApiTypes;
+import gotourl.api.message.ClickDays;
+import gotourl.api.message.PositiveInteger;
+import gotourl.api.message.RequestField;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonType;
+import gotourl.link.LinkState;
+import gotourl.link.ListRequest;
+import gotourl.link.ListRequest.Order;
+import gotourl.link.TagName;
+import gotourl.link.Tags;
+import gotourl.link.TextFilter;
+import gotourl.link.code.Key;
+import gotourl.link.ranking.RankCursor.Measure;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The query parameters for filtering, sorting and paginating list endpoints. */
+@SuppressWarnings("ImmutableEnumChecker") // The lambdas are stateless.
+enum ListParameter implements RequestField.OfQuery<ListQuery> {
+  LIMIT(
+      "limit",
+      (text, query) -> query.limit = ClickDays.positiveInteger(text, ListRequest.MAX_LIMIT),
+      "The maximum number of results per page.",
+      JsonType.integer(1, ListRequest.MAX_LIMIT).withDefault(ListParameter.DEFAULT_LIMIT)),
+  CURSOR("cursor", (text, query) -> query.cursor = text, CURSOR_DESCRIPTION, JsonType.TEXT),
+  ORDER(
+      "order",
+      ListParameter::readOrder,
+      "The sort order. \"newest\" and \"oldest\" sort by when links were added to this "
+          + "server. \"created\" sorts by createdAt, newest first, which differs for imported "
+          + "and renamed links. \"clicks\" sorts by clicks without bots, highest first, and "
+          + "\"visits\" also counts importedVisits. In those two orders, links with a count of 0 "
+          + "come last, newest first. If a cluster sorts only the top links, orderExact is false.",
+      JsonType.oneOf("newest", "oldest", "clicks", "visits", "created").withDefault("newest")),
+  SEARCH(
+      "search",
+      (text, query) -> query.search = search(text),
+      "Filters by words, in any order and ignoring case. Each word must be in a link's shortCode, "
+          + "longUrl, title, note or tags, or be its short URL. Tags match by a part of their name. More than "
+          + TextFilter.MAX_WORDS
+          + " different words are matched as one phrase. See searchExact for the limits of a cluster.",
+      JsonType.text(1, TextFilter.MAX_CHARS)),
+  CODE_PREFIX(
+      "codePrefix",
+      (text, query) -> query.codePrefix = codePrefix(text),
+      "Filters by the start of the short code, ignoring case.",
+      JsonType.text(1, Key.MAX_CODE_BYTES)),
+  DOMAIN(
+      "domain",
+      (text, query) -> query.domain = text,
+      "Filters by domain name. Use DEFAULT for the default domain.",
+      JsonType.TEXT),
+  TAG(
+      "tag",
+      (text, query) -> query.tags.add(tag(text, query)),
+      "Filters by tag. Repeat the parameter for several tags.",
+      JsonType.text(1, TagName.MAX_CHARS).list().with("maxItems", Tags.MAX_COUNT)),
+  TAGS_MODE(
+      "tagsMode",
+      (text, query) -> query.allTags = isAll(text),
+      "Whether a link must have any of the tags or all of them.",
+      JsonType.oneOf("any", "all").withDefault("any")),
+  AUTHOR(
+      "author",
+      (text, query) -> query.authors = authors(text),
+      "Filters by the number of the API key that last changed the link. Separate numbers "
+          + "with commas.",
+      JsonType.TEXT.with("pattern", "^[1-9][0-9]{0,9}(,[1-9][0-9]{0,9})*$")),
+  CREATED_AFTER(
+      "createdAfter",
+      (text, query) -> query.createdAfter = ApiTypes.timeInUrl(text),
+      "Returns only links created at or after this time.",
+      JsonType.TIME),
+  CREATED_BEFORE(
+      "createdBefore",
+      (text, query) -> query.createdBefore = ApiTypes.timeInUrl(text),
+      "Returns only links created before this time.",
+      JsonType.TIME),
+  DAYS(
+      "days",
+      (text, query) -> query.days = ClickDays.positiveInteger(text, ClickDays.MAX_DAYS),
+      "Adds the daily click counts, without bots, for this many days up to and including today.",
+      JsonType.integer(1, ClickDays.MAX_DAYS)),
+  ZONE(
+      "zone",
+      (text, query) -> query.zone = ClickDays.zone(text),
+      ClickDays.ZONE_DESCRIPTION,
+      JsonType.TEXT.withDefault("UTC")),
+  STATE(
+      "state",
+      (text, query) -> query.states = states(text),
+      "Filters by state. Separate states with commas. By default, all links outside the "
+          + "trash are listed.",
+      JsonType.TEXT.with("pattern", "^(%1$s)(,(%1$s))*$".formatted(stateLabels("|")))),
+  TOTAL(
+      "total",
+      (text, query) -> query.wantsTotal = flag(text),
+      "Adds total and totalExact, which count the matching links on all pages.",
+      JsonType.FLAG.withDefault(false)),
+  BROKEN(
+      "broken",
+      (text, query) -> query.isBroken = flag(text),
+      "If true, lists only links whose target has failed several checks. If false, lists all others.",
+      JsonType.FLAG),
+  OWNER(
+      "owner",
+      (text, query) -> query.owner = text,
+      "Filters by owner: user:ID, group:NAME, an email address, me, none, or mine for the caller and their groups.",
+      JsonType.TEXT);
+
+  static final int DEFAULT_LIMIT = 100;
+
+  /** The maximum number of authors in a filter, enough for all API keys of one person. */
+  private static final int MAX_AUTHORS = 100;
+
+  private final Spec spec;
+  private final Setter<ListQuery> setter;
+
+  ListParameter(String name, Setter<ListQuery> setter, String description, JsonType<?> type) {
+    this.spec = new Spec(name, description, type);
+    this.setter = setter;
+  }
+
+  @Override
+  public Spec spec() {
+    return spec;
+  }
+
+  @Override
+  public Setter<ListQuery> setter() {
+    return setter;
+  }
+
+  private static void readOrder(String text, ListQuery query) throws InvalidValueException {
+    switch (text) {
+      case "newest" -> query.order = Order.NEWEST;
+      case "oldest" -> query.order = Order.OLDEST;
+      case "created" -> query.order = Order.CREATED;
+      case "clicks" -> query.rankedBy = Measure.CLICKS;
+      case "visits" -> query.rankedBy = Measure.VISITS;
+      case String _ ->
+          throw InvalidValueException.shape(
+              "must be \"newest\", \"oldest\", \"created\", \"clicks\" or \"visits\"");
+    }
+  }
+
+  private static TagName tag(String text, ListQuery query) throws InvalidValueException {
+    if (query.tags.size() == Tags.MAX_COUNT) {
+      throw InvalidValueException.shape("must not appear more than " + Tags.MAX_COUNT + " times");
+    }
+    return switch (TagName.parse(text)) {
+      case TagName.Valid(TagName name) -> name;
+      case TagName.Invalid(TagName.Fault fault) ->
+          throw InvalidValueException.shape(fault.message());
+    };
+  }
+
+  private static Set<Integer> authors(String text) throws InvalidValueException {
+    Set<Integer> authors = new HashSet<>();
+    for (String number : text.split(",", -1)) {
+      OptionalInt read = PositiveInteger.parse(number);
+      if (read.isEmpty() || authors.size() == MAX_AUTHORS) {
+        throw InvalidValueException.shape(
+            "must be a comma-separated list of up to " + MAX_AUTHORS + " API key numbers");
+      }
+      authors.add(read.getAsInt());
+    }
+    return authors;
+  }
+
+  private static boolean isAll(String text) throws InvalidValueException {
+    return switch (text) {
+      case "any" -> false;
+      case "all" -> true;
+      case String _ -> throw InvalidValueException.shape("must be \"any\" or \"all\"");
+    };
+  }
+
+  private static boolean flag(String text) throws InvalidValueException {
+    return switch (text) {
+      case "true" -> true;
+      case "false" -> false;
+      case String _ -> throw InvalidValueException.shape("must be true or false");
+    };
+  }
+
+  private static TextFilter search(String text) throws InvalidValueException {
+    return switch (TextFilter.parse(text)) {
+      case TextFilter.Valid(TextFilter contained) -> contained;
+      case TextFilter.Invalid(TextFilter.Fault fault) ->
+          throw InvalidValueException.shape("is not a valid search: " + fault.message());
+    };
+  }
+
+  private static String codePrefix(String text) throws InvalidValueException {
+    if (text.isEmpty() || text.length() > Key.MAX_CODE_BYTES) {
+      throw InvalidValueException.shape("must be 1 to " + Key.MAX_CODE_BYTES + " characters long");
+    }
+    return text;
+  }
+
+  private static String stateLabels(String separator) {
+    return Arrays.stream(LinkState.values())
+        .map(LinkState::label)
+        .collect(Collectors.joining(separator));
+  }
+
+  private static Set<LinkState> states(String text) throws InvalidValueException {
+    Set<LinkState> states = EnumSet.noneOf(LinkState.class);
+    for (String word : text.split(",", -1)) {
+      states.add(
+          Arrays.stream(LinkState.values())
+              .filter(state -> state.label().equals(word))
+              .findFirst()
+              .orElseThrow(() ->
+                  InvalidValueException.shape(
+                      "must be a comma-separated list of these states: " + stateLabels(", "))));
+    }
+    return states;
+  }
+}

@@ -1,0 +1,196 @@
+package gotourl.api.link;
+
+import gotourl.access.Credential;
+import gotourl.api.endpoint.AccessScope.DomainAccess;
+import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ClickDays;
+import gotourl.api.message.FieldError;
+import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.RequestField;
+import gotourl.json.InvalidValueException;
+import gotourl.link.Cursor;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkFilter.CreatedBetween;
+import gotourl.link.LinkFilter.SavedBy;
+import gotourl.link.LinkFilter.Tagged;
+import gotourl.link.LinkService;
+import gotourl.link.LinkState;
+import gotourl.link.ListRequest;
+import gotourl.link.ListRequest.Order;
+import gotourl.link.ShortUrls;
+import gotourl.link.TagName;
+import gotourl.link.TextFilter;
+import gotourl.link.domain.NamedDomain;
+import gotourl.link.ranking.RankCursor;
+import gotourl.link.ranking.RankCursor.Measure;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The parsed query parameters of a list request. {@link ListParameter} sets the fields. */
+final class ListQuery {
+
+  int limit = ListParameter.DEFAULT_LIMIT;
+  Order order = Order.NEWEST;
+  @Nullable Measure rankedBy;
+  int days;
+  ZoneId zone = ClickDays.DEFAULT_ZONE;
+  @Nullable String cursor;
+  @Nullable TextFilter search;
+  @Nullable String codePrefix;
+  @Nullable String domain;
+  final Set<TagName> tags = new HashSet<>();
+  boolean allTags;
+  Set<Integer> authors = Set.of();
+  Instant createdAfter = Instant.MIN;
+  Instant createdBefore = Instant.MAX;
+  Set<LinkState> states = Set.of();
+  boolean wantsTotal;
+  @Nullable Boolean isBroken;
+  @Nullable String owner;
+
+  private ListQuery() {}
+
+  /**
+   * A validated request for a page of links.
+   *
+   * @param ranked the start of the page if it is sorted by clicks or visits; otherwise empty
+   * @param days the days for which each link's daily clicks are shown
+   * @param wantsTotal whether the response is to include the number of links on all pages
+   */
+  record Listing(
+      ListRequest request,
+      Optional<RankCursor> ranked,
+      Optional<ClickDays> days,
+      boolean wantsTotal) {}
+
+  /**
+   * Reads a request for a page of links, and restricts it to the domains that the caller can
+   * access.
+   */
+  static Listing read(RoutedCall call, LinkService links, ShortUrls urls, OwnerText owners)
+      throws ApiException {
+
+    FieldErrors faults = new FieldErrors();
+    ListQuery query = read(call, faults);
+    Optional<Set<Integer>> domains = query.domains(call.credential(), links, faults);
+    LinkFilter ofOwner = query.ownerFilter(owners, faults);
+    Optional<RankCursor> ranked =
+        Optional.ofNullable(query.rankedBy).map(measure -> query.fromRank(measure, faults));
+    Cursor from = ranked.isPresent() ? Cursor.start(query.order) : query.from(faults);
+    faults.throwIfAny();
+    return new Listing(
+        new ListRequest(from, query.limit, query.filter(links, domains, urls).and(ofOwner)),
+        ranked,
+        query.clickDays(),
+        query.wantsTotal);
+  }
+
+  /** Reads the {@code days} and {@code zone} parameters of a request for a single link. */
+  static Optional<ClickDays> days(RoutedCall call) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    ListQuery query = read(call, faults);
+    faults.throwIfAny();
+    return query.clickDays();
+  }
+
+  private Optional<ClickDays> clickDays() {
+    return days == 0 ? Optional.empty() : Optional.of(new ClickDays(days, zone));
+  }
+
+  private LinkFilter ownerFilter(OwnerText owners, FieldErrors faults) {
+    try {
+      return owner == null
+          ? LinkFilter.ALL
+          : LinkFilter.of(new LinkFilter.OwnedBy(owners.parseFilter(owner)));
+    } catch (InvalidValueException invalid) {
+      String name = ListParameter.OWNER.label();
+      faults.add(FieldError.shape(name, invalid.reason()));
+      return LinkFilter.ALL;
+    }
+  }
+
+  /** Returns the IDs of the domains whose links are listed, or empty for all domains. */
+  private Optional<Set<Integer>> domains(
+      Credential credential, LinkService links, FieldErrors faults) {
+    DomainAccess access = new DomainAccess(links);
+    if (domain == null) {
+      return access.numbers(credential);
+    }
+    Optional<NamedDomain> found = access.find(credential, domain);
+    if (found.isEmpty()) {
+      faults.add(FieldError.shape(ListParameter.DOMAIN.label(), "is not a domain of this server"));
+    }
+    return found.map(named -> Set.of(named.number()));
+  }
+
+  static ListQuery read(RoutedCall call, FieldErrors faults) throws ApiException {
+    ListQuery query = new ListQuery();
+    RequestField.readInto(query, call, call.declared(ListParameter.class), faults);
+    return query;
+  }
+
+  /** Parses the cursor. The sort order must be read first, because cursors depend on it. */
+  Cursor from(FieldErrors faults) {
+    if (cursor != null) {
+      switch (Cursor.parse(order, cursor)) {
+        case Cursor.Valid(Cursor place) -> {
+          return place;
+        }
+        case Cursor.Invalid(Cursor.Fault fault) ->
+            faults.add(
+                FieldError.shape(ListParameter.CURSOR.label(), "is invalid: " + fault.message()));
+      }
+    }
+    return Cursor.start(order);
+  }
+
+  private RankCursor fromRank(Measure measure, FieldErrors faults) {
+    if (cursor == null) {
+      return RankCursor.start(measure);
+    }
+    return RankCursor.parse(measure, cursor)
+        .orElseGet(() -> {
+          faults.add(
+              FieldError.shape(
+                  ListParameter.CURSOR.label(),
+                  "is invalid: it does not belong to a list sorted by " + measure.label()));
+          return RankCursor.start(measure);
+        });
+  }
+
+  /** Builds the filter. Links in the trash are excluded unless the state parameter selects them. */
+  private LinkFilter filter(LinkService links, Optional<Set<Integer>> domains, ShortUrls urls) {
+    List<LinkFilter.Condition> conditions = new ArrayList<>();
+    if (search != null) {
+      conditions.add(search.withShortUrls(urls));
+    }
+    if (codePrefix != null) {
+      conditions.add(new LinkFilter.WithPrefix(codePrefix));
+    }
+    if (!tags.isEmpty()) {
+      conditions.add(new Tagged(tags, allTags));
+    }
+    if (!authors.isEmpty()) {
+      conditions.add(new SavedBy(authors));
+    }
+    if (!createdAfter.equals(Instant.MIN) || !createdBefore.equals(Instant.MAX)) {
+      conditions.add(new CreatedBetween(createdAfter, createdBefore));
+    }
+    if (isBroken != null) {
+      conditions.add(links.brokenLinks().condition(isBroken));
+    }
+    domains.ifPresent(numbers -> conditions.add(new LinkFilter.OfDomain(numbers)));
+    conditions.add(
+        states.isEmpty()
+            ? new LinkFilter.NotInTrash()
+            : new LinkFilter.InState(states, links.states()));
+    return new LinkFilter(conditions);
+  }
+}

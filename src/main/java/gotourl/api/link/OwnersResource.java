@@ -1,0 +1,163 @@
+package gotourl.api.link;
+
+import static gotourl.json.JsonType.COUNT;
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.TEXT;
+
+import gotourl.access.Credential;
+import gotourl.access.Scope;
+import gotourl.api.message.AccessDenied;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiRequest;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.ClickDays;
+import gotourl.api.message.ContentTypes;
+import gotourl.api.message.FieldError;
+import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.RequestField;
+import gotourl.api.message.RequestField.Spec;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.link.Handover;
+import gotourl.link.LinkChangeService;
+import gotourl.link.LinkService;
+import gotourl.owner.Owner;
+import gotourl.owner.OwnerDirectory;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves {@code owners}: finds users and groups, and hands an owner's links over to another.
+ *
+ * @param linksOf returns the links within all limits of a credential
+ * @param failures maps a failed change to its response
+ */
+record OwnersResource(
+    OwnerDirectory directory,
+    Function<Credential, LinkService> linksOf,
+    BiFunction<LinkChangeService.Edited, Credential, ApiResponse> failures) {
+
+  private static final int DEFAULT_LIMIT = 20;
+
+  /** A picker shows few owners at once. Admins list all users elsewhere. */
+  private static final int MAX_LIMIT = 100;
+
+  private static final Spec SEARCH =
+      new Spec(
+          "search",
+          "Filters by a part of the name or email address, ignoring case.",
+          JsonType.TEXT);
+  private static final Spec LIMIT =
+      new Spec(
+          "limit",
+          "The maximum number of results.",
+          JsonType.integer(1, MAX_LIMIT).withDefault(DEFAULT_LIMIT));
+  static final List<Spec> PARAMETERS = List.of(SEARCH, LIMIT);
+
+  /** Admits callers who can set an owner, except keys that are limited to domains or tags. */
+  static void requireDirectoryAccess(Credential credential) throws ApiException {
+    if (!credential.allows(Scope.CREATE) && !credential.allows(Scope.WRITE)) {
+      throw AccessDenied.forbidden();
+    }
+    if (!credential.limits().domains().isEmpty() || !credential.limits().tags().isEmpty()) {
+      throw AccessDenied.limited();
+    }
+  }
+
+  ApiResponse list(ApiRequest call) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    Map<Spec, String> given = RequestField.texts(call, PARAMETERS, faults);
+    int limit = limit(given.get(LIMIT), faults);
+    faults.throwIfAny();
+    List<OwnerDirectory.Entry> found = directory.search(given.getOrDefault(SEARCH, ""), limit);
+    return ApiResponse.json(200, Json.LIST, found);
+  }
+
+  private static int limit(@Nullable String text, FieldErrors faults) {
+    try {
+      return text == null ? DEFAULT_LIMIT : ClickDays.positiveInteger(text, MAX_LIMIT);
+    } catch (InvalidValueException reason) {
+      reason.addTo(LIMIT.label(), faults);
+      return DEFAULT_LIMIT;
+    }
+  }
+
+  ApiResponse handOver(ApiRequest call, Credential credential) throws ApiException {
+    OwnerText owners = new OwnerText(directory, credential.ownership());
+    Parties parties =
+        ContentTypes.read(call, ContentTypes.JSON, Json.HANDOVER, new Parties(owners));
+    Owner from = parties.from;
+    Owner to = parties.to;
+    if (from.equals(to)) {
+      return FieldError.value(Json.TO.name(), "must differ from the current owner").response();
+    }
+    AtomicBoolean isWanted = new AtomicBoolean(true);
+    call.whenGivenUp(() -> isWanted.set(false));
+    Handover handover =
+        new Handover(linksOf.apply(credential), from, to, credential.number(), System::nanoTime);
+    return switch (handover.run(isWanted::get)) {
+      case Handover.Step step -> ApiResponse.json(200, Json.STEP, step);
+      case Handover.Failed(LinkChangeService.OwnerRefused refused) ->
+          OwnerText.error(Json.TO.name(), to, refused.reason()).response();
+      case Handover.Failed(LinkChangeService.Edited reason) -> failures.apply(reason, credential);
+    };
+  }
+
+  /** The owners in a handover request. */
+  static final class Parties {
+    private final OwnerText owners;
+    private Owner from = Owner.NONE;
+    private Owner to = Owner.NONE;
+
+    private Parties(OwnerText owners) {
+      this.owners = owners;
+    }
+  }
+
+  static final class Json {
+    /** An empty value is rejected, because an unset variable in a script must not mean "none". */
+    private static final JsonType<String> OWNER =
+        TEXT.check(text -> !text.isEmpty(), "must not be empty; use \"none\" for no owner");
+
+    private static final JsonField<String> FROM =
+        JsonField.of(
+            "from",
+            OWNER,
+            "The current owner: user:ID, group:NAME, an email address, me or none. The user may have been deleted.");
+    private static final JsonField<String> TO =
+        JsonField.of("to", OWNER, "The new owner, in the same form.");
+
+    static final JsonObject<Parties> HANDOVER =
+        new JsonObject<Parties>()
+            .input(FROM.required(), (parties, text) -> parties.from = parties.owners.parse(text))
+            .input(TO.required(), (parties, text) -> parties.to = parties.owners.parse(text))
+            .named("Handover");
+
+    static final JsonObject<Handover.Step> STEP =
+        new JsonObject<Handover.Step>()
+            .field("changed", COUNT, Handover.Step::changed)
+            .doc("The number of links that this request changed.")
+            .field("done", FLAG, Handover.Step::isDone)
+            .doc("False if the request must be repeated.")
+            .named("HandoverStep");
+
+    private static final JsonObject<OwnerDirectory.Entry> ENTRY =
+        new JsonObject<OwnerDirectory.Entry>()
+            .field("owner", TEXT, entry -> entry.owner().text())
+            .doc("user:ID or group:NAME.")
+            .field("name", TEXT, OwnerDirectory.Entry::name)
+            .field("email", TEXT.nullFor(""), OwnerDirectory.Entry::email)
+            .doc("Null for a group, and for a user without an email address.");
+
+    static final JsonObject<List<OwnerDirectory.Entry>> LIST =
+        JsonObject.of("owners", ENTRY.list()).named("OwnerList");
+
+    private Json() {}
+  }
+}

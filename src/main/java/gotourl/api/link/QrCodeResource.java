@@ -1,0 +1,221 @@
+package gotourl.api.link;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import gotourl.access.Credential;
+import gotourl.api.endpoint.AccessScope;
+import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.link.QrParameter.Options;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.ContentTypes;
+import gotourl.api.message.FieldError;
+import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.Problem;
+import gotourl.api.message.RequestField;
+import gotourl.api.message.RequestField.Spec;
+import gotourl.crypto.Sha256;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonType;
+import gotourl.link.LinkService;
+import gotourl.link.Passwords;
+import gotourl.link.ShortUrls;
+import gotourl.link.Shortener;
+import gotourl.link.code.DomainKey;
+import gotourl.link.code.Key;
+import gotourl.memory.MemoryBudget;
+import gotourl.qr.ImageStyle;
+import gotourl.qr.InvalidLogoException;
+import gotourl.qr.PngImage;
+import gotourl.qr.QrCode;
+import gotourl.qr.QrLogo;
+import gotourl.qr.QrOption;
+import gotourl.qr.SvgImage;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Serves the QR codes of short URLs. They always contain the configured host, regardless of the
+ * Host header.
+ */
+final class QrCodeResource {
+
+  private static final Spec CODE =
+      new Spec("code", "The short code that the link will have. It is required.", JsonType.TEXT);
+
+  static final List<RequestField> PREVIEW_PARAMETERS =
+      Stream.<RequestField>concat(Stream.of(CODE, RoutedCall.DOMAIN), QrParameter.ALL.stream())
+          .toList();
+
+  /** The number of hash bytes in an ETag, enough to make collisions practically impossible. */
+  private static final int TAG_BYTES = 12;
+
+  /** How long a request waits for other logos to be drawn, which is enough for several of them. */
+  private static final Duration LOGO_TIMEOUT = Duration.ofSeconds(3);
+
+  /** Admits one logo at a time, so that drawing also occupies only one carrier thread. */
+  private final MemoryBudget logoMemory = new MemoryBudget(QrLogo.MAX_DECODED_BYTES);
+
+  private final Shortener shortener;
+  private final LinkService links;
+  private final Passwords passwords;
+  private final ShortUrls urls;
+
+  QrCodeResource(Shortener shortener, LinkService links, Passwords passwords, ShortUrls urls) {
+    this.shortener = shortener;
+    this.links = links;
+    this.passwords = passwords;
+    this.urls = urls;
+  }
+
+  ApiResponse show(RoutedCall call, Picture picture) throws ApiException {
+    Options options = QrParameter.read(call);
+    return showPlain(call, existingKey(call), options, picture);
+  }
+
+  ApiResponse showWithLogo(RoutedCall call, Picture picture) throws ApiException {
+    Options options = QrParameter.read(call);
+    String url = url(existingKey(call), options);
+    ContentTypes.requireReadable(call, List.of(PngImage.CONTENT_TYPE));
+    if (!logoMemory.tryReserve(QrLogo.MAX_DECODED_BYTES, LOGO_TIMEOUT)) {
+      return Problem.busy();
+    }
+    try {
+      QrCode code =
+          QrCode.withLogo(url, QrLogo.decode(call.body())).orElseThrow(QrCodeResource::tooLong);
+      return ApiResponse.of(200, picture.type(), draw(code, options, picture)).uncached();
+    } catch (InvalidLogoException e) {
+      return Problem.of(Problem.REFUSED, e.reason());
+    } finally {
+      logoMemory.release(QrLogo.MAX_DECODED_BYTES);
+    }
+  }
+
+  /** Draws the code of a link that is about to be created, without looking up any link. */
+  ApiResponse preview(RoutedCall call) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    Map<RequestField, String> texts = RequestField.texts(call, PREVIEW_PARAMETERS, faults);
+    Optional<Key> key = newKey(call.credential(), texts, faults);
+    Options options = QrParameter.parse(texts, faults);
+    return showPlain(call, key.orElseThrow(), options, Picture.SVG);
+  }
+
+  /** Validates a code and a domain as link creation does. Returns empty after adding an error. */
+  private Optional<Key> newKey(
+      Credential credential, Map<RequestField, String> texts, FieldErrors faults) {
+    String code = texts.get(CODE);
+    if (code == null) {
+      faults.add(FieldError.shape(CODE.name(), "is required"));
+      return Optional.empty();
+    }
+    FieldValidation rules = new FieldValidation(shortener, links, passwords, credential);
+    LinkInput input = new LinkInput();
+    String domain = texts.get(RoutedCall.DOMAIN);
+    try {
+      input.domain = domain == null ? null : rules.domain(domain);
+    } catch (InvalidValueException e) {
+      e.addTo(RoutedCall.DOMAIN.name(), faults);
+      return Optional.empty();
+    }
+    try {
+      rules.code(code, input);
+      rules.domainOfCode(input);
+      if (input.domain == null && !credential.limits().allowsDomain(DomainKey.DEFAULT_NAME)) {
+        faults.add(
+            FieldError.value(
+                RoutedCall.DOMAIN.name(), "must be a domain that this API key can access"));
+        return Optional.empty();
+      }
+      DomainKey target = requireNonNullElse(input.domain, links.domain());
+      return switch (Key.parse(target, requireNonNull(input.code))) {
+        case Key.Valid(Key key) -> Optional.of(key);
+        case Key.Invalid(Key.Fault fault) -> throw FieldValidation.refused(fault);
+      };
+    } catch (InvalidValueException e) {
+      e.addTo(CODE.name(), faults);
+      return Optional.empty();
+    }
+  }
+
+  private Key existingKey(RoutedCall call) throws ApiException {
+    return new AccessScope(links).link(call.credential(), call.link()).key();
+  }
+
+  private String url(Key key, Options options) {
+    return options.isTracked() ? ShortUrls.tracked(urls.shortUrl(key)) : urls.shortUrl(key);
+  }
+
+  private ApiResponse showPlain(RoutedCall call, Key key, Options options, Picture picture)
+      throws ApiException {
+    QrCode code =
+        QrCode.of(url(key, options), options.image().errorCorrection())
+            .orElseThrow(QrCodeResource::tooLong);
+    byte[] drawn = draw(code, options, picture);
+    String tag = tag(drawn);
+    ApiResponse response =
+        EntityTags.ifNoneMatchHas(call, tag)
+            ? ApiResponse.empty(304)
+            : ApiResponse.of(200, picture.type(), drawn);
+    return response.with("ETag", '"' + tag + '"').with("Cache-Control", "private, no-cache");
+  }
+
+  private static byte[] draw(QrCode code, Options options, Picture picture) throws ApiException {
+    ImageStyle style = options.image().style();
+    return picture.draw(code, style).orElseThrow(() -> tooSmall(style.minSize(code)));
+  }
+
+  private static IllegalStateException tooLong() {
+    return new IllegalStateException("the short URL does not fit into a QR code");
+  }
+
+  private static ApiException tooSmall(int minSize) {
+    FieldError fault =
+        FieldError.shape(
+            QrOption.SIZE.parameter(), "must be at least " + minSize + " for this link");
+    return new ApiException(
+        Problem.of(
+            Problem.INVALID, "The requested size is too small for this QR code.", List.of(fault)));
+  }
+
+  /**
+   * Returns the image's entity tag. It does not depend on the link's version, because the image
+   * only depends on the short URL.
+   */
+  private static String tag(byte[] drawn) {
+    return HexFormat.of().formatHex(Sha256.of(drawn), 0, TAG_BYTES);
+  }
+
+  enum Picture {
+    SVG(SvgImage.CONTENT_TYPE) {
+      @Override
+      Optional<byte[]> draw(QrCode code, ImageStyle style) {
+        return Optional.of(SvgImage.draw(code, style).getBytes(StandardCharsets.US_ASCII));
+      }
+    },
+    PNG(PngImage.CONTENT_TYPE) {
+      @Override
+      Optional<byte[]> draw(QrCode code, ImageStyle style) {
+        return PngImage.draw(code, style);
+      }
+    };
+
+    private final String type;
+
+    Picture(String type) {
+      this.type = type;
+    }
+
+    String type() {
+      return type;
+    }
+
+    /** Draws the QR code, or returns empty if the requested size is too small. */
+    abstract Optional<byte[]> draw(QrCode code, ImageStyle style);
+  }
+}

@@ -1,0 +1,392 @@
+package gotourl.api.link;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import gotourl.access.Credential;
+import gotourl.access.Scope;
+import gotourl.api.endpoint.AccessScope;
+import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.message.AccessDenied;
+import gotourl.api.message.ApiRequest;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.ClickDays;
+import gotourl.api.message.FieldError;
+import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.Problem;
+import gotourl.api.message.StoreFailures;
+import gotourl.json.InvalidValueException;
+import gotourl.link.Aliases;
+import gotourl.link.Cursor;
+import gotourl.link.IdempotentCreation;
+import gotourl.link.Link;
+import gotourl.link.LinkChangeService;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkService;
+import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Deleted;
+import gotourl.link.LinkStore.Existing;
+import gotourl.link.LinkStore.Listed;
+import gotourl.link.LinkStore.Missing;
+import gotourl.link.LinkStore.Page;
+import gotourl.link.LinkStore.Recalled;
+import gotourl.link.LinkStore.Reserved;
+import gotourl.link.LinkStore.Saved;
+import gotourl.link.LinkStore.Stale;
+import gotourl.link.LinkStore.Taken;
+import gotourl.link.LinkStore.TooManyCodes;
+import gotourl.link.LinkStore.Total;
+import gotourl.link.LinkStore.Unlisted;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.ShortUrls;
+import gotourl.link.Shortener;
+import gotourl.link.code.Key;
+import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkValues;
+import gotourl.link.ranking.LinkClicks;
+import gotourl.link.ranking.LinkRanking;
+import gotourl.link.ranking.RankCursor;
+import gotourl.owner.OwnerDirectory;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Maps the results of domain operations to HTTP responses. */
+final class ResultMapper {
+
+  /** The retry delay when no unused short code was found. A retry is likely to succeed. */
+  private static final int NO_CODE_RETRY_SECONDS = 1;
+
+  /** The retry delay while a request with the same idempotency key is still being saved. */
+  private static final int RETRY_SECONDS = 1;
+
+  /** The optional parts of a page of links: each link's daily clicks, and the number of links. */
+  record PageExtras(Optional<ClickDays> days, Optional<Total> total) {}
+
+  private final ShortUrls urls;
+  private final LinkService links;
+  private final LinkClicks totals;
+  private final OwnerDirectory owners;
+
+  ResultMapper(ShortUrls urls, LinkService links, LinkClicks totals, OwnerDirectory owners) {
+    this.urls = urls;
+    this.links = links;
+    this.totals = totals;
+    this.owners = owners;
+  }
+
+  private List<LinkView> views(List<Link> shown, Optional<ClickDays> days) {
+    LinkValues values = new LinkValues(urls, links.states());
+    return LinkView.of(shown, values, links.brokenLinks(), owners, totals, days);
+  }
+
+  ApiResponse of(Link link, Optional<ClickDays> days) {
+    return shown(200, link, days);
+  }
+
+  private ApiResponse shown(int status, Link link) {
+    return shown(status, link, Optional.empty());
+  }
+
+  /**
+   * Returns the response to a request to create a link.
+   *
+   * @param mayRead whether the client may see the link that already has the code
+   */
+  ApiResponse of(Shortener.Shortened shortened, boolean mayRead) {
+    return switch (shortened) {
+      case Saved(Link link) -> created(link);
+      case Existing(Link link) -> shown(200, link).with("Location", location(link));
+      case LinkChangeService.TargetRefused(String reason) ->
+          refused(LinkAttribute.LONG_URL, reason);
+      case Shortener.CodeRefused(Key.Fault fault) ->
+          refused(LinkAttribute.SHORT_CODE, fault.message());
+      case Taken(Link holder) -> taken(holder, mayRead);
+      case Reserved(Key key) -> reserved(key);
+      case Aliases.Refused(String reason) -> faulty(LinkAttribute.ALIASES, reason);
+      case Aliases.Taken(Key alias) -> aliasTaken(alias);
+      case Shortener.NoFreeCode _ ->
+          Problem.later(
+              Problem.NO_FREE_CODE,
+              "No unused short code was found. Try again, or request a longer code.",
+              NO_CODE_RETRY_SECONDS);
+      case Unsaved unsaved ->
+          StoreFailures.of(
+              unsaved,
+              "Check whether the link exists before you create it again. If the request had an "
+                  + "Idempotency-Key, you can safely repeat it with the same key.");
+    };
+  }
+
+  private static ApiResponse taken(Link holder, boolean mayRead) {
+    return taken(
+        holder.key(),
+        mayRead && holder.settings().trashed()
+            ? "is used by a link in the trash. Restore that link or permanently delete it."
+            : "is already used by another link.");
+  }
+
+  private static ApiResponse reserved(Key key) {
+    return taken(key, "is used by a link that cannot be read right now.");
+  }
+
+  private static ApiResponse taken(Key key, String reason) {
+    return Problem.of(
+        Problem.CODE_TAKEN,
+        "The code " + key.code() + " " + reason,
+        List.of(
+            FieldError.value(LinkAttribute.SHORT_CODE.label(), "is already used by another link")));
+  }
+
+  private static ApiResponse aliasTaken(Key alias) {
+    String code = alias.code();
+    FieldError error =
+        FieldError.of(
+            LinkAttribute.ALIASES.label(),
+            InvalidValueException.value(
+                "must not include \"" + code + "\": it is already used by another link",
+                "alias-taken",
+                code));
+    return Problem.of(
+        Problem.CODE_TAKEN,
+        "The code " + code + " is already used by another link, so it cannot be an alias.",
+        List.of(error));
+  }
+
+  private ApiResponse created(Link link) {
+    return shown(201, link).with("Location", location(link));
+  }
+
+  private String location(Link link) {
+    Key key = link.key();
+    String path = "/" + ApiRequest.ROOT + "/links/" + segment(key);
+    return urls.isInDefaultDomain(key)
+        ? path
+        : path + "?" + RoutedCall.DOMAIN.name() + "=" + urls.domainName(key);
+  }
+
+  /** Returns the response to a retried request. The caller handles {@link Recalled.Unknown}. */
+  ApiResponse of(IdempotentCreation.Begun begun) {
+    return switch (begun) {
+      case Recalled.Unknown _ ->
+          throw new IllegalArgumentException("a new request has no stored response");
+      case Recalled.Created(Link link) -> created(link).with("Idempotent-Replayed", "true");
+      case IdempotentCreation.InProgress _ ->
+          Problem.later(
+              Problem.RETRY_IN_HAND,
+              "A request with this Idempotency-Key is still in progress. Try again in a moment.",
+              RETRY_SECONDS);
+      case Recalled.OtherRequest _ ->
+          Problem.of(
+              Problem.RETRY_KEY_REUSED,
+              "This Idempotency-Key was already used with a different request. No link "
+                  + "was created.");
+      case Recalled.Gone _ ->
+          Problem.of(
+              Problem.RETRY_GONE,
+              "The link that was created with this Idempotency-Key has been deleted.");
+      case Unlisted unlisted -> StoreFailures.of(unlisted);
+    };
+  }
+
+  ApiResponse of(LinkChangeService.Edited edited, Credential credential) {
+    boolean mayRead = credential.allows(Scope.READ);
+    return switch (edited) {
+      case Saved(Link link) -> mayRead ? shown(200, link) : ApiResponse.empty(204).uncached();
+      case LinkChangeService.TargetRefused(String reason) ->
+          refused(LinkAttribute.LONG_URL, reason);
+      case Shortener.CodeRefused(Key.Fault fault) ->
+          refused(LinkAttribute.SHORT_CODE, fault.message());
+      case Taken(Link holder) -> taken(holder, seesOtherLinks(credential));
+      case Reserved(Key key) -> reserved(key);
+      case Aliases.Refused(String reason) -> faulty(LinkAttribute.ALIASES, reason);
+      case Aliases.Taken(Key alias) -> aliasTaken(alias);
+      case TooManyCodes _ ->
+          faulty(
+              LinkAttribute.SHORT_CODE,
+              "cannot be changed, because the link has "
+                  + LinkMetadata.MAX_PREVIOUS_CODES
+                  + " previous codes and aliases; permanently delete one of them first");
+      case LinkChangeService.HasMoved(Link previous) ->
+          Problem.of(
+              Problem.MOVED,
+              "The link's short code is now "
+                  + previous.settings().movedTo().orElseThrow()
+                  + ". Use that code to edit the link.");
+      case Stale(Link now) -> outdated(now, mayRead);
+      case Missing _ -> AccessDenied.noSuchLink();
+      case LinkChangeService.NoSuchVersion _ ->
+          Problem.of(
+              Problem.NOT_FOUND, "This version of the link does not exist or is no longer stored.");
+      case Unlisted unlisted -> StoreFailures.of(unlisted);
+      case LinkChangeService.InTrash _ ->
+          Problem.of(Problem.IN_BIN, "The link is in the trash. Restore it before you edit it.");
+      case LinkChangeService.WouldLoseAccess _ ->
+          faulty(LinkAttribute.TAGS, AccessScope.mustHaveOneOf(credential));
+      case LinkChangeService.NotOwner _ -> AccessDenied.notOwner(mayRead);
+      case LinkChangeService.OwnerRefused refused ->
+          OwnerText.error(LinkAttribute.OWNER.label(), refused.owner(), refused.reason())
+              .response();
+      case LinkChangeService.NeverValid _ -> {
+        FieldErrors faults = new FieldErrors();
+        LinkField.addTimeFaults(faults);
+        yield faults.response();
+      }
+      case LinkChangeService.TooDeepForPaths _ ->
+          faulty(LinkAttribute.SHORT_CODE, LinkField.TOO_DEEP);
+      case LinkChangeService.TooManyConflicts _ -> outrun();
+      case Unsaved unsaved -> StoreFailures.of(unsaved);
+    };
+  }
+
+  ApiResponse binned(LinkChangeService.Edited edited, Credential credential) {
+    return edited instanceof Saved ? ApiResponse.empty(204).uncached() : of(edited, credential);
+  }
+
+  /**
+   * Returns the response to a request to permanently delete a link.
+   *
+   * @param mayRead whether the client may see the link
+   */
+  ApiResponse of(LinkChangeService.Removed removed, boolean mayRead) {
+    return switch (removed) {
+      case Deleted _ -> ApiResponse.empty(204).uncached();
+      case LinkChangeService.NotOwner _ -> AccessDenied.notOwner(mayRead);
+      case Stale(Link now) -> outdated(now, mayRead);
+      case Missing _ -> AccessDenied.noSuchLink();
+      case LinkChangeService.TooManyConflicts _ -> outrun();
+      case Unsaved unsaved -> StoreFailures.of(unsaved);
+    };
+  }
+
+  ApiResponse of(Listed listed, PageExtras extras) {
+    return switch (listed) {
+      case Page page ->
+          page(page.links(), page.next().map(Cursor::text), page.isSearchExact(), true, extras);
+      case Unlisted unlisted -> StoreFailures.of(unlisted);
+    };
+  }
+
+  ApiResponse of(LinkRanking.Outcome ranking, PageExtras extras) {
+    return switch (ranking) {
+      case LinkRanking.Ranked ranked ->
+          page(
+              ranked.links(),
+              ranked.next().map(RankCursor::text),
+              ranked.isSearchExact(),
+              ranked.isExact(),
+              extras);
+      case LinkRanking.Refused(Unlisted why) -> StoreFailures.of(why);
+    };
+  }
+
+  /**
+   * Returns the response that lists the versions of a link. An empty list of versions means that
+   * the link does not exist.
+   *
+   * @param reaches tests whether the client can access a link
+   */
+  ApiResponse history(Listed listed, Predicate<Link> reaches) {
+    return switch (listed) {
+      case Page page when page.links().isEmpty() || !reaches.test(page.links().getFirst()) ->
+          AccessDenied.noSuchLink();
+      case Page page ->
+          ApiResponse.json(
+              200,
+              LinkField.HISTORY,
+              new LinkField.History(
+                  views(page.links(), Optional.empty()),
+                  page.hasReached(LinkStore.MAX_VERSIONS_BYTES)));
+      case Unlisted unlisted -> StoreFailures.of(unlisted);
+    };
+  }
+
+  private ApiResponse page(
+      List<Link> page,
+      Optional<String> next,
+      boolean isSearchExact,
+      boolean isOrderExact,
+      PageExtras extras) {
+    return ApiResponse.json(
+        200,
+        LinkField.PAGE,
+        new LinkField.Listing(
+            views(page, extras.days()),
+            next.orElse(null),
+            isSearchExact,
+            isOrderExact,
+            extras.total()));
+  }
+
+  static ApiResponse quotaUsedUp(Credential credential, Duration wait) {
+    return Problem.later(
+        Problem.QUOTA_USED_UP,
+        "The API key has reached its limit of "
+            + credential.limits().creationsPerHour()
+            + " new links per hour.",
+        wait.plus(Duration.ofSeconds(1)).minusNanos(1).toSeconds());
+  }
+
+  /** Returns whether the caller may learn about a link that has the code they asked for. */
+  static boolean seesOtherLinks(Credential credential) {
+    return credential.allows(Scope.READ) && !credential.ownership().seesOnlyOwnLinks();
+  }
+
+  private ApiResponse shown(int status, Link link, Optional<ClickDays> days) {
+    LinkView view = views(List.of(link), days).getFirst();
+    ApiResponse response = ApiResponse.json(status, LinkField.LINK.toBytes(view));
+    // Click counts change while the link's version stays the same, so a cached response would be
+    // stale.
+    return isClicked(link)
+        ? response.with("ETag", EntityTags.of(link)).uncached()
+        : tagged(response, link);
+  }
+
+  boolean isClicked(Link link) {
+    return totals.count(link).total() > 0;
+  }
+
+  /** Returns the 304 response for a client that already has this version. */
+  static ApiResponse unchanged(Link link) {
+    return tagged(ApiResponse.empty(304), link);
+  }
+
+  /** Adds an entity tag. The client may cache the response but must revalidate it. */
+  private static ApiResponse tagged(ApiResponse response, Link link) {
+    return response.with("ETag", EntityTags.of(link)).with("Cache-Control", "private, no-cache");
+  }
+
+  static ApiResponse outdated(Link now, boolean mayRead) {
+    return Problem.of(
+        Problem.OUTDATED,
+        mayRead
+            ? "The link has changed and is now at version "
+                + now.version()
+                + ". Fetch it and try again."
+            : "The link's version does not match the If-Match header.");
+  }
+
+  private static ApiResponse refused(LinkAttribute field, String reason) {
+    return faulty(field, "is not allowed: " + reason);
+  }
+
+  private static ApiResponse faulty(LinkAttribute field, String reason) {
+    return FieldError.value(field.label(), reason).response();
+  }
+
+  private static ApiResponse outrun() {
+    return Problem.later(
+        Problem.BUSY,
+        "The change was not saved because of concurrent updates to this link. Try again.",
+        1);
+  }
+
+  /**
+   * Percent-encodes a short code as a path segment. {@link URLEncoder} would turn spaces into plus
+   * signs, but short codes never contain spaces.
+   */
+  private static String segment(Key key) {
+    return URLEncoder.encode(key.code(), UTF_8);
+  }
+}

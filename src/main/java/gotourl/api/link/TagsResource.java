@@ -1,0 +1,215 @@
+package gotourl.api.link;
+
+import static gotourl.json.JsonObject.Order.AS_SENT;
+import static gotourl.json.JsonType.COUNT;
+import static gotourl.json.JsonType.TEXT;
+
+import gotourl.access.Credential;
+import gotourl.access.Scope;
+import gotourl.api.endpoint.AccessScope;
+import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.message.AccessDenied;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.ApiTypes;
+import gotourl.api.message.ContentTypes;
+import gotourl.api.message.FieldError;
+import gotourl.api.message.FieldError.FieldErrors;
+import gotourl.api.message.Problem;
+import gotourl.api.message.StoreFailures;
+import gotourl.json.InvalidValueException;
+import gotourl.json.JsonField;
+import gotourl.json.JsonObject;
+import gotourl.json.JsonType;
+import gotourl.json.RequestValues;
+import gotourl.link.AccessibleTags;
+import gotourl.link.LinkService;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.TagName;
+import gotourl.link.TagStore;
+import gotourl.link.TagStore.Tag;
+import gotourl.link.TextFilter;
+import gotourl.link.document.Shares;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Serves {@code tags}: lists tags with their link counts, and renames and deletes them. */
+final class TagsResource {
+
+  private final TagStore tags;
+
+  private final Shares shares;
+  private final AccessScope access;
+
+  TagsResource(LinkService links, Shares shares) {
+    this.tags = links.tags();
+    this.access = new AccessScope(links);
+    this.shares = shares;
+  }
+
+  ApiResponse list(RoutedCall call) throws ApiException {
+    if (!reachesAllDomains(call.credential())) {
+      throw AccessDenied.notFound();
+    }
+    FieldErrors faults = new FieldErrors();
+    ListQuery query = ListQuery.read(call, faults);
+    String after = decodeCursor(query.cursor, faults);
+    faults.throwIfAny();
+    Set<TagName> own = AccessScope.tags(call.credential());
+    TextFilter search = query.search;
+    List<Tag> rest =
+        visible(call).stream()
+            .filter(tag -> own.isEmpty() || own.contains(tag.name()))
+            .filter(tag -> search == null || search.isIn(tag.name()))
+            .filter(tag -> tag.name().folded().compareTo(after) > 0)
+            .limit(query.limit + 1L)
+            .toList();
+    List<Tag> page = rest.subList(0, Math.min(query.limit, rest.size()));
+    String next = rest.size() > query.limit ? encodeCursor(page.getLast()) : null;
+    return ApiResponse.json(200, Json.PAGE, new ApiTypes.Page<>(page, next));
+  }
+
+  private List<Tag> visible(RoutedCall call) throws ApiException {
+    if (!call.credential().ownership().seesOnlyOwnLinks()) {
+      return tags.all();
+    }
+    return switch (AccessibleTags.count(
+        access.of(call.credential()), AccessScope.endAllWith(call))) {
+      case AccessibleTags.Counted(List<Tag> counted) -> counted;
+      case AccessibleTags.SearchFailed(var why) -> throw new ApiException(StoreFailures.of(why));
+    };
+  }
+
+  /**
+   * Decodes a cursor, which is the last tag name on the previous page. Unlike an offset, it stays
+   * correct when tags are added or deleted between requests.
+   */
+  private static String decodeCursor(@Nullable String cursor, FieldErrors faults) {
+    try {
+      return cursor == null
+          ? ""
+          : new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException garbled) {
+      faults.add(
+          FieldError.shape(
+              ListParameter.CURSOR.label(), "is invalid: omit it to start from the first page"));
+      return "";
+    }
+  }
+
+  private static String encodeCursor(Tag last) {
+    byte[] name = last.name().folded().getBytes(StandardCharsets.UTF_8);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(name);
+  }
+
+  ApiResponse rename(RoutedCall call) throws ApiException {
+    TagName name = name(call);
+    Optional<TagName> wanted =
+        ContentTypes.read(call, ContentTypes.MERGE_PATCH, Json.CHANGE).find(Json.NAME);
+    if (wanted.isEmpty()) {
+      return find(name)
+          .map(tag -> shown(tag, call.credential()))
+          .orElseGet(TagsResource::noSuchTag);
+    }
+    return switch (tags.rename(name, wanted.get()).toCompletableFuture().join()) {
+      case TagStore.Known(Tag tag) -> {
+        StoreFailures.requireDone(shares.rename(name, tag.name()));
+        yield shown(tag, call.credential());
+      }
+      case TagStore.NameTaken(Tag holder) ->
+          Problem.of(
+              Problem.TAG_TAKEN,
+              "A tag named " + holder.name() + " already exists.",
+              List.of(FieldError.value(Json.NAME.name(), "is already used by another tag")));
+      case TagStore.NoSuchTag _ -> noSuchTag();
+      case Unsaved unsaved -> StoreFailures.of(unsaved);
+    };
+  }
+
+  private static ApiResponse shown(Tag tag, Credential credential) {
+    return credential.allows(Scope.READ)
+        ? ApiResponse.json(200, Json.TAG, tag)
+        : ApiResponse.empty(204).uncached();
+  }
+
+  private static TagName parseName(String text) throws InvalidValueException {
+    return switch (TagName.parse(text)) {
+      case TagName.Valid(TagName name) -> name;
+      case TagName.Invalid(TagName.Fault fault) ->
+          throw InvalidValueException.value(fault.message());
+    };
+  }
+
+  ApiResponse delete(RoutedCall call) throws ApiException {
+    TagName name = name(call);
+    StoreFailures.requireDone(shares.revokeAll(name));
+    return switch (tags.delete(name).toCompletableFuture().join()) {
+      case TagStore.Gone _ -> ApiResponse.empty(204).uncached();
+      case TagStore.NoSuchTag _ -> noSuchTag();
+      case Unsaved unsaved -> StoreFailures.of(unsaved);
+    };
+  }
+
+  /** Requires write access to a tag. Without it, throws 403 if the tag is visible, or 404. */
+  void requireWritable(RoutedCall call) throws ApiException {
+    Credential credential = call.credential();
+    AccessDenied.requireAllOwners(credential);
+    TagName name = name(call);
+    Set<TagName> own = AccessScope.tags(credential);
+    boolean sees =
+        credential.allows(Scope.READ)
+            && reachesAllDomains(credential)
+            && (own.isEmpty() || own.contains(name))
+            && find(name).isPresent();
+    if (!credential.allows(Scope.WRITE) || !own.isEmpty() || !reachesAllDomains(credential)) {
+      // A client that is limited to certain tags must not rename or delete those tags, because
+      // other clients' links may use them too.
+      throw sees ? AccessDenied.forbidden() : new ApiException(noSuchTag());
+    }
+  }
+
+  private static TagName name(RoutedCall call) throws ApiException {
+    if (!(TagName.parse(call.variable("tag")) instanceof TagName.Valid(TagName name))) {
+      throw new ApiException(noSuchTag());
+    }
+    return name;
+  }
+
+  private Optional<Tag> find(TagName name) {
+    return tags.all().stream().filter(tag -> tag.name().equals(name)).findFirst();
+  }
+
+  private static ApiResponse noSuchTag() {
+    return Problem.of(Problem.NOT_FOUND, "There is no such tag.");
+  }
+
+  /**
+   * Returns whether the credential can access all domains. This matters because tags and their link
+   * counts are shared by all domains.
+   */
+  private static boolean reachesAllDomains(Credential credential) {
+    return credential.limits().domains().isEmpty();
+  }
+
+  static final class Json {
+    private static final JsonField<TagName> NAME =
+        JsonField.of("name", JsonType.text(1, TagName.MAX_CHARS).to(TagsResource::parseName));
+
+    static final JsonObject<Tag> TAG =
+        new JsonObject<Tag>()
+            .field(NAME.name(), TEXT, tag -> tag.name().text())
+            .field("links", COUNT, Tag::links)
+            .doc("The number of links with this tag, excluding the trash.")
+            .named("Tag");
+
+    static final JsonObject<ApiTypes.Page<Tag>> PAGE = ApiTypes.page("tags", TAG).named("TagPage");
+    static final JsonObject<RequestValues> CHANGE =
+        JsonObject.request(AS_SENT, NAME).named("TagChange");
+
+    private Json() {}
+  }
+}

@@ -1,0 +1,56 @@
+package gotourl.api.message;
+
+import gotourl.json.JsonType;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * An API response. {@code fields} holds its headers, which must be ASCII. The headers that the
+ * server adds to every response are not included.
+ */
+@SuppressWarnings("ArrayRecordComponent") // Responses are never compared.
+public record ApiResponse(int status, List<Field> fields, byte[] body) {
+
+  public record Field(String name, String value) {}
+
+  public static final String JSON = "application/json";
+
+  private static final byte[] NO_BODY = {};
+
+  public ApiResponse {
+    fields = List.copyOf(fields);
+  }
+
+  public static ApiResponse json(int status, byte[] body) {
+    return of(status, JSON, body);
+  }
+
+  /** Creates an {@linkplain #uncached uncached} response with a value as its body. */
+  public static <V> ApiResponse json(int status, JsonType<V> type, V value) {
+    return json(status, type.toBytes(value)).uncached();
+  }
+
+  public static ApiResponse of(int status, String type, byte[] body) {
+    return new ApiResponse(status, List.of(new Field("Content-Type", type)), body);
+  }
+
+  /** Creates the status and headers of a streamed response. */
+  public static ApiResponse streamed(int status, String type) {
+    return new ApiResponse(status, List.of(new Field("Content-Type", type)), NO_BODY).uncached();
+  }
+
+  public static ApiResponse empty(int status) {
+    return new ApiResponse(status, List.of(), NO_BODY);
+  }
+
+  public ApiResponse with(String name, String value) {
+    List<Field> more = new ArrayList<>(fields);
+    more.add(new Field(name, value));
+    return new ApiResponse(status, more, body);
+  }
+
+  /** Disables caching, because the response may change soon and is specific to one client. */
+  public ApiResponse uncached() {
+    return with("Cache-Control", "no-store");
+  }
+}

@@ -1,0 +1,59 @@
+package gotourl.api.server;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The health and configuration of the server, as shown to administrators.
+ *
+ * @param name the name that the server shows on its pages
+ * @param baseUrl the base of short URLs, without a trailing slash
+ * @param flags the settings that differ from their defaults, and the most commonly needed ones
+ * @param backupDirectory the backup directory, or {@code null} if none is configured
+ */
+public record ServerReport(
+    String name,
+    String version,
+    String baseUrl,
+    Instant startedAt,
+    List<Finding> health,
+    List<HostCertificate> certificates,
+    List<Flag> flags,
+    @Nullable String backupDirectory) {
+
+  public enum State {
+    OK,
+    WARNING,
+    ERROR
+  }
+
+  /**
+   * The result of one health check.
+   *
+   * @param what the machine-readable name of the check
+   * @param message a human-readable message
+   */
+  public record Finding(String what, State state, String message) {}
+
+  /**
+   * The TLS certificate of a host.
+   *
+   * @param expiresAt {@code null} if no certificate has been issued yet
+   */
+  public record HostCertificate(String host, @Nullable Instant expiresAt, State state) {}
+
+  /**
+   * A server setting, which only the operator can change.
+   *
+   * @param name the command-line flag without its leading dash
+   * @param value the value, which is masked if it is secret
+   */
+  public record Flag(String name, String value, boolean isDefault, String message) {}
+
+  public ServerReport {
+    health = List.copyOf(health);
+    certificates = List.copyOf(certificates);
+    flags = List.copyOf(flags);
+  }
+}

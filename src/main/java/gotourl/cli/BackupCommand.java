@@ -1,0 +1,142 @@
+package gotourl.cli;
+
+import gotourl.cli.command.Command;
+import gotourl.cli.command.CommandInfo;
+import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.CommandOption;
+import gotourl.config.Configuration;
+import gotourl.config.Setting;
+import gotourl.console.CommandException;
+import gotourl.console.ExitCode;
+import gotourl.console.Terminal;
+import gotourl.json.Timestamp;
+import gotourl.server.AuditSetup;
+import gotourl.server.CopyStatus;
+import gotourl.server.CopyStatusFiles;
+import gotourl.server.DataCopy;
+import gotourl.server.DataDirectory;
+import gotourl.server.ShutdownHook;
+import gotourl.store.audit.AuditCopy;
+import gotourl.store.clicks.ClickCopy;
+import gotourl.store.embedded.OpenException;
+import gotourl.store.embedded.StoreBackup;
+import gotourl.store.embedded.StoreStandby;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** {@code goto backup DIR}: copies the data directory, once or continuously. */
+public final class BackupCommand implements Command {
+
+  private static final CommandOption STALE_AFTER =
+      new CommandOption(
+          "stale-after",
+          "HOURS",
+          "report a health warning if the backup in DIR is older than this, from 1 to "
+              + "9999 hours (default: never)");
+
+  private static final Pattern HOURS = Pattern.compile("[1-9][0-9]{0,3}");
+
+  @Override
+  public CommandInfo info() {
+    return CommandInfo.of(
+        "backup DIR",
+        Setting.Use.BACKUP,
+        "Backs up a data directory, even while its server runs.",
+        "DIR must be new, empty, or an earlier backup of the same directory, in which "
+            + "case only new data is copied. On the same file system, immutable files are "
+            + "hard-linked. A server can run directly on the backup.",
+        "With -follow, the command runs until SIGTERM or SIGINT and keeps DIR at most a "
+            + "second behind. It prints errors to standard error and retries.",
+        "Exit codes: 0 success, 1 failure, 2 invalid command line.");
+  }
+
+  @Override
+  public List<CommandOption> options() {
+    return List.of(STALE_AFTER, ResultPrinter.JSON);
+  }
+
+  @Override
+  public int run(Configuration configuration, CommandInput input, Terminal terminal)
+      throws CommandException {
+    Path source = DataDirectory.requireLinks(configuration);
+    Path target = CommandInput.path(input.first());
+    try {
+      return configuration.follow()
+          ? follow(source, target)
+          : once(source, target, staleAfter(input), ResultPrinter.of(terminal, input));
+    } catch (OpenException e) {
+      throw new CommandException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Returns the age at which the backup becomes stale, or {@code null} if there is no limit. */
+  private static @Nullable Duration staleAfter(CommandInput input) throws CommandException {
+    String hours = input.last(STALE_AFTER).orElse("");
+    if (hours.isEmpty()) {
+      return null;
+    }
+    if (!HOURS.matcher(hours).matches()) {
+      throw CommandException.usageError(
+          "-" + STALE_AFTER.name() + ": \"" + hours + "\" is not a number from 1 to 9999");
+    }
+    return Duration.ofHours(Integer.parseInt(hours));
+  }
+
+  private static int once(
+      Path source, Path target, @Nullable Duration staleAfter, ResultPrinter results)
+      throws OpenException {
+    AuditSetup.recordBackup(source, target);
+    StoreBackup made = DataCopy.create(source, target, bytes -> true);
+    new CopyStatusFiles(source, results.terminal()::printError)
+        .write(
+            new CopyStatus(
+                target.toAbsolutePath().normalize(),
+                CopyStatus.Kind.BACKUP,
+                made.time(),
+                staleAfter == null ? null : made.time().plus(staleAfter)));
+    Map<String, Object> result = new LinkedHashMap<>();
+    result.put("directory", source.toString());
+    result.put("copy", target.toString());
+    result.put("segments", made.segments());
+    result.put("bytes", made.bytes());
+    result.put("time", Timestamp.of(made.time()));
+    results.print(
+        result,
+        String.format(
+            "%s: backup of %s as of %s; %d new segments, %d bytes copied",
+            target, source, Timestamp.of(made.time()), made.segments(), made.bytes()));
+    return ExitCode.DONE;
+  }
+
+  private static int follow(Path source, Path target) throws OpenException, CommandException {
+    StandbyFollower follower = new StandbyFollower(source, target);
+    AuditSetup.recordBackup(source, target);
+    ClickCopy clicks = new ClickCopy(source, target); // Left open until the process exits.
+    StoreStandby standby =
+        StoreStandby.open(
+            source, target, () -> clicks.update() + AuditCopy.update(source, target), follower);
+    ShutdownHook stop =
+        ShutdownHook.onSignal(() -> {
+          standby.close();
+          standby.reached().ifPresent(follower::stopped);
+        });
+    try {
+      standby.follow();
+    } catch (OpenException e) {
+      if (stop.tryRemove()) {
+        throw e;
+      }
+      follower.failing(String.valueOf(e.getMessage()));
+    } catch (RuntimeException e) {
+      var _ = stop.tryRemove(); // The hook would replace the exit code with 0.
+      throw e;
+    }
+    // follow() returns normally only during a shutdown, so the process is about to exit.
+    return stop.await();
+  }
+}

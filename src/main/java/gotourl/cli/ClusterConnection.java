@@ -1,0 +1,78 @@
+package gotourl.cli;
+
+import gotourl.config.ClusterSettings;
+import gotourl.config.Configuration;
+import gotourl.console.CommandException;
+import gotourl.link.UnreachableException;
+import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.click.ClusterClicks;
+import gotourl.store.cassandra.click.SharedClicks;
+import gotourl.store.cassandra.migration.ClusterRetry;
+import gotourl.store.cassandra.ranking.LinkGroups;
+import gotourl.store.cassandra.session.ClusterException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+
+/** A direct connection to a cluster's links and clicks, for commands that run without a server. */
+record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements AutoCloseable {
+
+  /** The cache is small because a command reads most links only once. */
+  private static final long CACHE_BYTES = 1 << 22;
+
+  /** Connects to the cluster. {@code temporary} is an empty directory for buffering clicks. */
+  static ClusterConnection open(
+      Configuration configuration, ClusterSettings cluster, Path temporary)
+      throws CommandException {
+    CassandraStore store = store(configuration, cluster);
+    SharedClicks shared = store.clicks(configuration.clicks().fullDays());
+    ClusterClicks clicks =
+        ClusterClicks.open(
+            temporary,
+            shared.blocks(),
+            shared.sums(),
+            new ClusterClicks.Options(
+                configuration.clicks().fullDays(),
+                OfflineClicks::refuse,
+                new LinkGroups(store, System::nanoTime)::of,
+                InstantSource.system()));
+    clicks.start(() -> {});
+    return new ClusterConnection(store, clicks);
+  }
+
+  /** Connects to the links only. */
+  static CassandraStore store(Configuration configuration, ClusterSettings cluster)
+      throws CommandException {
+    CassandraStore.Options options =
+        new CassandraStore.Options(
+            cluster.address(),
+            cluster.cacheTtl(),
+            CACHE_BYTES,
+            configuration.store().retention().age(),
+            configuration.store().retention().versions(),
+            cluster.visitLease());
+    try {
+      return ClusterRetry.call(() -> {
+        try {
+          return CassandraStore.open(options);
+        } catch (ClusterException e) {
+          if (e.getCause() instanceof UnreachableException silent) {
+            throw silent;
+          }
+          throw new IOException(e.getMessage(), e);
+        }
+      });
+    } catch (UnreachableException e) {
+      throw CommandException.temporary(options.address() + ": " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw new CommandException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    try (store) {
+      clicks.close();
+    }
+  }
+}

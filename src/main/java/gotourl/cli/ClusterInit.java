@@ -1,0 +1,94 @@
+package gotourl.cli;
+
+import gotourl.config.ClusterSettings;
+import gotourl.config.Configuration;
+import gotourl.console.CommandException;
+import gotourl.console.Terminal;
+import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.DataUpgrade.Completed;
+import gotourl.store.cassandra.DataUpgrade.NotNeeded;
+import gotourl.store.cassandra.DataUpgrade.Outcome;
+import gotourl.store.cassandra.DataUpgrade.Postponed;
+import gotourl.store.cassandra.Durability;
+import gotourl.store.cassandra.Schema;
+import gotourl.store.cassandra.Schema.InitResult;
+import gotourl.store.cassandra.session.ClusterException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** {@code goto cluster init}: creates or upgrades a keyspace, and reports its durability. */
+final class ClusterInit {
+
+  /** How many links an upgrade indexes between two progress messages. */
+  private static final long PROGRESS_LINKS = 100_000;
+
+  private final Terminal terminal;
+  private long reported;
+
+  private ClusterInit(Terminal terminal) {
+    this.terminal = terminal;
+  }
+
+  static void run(Configuration configuration, ClusterSettings cluster, ResultPrinter printer)
+      throws ClusterException, CommandException {
+    InitResult tables = Schema.init(cluster.address(), configuration.store().foldsCase());
+    Outcome upgrade =
+        tables.needsUpgrade()
+            ? new ClusterInit(printer.terminal()).upgrade(configuration, cluster)
+            : new NotNeeded();
+    Durability durability = tables.durability();
+    Map<String, Object> result = new LinkedHashMap<>();
+    result.put("keyspace", cluster.address().keyspace());
+    result.put("copies", tables.replicas());
+    result.put("versionBefore", tables.before());
+    result.put("version", tables.now());
+    result.put("upgradeComplete", !(upgrade instanceof Postponed));
+    result.put("durable", durability.isSafe());
+    result.put("durability", durability.message());
+    printer.print(result, cluster.address() + ": " + describe(tables, upgrade));
+    printer.note((durability.isSafe() ? "" : "warning: ") + durability.message());
+  }
+
+  private Outcome upgrade(Configuration configuration, ClusterSettings cluster)
+      throws CommandException {
+    try (CassandraStore store = ClusterConnection.store(configuration, cluster)) {
+      return store.upgrade().run(this::report);
+    }
+  }
+
+  private void report(long links) {
+    if (links - reported >= PROGRESS_LINKS) {
+      reported = links;
+      terminal.printError("indexed " + links + " links");
+    }
+  }
+
+  private static String describe(InitResult tables, Outcome upgrade) {
+    String changed = tables.before() == tables.now() ? "" : describe(tables) + "; ";
+    return switch (upgrade) {
+      case NotNeeded _ -> describe(tables);
+      case Completed(long links) ->
+          changed
+              + "completed the upgrade and indexed "
+              + links
+              + (links == 1 ? " link" : " links");
+      case Postponed(int servers) ->
+          ("%sthe upgrade is incomplete, because %s of an earlier version ran within the last "
+                  + "minute; run \"goto cluster init\" again when all servers have this version")
+              .formatted(changed, servers == 1 ? "1 server" : servers + " servers");
+    };
+  }
+
+  private static String describe(InitResult tables) {
+    if (tables.replicas() > 0) {
+      return "created the keyspace (replication factor %d) and the tables"
+          .formatted(tables.replicas());
+    }
+    if (tables.before() == tables.now()) {
+      return "the tables are already up to date";
+    }
+    return tables.before() == 0
+        ? "created the tables"
+        : "upgraded the tables from version " + tables.before() + " to " + tables.now();
+  }
+}

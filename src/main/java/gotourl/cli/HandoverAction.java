@@ -1,0 +1,54 @@
+package gotourl.cli;
+
+import gotourl.cli.client.ApiClient;
+import gotourl.cli.command.CommandInput;
+import gotourl.console.CommandException;
+import gotourl.json.JsonTree;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** {@code goto users handover FROM TO}: gives all links of one owner to another. */
+final class HandoverAction {
+
+  private HandoverAction() {}
+
+  static void run(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    String from = input.at(1);
+    String to = input.at(2);
+    Map<String, @Nullable Object> request = Map.of("from", owner(api, from), "to", owner(api, to));
+    AtomicLong changed = new AtomicLong();
+    try (var _ = Progress.of(results.terminal(), changed::get)) {
+      Map<String, @Nullable Object> step;
+      do {
+        step = api.post("owners/handover", request).object();
+        changed.addAndGet(JsonTree.count(step, "changed"));
+      } while (Boolean.FALSE.equals(step.get("done")));
+    } catch (CommandException failure) {
+      if (changed.get() > 0) {
+        results
+            .terminal()
+            .printError(
+                "handed over %s before the error; run the command again for the rest"
+                    .formatted(links(changed.get())));
+      }
+      throw failure;
+    }
+    results.print(
+        Map.of("changed", changed.get()),
+        "handed over %s from %s to %s%s"
+            .formatted(links(changed.get()), from, to, api.locationSuffix()));
+  }
+
+  private static String links(long count) {
+    return count == 1 ? "1 link" : count + " links";
+  }
+
+  /** Resolves a user's number, which requires the admin scope. The server resolves all else. */
+  private static String owner(ApiClient api, String text) throws CommandException {
+    return text.matches("[0-9]{1,10}")
+        ? JsonTree.text(new UserLookup(api).get(text).json(), "id")
+        : text;
+  }
+}

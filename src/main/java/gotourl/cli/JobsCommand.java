@@ -1,0 +1,158 @@
+package gotourl.cli;
+
+import gotourl.cli.client.ApiClient;
+import gotourl.cli.client.HttpReply;
+import gotourl.cli.command.CommandInfo;
+import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.CommandOption;
+import gotourl.console.CommandException;
+import gotourl.console.JsonInput;
+import gotourl.console.Terminal;
+import gotourl.json.JsonTree;
+import gotourl.transfer.export.ExportFormat;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** {@code goto jobs}: shows, cancels and undoes the background jobs of a running server. */
+public final class JobsCommand extends RemoteCommand {
+
+  private static final CommandOption CANCEL =
+      CommandOption.flag("cancel", "cancel the job, keeping the changes that it has already made");
+
+  private static final CommandOption UNDO =
+      CommandOption.flag("undo", "undo the import, except for links that have changed since");
+
+  private static final CommandOption DRY_RUN =
+      CommandOption.flag("dry-run", "with -undo: change nothing, and report what would be done");
+
+  private static final CommandOption ROWS =
+      CommandOption.flag(
+          "rows", "print the job's report with one line per row, or per link with -undo");
+
+  @Override
+  public CommandInfo info() {
+    return clientInfo(
+        "jobs [ID]",
+        "Shows, cancels and undoes imports, exports and backups.",
+        "Without ID, lists running and recent jobs, newest first.",
+        "-undo moves the links that an import created to the trash, and restores "
+            + "the links that it replaced.",
+        "An undo is also a job and can itself be undone.",
+        "Links that are left unchanged are listed on standard error. The last "
+            + "line shows the totals.");
+  }
+
+  @Override
+  public List<CommandOption> ownOptions() {
+    return List.of(CANCEL, UNDO, DRY_RUN, ROWS);
+  }
+
+  @Override
+  public void execute(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    boolean undoes = input.isOn(UNDO);
+    if (input.isOn(DRY_RUN) && !undoes) {
+      throw CommandException.usageError("-dry-run requires -undo");
+    }
+    if (undoes && (input.isEmpty() || input.isOn(CANCEL))) {
+      throw CommandException.usageError(
+          "-undo requires a job ID and cannot be combined with -cancel");
+    }
+    if (input.isEmpty()) {
+      results.print(api.get("jobs"), reply -> lines(reply.list("jobs")));
+      return;
+    }
+    String path = "jobs/" + ApiClient.segment(input.first());
+    if (undoes) {
+      new JobUndo(api, results).run(path, input.isOn(DRY_RUN), input.isOn(ROWS));
+      return;
+    }
+    if (input.isOn(ROWS)) {
+      Terminal terminal = results.terminal();
+      api.download(
+          path + "/report",
+          body -> {
+            if (results.json()) {
+              body.transferTo(terminal.stream());
+            } else {
+              printRows(body, terminal);
+            }
+          });
+      return;
+    }
+    HttpReply reply = input.isOn(CANCEL) ? api.delete(path, "") : api.get(path);
+    results.print(reply, answer -> lines(List.of(answer.object())));
+  }
+
+  private static List<String> lines(List<Map<String, @Nullable Object>> jobs) {
+    List<String> lines = new ArrayList<>();
+    for (Map<String, @Nullable Object> job : jobs) {
+      lines.add(
+          "%s  %s %s, %s, started %s: %s"
+              .formatted(
+                  JsonTree.text(job, "id"),
+                  JsonTree.text(job, "kind"),
+                  JsonTree.text(job, "what"),
+                  JsonTree.text(job, "state"),
+                  JsonTree.text(job, "begunAt"),
+                  summary(job)));
+    }
+    return lines;
+  }
+
+  static String summary(Map<String, @Nullable Object> job) {
+    String done = JsonTree.text(job, "done");
+    String counts =
+        switch (JsonTree.text(job, "kind")) {
+          case "import" -> ImportResult.report(job).summary();
+          case "backup" -> done + " bytes copied";
+          case "undo" -> JobUndo.undone(job).summary();
+          default -> done + (isOfClicks(job) ? " clicks" : " links");
+        };
+    return job.get("message") == null ? counts : counts + "; " + JsonTree.text(job, "message");
+  }
+
+  private static boolean isOfClicks(Map<String, @Nullable Object> job) {
+    return ExportFormat.named(JsonTree.text(job, "what"))
+        .filter(ExportFormat::containsClicks)
+        .isPresent();
+  }
+
+  /** Prints a job report: rejected rows to standard error, all other rows to standard output. */
+  static void printRows(InputStream report, Terminal terminal)
+      throws IOException, CommandException {
+    forEachRow(report, row -> printRow(row, terminal));
+  }
+
+  /** Reads a job report, which has one JSON object per line. */
+  static void forEachRow(InputStream report, Consumer<Map<String, @Nullable Object>> action)
+      throws IOException, CommandException {
+    BufferedReader lines =
+        new BufferedReader(new InputStreamReader(report, StandardCharsets.UTF_8));
+    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+      if (JsonInput.parse(line) instanceof Map<?, ?> members) {
+        action.accept(JsonTree.members(members));
+      }
+    }
+  }
+
+  private static void printRow(Map<String, @Nullable Object> row, Terminal terminal) {
+    String summary = JsonTree.text(row, "words");
+    String number = JsonTree.text(row, "row");
+    String place = number.isEmpty() ? "" : number + ": ";
+    String outcome = JsonTree.text(row, "outcome");
+    switch (outcome) {
+      case "taken", "refused" -> terminal.printError(place + summary);
+      case "" -> terminal.printError(summary);
+      default -> terminal.println(place + outcome + ": " + summary);
+    }
+  }
+}

@@ -1,0 +1,24 @@
+package gotourl.cli;
+
+import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.CommandOption;
+import gotourl.console.CommandException;
+
+/** Parses the {@code -limit} option of commands that print pages of results. */
+final class LimitOption {
+
+  private LimitOption() {}
+
+  static int read(CommandInput input, CommandOption option, int defaultLimit)
+      throws CommandException {
+    String text = input.last(option).orElse(Integer.toString(defaultLimit));
+    if (text.equals("all")) {
+      return Integer.MAX_VALUE;
+    }
+    if (!text.matches("[1-9][0-9]{0,8}")) {
+      throw CommandException.usageError(
+          "-limit: \"" + text + "\" must be a positive number or \"all\"");
+    }
+    return Integer.parseInt(text);
+  }
+}

@@ -1,0 +1,282 @@
+package gotourl.cli;
+
+import gotourl.cli.client.ApiClient;
+import gotourl.cli.client.HttpReply;
+import gotourl.cli.client.TimeParser;
+import gotourl.cli.command.CommandInfo;
+import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.CommandOption;
+import gotourl.console.CommandException;
+import gotourl.console.Terminal;
+import gotourl.json.JsonTree;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** {@code goto list}: lists the links of a running server, page by page. */
+public final class ListCommand extends RemoteCommand {
+
+  private static final String SEARCH_EXACT = "searchExact";
+
+  private static final String WORD_SEARCH =
+      "older links were searched only by code, tag, host and the words of their title, "
+          + "so there may be more matches";
+
+  private static final String IMPORTED_VISITS =
+      "imported visits are not counted; use -order visits to include them";
+
+  private static final String INEXACT_ORDER =
+      "only the top links are sorted, and the others follow newest first; "
+          + "use a filter such as -tag for an exact order";
+
+  private static final int DEFAULT_LIMIT = 100;
+
+  /** The server's maximum page size. */
+  private static final int MAX_PAGE = 1_000;
+
+  private static final CommandOption LIMIT =
+      new CommandOption("limit", "COUNT", "maximum number of links, or \"all\" (default: 100)");
+
+  /**
+   * The query parameter that selects a page. Its value is the {@code next} field of the previous
+   * page.
+   */
+  private static final String CURSOR = "cursor";
+
+  private static final CommandOption CREATED_AFTER =
+      new CommandOption(
+          "created-after",
+          "TIME",
+          "only links created at or after this time: 2027-06-30, \"2027-06-30 18:00\", or"
+              + " an age such as 12h or 30d");
+
+  private static final CommandOption CREATED_BEFORE =
+      new CommandOption("created-before", "TIME", "only links created before this time");
+
+  private static final String BY_CLICKS = "clicks";
+  private static final String BY_VISITS = "visits";
+
+  private static final CommandOption ORDER =
+      new CommandOption(
+          "order",
+          "ORDER",
+          "sort order: newest (last added first; default), oldest, created (by creation date, which imported "
+              + "links keep), clicks (most clicks first, excluding bots), or visits (like clicks, "
+              + "but including imported visits)");
+
+  private static final CommandOption COUNT =
+      CommandOption.flag("count", "print only the number of matching links");
+
+  private static final CommandOption BROKEN =
+      CommandOption.flag("broken", "only links whose target has failed several checks");
+
+  private static final CommandOption AUTHOR =
+      new CommandOption(
+          "author",
+          "AUTHOR",
+          "only links last changed by this user or API key, given by number, name or email "
+              + "address. Only a number works without the admin scope");
+
+  private static final CommandOption OWNER =
+      new CommandOption(
+          "owner",
+          "OWNER",
+          "only links of this owner: an email address, group:NAME, user:ID, me, or none");
+
+  private static final CommandOption MINE =
+      CommandOption.flag(
+          "mine", "only links that you or your groups own; needs a personal API key");
+
+  private static List<CommandOption> filters() {
+    return List.of(
+        new CommandOption(
+            "search",
+            "TEXT",
+            "only links whose short code, target, title, note or tags contain all of these words"),
+        new CommandOption(
+            "state",
+            "LIST",
+            "only links in these comma-separated states: active, disabled, scheduled, "
+                + "expired, used-up, moved or binned"),
+        new CommandOption(
+            "domain", "HOST", "only links on this domain; use DEFAULT for the default domain"),
+        new CommandOption("tag", "TAG", "only links with this tag. Can be repeated"),
+        new CommandOption(
+            "tags-mode", "MODE", "whether links must have any (default) or all of the given tags"),
+        OWNER,
+        CREATED_AFTER,
+        CREATED_BEFORE,
+        ORDER,
+        new CommandOption(
+            "cursor", "TEXT", "continue from the \"next\" value of a previous -json result"));
+  }
+
+  @Override
+  public CommandInfo info() {
+    return clientInfo("list|ls", "Lists links, newest first.");
+  }
+
+  @Override
+  public List<CommandOption> ownOptions() {
+    return Stream.concat(filters().stream(), Stream.of(MINE, AUTHOR, BROKEN, LIMIT, COUNT))
+        .toList();
+  }
+
+  @Override
+  public void execute(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    int limit = LimitOption.read(input, LIMIT, DEFAULT_LIMIT);
+    Map<String, List<String>> parameters = parameters(api, input, results.terminal());
+    if (input.isOn(COUNT)) {
+      printCount(api, parameters, results);
+    } else {
+      printLinks(api, parameters, input.last(ORDER).orElse(""), limit, results);
+    }
+  }
+
+  private static Map<String, List<String>> parameters(
+      ApiClient api, CommandInput input, Terminal terminal) throws CommandException {
+    Map<String, List<String>> parameters = input.query(filters());
+    for (CommandOption time : List.of(CREATED_AFTER, CREATED_BEFORE)) {
+      TimeParser.read(input, time, TimeParser.Meaning.PAST, terminal)
+          .ifPresent(value -> parameters.put(time.apiName(), List.of(value)));
+    }
+    if (input.isOn(MINE) && parameters.putIfAbsent(OWNER.name(), List.of("mine")) != null) {
+      throw CommandException.usageError("-mine cannot be used with -owner");
+    }
+    if (input.isOn(BROKEN)) {
+      parameters.put(BROKEN.name(), List.of("true"));
+    }
+    Optional<String> author = input.last(AUTHOR);
+    if (author.isPresent()) {
+      parameters.put("author", List.of(authors(api, author.get(), terminal)));
+    }
+    return parameters;
+  }
+
+  private static void printCount(
+      ApiClient api, Map<String, List<String>> parameters, ResultPrinter results)
+      throws CommandException {
+    // The count depends on neither, and some orders are slow in a cluster.
+    parameters.remove(ORDER.name());
+    parameters.remove(CURSOR);
+    parameters.put("limit", List.of("1"));
+    parameters.put("total", List.of("true"));
+    Map<String, @Nullable Object> page = api.get("links" + ApiClient.query(parameters)).object();
+    long total = JsonTree.count(page, "total");
+    boolean isExact = page.get("totalExact") instanceof Boolean exact && exact;
+    results.print(
+        new TreeMap<>(Map.of("total", total, "totalExact", isExact)), Long.toString(total));
+    if (!isExact) {
+      results.note(
+          page.containsKey(SEARCH_EXACT)
+              ? WORD_SEARCH
+              : "counting reached its time limit, so there may be more links");
+    }
+  }
+
+  private static void printLinks(
+      ApiClient api,
+      Map<String, List<String>> parameters,
+      String order,
+      int limit,
+      ResultPrinter results)
+      throws CommandException {
+    Set<String> notes = new HashSet<>();
+    HttpReply last =
+        api.readPages(
+            "links",
+            "links",
+            parameters,
+            MAX_PAGE,
+            limit,
+            page -> {
+              Map<String, @Nullable Object> members = page.object();
+              List<Map<String, @Nullable Object>> links = JsonTree.objects(members.get("links"));
+              results.print(page, _ -> results.lines(table(links, order)));
+              if (order.equals(BY_CLICKS)
+                  && links.stream().anyMatch(link -> importedVisits(link) > 0)) {
+                notes.add(IMPORTED_VISITS);
+              }
+              if (members.containsKey(SEARCH_EXACT)) {
+                notes.add(WORD_SEARCH);
+              }
+              if (Boolean.FALSE.equals(members.get("orderExact"))) {
+                notes.add(INEXACT_ORDER);
+              }
+            });
+    Stream.of(IMPORTED_VISITS, WORD_SEARCH, INEXACT_ORDER)
+        .filter(notes::contains)
+        .forEach(results::note);
+    if (!last.next().isEmpty()) {
+      results.note("more links exist; use -limit COUNT or -limit all to see them");
+    }
+  }
+
+  /**
+   * Resolves a name or an email address to comma-separated author numbers, since several users and
+   * API keys may have the same name.
+   */
+  private static String authors(ApiClient api, String wanted, Terminal terminal)
+      throws CommandException {
+    if (wanted.matches("[0-9]{1,10}")) {
+      return wanted;
+    }
+    Map<String, String> authors = LinkAuthors.named(api, wanted);
+    if (authors.isEmpty()) {
+      throw new CommandException(
+          "no user or API key is named \""
+              + wanted
+              + "\"; list them with \"goto users\", \"goto secrets\" or \"goto secrets -revoked\"");
+    }
+    terminal.printError("-author: " + String.join(", ", authors.values()));
+    return String.join(",", authors.keySet());
+  }
+
+  /**
+   * Builds the table. A leading click column is added only when sorting by clicks or visits,
+   * because scripts rely on the default columns.
+   */
+  private static Columns table(List<Map<String, @Nullable Object>> links, String order) {
+    boolean hasClicks = order.equals(BY_CLICKS) || order.equals(BY_VISITS);
+    Columns columns = new Columns();
+    int widest = links.stream().mapToInt(link -> clicks(link, order).length()).max().orElse(0);
+    for (Map<String, @Nullable Object> link : links) {
+      List<String> cells =
+          List.of(
+              JsonTree.text(link, "shortCode"),
+              Columns.date(link.get("createdAt")),
+              JsonTree.text(link, "state"),
+              link.get("movedTo") == null
+                  ? JsonTree.text(link, "longUrl")
+                  : "-> " + JsonTree.text(link, "movedTo"),
+              JsonTree.text(link, "title"));
+      Stream<String> clicks =
+          hasClicks ? Stream.of(StatsReport.right(clicks(link, order), widest)) : Stream.empty();
+      columns.add(Stream.concat(clicks, cells.stream()).toArray(String[]::new));
+    }
+    return columns;
+  }
+
+  private static String clicks(Map<String, @Nullable Object> link, String order) {
+    if (!(link.get("clicks") instanceof Map<?, ?> counts)) {
+      return "";
+    }
+    long people = JsonTree.count(counts, "total") - JsonTree.count(counts, "bots");
+    long imported = order.equals(BY_VISITS) ? importedVisits(link) : 0;
+    return StatsReport.grouped(people + Math.min(imported, Long.MAX_VALUE - people));
+  }
+
+  /**
+   * Returns the imported visits of a link in a response, or 0 if the server is too old to report
+   * them.
+   */
+  static long importedVisits(Map<String, @Nullable Object> link) {
+    return JsonTree.count(link, "importedVisits");
+  }
+}

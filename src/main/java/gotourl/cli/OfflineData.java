@@ -1,0 +1,126 @@
+package gotourl.cli;
+
+import gotourl.access.CredentialStore;
+import gotourl.audit.AuditParty;
+import gotourl.audit.AuditStore;
+import gotourl.audit.AuditTrail;
+import gotourl.click.ClickStore;
+import gotourl.config.ClusterSettings;
+import gotourl.config.Configuration;
+import gotourl.console.CommandException;
+import gotourl.link.LinkStore;
+import gotourl.server.AuditSetup;
+import gotourl.server.DataDirectory;
+import gotourl.store.audit.AuditFiles;
+import gotourl.store.cassandra.webhook.SharedWebhooks;
+import gotourl.store.clicks.EmbeddedClicks;
+import gotourl.store.embedded.EmbeddedStore;
+import gotourl.store.webhook.WebhookFiles;
+import gotourl.webhook.WebhookStore;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+
+/**
+ * The stores for an import or export that runs without a server. They belong either to a locked
+ * data directory or to a cluster. Servers may be using the cluster at the same time.
+ *
+ * @param where a suffix for result messages that names the store
+ */
+record OfflineData(
+    LinkStore store,
+    CredentialStore credentials,
+    ClickStore clicks,
+    AuditTrail audit,
+    Supplier<WebhookStore> webhookStore,
+    String where,
+    Closeable resources)
+    implements AutoCloseable {
+
+  interface Closeable {
+    void close() throws CommandException;
+  }
+
+  static OfflineData open(Configuration configuration) throws CommandException {
+    if (configuration.cluster().isPresent()) {
+      return inCluster(configuration, configuration.cluster().get());
+    }
+    EmbeddedStore store = DataDirectory.open(configuration);
+    try {
+      EmbeddedClicks clicks = OfflineClicks.open(configuration.store().directory());
+      store.skipNumbersBefore(clicks.linksEnd());
+      return inDirectory(configuration, store, clicks);
+    } catch (CommandException | RuntimeException e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  /** Opens existing data for an export. The clicks of a data directory are opened read-only. */
+  static OfflineData openExisting(Configuration configuration) throws CommandException {
+    if (configuration.cluster().isPresent()) {
+      return inCluster(configuration, configuration.cluster().get());
+    }
+    EmbeddedStore store = DataDirectory.openExisting(configuration);
+    try {
+      return inDirectory(
+          configuration, store, OfflineClicks.openForReading(configuration.store().directory()));
+    } catch (CommandException | RuntimeException e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  private static OfflineData inDirectory(
+      Configuration configuration, EmbeddedStore store, EmbeddedClicks clicks) {
+    Path directory = configuration.store().directory();
+    AuditFiles files = AuditFiles.in(directory);
+    return new OfflineData(
+        store,
+        store.credentials(),
+        clicks,
+        trail(configuration, files),
+        () -> WebhookFiles.in(directory),
+        DataDirectory.locationSuffix(directory),
+        () -> {
+          try (store;
+              files) {
+            clicks.close();
+          }
+        });
+  }
+
+  private static OfflineData inCluster(Configuration configuration, ClusterSettings cluster)
+      throws CommandException {
+    TemporaryDirectory temporary = TemporaryDirectory.create("goto-clicks");
+    try {
+      ClusterConnection connection =
+          ClusterConnection.open(configuration, cluster, temporary.path());
+      return new OfflineData(
+          connection.store(),
+          connection.store().access().credentials(),
+          connection.clicks(),
+          trail(
+              configuration,
+              connection.store().access().auditEvents(configuration.audit().retention())),
+          () -> new SharedWebhooks(connection.store().session()),
+          " (in " + cluster.address() + ")",
+          () -> {
+            try (temporary) {
+              connection.close();
+            }
+          });
+    } catch (CommandException | RuntimeException e) {
+      temporary.close();
+      throw e;
+    }
+  }
+
+  static AuditTrail trail(Configuration configuration, AuditStore events) {
+    return AuditSetup.log(configuration, events).by(AuditParty.COMMAND, "");
+  }
+
+  @Override
+  public void close() throws CommandException {
+    resources.close();
+  }
+}

@@ -1,0 +1,29 @@
+package gotourl.cli;
+
+import gotourl.cli.client.ApiClient;
+import gotourl.cli.command.CommandInfo;
+import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.Subcommands;
+import gotourl.console.CommandException;
+
+/** Base class of commands whose subcommands all call the API of a running server. */
+abstract class RemoteCommandGroup extends RemoteCommand {
+
+  /** Adds the rows to an empty table, and returns it. */
+  abstract Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table);
+
+  @Override
+  public final CommandInfo fullInfo() {
+    return subcommands().addTo(info());
+  }
+
+  @Override
+  public final void execute(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    subcommands().select(input).execute(api, input, results);
+  }
+
+  private Subcommands<RemoteAction> subcommands() {
+    return declare(new Subcommands<>(name(), ownOptions()));
+  }
+}

@@ -1,0 +1,78 @@
+package gotourl.cli;
+
+import gotourl.cli.client.ApiClient;
+import gotourl.cli.client.HttpReply;
+import gotourl.cli.client.ServerAccess;
+import gotourl.cli.client.ServerClient;
+import gotourl.cli.command.CommandInput;
+import gotourl.config.Configuration;
+import gotourl.console.CommandException;
+import gotourl.console.Terminal;
+import gotourl.json.JsonTree;
+import gotourl.transfer.RemoteToExport;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs {@code goto import} against a running server. It uploads either a file or the links fetched
+ * from another link shortener.
+ */
+record RemoteImport(ServerAccess access, CommandInput input, Terminal terminal) {
+
+  void run(Configuration configuration) throws CommandException {
+    if (ImportCommandOptions.isUrl(input)) {
+      boolean visitsAsClicks = ImportCommandOptions.options(input).visitsAsClicks();
+      relay(new RemoteToExport(ImportCommand.instance(configuration, input), visitsAsClicks));
+    } else {
+      upload(input.first());
+    }
+  }
+
+  /**
+   * Downloads all links from the other product before uploading any, so that a failed download
+   * changes nothing.
+   */
+  private void relay(RemoteToExport relay) throws CommandException {
+    try (TemporaryDirectory temporary = TemporaryDirectory.create("goto-import")) {
+      Path tempFile = temporary.path().resolve("links.ndjson");
+      try (Progress progress = Progress.of(terminal, relay::links);
+          OutputStream out = new BufferedOutputStream(Files.newOutputStream(tempFile))) {
+        relay.run(out, row -> ImportCommand.printRow(row, false, terminal));
+        progress.end();
+      }
+      upload(tempFile.toString());
+    } catch (IOException e) {
+      throw new CommandException("reading " + input.first() + " failed: " + e.getMessage(), e);
+    }
+  }
+
+  private void upload(String file) throws CommandException {
+    try (ServerClient server = new ServerClient(access);
+        InputStream in = ImportCommand.open(file, terminal);
+        Progress progress = Progress.ofBytes(terminal)) {
+      ApiClient api = ApiClient.of(server);
+      access.warn(terminal);
+      String path = "import" + ApiClient.query(ImportCommandOptions.parameters(input));
+      HttpReply reply = api.upload(path, progress.counting(in, ImportCommand.size(file)));
+      progress.end();
+      Map<String, @Nullable Object> job = reply.object();
+      api.download(
+          "jobs/" + JsonTree.text(job, "id") + "/report",
+          body -> JobsCommand.printRows(body, ResultPrinter.of(terminal, input).forRows()));
+      ImportResult.print(
+          ResultPrinter.of(terminal, input),
+          input.first(),
+          job,
+          ImportCommandOptions.options(input).dryRun(),
+          access.locationSuffix());
+    } catch (IOException e) {
+      throw new CommandException(input.first() + " cannot be read: " + e.getMessage(), e);
+    }
+  }
+}

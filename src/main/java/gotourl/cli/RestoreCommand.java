@@ -1,0 +1,87 @@
+package gotourl.cli;
+
+import gotourl.cli.client.ApiClient;
+import gotourl.cli.command.CommandInfo;
+import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.CommandOption;
+import gotourl.config.Configuration;
+import gotourl.config.Setting;
+import gotourl.console.CommandException;
+import gotourl.console.ExitCode;
+import gotourl.console.Terminal;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * {@code goto restore LINK}: restores a link from the trash, or reverts it to an earlier version.
+ * Given a backup, the command can also restore permanently deleted links, and can restore many
+ * links at once.
+ */
+public final class RestoreCommand extends RemoteCommand {
+
+  @Override
+  public CommandInfo info() {
+    // Restoring a backup without a server needs the same settings as an import.
+    return CommandInfo.of(
+        "restore [LINK] [VERSION]",
+        Setting.Use.IMPORT,
+        "Restores a link from the trash, its history or a backup.",
+        GetCommand.LINK,
+        "-from DIR restores links to their state in a backup created by goto "
+            + "backup. Select them with LINK, -domain, -tag or -all. Deleted links are "
+            + "recreated, and links that are not in the backup stay unchanged. The "
+            + "backup is only read. This requires an API key with the admin scope, or a"
+            + " data directory (-file) that no server is using.",
+        SERVER_HELP,
+        EXIT_CODES);
+  }
+
+  @Override
+  public List<CommandOption> ownOptions() {
+    return Stream.of(
+            Stream.of(RemoteCommand.IF_VERSION, BackupSelection.FROM),
+            BackupSelection.OPTIONS.stream(),
+            Stream.of(BackupRestore.DRY_RUN))
+        .flatMap(options -> options)
+        .toList();
+  }
+
+  @Override
+  public int run(Configuration configuration, CommandInput input, Terminal terminal)
+      throws CommandException {
+    if (input.has(BackupSelection.FROM)) {
+      if (input.has(RemoteCommand.IF_VERSION)) {
+        throw CommandException.usageError("-if-version cannot be combined with -from");
+      }
+      new BackupRestore(configuration, input, terminal).run();
+      return ExitCode.DONE;
+    }
+    for (CommandOption option : ownOptions()) {
+      if (!option.equals(RemoteCommand.IF_VERSION) && input.has(option)) {
+        throw CommandException.usageError("-" + option.name() + " requires -from DIR");
+      }
+    }
+    if (input.isEmpty()) {
+      throw CommandException.usageError("\"goto restore\" requires LINK [VERSION] or -from DIR");
+    }
+    return super.run(configuration, input, terminal);
+  }
+
+  @Override
+  public void execute(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    String version = input.at(1);
+    if (!version.matches("[0-9]{0,10}")) {
+      throw CommandException.usageError(
+          "\""
+              + version
+              + "\" is not a valid version number; run \"goto history\" to list the versions");
+    }
+    String of = version.isEmpty() ? "" : "/history/" + version;
+    LinkPath link = LinkResolver.resolve(api, input.first());
+    results.printLink(
+        api.post(link.path(of + "/restore"), RemoteCommand.ifMatch(input)),
+        link.code(),
+        "restored " + link.code());
+  }
+}

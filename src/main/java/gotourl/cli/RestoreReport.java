@@ -1,0 +1,69 @@
+package gotourl.cli;
+
+import gotourl.console.CommandException;
+import gotourl.json.JsonTree;
+import gotourl.transfer.model.Report;
+import gotourl.transfer.model.RowReport.Outcome;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+
+/** Prints the changes of a restore from a backup: the first few links, and then the totals. */
+final class RestoreReport {
+
+  /** Number of links to print, so that the output fits on one screen. */
+  private static final int MAX_ROWS = 20;
+
+  private final ResultPrinter results;
+  private final Path backup;
+  private final boolean isDryRun;
+  private int rows;
+
+  RestoreReport(ResultPrinter results, Path backup, boolean isDryRun) {
+    this.results = results;
+    this.backup = backup;
+    this.isDryRun = isDryRun;
+  }
+
+  void takeRows(InputStream report) throws IOException, CommandException {
+    JobsCommand.forEachRow(
+        report, row -> take(JsonTree.text(row, "outcome"), JsonTree.text(row, "words")));
+  }
+
+  /** Reports one restored link. {@code outcome} is an {@link Outcome#word}. */
+  void take(String outcome, String message) {
+    if (outcome.equals(Outcome.NEW.word())) {
+      row("created: ", message);
+    } else if (outcome.equals(Outcome.REPLACED.word())) {
+      row("changed: ", message);
+    } else if (!outcome.equals(Outcome.SAME.word())) {
+      results.terminal().printError(message);
+    }
+  }
+
+  private void row(String done, String message) {
+    rows++;
+    if (rows <= MAX_ROWS) {
+      results.forRows().println(done + message);
+    }
+  }
+
+  /** Prints the totals, followed by {@code where}, which names the server or is empty. */
+  void end(Report report, String where) {
+    if (rows > MAX_ROWS) {
+      results.forRows().println("and " + (rows - MAX_ROWS) + " more");
+    }
+    long left = report.taken() + report.refused();
+    results.print(
+        ImportResult.members(backup.toString(), report, isDryRun),
+        "%s: %s recreated, %d reverted, %d unchanged%s%s%s"
+            .formatted(
+                backup,
+                Report.links(report.added()),
+                report.replaced(),
+                report.same(),
+                left == 0 ? "" : ", " + left + " rejected",
+                isDryRun ? "; nothing was changed" : "",
+                where));
+  }
+}

@@ -1,0 +1,92 @@
+package gotourl.cli;
+
+import gotourl.cli.client.ApiClient;
+import gotourl.cli.command.CommandInfo;
+import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.CommandOption;
+import gotourl.cli.command.Subcommands;
+import gotourl.console.CommandException;
+import gotourl.json.JsonTree;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** {@code goto shares}: lists, creates and revokes the public URLs of statistics. */
+public final class SharesCommand extends RemoteCommandGroup {
+
+  private static final String PATH = "shares";
+  private static final String USAGE =
+      "\"goto shares\" expects \"list\", \"add LINK\", \"add -tag TAG\" or \"revoke ID\"";
+
+  private static final CommandOption TAG =
+      new CommandOption("tag", "TAG", "share all links with this tag instead of one link");
+
+  @Override
+  public CommandInfo info() {
+    return clientInfo("shares [LINK|ID]", "Lists, creates and revokes read-only statistics pages.");
+  }
+
+  @Override
+  public List<CommandOption> ownOptions() {
+    return List.of(TAG);
+  }
+
+  @Override
+  Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table) {
+    return table
+        .add("[list]: prints the ID, the link or tag, and the URL of each share.", this::list)
+        .add(
+            "add [LINK]: prints a new URL at which anyone can see the click totals. Days use the local time zone (TZ).",
+            this::add)
+        .accepting(List.of(TAG))
+        .shownAs("add LINK, or add -tag TAG")
+        .add("revoke ID: makes the URL of a share invalid.", this::revoke)
+        .withUsageError(_ -> USAGE);
+  }
+
+  private void list(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    results.print(api.get(PATH), reply -> results.lines(table(reply.list(PATH))));
+  }
+
+  private void add(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    Optional<String> tag = input.last(TAG);
+    if (tag.isEmpty() == input.at(1).isEmpty()) {
+      throw CommandException.usageError(USAGE);
+    }
+    Map<String, Object> body = new LinkedHashMap<>();
+    if (tag.isPresent()) {
+      body.put("tag", tag.get());
+    } else {
+      LinkPath link = LinkResolver.resolve(api, input.at(1));
+      body.put("shortCode", link.code());
+      link.domain().ifPresent(domain -> body.put("domain", domain));
+    }
+    body.put("zone", ZoneId.systemDefault().getId());
+    results.print(
+        api.sendJson("POST", PATH, body), reply -> List.of(JsonTree.text(reply.object(), "url")));
+  }
+
+  private void revoke(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    String id = input.at(1);
+    var _ = api.delete(PATH + "/" + ApiClient.segment(id), "");
+    results.print(Map.of("revoked", id), "revoked the share " + id + api.locationSuffix());
+  }
+
+  private static Columns table(List<Map<String, @Nullable Object>> shares) {
+    Columns columns = new Columns();
+    for (Map<String, @Nullable Object> share : shares) {
+      String tag = JsonTree.text(share, "tag");
+      columns.add(
+          JsonTree.text(share, "id"),
+          tag.isEmpty() ? JsonTree.text(share, "shortUrl") : "tag " + tag,
+          JsonTree.text(share, "url"));
+    }
+    return columns;
+  }
+}

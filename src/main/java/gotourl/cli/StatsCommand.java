@@ -1,0 +1,265 @@
+package gotourl.cli;
+
+import gotourl.cli.ColumnChart.Characters;
+import gotourl.cli.client.ApiClient;
+import gotourl.cli.client.HttpReply;
+import gotourl.cli.command.CommandInfo;
+import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.CommandOption;
+import gotourl.click.Dimension;
+import gotourl.console.CommandException;
+import gotourl.console.Terminal;
+import gotourl.json.JsonTree;
+import gotourl.link.ranking.TagClicks;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** {@code goto stats}: shows the clicks on links of a running server, with a chart. */
+public final class StatsCommand extends RemoteCommand {
+
+  /** The default width for pipes, files and terminals of unknown size. */
+  private static final int DEFAULT_WIDTH = 80;
+
+  /** The minimum width at which the chart and tables are readable. */
+  private static final int MIN_WIDTH = 30;
+
+  private static final CommandOption TAG =
+      new CommandOption("tag", "TAG", "show clicks on all links with this tag");
+  private static final CommandOption DOMAIN =
+      new CommandOption(
+          "domain", "HOST", "show clicks on this domain; use DEFAULT for the default domain");
+  private static final CommandOption ORPHANS =
+      CommandOption.flag("orphans", "show visits that did not match any link");
+
+  private static final CommandOption BY =
+      new CommandOption(
+          "by",
+          "LIST",
+          "break clicks down by these comma-separated dimensions: "
+              + String.join(", ", TagClicks.BREAKDOWNS));
+  private static final CommandOption TOP =
+      new CommandOption(
+          "top", "COUNT", "number of values to list for each dimension (default: 10)");
+  private static final CommandOption BOTS =
+      new CommandOption(
+          "bots",
+          "WORD",
+          "how to treat bot clicks: \"exclude\" (default), \"include\" or \"only\"");
+  private static final CommandOption ONLY =
+      new CommandOption(
+          "only",
+          "NAME=LIST",
+          "only clicks with one of these values, such as country=DE,AT. Can be repeated");
+
+  /** The default number of rows per table, chosen so that all tables fit on one screen. */
+  private static final int DEFAULT_ROWS = 5;
+
+  /** The dimensions by which the clicks of a single link are broken down by default. */
+  private static final String BY_OF_A_LINK = "referrer,country,browser,system,device";
+
+  private static final String BY_OF_ALL = "link,referrer,country";
+
+  /** The default breakdowns that follow the others. Older servers do not have them. */
+  private static final String BY_ORIGIN = "source,channel,utmCampaign";
+
+  private static final String BY_ORIGIN_OF_ORPHANS = BY_ORIGIN + ",path";
+
+  @Override
+  public CommandInfo info() {
+    return clientInfo(
+        "stats [LINK]",
+        "Shows click statistics for one link or all links.",
+        GetCommand.LINK,
+        "Without LINK, it shows the clicks on all links and lists the top links.",
+        "Days use the local time zone (TZ). \"Before\" refers to the previous "
+            + "period of the same length. Each visitor is counted once per UTC day.");
+  }
+
+  @Override
+  public List<CommandOption> ownOptions() {
+    return Stream.concat(
+            StatsPeriod.options().stream(), Stream.of(BY, TOP, BOTS, ONLY, TAG, DOMAIN, ORPHANS))
+        .toList();
+  }
+
+  @Override
+  public void execute(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    Map<String, List<String>> parameters = new LinkedHashMap<>();
+    StatsPeriod period = new StatsPeriod(InstantSource.system(), ZoneId.systemDefault());
+    parameters.putAll(period.read(input, results.terminal()));
+    parameters.put(BY.name(), List.of(input.isEmpty() ? BY_OF_ALL : BY_OF_A_LINK));
+    parameters.putAll(input.query(List.of(BY, TOP, BOTS)));
+    parameters.putAll(only(input));
+    String subject = subject(api, input, parameters);
+    results.print(
+        input.has(BY) ? statistics(api, parameters) : defaultStatistics(api, parameters),
+        reply -> {
+          StatsResponse response = StatsResponse.of(reply);
+          Map<String, @Nullable Object> link = link(api, parameters);
+          List<String> lines =
+              new ArrayList<>(report(subject, link, input, results.terminal()).lines(response));
+          // Imported visits have no dates, so they cannot be part of any time range.
+          long imported = ListCommand.importedVisits(link);
+          if (imported > 0) {
+            lines.add("");
+            lines.add(
+                "Not included: " + StatsReport.grouped(imported) + " recorded before the import");
+          }
+          return lines;
+        });
+  }
+
+  /** Returns the fields of the selected link, or none if the selection is not a single link. */
+  private static Map<String, @Nullable Object> link(
+      ApiClient api, Map<String, List<String>> parameters) throws CommandException {
+    List<String> code = parameters.get("code");
+    if (code == null) {
+      return new LinkedHashMap<>();
+    }
+    Optional<String> domain =
+        Optional.ofNullable(parameters.get(DOMAIN.name())).map(List::getFirst);
+    return api.get(new LinkPath(code.getFirst(), domain).path()).object();
+  }
+
+  /**
+   * Parses the {@code -only} filters. A filter can list several values, and a click must have one
+   * of them to match.
+   */
+  private static Map<String, List<String>> only(CommandInput input) throws CommandException {
+    Map<String, List<String>> parameters = new LinkedHashMap<>();
+    for (String text : input.all(ONLY.name())) {
+      int equals = text.indexOf('=');
+      String name = text.substring(0, Math.max(0, equals));
+      Optional<Dimension> dimension = Dimension.fromApiName(name);
+      if (dimension.isEmpty() || dimension.get() == Dimension.LINK) {
+        throw CommandException.usageError(
+            ("-only: \"%s\" must have the form NAME=LIST, such as country=DE,AT; NAME is "
+                    + "any -by dimension except link and tag")
+                .formatted(text));
+      }
+      if (dimension.get().mayContainCommas() && parameters.containsKey(name)) {
+        throw CommandException.usageError("-only: " + name + " can be given only once");
+      }
+      parameters.merge(
+          name,
+          List.of(text.substring(equals + 1)),
+          (one, other) -> List.of(one.getFirst() + "," + other.getFirst()));
+    }
+    return parameters;
+  }
+
+  /** Adds the parameters that select links, and returns a description of the selection. */
+  private static String subject(
+      ApiClient api, CommandInput input, Map<String, List<String>> parameters)
+      throws CommandException {
+    List<String> subjects = new ArrayList<>();
+    Optional<String> domain = input.last(DOMAIN);
+    if (!input.isEmpty()) {
+      LinkPath link = LinkResolver.resolve(api, input.first());
+      if (domain.isPresent() && link.domain().isPresent()) {
+        throw CommandException.usageError(
+            "-domain cannot be used because " + input.first() + " already includes a domain");
+      }
+      domain = domain.or(link::domain);
+      parameters.put("code", List.of(link.code()));
+      subjects.add(link.code());
+    }
+    for (String tag : input.all(TAG.name())) {
+      parameters.put(TAG.name(), List.of(tag));
+      subjects.add("all links with the tag " + tag);
+    }
+    if (input.isOn(ORPHANS)) {
+      parameters.put(ORPHANS.name(), List.of("true"));
+      subjects.add("visits that matched no link");
+    }
+    if (subjects.size() > 1) {
+      throw CommandException.usageError(
+          "specify only one of LINK, -tag and -orphans, and at most one tag");
+    }
+    domain.ifPresent(host -> parameters.put(DOMAIN.name(), List.of(host)));
+    return (subjects.isEmpty() ? "all links" : subjects.getFirst())
+        + domain.map(host -> " at " + host).orElse("");
+  }
+
+  /**
+   * Requests the default breakdowns. If the server rejects the request, it is repeated without
+   * those that an older server does not know. Any other mistake is then reported.
+   */
+  private static HttpReply defaultStatistics(ApiClient api, Map<String, List<String>> parameters)
+      throws CommandException {
+    String added = parameters.containsKey(ORPHANS.name()) ? BY_ORIGIN_OF_ORPHANS : BY_ORIGIN;
+    Map<String, List<String>> extended = new LinkedHashMap<>(parameters);
+    extended.computeIfPresent(BY.name(), (_, by) -> List.of(by.getFirst() + "," + added));
+    try {
+      return statistics(api, extended);
+    } catch (CommandException failure) {
+      if (failure.httpStatus() != 400) {
+        throw failure;
+      }
+      return statistics(api, parameters);
+    }
+  }
+
+  private static HttpReply statistics(ApiClient api, Map<String, List<String>> parameters)
+      throws CommandException {
+    try {
+      return api.get(ApiClient.STATS + ApiClient.query(parameters));
+    } catch (CommandException failure) {
+      if (failure.httpStatus() == 404 && !isKnown(api)) {
+        throw new CommandException(
+            api.root() + " runs an older version of Goto that has no click statistics", failure);
+      }
+      throw failure;
+    }
+  }
+
+  /**
+   * Returns whether the server's OpenAPI description includes statistics. A 404 alone could mean
+   * either an old server or a missing scope.
+   */
+  private static boolean isKnown(ApiClient api) throws CommandException {
+    return api.get("openapi.json").object().get("paths") instanceof Map<?, ?> paths
+        && paths.containsKey("/" + ApiClient.STATS);
+  }
+
+  /** Returns the target of each rule by its ID. Older servers do not send IDs. */
+  private static Map<String, String> ruleTargets(Map<String, @Nullable Object> link) {
+    List<Map<String, @Nullable Object>> rules = JsonTree.objects(link.get("rules"));
+    List<?> ids = link.get("ruleIds") instanceof List<?> list ? list : List.of();
+    Map<String, String> targets = new LinkedHashMap<>();
+    for (int i = 0; i < Math.min(ids.size(), rules.size()); i++) {
+      targets.put(JsonTree.display(ids.get(i)), JsonTree.text(rules.get(i), "longUrl"));
+    }
+    return targets;
+  }
+
+  private static StatsReport report(
+      String subject, Map<String, @Nullable Object> link, CommandInput input, Terminal terminal) {
+    String bots = input.last(BOTS).orElse("");
+    boolean isDetailed = input.has(BY) || input.has(TOP);
+    int columns = terminal.columns().getAsInt();
+    String counted =
+        switch (bots) {
+          case "include" -> "clicks including bots";
+          case "only" -> "clicks by bots";
+          default -> "clicks by people";
+        };
+    return new StatsReport(
+        subject,
+        counted,
+        !bots.equals("only"),
+        new StatsLabels(ruleTargets(link)),
+        !input.has(BY),
+        isDetailed ? Integer.MAX_VALUE : DEFAULT_ROWS,
+        columns == 0 ? DEFAULT_WIDTH : Math.max(MIN_WIDTH, columns),
+        terminal.canShow(Characters.BLOCKS.all()) ? Characters.BLOCKS : Characters.ASCII);
+  }
+}

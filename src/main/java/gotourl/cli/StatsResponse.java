@@ -1,0 +1,139 @@
+package gotourl.cli;
+
+import gotourl.cli.client.HttpReply;
+import gotourl.console.CommandException;
+import gotourl.json.JsonTree;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The click statistics returned by a server.
+ *
+ * @param from the start of the range, inclusive
+ * @param to the end of the range, exclusive
+ * @param interval the API name of the period length
+ * @param before the counts for the previous range of the same length
+ * @param visitors empty if the server is too old to report them
+ * @param by the most frequent values of each dimension, keyed by its API name
+ */
+record StatsResponse(
+    OffsetDateTime from,
+    OffsetDateTime to,
+    String zone,
+    String interval,
+    Counts counts,
+    Optional<Counts> before,
+    Optional<Visitors> visitors,
+    List<Period> periods,
+    Map<String, Breakdown> by) {
+
+  /**
+   * The totals for a range.
+   *
+   * @param clicks the clicks that match the bot filter
+   * @param visitors the visitors, each counted once per day
+   */
+  record Counts(long clicks, long bots, long visitors) {}
+
+  /** The number of visitors with a click in the range, and what limits its accuracy. */
+  record Visitors(long unique, long clicksWithout, boolean isEstimated) {}
+
+  /** The number of clicks in the chart period that starts at {@code from}. */
+  record Period(OffsetDateTime from, long clicks) {}
+
+  /** The most frequent values of a dimension, and the number of clicks with any other value. */
+  record Breakdown(List<Value> values, long others) {}
+
+  /**
+   * One value of a dimension and its clicks.
+   *
+   * @param value the value, or empty if it is unknown or a deleted link
+   * @param domain the link's domain, or empty for the default domain and for other dimensions
+   * @param shortUrl the short URL, or empty if the value is not a link
+   * @param title the link's title, or empty if there is none
+   */
+  record Value(String value, String domain, String shortUrl, String title, long clicks) {}
+
+  static StatsResponse of(HttpReply reply) throws CommandException {
+    Map<String, @Nullable Object> response = reply.object();
+    try {
+      return new StatsResponse(
+          time(response, "from"),
+          time(response, "to"),
+          JsonTree.text(response, "zone"),
+          JsonTree.text(response, "interval"),
+          counts(response),
+          response.get("previous") instanceof Map<?, ?> previous
+              ? Optional.of(counts(JsonTree.members(previous)))
+              : Optional.empty(),
+          visitors(response),
+          periods(response),
+          breakdowns(response));
+    } catch (DateTimeException | NumberFormatException e) {
+      throw new CommandException(
+          "the server's response does not contain valid click statistics", e);
+    }
+  }
+
+  private static Counts counts(Map<String, @Nullable Object> response) {
+    return new Counts(
+        JsonTree.count(response, "clicks"),
+        JsonTree.count(response, "bots"),
+        JsonTree.count(response, "visitors"));
+  }
+
+  private static Optional<Visitors> visitors(Map<String, @Nullable Object> response) {
+    return response.get("visitorsEstimated") instanceof Boolean isEstimated
+        ? Optional.of(
+            new Visitors(
+                JsonTree.count(response, "uniqueVisitors"),
+                JsonTree.count(response, "clicksWithoutVisitor"),
+                isEstimated))
+        : Optional.empty();
+  }
+
+  private static List<Period> periods(Map<String, @Nullable Object> response) {
+    List<Period> periods = new ArrayList<>();
+    for (Map<String, @Nullable Object> period : JsonTree.objects(response.get("periods"))) {
+      periods.add(new Period(time(period, "from"), JsonTree.count(period, "clicks")));
+    }
+    return periods;
+  }
+
+  private static Map<String, Breakdown> breakdowns(Map<String, @Nullable Object> response) {
+    Map<String, Breakdown> by = new LinkedHashMap<>();
+    if (response.get("by") instanceof Map<?, ?> dimensions) {
+      JsonTree.members(dimensions)
+          .forEach((name, breakdown) -> {
+            if (breakdown instanceof Map<?, ?> members) {
+              by.put(name, breakdown(JsonTree.members(members)));
+            }
+          });
+    }
+    return by;
+  }
+
+  private static Breakdown breakdown(Map<String, @Nullable Object> members) {
+    List<Value> values = new ArrayList<>();
+    for (Map<String, @Nullable Object> value : JsonTree.objects(members.get("values"))) {
+      values.add(
+          new Value(
+              JsonTree.text(value, "value"),
+              JsonTree.text(value, "domain"),
+              JsonTree.text(value, "shortUrl"),
+              JsonTree.text(value, "title"),
+              JsonTree.count(value, "clicks")));
+    }
+    return new Breakdown(values, JsonTree.count(members, "others"));
+  }
+
+  private static OffsetDateTime time(Map<String, @Nullable Object> object, String name) {
+    return OffsetDateTime.parse(JsonTree.text(object, name));
+  }
+}

@@ -1,0 +1,65 @@
+package gotourl.cli;
+
+import gotourl.cli.client.ApiClient;
+import gotourl.cli.command.CommandInfo;
+import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.Subcommands;
+import gotourl.console.CommandException;
+import java.util.List;
+import java.util.Map;
+
+/** {@code goto tags}: lists, renames and removes the tags of a running server. */
+public final class TagsCommand extends RemoteCommandGroup {
+
+  private static final int PAGE_SIZE = 1_000;
+
+  @Override
+  public CommandInfo info() {
+    return clientInfo("tags [TAG] [NEW]", "Lists, renames and removes tags.");
+  }
+
+  @Override
+  Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table) {
+    return table
+        .add("[list]: prints all tags with their link counts.", this::list)
+        .add("rename TAG NEW: renames a tag on all links.", this::rename)
+        .add("rm TAG: removes a tag from all links.", this::remove)
+        .withUsageError(input ->
+            "\"goto tags\" expects \"list\", \"rename TAG NEW\" or \"rm TAG\", not "
+                + String.join(" ", input.arguments()));
+  }
+
+  private void remove(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    String tag = input.at(1);
+    var _ = api.delete(path(tag), "");
+    results.print(
+        Map.of("removed", tag),
+        "removed the tag " + tag + " from all links" + api.locationSuffix());
+  }
+
+  private static String path(String tag) {
+    return "tags/" + ApiClient.segment(tag);
+  }
+
+  private void list(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    api.readPages(
+        "tags",
+        "tags",
+        Map.of(),
+        PAGE_SIZE,
+        Integer.MAX_VALUE,
+        page ->
+            results.print(
+                page,
+                _ -> results.lines(new Columns().addAll(page.list("tags"), "name", "links"))));
+  }
+
+  private void rename(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    results.print(
+        api.patch(path(input.at(1)), Map.of("name", input.at(2)), ""),
+        _ -> List.of(input.at(1) + " was renamed to " + input.at(2) + api.locationSuffix()));
+  }
+}

@@ -1,0 +1,217 @@
+package gotourl.cli;
+
+import gotourl.cli.command.Command;
+import gotourl.cli.command.CommandInfo;
+import gotourl.cli.command.CommandInput;
+import gotourl.cli.command.CommandOption;
+import gotourl.config.Configuration;
+import gotourl.config.Setting;
+import gotourl.console.CommandException;
+import gotourl.console.ExitCode;
+import gotourl.console.Terminal;
+import gotourl.io.FileOwner;
+import gotourl.json.Timestamp;
+import gotourl.server.DataDirectory;
+import gotourl.store.audit.AuditCopy;
+import gotourl.store.clicks.ClickVerification;
+import gotourl.store.embedded.BackupComparison;
+import gotourl.store.embedded.OpenException;
+import gotourl.store.embedded.Repair;
+import gotourl.store.embedded.StoreBackup;
+import gotourl.store.embedded.Verification;
+import gotourl.transfer.model.Report;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** {@code goto verify}: checks a data directory for corruption and reports every problem. */
+public final class VerifyCommand implements Command {
+
+  private static final CommandOption AGAINST =
+      new CommandOption(
+          "against", "DIR", "compare with this backup and list the links that exist only there");
+
+  @Override
+  public CommandInfo info() {
+    return CommandInfo.of(
+        "verify",
+        Setting.Use.VERIFY,
+        "Checks a data directory, and can write a repaired copy.",
+        "Prints one line per finding, followed by the totals. The check is read-only and "
+            + "safe to use while a server is running.",
+        "-against DIR also lists the links that have a different target in that backup or"
+            + " exist only there.",
+        "-repair DIR writes a clean copy of all readable data to DIR, which must be new "
+            + "or empty, and lists what was lost. The damaged directory is not changed. Stop "
+            + "its server first.",
+        "Records written by a newer version of Goto are counted, but not reported as damage.",
+        "Exit codes: 0 intact or repaired, 1 damaged or unreadable, 2 invalid command line.");
+  }
+
+  @Override
+  public List<CommandOption> options() {
+    return List.of(AGAINST, ResultPrinter.JSON);
+  }
+
+  @Override
+  public int run(Configuration configuration, CommandInput input, Terminal terminal)
+      throws CommandException {
+    Path directory = DataDirectory.requireLinks(configuration);
+    if (!Files.isDirectory(directory)) {
+      throw new CommandException(directory + " is not a directory");
+    }
+    Path clean = configuration.repair();
+    ResultPrinter results = ResultPrinter.of(terminal, input);
+    Optional<Path> copy = input.last(AGAINST).map(Path::of);
+    if (clean == null) {
+      return verify(directory, copy, results);
+    }
+    if (copy.isPresent()) {
+      throw CommandException.usageError("-against cannot be combined with -repair");
+    }
+    return repair(directory, clean, results);
+  }
+
+  /** Returns a consumer that prints each finding immediately, or collects it for JSON output. */
+  private static Consumer<String> findingSink(ResultPrinter results, List<String> findings) {
+    return results.json() ? findings::add : results.terminal()::println;
+  }
+
+  private static int repair(Path directory, Path clean, ResultPrinter results)
+      throws CommandException {
+    List<String> findings = new ArrayList<>();
+    try {
+      Repair done = Repair.repair(directory, clean, findingSink(results, findings));
+      int clickFiles = repairClicks(directory, clean, findingSink(results, findings));
+      copyAuditLog(directory, clean);
+      Map<String, Object> result = new LinkedHashMap<>();
+      result.put("directory", directory.toString());
+      result.put("copy", clean.toString());
+      result.put("links", done.links());
+      result.put("damages", done.damages());
+      result.put("leftOut", done.skipped());
+      result.put("unreadable", done.unreadable());
+      result.put("disabled", done.disabled());
+      result.put("clickFilesLeftOut", clickFiles);
+      result.put("findings", findings);
+      results.print(
+          result,
+          String.format(
+              "%s: a clean copy of %s with %s; %d errors, %s cannot be read%s, %d links "
+                  + "left out",
+              clean,
+              directory,
+              Report.links(done.links()),
+              done.damages(),
+              Report.links(done.unreadable()),
+              done.disabled() == 0 ? "" : " (%d in the copy, disabled)".formatted(done.disabled()),
+              done.skipped()));
+      return ExitCode.DONE;
+    } catch (OpenException e) {
+      throw new CommandException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static void copyAuditLog(Path directory, Path clean) throws CommandException {
+    try {
+      var _ = AuditCopy.update(directory, clean);
+    } catch (IOException e) {
+      throw new CommandException(
+          clean
+              + " contains all links and clicks, but copying the audit log failed: "
+              + e.getMessage(),
+          e);
+    }
+  }
+
+  private static int repairClicks(Path directory, Path clean, Consumer<String> findings)
+      throws CommandException {
+    try {
+      return ClickVerification.repair(directory, clean, findings);
+    } catch (IOException e) {
+      throw new CommandException(
+          clean + " contains all links, but copying the clicks failed: " + e.getMessage(), e);
+    }
+  }
+
+  private static BackupComparison compare(
+      Path directory, Path copy, ResultPrinter results, List<String> findings)
+      throws CommandException {
+    if (!Files.isDirectory(copy)) {
+      throw new CommandException(copy + " is not a directory");
+    }
+    try {
+      return BackupComparison.compare(directory, copy, findingSink(results, findings));
+    } catch (IOException e) {
+      throw new CommandException("cannot compare with " + copy + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static int verify(Path directory, Optional<Path> copy, ResultPrinter results)
+      throws CommandException {
+    List<String> findings = new ArrayList<>();
+    String copied = StoreBackup.timeOf(directory).map(Timestamp::of).orElse("");
+    try {
+      Verification found = Verification.verify(directory, findingSink(results, findings));
+      ClickVerification clicks =
+          ClickVerification.verify(directory, findingSink(results, findings));
+      int damages = found.damages() + clicks.damagedFiles();
+      BackupComparison compared =
+          copy.isEmpty() ? null : compare(directory, copy.get(), results, findings);
+      Map<String, Object> result = new LinkedHashMap<>();
+      result.put("directory", directory.toString());
+      result.put("sound", damages == 0);
+      result.put("links", found.links());
+      result.put("frames", found.frames());
+      result.put("bytes", found.bytes());
+      result.put("unreadable", found.unreadable());
+      result.put("newerFrames", found.newerFrames());
+      if (!copied.isEmpty()) {
+        result.put("time", copied);
+      }
+      result.put("damages", damages);
+      result.put("clicks", clicks.clicks());
+      if (compared != null) {
+        result.put("lost", compared.lost());
+        result.put("elsewhere", compared.differing());
+      }
+      result.put("findings", findings);
+      if (clicks.clicks() > 0 && !results.json()) {
+        results.terminal().println("%s: %d clicks".formatted(directory, clicks.clicks()));
+      }
+      results.print(
+          result,
+          String.format(
+              "%s: %s%s; %s in %d frames, %d bytes%s",
+              directory,
+              (damages == 0 ? "sound" : damages + (damages == 1 ? " error" : " errors"))
+                  + (found.unreadable() == 0
+                      ? ""
+                      : ", " + Report.links(found.unreadable()) + " cannot be read")
+                  + (found.newerFrames() == 0
+                      ? ""
+                      : ", " + found.newerFrames() + " frames from a newer version of Goto"),
+              compared == null
+                  ? ""
+                  : "; compared with %s: %s lost, %d with a different target"
+                      .formatted(copy.get(), Report.links(compared.lost()), compared.differing()),
+              Report.links(found.links()),
+              found.frames(),
+              found.bytes(),
+              copied.isEmpty() ? "" : "; backup as of " + copied));
+      return damages == 0 ? ExitCode.DONE : ExitCode.FAILED;
+    } catch (AccessDeniedException e) {
+      throw new CommandException(
+          "cannot check " + directory + ": " + FileOwner.explainDenial(directory, e), e);
+    } catch (IOException e) {
+      throw new CommandException("cannot check " + directory + ": " + e.getMessage(), e);
+    }
+  }
+}

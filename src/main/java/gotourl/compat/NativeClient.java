@@ -1,0 +1,130 @@
+package gotourl.compat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import gotourl.access.Credential;
+import gotourl.access.Scope;
+import gotourl.api.Api;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiRequest;
+import gotourl.api.message.ApiRequest.Parameter;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.PasswordAttempts;
+import gotourl.api.message.Problem;
+import gotourl.api.message.StepCancellation;
+import gotourl.json.JsonTree;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the native API for the authenticated client of one request, one call at a time. */
+public final class NativeClient {
+  private final Api api;
+  private final ApiRequest request;
+  private final Credential credential;
+  private final Supplier<Optional<Credential>> current;
+  private final StepCancellation steps;
+
+  NativeClient(
+      Api api, ApiRequest request, Credential credential, Supplier<Optional<Credential>> current) {
+    this.api = api;
+    this.request = request;
+    this.credential = credential;
+    this.current = current;
+    this.steps = new StepCancellation(request);
+  }
+
+  public Credential credential() {
+    return credential;
+  }
+
+  /** Throws 403 unless the client has this scope. The native API sometimes says 404 instead. */
+  public void require(Scope scope) throws ApiException {
+    if (!credential.allows(scope)) {
+      throw new ApiException(
+          Problem.FORBIDDEN, "The API key needs the " + scope.label() + " scope.");
+    }
+  }
+
+  /**
+   * Returns the services for reads that the native API has no route for. Only the links are limited
+   * to what the client can access, so select clicks through them. This requires the read scope.
+   */
+  public Api.Services services() throws ApiException {
+    require(Scope.READ);
+    return api.servicesOf(credential);
+  }
+
+  /**
+   * Returns the request to pass to one search or query. It keeps only the latest cancellation, so
+   * that a long series of them does not hold on to their results.
+   */
+  public ApiRequest step() {
+    return new InnerRequest(
+        request, steps::set, "GET", List.of(), List.of(), Map.of(), new byte[0]);
+  }
+
+  public NativeReply get(List<String> path, List<Parameter> parameters) {
+    return call("GET", path, parameters, Map.of(), null);
+  }
+
+  /**
+   * Calls a route that does not stream its response.
+   *
+   * @param path the decoded segments below the API's root
+   * @param body a {@link JsonTree}, or null for no body
+   */
+  public NativeReply call(
+      String method,
+      List<String> path,
+      List<Parameter> parameters,
+      Map<String, String> headers,
+      @Nullable Object body) {
+    byte[] bytes = body == null ? new byte[0] : JsonTree.write(body).getBytes(UTF_8);
+    return NativeReply.of(
+        api.handleAs(
+            credential,
+            current,
+            new InnerRequest(
+                request, request::whenGivenUp, method, path, parameters, headers, bytes)));
+  }
+
+  /**
+   * A call that shares only the client's IP address and its cancellation with the outer request.
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Requests are never compared.
+  private record InnerRequest(
+      ApiRequest outer,
+      Consumer<Runnable> cancellation,
+      String method,
+      List<String> segments,
+      List<Parameter> parameters,
+      Map<String, String> headers,
+      byte[] body)
+      implements ApiRequest {
+    @Override
+    public String header(String name) {
+      return name.equals("Content-Type") && body.length > 0
+          ? ApiResponse.JSON
+          : headers.getOrDefault(name, "");
+    }
+
+    @Override
+    public String clientIp() {
+      return outer.clientIp();
+    }
+
+    @Override
+    public PasswordAttempts passwordAttempts() {
+      return outer.passwordAttempts();
+    }
+
+    @Override
+    public void whenGivenUp(Runnable giveUp) {
+      cancellation.accept(giveUp);
+    }
+  }
+}

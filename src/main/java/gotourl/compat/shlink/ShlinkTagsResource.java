@@ -1,0 +1,194 @@
+package gotourl.compat.shlink;
+
+import static gotourl.compat.shlink.ShlinkJson.object;
+
+import gotourl.access.CredentialLimits;
+import gotourl.access.Scope;
+import gotourl.api.Api.Services;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.message.Problem;
+import gotourl.api.message.StoreFailures;
+import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.Count;
+import gotourl.click.LinkGroup;
+import gotourl.compat.NativeReply;
+import gotourl.json.JsonTree;
+import gotourl.link.AccessibleTags;
+import gotourl.link.Link;
+import gotourl.link.LinkService;
+import gotourl.link.TagName;
+import gotourl.link.TagStore.Tag;
+import gotourl.link.TextFilter;
+import gotourl.memory.Footprint;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Lists, renames and deletes tags. A caller with limits sees the tags of the accessible links. */
+record ShlinkTagsResource(ListResponses lists) {
+  private static final String BY_NAME = "tag";
+  private static final String BY_LINKS = "shortUrlsCount";
+  private static final List<String> ORDERS = List.of(BY_NAME, BY_LINKS, "visits", "nonBotVisits");
+
+  /** The heap that a request needs for each tag, to count and sort it. */
+  private static final int TAG_BYTES = 5 * Footprint.OBJECT;
+
+  @Nullable ApiResponse list(ShlinkCall call) throws ApiException, IOException {
+    ShlinkQuery.Ordering order = order(call, List.of(BY_NAME));
+    return send(
+        call,
+        () -> {
+          List<Tag> tags = matching(call);
+          return Listing.of(
+              order.isDescending() ? tags.reversed() : tags, tag -> tag.name().text());
+        });
+  }
+
+  @Nullable ApiResponse statistics(ShlinkCall call) throws ApiException, IOException {
+    ShlinkQuery.Ordering order = order(call, ORDERS);
+    return send(call, () -> statistics(call, order));
+  }
+
+  private static Listing statistics(ShlinkCall call, ShlinkQuery.Ordering order)
+      throws ApiException {
+    List<Tag> tags = withoutOtherCodes(call, matching(call));
+    Function<Tag, Count> visits = tags.isEmpty() ? _ -> Count.NONE : visits(call);
+    Comparator<Tag> ascending =
+        switch (order.field()) {
+          case BY_NAME -> Comparator.comparing(Tag::name, TagName.ORDER);
+          case BY_LINKS -> Comparator.comparingLong(Tag::links);
+          case "visits" -> Comparator.comparingLong(tag -> visits.apply(tag).total());
+          default -> Comparator.comparingLong(tag -> visits.apply(tag).people());
+        };
+    return Listing.of(
+        tags.stream().sorted(order.isDescending() ? ascending.reversed() : ascending).toList(),
+        tag ->
+            object(
+                "tag", tag.name().text(),
+                "shortUrlsCount", tag.links(),
+                "visitsSummary", ShlinkJson.visitsSummary(visits.apply(tag))));
+  }
+
+  private static ShlinkQuery.Ordering order(ShlinkCall call, List<String> fields)
+      throws ApiException {
+    return call.query().ordering(fields).orElse(new ShlinkQuery.Ordering(BY_NAME, false));
+  }
+
+  private @Nullable ApiResponse send(ShlinkCall call, Listing.Source source)
+      throws ApiException, IOException {
+    int bytes = call.services().links().tags().all().size() * TAG_BYTES;
+    return lists.send(call, "tags", Paging.of(call.query(), Paging.ALL), bytes, source);
+  }
+
+  /** Returns the caller's tags that contain the search term, sorted by name. */
+  private static List<Tag> matching(ShlinkCall call) throws ApiException {
+    LinkService links = call.services().links();
+    List<Tag> tags =
+        call.seesAllLinks()
+            ? links.tags().all()
+            : switch (AccessibleTags.count(links, call::watch)) {
+              case AccessibleTags.Counted(List<Tag> counted) -> counted;
+              case AccessibleTags.SearchFailed(var why) -> throw StoreFailures.failure(why);
+            };
+    String term = TextFilter.normalize(call.query().text("searchTerm").orElse(""));
+    return tags.stream().filter(tag -> tag.name().folded().contains(term)).toList();
+  }
+
+  /** Subtracts aliases and previous codes, which the stored counts include. */
+  private static List<Tag> withoutOtherCodes(ShlinkCall call, List<Tag> tags) throws ApiException {
+    Map<TagName, Long> others = new HashMap<>();
+    if (!tags.isEmpty()) {
+      LinkSearch.otherCodes(call)
+          .forEachBatch(
+              call,
+              links ->
+                  links.stream()
+                      .flatMap(link -> link.metadata().tags().names().stream())
+                      .forEach(tag -> others.merge(tag, 1L, Long::sum)));
+    }
+    return tags.stream()
+        .map(tag ->
+            new Tag(tag.name(), Math.max(0, tag.links() - others.getOrDefault(tag.name(), 0L))))
+        .toList();
+  }
+
+  /** Returns each tag's visits: from a cluster's aggregates, or else from the visited links. */
+  private static Function<Tag, Count> visits(ShlinkCall call) throws ApiException {
+    Services services = call.services();
+    ClickStore clicks = services.clicks().clicks();
+    Map<TagName, Count> sums = new HashMap<>();
+    if (call.isCluster() && call.seesAllLinks()) {
+      return tag ->
+          sums.computeIfAbsent(tag.name(), name -> clicks.count(LinkGroup.ofTag(name.folded())));
+    }
+    for (LinkSearch search : LinkSearch.visited(call)) {
+      search.forEachBatch(
+          call,
+          links -> {
+            Map<Long, Count> visits = ShortUrlJson.visits(links, services);
+            for (Link link : links) {
+              Count own = visits.getOrDefault(link.number(), Count.NONE);
+              link.metadata().tags().names().forEach(tag -> sums.merge(tag, own, Count::plus));
+            }
+          });
+    }
+    return tag -> sums.getOrDefault(tag.name(), Count.NONE);
+  }
+
+  static ApiResponse rename(ShlinkCall call) throws ApiException {
+    ShlinkBody body = call.body();
+    String oldName = body.requiredText("oldName");
+    String newName = body.requiredText("newName");
+    NativeReply reply = change(call, "PATCH", oldName, object("name", newName));
+    if (reply.is(Problem.NOT_FOUND)) {
+      throw notFound(oldName);
+    }
+    if (reply.is(Problem.TAG_TAKEN)) {
+      throw ShlinkProblem.TAG_CONFLICT.exception(
+          reply.detail(), object("oldName", oldName, "newName", newName));
+    }
+    if (!reply.fieldErrors().isEmpty()) {
+      throw ShlinkProblem.invalid(
+          "newName", JsonTree.text(reply.fieldErrors().getFirst(), "reason"));
+    }
+    var _ = reply.orThrow();
+    return ShlinkJson.noContent();
+  }
+
+  static ApiResponse delete(ShlinkCall call) throws ApiException {
+    for (String tag : call.query().list("tags")) {
+      NativeReply reply = change(call, "DELETE", tag, null);
+      if (!reply.is(Problem.NOT_FOUND)) {
+        var _ = reply.orThrow();
+      }
+    }
+    return ShlinkJson.noContent();
+  }
+
+  /**
+   * Changes a tag. The native API tells a caller who may not do so that the tag is missing, which
+   * would make a refused deletion look like a success.
+   */
+  private static NativeReply change(
+      ShlinkCall call, String method, String tag, @Nullable Object body) throws ApiException {
+    NativeReply reply = call.send(method, List.of("tags", tag), body);
+    CredentialLimits limits = call.client().credential().limits();
+    boolean isLimited =
+        !call.allows(Scope.WRITE) || !limits.tags().isEmpty() || !limits.domains().isEmpty();
+    if (reply.is(Problem.FORBIDDEN) || (reply.is(Problem.NOT_FOUND) && isLimited)) {
+      throw ShlinkProblem.FORBIDDEN_TAG_OPERATION.exception(
+          "Only an API key that can change all links may rename or delete tags.");
+    }
+    return reply;
+  }
+
+  static ApiException notFound(String tag) {
+    return ShlinkProblem.TAG_NOT_FOUND.exception(
+        "There is no tag named \"" + tag + "\".", object("tag", tag));
+  }
+}

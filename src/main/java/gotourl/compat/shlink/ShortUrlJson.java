@@ -1,0 +1,95 @@
+package gotourl.compat.shlink;
+
+import static gotourl.compat.shlink.ShlinkJson.object;
+
+import gotourl.api.Api.Services;
+import gotourl.click.ClickStore.Count;
+import gotourl.json.JsonTree;
+import gotourl.link.Link;
+import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkValues;
+import gotourl.link.ranking.LinkClicks;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Converts links to Shlink's short URL objects. */
+final class ShortUrlJson {
+  private static final Map<String, LinkAttribute> ATTRIBUTES =
+      LinkAttribute.ALL.stream().collect(Collectors.toMap(LinkAttribute::label, each -> each));
+
+  private ShortUrlJson() {}
+
+  /** Converts a link from a response of the native API. */
+  static Map<String, @Nullable Object> of(Map<String, @Nullable Object> link) {
+    Map<?, ?> clicks = (Map<?, ?>) Objects.requireNonNull(link.get("clicks"));
+    Count visits = new Count(JsonTree.count(clicks, "total"), JsonTree.count(clicks, "bots"));
+    return shortUrl(
+        link::get,
+        ShlinkJson.withImported(visits, JsonTree.count(link, "importedVisits")),
+        !JsonTree.objects(link.get("rules")).isEmpty());
+  }
+
+  /** Converts stored links, one at a time. */
+  static Stream<Map<String, @Nullable Object>> of(List<Link> links, Services services) {
+    LinkValues values = new LinkValues(services.urls(), services.links().states());
+    Map<Long, Count> visits = visits(links, services);
+    return links.stream()
+        .map(link ->
+            shortUrl(
+                name -> values.get(Objects.requireNonNull(ATTRIBUTES.get(name)), link),
+                visits.getOrDefault(link.number(), Count.NONE),
+                !link.settings().rules().isEmpty()));
+  }
+
+  /** Returns the visits of these links by their number, including imported visits. */
+  static Map<Long, Count> visits(List<Link> links, Services services) {
+    LinkClicks clicks = services.clicks();
+    // A single server has the counts in memory, while a cluster reads them in one batch.
+    Map<Long, LinkClicks.Total> batch =
+        clicks.clicks().hasGroups() ? clicks.totals(links) : Map.of();
+    Map<Long, Count> visits = new HashMap<>();
+    for (Link link : links) {
+      LinkClicks.Total total = batch.get(link.number());
+      Count count = total == null ? clicks.count(link) : total.count();
+      visits.put(link.number(), ShlinkJson.withImported(count, link.metadata().importedVisits()));
+    }
+    return visits;
+  }
+
+  private static Map<String, @Nullable Object> shortUrl(
+      Function<String, @Nullable Object> field, Count visits, boolean hasRules) {
+    Object meta =
+        object(
+            "validSince", time(field.apply("validSince")),
+            "validUntil", time(field.apply("validUntil")),
+            "maxVisits", field.apply("maxVisits"));
+    return object(
+        "shortUrl", field.apply("shortUrl"),
+        "shortCode", field.apply("shortCode"),
+        "longUrl", field.apply("longUrl"),
+        "dateCreated", time(field.apply("createdAt")),
+        "tags", field.apply("tags"),
+        "meta", meta,
+        "domain", field.apply("domain"),
+        "title", field.apply("title"),
+        "crawlable", field.apply("crawlable"),
+        "forwardQuery", field.apply("forwardQuery"),
+        "visitsSummary", ShlinkJson.visitsSummary(visits),
+        "hasRedirectRules", hasRules);
+  }
+
+  private static @Nullable String time(@Nullable Object value) {
+    return switch (value) {
+      case null -> null;
+      case Instant time -> ShlinkJson.time(time);
+      default -> ShlinkJson.time(Instant.parse(value.toString()));
+    };
+  }
+}

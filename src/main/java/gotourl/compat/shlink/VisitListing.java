@@ -1,0 +1,184 @@
+package gotourl.compat.shlink;
+
+import gotourl.api.Api.Services;
+import gotourl.api.message.ApiException;
+import gotourl.click.ClickCursor;
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickFilter.Links;
+import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.Count;
+import gotourl.click.ClickStore.ListedClick;
+import gotourl.click.LinkNumbers;
+import gotourl.click.Orphan;
+import gotourl.click.Periods;
+import gotourl.click.StatisticsQuery;
+import gotourl.memory.Footprint;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Lists and counts visits, newest first. The click store selects by whole minutes, so this class
+ * narrows a time range down to the second.
+ */
+final class VisitListing {
+  /** The number of visits per query, which is the page size of Shlink's web client. */
+  private static final int MAX_BATCH = 5_000;
+
+  /** The number of visits per query when many small pages are skipped. */
+  private static final int MIN_BATCH = 500;
+
+  /** A query scans up to a month of clicks, so a longer walk is faster if it sorts the rest. */
+  private static final int QUERIES_BEFORE_SORTING = 10;
+
+  /** The most visits to sort, which take half a minute and a gigabyte of temporary files. */
+  private static final int MAX_SORTED = 10_000_000;
+
+  /** The room for sorted visits, which all walks share. A walk that finds none keeps querying. */
+  private static final Semaphore SORT_ROOM = new Semaphore(MAX_SORTED);
+
+  /** The heap for one visit with its cursor. Visits share most of their strings. */
+  private static final int VISIT_BYTES = 5 * Footprint.OBJECT;
+
+  /** The end of an open time range. Imported visits can be dated in the future. */
+  private static final Instant LATEST = Instant.parse("9999-12-31T00:00:00Z");
+
+  private final Instant from;
+  private final Instant until;
+
+  /** The filter, with its time range widened to whole minutes. */
+  private final ClickFilter minutes;
+
+  private final DeferredSort rest = new DeferredSort();
+
+  // Guarded by this.
+  private long total;
+  private int reserved;
+
+  VisitListing(ClickFilter filter) {
+    this.from = clamp(filter.from());
+    this.until = clamp(filter.until());
+    this.minutes =
+        filter.between(
+            from.truncatedTo(ChronoUnit.MINUTES),
+            until.plusSeconds(59).truncatedTo(ChronoUnit.MINUTES));
+  }
+
+  private static Instant clamp(Instant time) {
+    return Instant.ofEpochSecond(Math.clamp(time.getEpochSecond(), 0, LATEST.getEpochSecond()));
+  }
+
+  static int batchBytes(Paging paging) {
+    return batchSize(paging) * VISIT_BYTES;
+  }
+
+  private static int batchSize(Paging paging) {
+    return Math.clamp(paging.size(), MIN_BATCH, MAX_BATCH);
+  }
+
+  Listing open(ShlinkCall call, Paging paging, Runnable releaseLinks) throws ApiException {
+    long counted = count(call);
+    synchronized (this) {
+      total = counted;
+    }
+    ClickCursor start = new ClickCursor(until.getEpochSecond(), Long.MIN_VALUE, 0);
+    return new Listing(
+        counted,
+        counted == 0
+            ? Listing.Position.END
+            : after(start, 0, QUERIES_BEFORE_SORTING, batchSize(paging)),
+        true,
+        () -> {
+          try (rest) {
+            releaseLinks.run();
+          } finally {
+            releaseRoom();
+          }
+        });
+  }
+
+  private synchronized boolean tryReserveRoom() {
+    if (reserved == 0 && total <= MAX_SORTED && SORT_ROOM.tryAcquire((int) total)) {
+      reserved = (int) total;
+    }
+    return reserved > 0;
+  }
+
+  private synchronized void releaseRoom() {
+    SORT_ROOM.release(reserved);
+    reserved = 0;
+  }
+
+  private Listing.Position after(ClickCursor cursor, long index, int queriesLeft, int batchSize) {
+    return (call, limit) -> {
+      Optional<Listing.Position> sorted =
+          queriesLeft > 0 || !tryReserveRoom()
+              ? Optional.empty()
+              : rest.at(call, index, () -> SortedVisits.sort(call, minutes, cursor, from));
+      if (sorted.isPresent()) {
+        return sorted.get().read(call, limit);
+      }
+      Services services = call.services();
+      int wanted = Math.min(limit, batchSize);
+      List<ListedClick> clicks =
+          call
+              .compute(budget -> services.clicks().clicks().newest(minutes, cursor, wanted, budget))
+              .stream()
+              .takeWhile(listed -> !listed.click().time().isBefore(from))
+              .toList();
+      return new Listing.Batch(
+          clicks.size(),
+          () -> VisitJson.of(clicks.stream().map(ListedClick::click).toList(), services),
+          clicks.size() < wanted
+              ? Listing.Position.END
+              : after(clicks.getLast().cursor(), index + wanted, queriesLeft - 1, batchSize));
+    };
+  }
+
+  long count(ShlinkCall call) throws ApiException {
+    ClickStore clicks = call.services().clicks().clicks();
+    Links links = minutes.links();
+    if (!from.isBefore(until) || (links instanceof LinkNumbers numbers && numbers.size() == 0)) {
+      return 0;
+    }
+    boolean isOfOrphans = links instanceof LinkNumbers numbers && Orphan.isOrphan(numbers.get(0));
+    if (from.equals(Instant.EPOCH) && until.equals(LATEST) && !isOfOrphans) {
+      Count count = clicks.count(links);
+      return switch (minutes.audience()) {
+        case ALL -> count.total();
+        case PEOPLE -> count.people();
+        case BOTS -> count.bots();
+      };
+    }
+    var query =
+        new StatisticsQuery(minutes, Periods.one(minutes.from(), minutes.until()), Set.of(), 1);
+    return call.compute(budget -> {
+      // Counted first, so that a visit that arrives meanwhile cannot make the total too low.
+      long outside =
+          countWithinMinute(clicks, minutes.from(), from)
+              + countWithinMinute(clicks, until, minutes.until());
+      return Math.max(0, clicks.statistics(query, budget).clicks() - outside);
+    });
+  }
+
+  private long countWithinMinute(ClickStore clicks, Instant start, Instant end) throws IOException {
+    if (start.equals(end)) {
+      return 0;
+    }
+    Instant minute = start.truncatedTo(ChronoUnit.MINUTES);
+    AtomicLong count = new AtomicLong();
+    clicks.forEach(
+        minutes.between(minute, minute.plus(1, ChronoUnit.MINUTES)),
+        click -> {
+          if (!click.time().isBefore(start) && click.time().isBefore(end)) {
+            count.incrementAndGet();
+          }
+        });
+    return count.get();
+  }
+}

@@ -1,0 +1,95 @@
+package gotourl.compat.yourls;
+
+import gotourl.api.message.ApiException;
+import gotourl.click.ClickFilter.Links;
+import gotourl.click.LinkGroup;
+import gotourl.click.QueryBudget;
+import gotourl.link.Cursor;
+import gotourl.link.Link;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkStore;
+import gotourl.link.ListRequest;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * The number of links that a client can read, and the sum of their clicks.
+ *
+ * @param isExact false if a cluster has too many links to count one by one
+ */
+record YourlsTotals(long links, long clicks, boolean isExact) {
+  static final YourlsTotals NONE = new YourlsTotals(0, 0, true);
+
+  /** How long a cluster adds up imported visits, for which it has no counter. */
+  private static final Duration IMPORTED_VISITS_TIME_LIMIT = Duration.ofSeconds(2);
+
+  /** Counts the links. This blocks, and {@code nanos} is a monotonic clock. */
+  static YourlsTotals count(CountedLinks source, QueryBudget budget, LongSupplier nanos)
+      throws ApiException {
+    Sums sums = new Sums();
+    if (source.scan(budget, sums::add)) {
+      return new YourlsTotals(sums.links, sums.clicks, true);
+    }
+    long links =
+        source
+            .page(ListRequest.count(CountedLinks.NOT_IN_TRASH))
+            .total()
+            .map(LinkStore.Total::links)
+            .orElseThrow();
+    long recorded =
+        aggregate(source.services().links().restrictions())
+            .map(group -> source.services().clicks().clicks().count(group).total())
+            .orElse(0L);
+    long clicks = YourlsLink.addClicks(recorded, importedVisits(source, nanos));
+    return new YourlsTotals(Math.max(links, sums.links), Math.max(clicks, sums.clicks), false);
+  }
+
+  private static final class Sums {
+    long links;
+    long clicks;
+
+    void add(Link unused, long more) {
+      links++;
+      clicks = YourlsLink.addClicks(clicks, more);
+    }
+  }
+
+  /** Returns the aggregate of a cluster that covers exactly the links that a client can access. */
+  private static Optional<Links> aggregate(LinkFilter restrictions) {
+    if (restrictions.isEmpty()) {
+      return Optional.of(Links.All.ALL);
+    }
+    if (restrictions.conditions().size() == 1
+        && restrictions.conditions().getFirst() instanceof LinkFilter.OfDomain(Set<Integer> domains)
+        && domains.size() == 1) {
+      return Optional.of(LinkGroup.ofDomain(domains.iterator().next()));
+    }
+    return restrictions
+        .and(CountedLinks.NOT_IN_TRASH)
+        .countedTag()
+        .map(tag -> LinkGroup.ofTag(tag.folded()));
+  }
+
+  private static long importedVisits(CountedLinks source, LongSupplier nanos) throws ApiException {
+    LinkFilter filter =
+        LinkFilter.of(new LinkFilter.WithImportedVisits(1), new LinkFilter.NotInTrash());
+    long deadline = nanos.getAsLong() + IMPORTED_VISITS_TIME_LIMIT.toNanos();
+    long visits = 0;
+    Optional<Cursor> next = Optional.of(Cursor.start(ListRequest.Order.NEWEST));
+    while (next.isPresent() && nanos.getAsLong() - deadline < 0) {
+      LinkStore.Page page = source.page(new ListRequest(next.get(), ListRequest.MAX_LIMIT, filter));
+      for (Link link : page.links()) {
+        visits = YourlsLink.addClicks(visits, link.metadata().importedVisits());
+      }
+      next = page.next();
+    }
+    return visits;
+  }
+
+  YourlsFields asFields() {
+    YourlsFields fields = new YourlsFields().add("total_links", links).add("total_clicks", clicks);
+    return isExact ? fields : fields.add("estimated", true);
+  }
+}

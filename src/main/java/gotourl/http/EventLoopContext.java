@@ -1,0 +1,249 @@
+package gotourl.http;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.time.format.DateTimeFormatter.RFC_1123_DATE_TIME;
+
+import gotourl.http.message.ConnectionMemory;
+import gotourl.http.message.HpackBlock;
+import gotourl.link.code.CodeBatch;
+import gotourl.link.url.BasePath;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The state shared by the connections of one event loop: a clock that is cached per tick, reusable
+ * buffers, and the timer that closes slow connections. Confined to its event loop.
+ */
+public final class EventLoopContext {
+
+  private static final Logger LOG = System.getLogger(EventLoopContext.class.getName());
+
+  /**
+   * The number of connections checked per batch. Closing all connections of a batch takes one or
+   * two milliseconds, whereas closing thousands at once would delay every other client.
+   */
+  static final int BATCH_SIZE = 64;
+
+  /** The initial size of an output buffer. It fits a redirect unless the target is very long. */
+  private static final int INITIAL_OUT_BYTES = 512;
+
+  private final Set<TimedConnection> connections = new HashSet<>();
+
+  /** The connections still to be checked in this timer tick, including any that have closed. */
+  private final Queue<TimedConnection> due = new ArrayDeque<>();
+
+  private final SharedReceiveAllocator readBuffer = new SharedReceiveAllocator();
+  private final ReusableBuffers outBuffers = new ReusableBuffers(INITIAL_OUT_BYTES);
+  private final RequestBatch batch;
+  private final FastPathRequest fastPathRequest;
+  private final ConnectionMemory memory;
+  private final RequestStats stats;
+  private final RequestLog log;
+  private final ClickRecorder clicks;
+  private byte[] scratch = new byte[INITIAL_OUT_BYTES];
+  private byte[] dateLine = {};
+  private byte[] dateField = {};
+  private long dateSecond;
+  private long nowNanos;
+  private boolean draining;
+
+  public EventLoopContext(
+      RequestStats stats,
+      RequestLog log,
+      ClickRecorder clicks,
+      ConnectionMemory memory,
+      BasePath basePath,
+      Consumer<CodeBatch> prefetch) {
+    this.fastPathRequest = new FastPathRequest(basePath);
+    this.memory = memory;
+    this.stats = stats;
+    this.batch = new RequestBatch(stats, prefetch);
+    this.log = log;
+    this.clicks = clicks;
+    updateClock();
+  }
+
+  public RequestStats stats() {
+    return stats;
+  }
+
+  public ConnectionMemory memory() {
+    return memory;
+  }
+
+  public RequestLog log() {
+    return log;
+  }
+
+  public ClickRecorder clicks() {
+    return clicks;
+  }
+
+  public void opened(TimedConnection connection) {
+    connections.add(connection);
+  }
+
+  public void closed(TimedConnection connection) {
+    connections.remove(connection);
+  }
+
+  public SharedReceiveAllocator readBuffer() {
+    return readBuffer;
+  }
+
+  ReusableBuffers outBuffers() {
+    return outBuffers;
+  }
+
+  public RequestBatch batch() {
+    return batch;
+  }
+
+  public FastPathRequest fastPathRequest() {
+    return fastPathRequest;
+  }
+
+  /** Returns an array of at least this size, which the next caller will overwrite. */
+  public byte[] scratch(int bytes) {
+    if (bytes > scratch.length) {
+      scratch = new byte[bytes];
+    }
+    return scratch;
+  }
+
+  /** Returns {@link System#nanoTime} as of the last tick. */
+  public long nowNanos() {
+    return nowNanos;
+  }
+
+  /** Returns the Date header line, including its CRLF. */
+  public byte[] dateLine() {
+    return dateLine;
+  }
+
+  /** Returns the Date header as an HPACK block, for HTTP/2. */
+  public byte[] dateField() {
+    return dateField;
+  }
+
+  /** Returns whether the server is shutting down, in which case keep-alive is off. */
+  public boolean draining() {
+    return draining;
+  }
+
+  /**
+   * Flushes pending clicks and checks all connections for timeouts, in batches spread over the
+   * interval until the next tick.
+   */
+  public void tick(ScheduledExecutorService executor, Duration untilNext) {
+    updateClock();
+    clicks.tick();
+    if (due.isEmpty()) {
+      due.addAll(connections);
+      int batches = Math.max(1, Math.ceilDiv(due.size(), BATCH_SIZE));
+      checkBatch(executor, untilNext.dividedBy(batches).toNanos());
+    }
+  }
+
+  /** Checks a connection for timeouts. An exception must not stop the remaining checks. */
+  private void check(TimedConnection connection) {
+    try {
+      connection.tick(nowNanos);
+    } catch (RuntimeException e) {
+      LOG.log(Level.ERROR, "closing a connection whose timeouts could not be checked", e);
+      connection.abort();
+    }
+  }
+
+  private void checkBatch(ScheduledExecutorService executor, long pauseNanos) {
+    for (int i = 0; i < BATCH_SIZE && !due.isEmpty(); i++) {
+      TimedConnection connection = due.remove();
+      if (connections.contains(connection)) {
+        check(connection);
+      }
+    }
+    if (!due.isEmpty()) {
+      var _ =
+          executor.schedule(
+              () -> {
+                updateClock();
+                checkBatch(executor, pauseNanos);
+              },
+              pauseNanos,
+              TimeUnit.NANOSECONDS);
+    }
+  }
+
+  /** Turns off keep-alive, so that each response closes its connection. */
+  public void drain() {
+    draining = true;
+    for (TimedConnection member : new ArrayList<>(connections)) {
+      member.drain();
+    }
+  }
+
+  /** Closes the connections that have no request in progress. */
+  public void closeIdle() {
+    for (TimedConnection connection : new ArrayList<>(connections)) {
+      connection.closeIdle();
+    }
+  }
+
+  public void closeAll() {
+    for (TimedConnection connection : new ArrayList<>(connections)) {
+      connection.abort();
+    }
+  }
+
+  /** Releases the buffers. No connection may read or write afterwards. */
+  public void release() {
+    readBuffer.release();
+    outBuffers.release();
+  }
+
+  private void updateClock() {
+    nowNanos = System.nanoTime();
+    Instant now = Instant.now();
+    if (now.getEpochSecond() != dateSecond) {
+      dateSecond = now.getEpochSecond();
+      String date = httpDate(now);
+      dateLine = ("Date: " + date + "\r\n").getBytes(US_ASCII);
+      dateField = HpackBlock.of(HpackBlock.DATE, date);
+    }
+  }
+
+  /** A connection that the timer of its {@link EventLoopContext} can check, drain and close. */
+  public interface TimedConnection {
+
+    /** Closes the connection if one of its timeouts has expired. */
+    void tick(long nowNanos);
+
+    default void drain() {}
+
+    /** Closes the connection gracefully, unless a request is in progress. */
+    void closeIdle();
+
+    void abort();
+  }
+
+  /** The offset of the day of the month in an HTTP date. */
+  private static final int DAY_AT = 5;
+
+  static String httpDate(Instant time) {
+    String text = RFC_1123_DATE_TIME.format(time.atOffset(ZoneOffset.UTC));
+    return text.charAt(DAY_AT + 1) == ' '
+        ? text.substring(0, DAY_AT) + "0" + text.substring(DAY_AT)
+        : text;
+  }
+}

@@ -1,5 +1,0 @@
-/** The API of clicks: statistics, live totals, downloads and shares. */
-@NullMarked
-package gotourl.http.api.click;
-
-import org.jspecify.annotations.NullMarked;

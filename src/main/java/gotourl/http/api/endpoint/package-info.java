@@ -1,8 +1,0 @@
-/**
- * What the features of the API are built from: the declaration of routes, the routed request and
- * its caller, access limits, auditing, and the thread pool for slow queries.
- */
-@NullMarked
-package gotourl.http.api.endpoint;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The API of imports, exports, backups and the jobs that run them. */
-@NullMarked
-package gotourl.http.api.job;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Writes the OpenAPI document. Nothing here is computed until a client requests the document. */
-@NullMarked
-package gotourl.http.api.openapi;
-
-import org.jspecify.annotations.NullMarked;

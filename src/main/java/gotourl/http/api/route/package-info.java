@@ -1,8 +1,0 @@
-/**
- * Matches requests to the rows of a route table. This package is independent of any particular API:
- * paths, authentication, handlers and the error format belong to the code that defines the rows.
- */
-@NullMarked
-package gotourl.http.api.route;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,101 @@
+package gotourl.http.handler;
+
+import gotourl.api.Api;
+import gotourl.http.message.Status;
+import gotourl.link.LinkStore;
+import gotourl.link.ShortUrls;
+import gotourl.link.Shortener;
+import gotourl.link.redirect.RobotsTxt;
+import gotourl.link.url.BaseUrl;
+import gotourl.metrics.Histogram;
+import gotourl.outbound.oidc.SingleSignOn;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request handlers, which all connections and protocols share.
+ *
+ * @param addNanos the time taken to save links submitted to {@code /add}
+ */
+public record RequestHandlers(Router router, HealthProbes probes, Histogram addNanos) {
+
+  /** The settings of the server that affect responses. */
+  public record Options(
+      BaseUrl base,
+      int redirectStatus,
+      AddMode add,
+      String siteName,
+      Optional<Path> logo,
+      UnknownCodeHandler.Options unknown,
+      boolean freePreviews,
+      boolean previewRobots,
+      boolean isRedirectOnly,
+      ApiOptions apis) {}
+
+  /**
+   * Creates the handlers. {@code api} and {@code challenges} are {@code null} if the API or ACME is
+   * off.
+   */
+  public static RequestHandlers of(
+      Options options,
+      LinkStore store,
+      Shortener shortener,
+      RedirectServices services,
+      @Nullable Api api,
+      @Nullable AcmeChallengeHandler challenges) {
+    Site site = new Site(options.siteName(), options.logo(), api != null, options.base().path());
+    ShortUrls urls = new ShortUrls(options.base(), store.domains());
+    ClientRateLimiter rateLimiter =
+        new ClientRateLimiter(options.unknown().limit(), System::nanoTime);
+    RedirectHandler redirects =
+        new RedirectHandler(
+            store,
+            services,
+            Status.ofRedirect(options.redirectStatus()),
+            new PreviewPage(urls, site),
+            new SocialPreviewPage(urls, site),
+            new UnknownCodeHandler(options.unknown(), rateLimiter, site),
+            new PasswordChallenge(
+                services.passwords(), new PasswordAttemptLimiter(System::nanoTime), site),
+            new UncountedVisits(options.freePreviews()),
+            new PrivateVisits(api, urls, site));
+    Histogram addNanos = Histogram.ofNanos();
+    AddPage add =
+        new AddPage(
+            new AddAuthorization(
+                options.add(),
+                api == null ? null : api.creationAuthorization(),
+                options.base(),
+                store.domains()),
+            options.base(),
+            shortener,
+            site,
+            addNanos);
+    HealthProbes probes = new HealthProbes(store::isReady);
+    RobotsPage robots =
+        new RobotsPage(
+            new RobotsTxt(
+                store, services.redirector(), options.base().path(), options.previewRobots()),
+            System::nanoTime);
+    SignedInUsers users = new SignedInUsers(api, options.base());
+    SingleSignOn signOn = api == null ? null : api.singleSignOn();
+    Router router =
+        new Router(
+            site,
+            redirects,
+            add,
+            new MissingLinkPage(urls, site, users),
+            new OpenSearch(urls, site, users),
+            robots,
+            probes,
+            api == null ? null : new ApiHandler(api, options.base(), options.apis()),
+            api == null ? null : new Dashboard(site, signOn == null ? "" : signOn.label()),
+            api == null || signOn == null
+                ? null
+                : new OidcPages(signOn, api.userSessions(), api.audit(), options.base(), site),
+            challenges,
+            options.isRedirectOnly());
+    return new RequestHandlers(router, probes, addNanos);
+  }
+}

@@ -1,0 +1,150 @@
+package gotourl.link;
+
+import gotourl.link.LinkChangeService.Edited;
+import gotourl.link.LinkStore.Listed;
+import gotourl.link.LinkStore.Missing;
+import gotourl.link.LinkStore.Page;
+import gotourl.link.LinkStore.Saved;
+import gotourl.link.LinkStore.Unlisted;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.ListRequest.Order;
+import gotourl.link.code.Key;
+import gotourl.owner.Owner;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Gives all links of one owner to another, including those in the trash. It needs no cursor,
+ * because each step finds the links that remain. Not thread-safe.
+ */
+public final class Handover {
+
+  /** How long a step continues after its first change. Clients time out after 30 seconds. */
+  static final Duration TIME_LIMIT = Duration.ofSeconds(3);
+
+  /** The number of links per batch, which leaves room in the save queue for other saves. */
+  static final int BATCH_SIZE = 250;
+
+  public sealed interface Outcome {}
+
+  /** The number of links that a step changed, without their aliases and previous codes. */
+  public record Step(long changed, boolean isDone) implements Outcome {}
+
+  /** The step failed before it had changed a link. */
+  public record Failed(Edited reason) implements Outcome {}
+
+  private final LinkService links;
+  private final Owner from;
+  private final Owner to;
+  private final int author;
+  private final LongSupplier nanos;
+  private long changed;
+
+  /**
+   * Prepares one step on the links that a service can access. {@code nanos} is a monotonic clock.
+   */
+  public Handover(LinkService links, Owner from, Owner to, int author, LongSupplier nanos) {
+    this.links = links;
+    this.from = from;
+    this.to = to;
+    this.author = author;
+    this.nanos = nanos;
+  }
+
+  /** Runs the step. Blocks until the time is up, no link is left, or the caller stops waiting. */
+  public Outcome run(BooleanSupplier isWanted) {
+    var refusal = links.ownerRules().checkNewOwner(to);
+    if (refusal.isPresent()) {
+      return new Failed(new LinkChangeService.OwnerRefused(to, refusal.get()));
+    }
+    LinkFilter owned = LinkFilter.of(new LinkFilter.OwnedBy(Set.of(from)));
+    Cursor at = Cursor.start(Order.OLDEST);
+    long begin = 0;
+    do {
+      Listed listed = links.list(new ListRequest(at, BATCH_SIZE, owned)).join();
+      if (listed instanceof Unlisted why) {
+        return stopped(why);
+      }
+      Page page = (Page) listed;
+      // The time before the first change does not count, so that every step makes progress.
+      begin = changed == 0 ? nanos.getAsLong() : begin;
+      Optional<Edited> failure = changeLinks(page.links()).or(() -> changeAliases(page.links()));
+      if (failure.isPresent()) {
+        return stopped(failure.get());
+      }
+      if (page.next().isEmpty()) {
+        return new Step(changed, true);
+      }
+      at = page.next().get();
+    } while (isWanted.getAsBoolean()
+        && (changed == 0 || nanos.getAsLong() - begin < TIME_LIMIT.toNanos()));
+    return new Step(changed, false);
+  }
+
+  private Outcome stopped(Edited reason) {
+    return changed == 0 ? new Failed(reason) : new Step(changed, false);
+  }
+
+  /** Leaves a link alone that someone else has received since it was listed. */
+  private Owner next(Owner owner) {
+    return owner.equals(from) ? to : owner;
+  }
+
+  private Optional<Edited> changeLinks(List<Link> listed) {
+    LinkEdit edit =
+        new LinkEdit(
+            Optional.empty(),
+            UnaryOperator.identity(),
+            old -> old.withOwner(next(old.owner())),
+            author);
+    List<Key> keys = listed.stream().flatMap(this::current).map(Link::key).distinct().toList();
+    List<Edited> outcomes = all(keys, key -> links.changes().edit(key, VersionMatch.ANY, edit));
+    changed +=
+        outcomes.stream()
+            .filter(each -> each instanceof Saved(Link link) && link.owner().equals(to))
+            .count();
+    return outcomes.stream().filter(Handover::isFailure).findFirst();
+  }
+
+  /**
+   * Returns the link that a listed code belongs to, which may otherwise be on a much later page.
+   */
+  private Stream<Link> current(Link listed) {
+    return listed.successor().isEmpty()
+        ? Stream.of(listed)
+        : links.findUncached(listed.successor().get()).toCompletableFuture().join().stream()
+            .filter(link -> link.isSuccessorOf(listed) && link.owner().equals(from));
+  }
+
+  /** Changes the aliases and previous codes that an interrupted change has left behind. */
+  private Optional<Edited> changeAliases(List<Link> listed) {
+    List<Link> aliases = listed.stream().filter(link -> link.successor().isPresent()).toList();
+    return all(aliases, alias -> links.changes().updateAliasOwner(alias, this::next, author))
+        .stream()
+        .<Edited>flatMap(Optional::stream)
+        .filter(Handover::isFailure)
+        .findFirst();
+  }
+
+  /** A damaged link is skipped, because repeating the step would not help. */
+  private static boolean isFailure(Edited outcome) {
+    return switch (outcome) {
+      case Saved _, Missing _ -> false;
+      case Unsaved unsaved -> unsaved.cause() != Unsaved.Cause.DAMAGE;
+      default -> true;
+    };
+  }
+
+  private static <T, R> List<R> all(List<T> items, Function<T, CompletionStage<R>> change) {
+    List<CompletionStage<R>> started = items.stream().map(change).toList();
+    return started.stream().map(stage -> stage.toCompletableFuture().join()).toList();
+  }
+}

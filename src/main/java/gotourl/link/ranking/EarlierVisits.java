@@ -1,0 +1,103 @@
+package gotourl.link.ranking;
+
+import gotourl.click.ClickStore.Rank;
+import gotourl.link.Cursor;
+import gotourl.link.Link;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkService;
+import gotourl.link.LinkStore.Page;
+import gotourl.link.LinkStore.Unlisted;
+import gotourl.link.ListRequest;
+import gotourl.link.ListRequest.Order;
+import gotourl.link.PendingPage;
+import java.util.Comparator;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Ranks the links that have imported visits or previous codes. The click store cannot rank these
+ * links, because it knows nothing about imports or code changes. Each page request therefore
+ * searches for them again, and keeps only one page of results in memory.
+ */
+public final class EarlierVisits {
+
+  static final LinkFilter FILTER = LinkFilter.of(new LinkFilter.WithEarlierVisits());
+
+  /** Orders ranking entries by click count, highest first. Ties go to the newer link. */
+  public static final Comparator<Rank> ORDER =
+      Comparator.comparingLong(Rank::clicks).thenComparingLong(Rank::link).reversed();
+
+  /**
+   * The number of links fetched per search. That many links take at most 2 MiB, even with the
+   * longest targets.
+   */
+  private static final int LINKS_AT_ONCE = 256;
+
+  private final NavigableSet<Rank> best = new TreeSet<>(ORDER);
+  private final LinkClicks totals;
+  private final Rank after;
+  private final int limit;
+
+  /**
+   * Prepares to find the next {@code limit} links in the ranking after the position {@code after}.
+   */
+  EarlierVisits(LinkClicks totals, Rank after, int limit) {
+    this.totals = totals;
+    this.after = after;
+    this.limit = limit;
+  }
+
+  /**
+   * Finds and ranks the links that pass the filter, and blocks until it has finished.
+   *
+   * @param searches receives each store search as it starts, so that the caller can cancel it
+   * @return why the search failed, or empty if it succeeded
+   */
+  Optional<Unlisted> search(LinkService links, LinkFilter filter, Consumer<PendingPage> searches) {
+    LinkFilter wanted = filter.and(FILTER);
+    Optional<Cursor> next = Optional.of(Cursor.start(Order.OLDEST));
+    while (next.isPresent()) {
+      PendingPage pending = links.list(new ListRequest(next.get(), LINKS_AT_ONCE, wanted));
+      searches.accept(pending);
+      switch (pending.join()) {
+        case Unlisted why -> {
+          return Optional.of(why);
+        }
+        case Page page -> {
+          page.links().forEach(this::add);
+          next = page.next();
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void add(Link link) {
+    Rank rank = new Rank(totals.visits(link), link.number());
+    if (rank.clicks() > 0 && ORDER.compare(rank, after) > 0) {
+      best.add(rank);
+      if (best.size() > limit) {
+        best.removeLast();
+      }
+    }
+  }
+
+  /** Returns the ranking entries found by the search that come after {@code rank}. */
+  NavigableSet<Rank> after(Rank rank) {
+    return best.tailSet(rank, false);
+  }
+
+  boolean contains(Rank rank) {
+    return best.contains(rank);
+  }
+
+  /**
+   * Returns whether the results were cut off at this rank, so that the entries after it are
+   * unknown.
+   */
+  boolean endsAt(Rank rank) {
+    return best.size() == limit && best.last().equals(rank);
+  }
+}

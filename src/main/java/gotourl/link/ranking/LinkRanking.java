@@ -1,0 +1,225 @@
+package gotourl.link.ranking;
+
+import gotourl.click.ClickStore.Rank;
+import gotourl.link.Cursor;
+import gotourl.link.Link;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkService;
+import gotourl.link.LinkStore.Page;
+import gotourl.link.LinkStore.Unlisted;
+import gotourl.link.ListRequest;
+import gotourl.link.ListRequest.Order;
+import gotourl.link.PendingPage;
+import gotourl.link.ranking.RankCursor.Measure;
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Lists links by non-bot clicks, most clicked first, followed by unclicked links, newest first. A
+ * link with previous codes is ranked by its most clicked code. Clicks that arrive during paging can
+ * move a link to an earlier page, so a client may miss a link but never sees one twice.
+ *
+ * <p>Sorting by visits also counts imported visits, and adds up all codes of a link. It merges the
+ * click store's ranking with the one from {@link EarlierVisits}.
+ */
+public final class LinkRanking {
+
+  /** The time limit after which a partial page is returned. */
+  public static final Duration TIME_LIMIT = Duration.ofSeconds(1);
+
+  /**
+   * The number of ranking entries in the first batch. It exceeds the page size, because some links
+   * turn out to be filtered out or deleted. Each fetch scans the click totals of all links, so
+   * later batches are larger, up to 1 MB.
+   */
+  private static final int RANKS_AT_ONCE = 256;
+
+  private static final int MAX_RANKS_AT_ONCE = 1 << 15;
+
+  private static final int RANKS_GROWTH = 8;
+
+  /**
+   * The batch size for listing links without clicks. It exceeds the page size, because the links in
+   * a batch that do have clicks are skipped.
+   */
+  private static final int UNCLICKED_AT_ONCE = 256;
+
+  public sealed interface Outcome {}
+
+  /**
+   * A page of links.
+   *
+   * @param next empty on the last page
+   * @param isExact false if only the top links are sorted, and the others follow newest first
+   * @param isSearchExact false if older links were searched only by their words
+   */
+  public record Ranked(
+      List<Link> links, Optional<RankCursor> next, boolean isExact, boolean isSearchExact)
+      implements Outcome {
+
+    Ranked(List<Link> links, Optional<RankCursor> next) {
+      this(links, next, true, true);
+    }
+  }
+
+  public record Refused(Unlisted why) implements Outcome {}
+
+  private final LinkService accessible;
+  private final LinkClicks totals;
+  private final LongSupplier nanos;
+
+  /** Creates a ranking of the {@code accessible} links. {@code nanos} is a monotonic clock. */
+  public LinkRanking(LinkService accessible, LinkClicks totals, LongSupplier nanos) {
+    this.accessible = accessible;
+    this.totals = totals;
+    this.nanos = nanos;
+  }
+
+  /**
+   * Lists one page of links. This method blocks and is CPU-intensive.
+   *
+   * @param searches receives each store search as it starts, so that the caller can cancel it
+   */
+  public Outcome list(
+      LinkFilter filter, RankCursor from, int limit, Consumer<PendingPage> searches) {
+    if (from.isUnclicked()) {
+      return addUnclicked(filter, from, searches, new FoundLinks(limit), nanos.getAsLong());
+    }
+    int batchSize = Math.max(RANKS_AT_ONCE, 2 * limit);
+    List<Rank> clicked = totals.clicks().ranking(from.rank(), batchSize);
+    EarlierVisits earlier = new EarlierVisits(totals, from.rank(), limit);
+    if (from.measure() == Measure.VISITS) {
+      Optional<Unlisted> failure = earlier.search(accessible, filter, searches);
+      if (failure.isPresent()) {
+        return new Refused(failure.get());
+      }
+    }
+    long begin = nanos.getAsLong();
+    FoundLinks found = new FoundLinks(limit);
+    RankCursor at = from;
+    while (true) {
+      boolean isLast = clicked.size() < batchSize;
+      for (Rank rank : merge(clicked, earlier.after(at.rank()), isLast)) {
+        at = at.after(rank);
+        link(from.measure(), rank, earlier)
+            .filter(link -> filter.passes(link) && accessible.canAccess(link))
+            .ifPresent(found::add);
+        if (found.isFull() || earlier.endsAt(rank)) {
+          return new Ranked(found.links, Optional.of(at));
+        }
+      }
+      if (isLast) {
+        RankCursor rest = at.unclicked(Cursor.start(Order.NEWEST));
+        return addUnclicked(filter, rest, searches, found, begin);
+      }
+      if (isOver(begin)) {
+        return new Ranked(found.links, Optional.of(at));
+      }
+      batchSize = Math.min(batchSize * RANKS_GROWTH, MAX_RANKS_AT_ONCE);
+      clicked = totals.clicks().ranking(at.rank(), batchSize);
+    }
+  }
+
+  /**
+   * Merges a batch of the click ranking with the {@link EarlierVisits} entries in the same range.
+   * The last batch also gets all remaining entries.
+   */
+  private static List<Rank> merge(List<Rank> clicked, NavigableSet<Rank> earlier, boolean isLast) {
+    Set<Rank> part = isLast ? earlier : earlier.headSet(clicked.getLast(), true);
+    return part.isEmpty()
+        ? clicked
+        : Stream.concat(clicked.stream(), part.stream())
+            .sorted(EarlierVisits.ORDER)
+            .distinct()
+            .toList();
+  }
+
+  private boolean isOver(long begin) {
+    return nanos.getAsLong() - begin > TIME_LIMIT.toNanos();
+  }
+
+  /**
+   * Returns the link for a ranking entry, or empty if it was deleted or appears at another rank.
+   */
+  private Optional<Link> link(Measure measure, Rank rank, EarlierVisits earlier) {
+    return totals
+        .links()
+        .find(rank.link())
+        .toCompletableFuture()
+        .join()
+        .map(totals::currentLink)
+        .filter(link ->
+            switch (measure) {
+              case CLICKS -> isFirst(rank, link);
+              case VISITS -> earlier.contains(rank) || !EarlierVisits.FILTER.passes(link);
+            });
+  }
+
+  /** Returns whether this ranking entry is for the most clicked of the link's codes. */
+  private boolean isFirst(Rank rank, Link link) {
+    if (!link.hasOtherCodes()) {
+      return true;
+    }
+    var numbers = totals.numbers(link);
+    for (int i = 0; i < numbers.size(); i++) {
+      long number = numbers.get(i);
+      long people = totals.clicks().count(number).people();
+      if (people > rank.clicks() || (people == rank.clicks() && number > rank.link())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private Outcome addUnclicked(
+      LinkFilter filter,
+      RankCursor from,
+      Consumer<PendingPage> searches,
+      FoundLinks found,
+      long begin) {
+    Cursor at = from.cursor();
+    do {
+      PendingPage pending = accessible.list(new ListRequest(at, UNCLICKED_AT_ONCE, filter));
+      searches.accept(pending);
+      switch (pending.join()) {
+        case Unlisted why when found.links.isEmpty() -> {
+          return new Refused(why);
+        }
+        case Unlisted _ -> {
+          return new Ranked(found.links, Optional.of(from.unclicked(at)));
+        }
+        case Page page -> {
+          for (Link link : page.links()) {
+            at = new Cursor(Order.NEWEST, link.number());
+            if (isUnclicked(from.measure(), link)) {
+              found.add(link);
+            }
+            if (found.isFull()) {
+              return new Ranked(found.links, Optional.of(from.unclicked(at)));
+            }
+          }
+          if (page.next().isEmpty()) {
+            return new Ranked(found.links, Optional.empty());
+          }
+          at = page.next().get();
+        }
+      }
+    } while (!isOver(begin));
+    return new Ranked(found.links, Optional.of(from.unclicked(at)));
+  }
+
+  private boolean isUnclicked(Measure measure, Link link) {
+    long count =
+        switch (measure) {
+          case CLICKS -> totals.count(link).people();
+          case VISITS -> totals.visits(link);
+        };
+    return count == 0 && totals.currentLink(link).equals(link);
+  }
+}

@@ -1,0 +1,149 @@
+package gotourl.link.ranking;
+
+import gotourl.click.ClickStore;
+import gotourl.click.LinkNumbers;
+import gotourl.click.UnsupportedQueryException;
+import gotourl.link.Cursor;
+import gotourl.link.Link;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkFilter.WithNumber;
+import gotourl.link.LinkService;
+import gotourl.link.LinkStore.Page;
+import gotourl.link.LinkStore.Unlisted;
+import gotourl.link.ListRequest;
+import gotourl.link.ListRequest.Order;
+import gotourl.link.PendingPage;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+
+/**
+ * Collects the link numbers of all links that match a filter, for use in one click query. Its
+ * methods block until they have finished.
+ */
+public final class LinkSelection {
+
+  public sealed interface Outcome {}
+
+  public record Selected(LinkNumbers numbers) implements Outcome {}
+
+  /** The memory that is available for link selections is used up. */
+  public record NoMemory() implements Outcome {}
+
+  public record SearchFailed(Unlisted why) implements Outcome {}
+
+  private final LinkService accessible;
+  private final LinkClicks totals;
+  private final Consumer<PendingPage> searches;
+  private final IntPredicate memory;
+  private final LinkNumbers.Builder numbers = new LinkNumbers.Builder();
+  private long reserved;
+  private Predicate<Link> isIncluded = _ -> true;
+  private boolean hasExcluded;
+  private long size;
+
+  /**
+   * Creates a selection.
+   *
+   * @param searches receives each store search as it starts, so that the caller can cancel it
+   * @param memory tries to reserve the given number of additional bytes, and returns whether it
+   *     succeeded
+   */
+  public LinkSelection(
+      LinkService accessible,
+      LinkClicks totals,
+      Consumer<PendingPage> searches,
+      IntPredicate memory) {
+    this.accessible = accessible;
+    this.totals = totals;
+    this.searches = searches;
+    this.memory = memory;
+  }
+
+  /** Leaves out the links that fail this test, together with their previous codes. */
+  public LinkSelection only(Predicate<Link> test) {
+    isIncluded = test;
+    return this;
+  }
+
+  /** Returns whether {@link #only} has left out any link that matches the filter. */
+  public boolean hasExcluded() {
+    return hasExcluded;
+  }
+
+  /** Selects all links that match the filter. */
+  public Outcome all(LinkFilter filter) {
+    return select(List.of(filter), Long.MAX_VALUE);
+  }
+
+  /**
+   * Selects all links that match the filter, in a cluster, which reads their clicks one by one.
+   *
+   * @throws UnsupportedQueryException if there are too many
+   */
+  public Outcome few(LinkFilter filter) {
+    return select(List.of(filter), ClickStore.MAX_CLUSTER_LINKS);
+  }
+
+  /**
+   * Selects at least the matching links that have clicks. This is faster than {@link #all}, because
+   * the store does not decode the others.
+   */
+  public Outcome clicked(LinkFilter filter) {
+    // The second search finds links whose clicks are all on their previous codes.
+    return select(
+        List.of(
+            filter.and(
+                LinkFilter.of(new WithNumber(number -> totals.clicks().count(number).total() > 0))),
+            filter.and(EarlierVisits.FILTER)),
+        Long.MAX_VALUE);
+  }
+
+  private Outcome select(List<LinkFilter> filters, long limit) {
+    for (LinkFilter filter : filters) {
+      Optional<Cursor> next = Optional.of(Cursor.start(Order.OLDEST));
+      while (next.isPresent()) {
+        PendingPage pending =
+            accessible.list(new ListRequest(next.get(), ListRequest.MAX_LIMIT, filter));
+        searches.accept(pending);
+        switch (pending.join()) {
+          case Unlisted why -> {
+            return new SearchFailed(why);
+          }
+          case Page page -> {
+            page.links().forEach(this::add);
+            next = page.next();
+          }
+        }
+        if (size > limit) {
+          throw new UnsupportedQueryException(
+              "A cluster can add up the clicks of at most %d of your links and aliases. Select a tag, a domain or a single link."
+                  .formatted(limit));
+        }
+        if (!memory.test(Math.toIntExact(numbers.bytes() - reserved))) {
+          return new NoMemory();
+        }
+        reserved = numbers.bytes();
+      }
+    }
+    return new Selected(numbers.build());
+  }
+
+  /** Adds a link with its previous codes. These are skipped on their own: their tags may be old. */
+  private void add(Link link) {
+    if (!isIncluded.test(link)) {
+      hasExcluded = true;
+    } else if (!link.hasOtherCodes()) {
+      add(link.number());
+    } else if (totals.currentLink(link).equals(link)) {
+      totals.numbers(link).stream().forEach(this::add);
+    }
+  }
+
+  private void add(long number) {
+    numbers.add(number);
+    size++;
+  }
+}

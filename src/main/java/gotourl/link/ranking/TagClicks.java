@@ -1,0 +1,140 @@
+package gotourl.link.ranking;
+
+import static java.util.Comparator.comparingLong;
+
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickFilter.Links;
+import gotourl.click.ClickStore;
+import gotourl.click.Dimension;
+import gotourl.click.LinkGroup;
+import gotourl.click.Orphan;
+import gotourl.click.Periods;
+import gotourl.click.QueryBudget;
+import gotourl.click.Statistics.Breakdown;
+import gotourl.click.Statistics.Value;
+import gotourl.click.StatisticsQuery;
+import gotourl.click.UnsupportedQueryException;
+import gotourl.link.Link;
+import gotourl.link.LinkService;
+import gotourl.link.TagName;
+import gotourl.link.TagStore;
+import gotourl.link.TagStore.Tag;
+import gotourl.link.Tags;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Breaks clicks down by the tags of their links. A click counts once for each tag, so the rows can
+ * add up to more than the number of clicks. The empty value stands for clicks without a tag.
+ *
+ * @param accessible the links that the caller may see
+ */
+public record TagClicks(LinkClicks totals, LinkService accessible) {
+
+  /** The name of the breakdown in the API. Tags are not stored with clicks, unlike a dimension. */
+  public static final String API_NAME = "tag";
+
+  /** The names of all breakdowns: the dimensions, and then this one. */
+  public static final List<String> BREAKDOWNS =
+      Stream.concat(Stream.of(Dimension.values()).map(Dimension::apiName), Stream.of(API_NAME))
+          .toList();
+
+  /** The maximum number of tags in a cluster's breakdown, where each tag takes a database query. */
+  static final int MAX_GROUPS = 500;
+
+  private static final TagName NO_TAG = TagName.ofStored("");
+
+  /** Returns the {@code top} tags. {@link Breakdown#others} is the sum of the remaining rows. */
+  public Breakdown breakdown(ClickFilter filter, Periods periods, int top, QueryBudget budget) {
+    ClickStore clicks = totals.clicks();
+    Links links = filter.links();
+    Counts counts;
+    if (links instanceof Links.Orphans) {
+      counts = new Counts();
+      counts.add(NO_TAG, count(filter, periods, budget));
+    } else if (clicks.hasGroups() && (links instanceof Links.All || links instanceof LinkGroup)) {
+      counts = new Counts();
+      for (TagName tag : groups(links)) {
+        counts.add(tag, count(filter.on(LinkGroup.ofTag(tag.folded())), periods, budget));
+      }
+    } else {
+      counts = clicks.countByLink(filter, periods, () -> new Counts(), budget);
+    }
+    return counts.breakdown(top);
+  }
+
+  private long count(ClickFilter filter, Periods periods, QueryBudget budget) {
+    budget.checkCancelled();
+    StatisticsQuery query = new StatisticsQuery(filter, periods, Set.of(), 1);
+    return totals.clicks().statistics(query, budget).clicks();
+  }
+
+  /** Returns the tags whose aggregates lie entirely within the selected links. */
+  private List<TagName> groups(Links links) {
+    List<TagName> tags = totals.links().tags().all().stream().map(Tag::name).toList();
+    if (links instanceof LinkGroup group) {
+      if (!group.isTag()) {
+        throw new UnsupportedQueryException(
+            "A cluster cannot break the clicks of one domain down by tag. Select all links, one"
+                + " tag or one link.");
+      }
+      return tags.stream().filter(tag -> LinkGroup.ofTag(tag.folded()).equals(group)).toList();
+    }
+    if (tags.size() > MAX_GROUPS) {
+      throw new UnsupportedQueryException(
+          "A cluster can break clicks down by at most %s tags, but there are %s. Select one tag."
+              .formatted(MAX_GROUPS, tags.size()));
+    }
+    return tags;
+  }
+
+  /** The clicks per tag. With {@link TagStore#MAX_TAGS} tags, they take less than 4 MB. */
+  private final class Counts implements ClickStore.LinkCounter {
+
+    private final Map<TagName, Long> byTag = new HashMap<>();
+
+    @Override
+    public void add(long link, long clicks) {
+      List<TagName> tags = find(link).map(this::tags).orElse(Tags.NONE).names();
+      if (tags.isEmpty()) {
+        add(NO_TAG, clicks);
+      }
+      tags.forEach(tag -> add(tag, clicks));
+    }
+
+    void add(TagName tag, long clicks) {
+      if (clicks > 0) {
+        byTag.merge(tag, clicks, Long::sum);
+      }
+    }
+
+    private Optional<Link> find(long number) {
+      return Orphan.isOrphan(number)
+          ? Optional.empty()
+          : totals.links().find(number).toCompletableFuture().join();
+    }
+
+    /** A previous code counts for its link's tags, unless the caller may not see that link. */
+    private Tags tags(Link link) {
+      Link current = totals.currentLink(link);
+      return (accessible.canAccess(current) ? current : link).metadata().tags();
+    }
+
+    Breakdown breakdown(int top) {
+      List<Value> values =
+          byTag.entrySet().stream()
+              .sorted(
+                  comparingLong((Map.Entry<TagName, Long> row) -> -row.getValue())
+                      .thenComparing(Map.Entry::getKey, TagName.ORDER))
+              .limit(top)
+              .map(row -> new Value(row.getKey().text(), row.getValue()))
+              .toList();
+      long all = byTag.values().stream().mapToLong(Long::longValue).sum();
+      return new Breakdown(values, all - values.stream().mapToLong(Value::clicks).sum());
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package gotourl.store.cassandra.click;
+
+import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.Total;
+import gotourl.click.LinkNumbers;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * Stores a cluster's clicks as opaque blocks of bytes. A block's key includes the click journal
+ * that it came from, so servers never overwrite each other's blocks and writes are idempotent.
+ *
+ * <p>All methods block on the network.
+ */
+public interface BlockStore {
+
+  /**
+   * The key of a {@link Block}.
+   *
+   * @param link the link number, or an {@code Orphan} number
+   * @param quarter the 15-minute interval, see {@code Click.quarterHour}
+   * @param position distinguishes blocks with the same journal, link and interval
+   */
+  record BlockKey(long link, long quarter, UUID journal, long position) {}
+
+  /**
+   * A batch of clicks on one link in one 15-minute interval.
+   *
+   * @param recorded the time of the first click, or the time of the import for imported clicks. A
+   *     {@linkplain #delete deletion} after this time hides the block, even if the block is written
+   *     after the deletion
+   * @param last the time of the last click
+   * @param kept the columns that never expire
+   * @param details the columns that expire, or empty if they have expired
+   */
+  @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
+  record Block(
+      BlockKey key,
+      Instant recorded,
+      ClickStore.Count count,
+      Instant last,
+      byte[] kept,
+      byte[] details) {
+
+    public int bytes() {
+      return kept.length + details.length;
+    }
+  }
+
+  /** Writes blocks and returns once all of them are durable. */
+  void write(Collection<Block> blocks);
+
+  /**
+   * Atomically replaces several blocks with one that contains the same clicks.
+   *
+   * @param merged has the first block's key and a later {@code recorded} time than all of them
+   * @param lastPosition the position of the last replaced block
+   */
+  void replace(Block merged, long lastPosition);
+
+  /**
+   * Returns a link's blocks, ordered by 15-minute interval, journal and position. The blocks are
+   * fetched lazily and can be iterated only once. {@code from} is inclusive and {@code until} is
+   * exclusive.
+   */
+  Iterable<Block> blocks(long link, long from, long until, boolean isNewestFirst);
+
+  record Quarter(long link, long quarter, ClickStore.Count count) {}
+
+  /** Streams the click counts of these links for each 15-minute interval that has clicks. */
+  void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> each);
+
+  /** Like {@link ClickStore#totals}, but also accepts {@code Orphan} numbers. */
+  Map<Long, Total> totals(LinkNumbers links);
+
+  /** Returns the subset of these links that may have clicks. */
+  LinkNumbers clicked(LinkNumbers links);
+
+  /** Prepares all servers for a deletion, and returns the time to pass to {@link #delete}. */
+  Instant beginDeletion();
+
+  /** Deletes the blocks of these links that were recorded up to a time. */
+  void delete(LinkNumbers links, Instant time);
+}

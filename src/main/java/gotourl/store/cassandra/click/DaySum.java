@@ -1,0 +1,345 @@
+package gotourl.store.cassandra.click;
+
+import gotourl.click.Click;
+import gotourl.click.ClickFilter.Audience;
+import gotourl.click.ClickStore.Count;
+import gotourl.click.Dimension;
+import gotourl.click.FirstClick;
+import gotourl.io.Varint;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The click counts of a link group for one UTC day, per hour and per value of each dimension. The
+ * details that expire are stored separately from the rest. Not thread-safe.
+ *
+ * <pre>
+ * values    version u8 | clicks | first on link | first today | table of origins | tables ...
+ *           | (zigzag link number | epoch milliseconds of its last deletion) ...
+ * details   clicks without a visitor | visitors | tables ... | links, per table
+ * </pre>
+ *
+ * <p>Clicks are {@link HourCounts}, tables are {@link FrequentValues}, and the visitors are a
+ * {@link VisitorSample}. In version 0, the values are the version, the clicks and the tables of
+ * {@link #VERSION_0}, and the details are only the visitors. Aggregates written before schema
+ * version 4 end after the tables.
+ */
+public final class DaySum {
+
+  private static final long DAY = Duration.ofDays(1).toSeconds();
+  private static final long HOUR = Duration.ofHours(1).toSeconds();
+
+  private static final byte VERSION = 1;
+
+  /** The dimensions that never expire, in stored order. */
+  private static final List<Dimension> KEPT =
+      List.of(
+          Dimension.LINK,
+          Dimension.REFERRER,
+          Dimension.COUNTRY,
+          Dimension.LANGUAGE,
+          Dimension.BROWSER,
+          Dimension.SYSTEM,
+          Dimension.DEVICE,
+          Dimension.TARGET,
+          Dimension.RULE,
+          Dimension.UTM_SOURCE,
+          Dimension.UTM_MEDIUM,
+          Dimension.UTM_CAMPAIGN,
+          Dimension.QR,
+          Dimension.REGION,
+          Dimension.CITY);
+
+  /** The dimensions that expire with the other details, in stored order. */
+  private static final List<Dimension> EXPIRING = List.of(Dimension.REFERRER_PAGE, Dimension.PATH);
+
+  /** The dimensions of version 0, in stored order. */
+  private static final List<Dimension> VERSION_0 =
+      List.of(
+          Dimension.LINK,
+          Dimension.REFERRER,
+          Dimension.REFERRER_PAGE,
+          Dimension.COUNTRY,
+          Dimension.LANGUAGE,
+          Dimension.BROWSER,
+          Dimension.SYSTEM,
+          Dimension.DEVICE,
+          Dimension.TARGET);
+
+  /** Supplies the value that each dimension has if it was not recorded or has expired. */
+  private static final Click UNKNOWN = Click.withoutDetails(0, Instant.EPOCH);
+
+  /** The number of sampled visitors that take as much memory as one dimension value. */
+  private static final int VISITORS_PER_VALUE = 6;
+
+  private final HourCounts clicks = new HourCounts();
+  private final HourCounts firstOnLink = new HourCounts();
+  private final HourCounts firstToday = new HourCounts();
+  private final FrequentValues origins = new FrequentValues();
+  private final Map<Dimension, FrequentValues> tables = new EnumMap<>(Dimension.class);
+
+  /** For links that were clicked again after a deletion, the time of that deletion. */
+  private final Map<Long, Long> clickedSinceDeletion = new TreeMap<>();
+
+  private HourCounts withoutVisitor = new HourCounts();
+  private VisitorSample visitors = new VisitorSample();
+  private boolean areDetailsExpired;
+
+  public DaySum() {
+    Stream.concat(KEPT.stream(), EXPIRING.stream())
+        .forEach(dimension -> tables.put(dimension, new FrequentValues()));
+  }
+
+  private FrequentValues table(Dimension dimension) {
+    return Objects.requireNonNull(tables.get(dimension), dimension.apiName());
+  }
+
+  /**
+   * Adds a click, as {@link #erase} would leave it if one of the deletions covers it. The deletions
+   * must already have been applied to this aggregate.
+   *
+   * @param isLive see {@link ClickDeletion#covers}
+   */
+  public void add(Click click, boolean isLive, Map<Long, ClickDeletion> deletions) {
+    ClickDeletion deletion = deletions.get(click.link());
+    boolean isDeleted = deletion != null && deletion.covers(click, isLive);
+    if (deletion != null && !isDeleted) {
+      clickedSinceDeletion.merge(click.link(), deletion.time().toEpochMilli(), Math::max);
+    }
+    int hour = (int) (Math.floorMod(click.time().getEpochSecond(), DAY) / HOUR);
+    int slot = HourCounts.slot(hour, click.isBot());
+    clicks.add(slot, 1);
+    if (click.visitor() != 0) {
+      visitors.add(click.visitor(), slot);
+    } else if (click.first() == FirstClick.NO) {
+      withoutVisitor.add(slot, 1);
+    } else {
+      firstOnLink.add(slot, 1);
+      firstToday.add(slot, click.first() == FirstClick.TODAY ? 1 : 0);
+    }
+    origins.add(Origins.of(click), slot);
+    tables.forEach((dimension, table) -> {
+      String value = dimension.of(click);
+      if (EXPIRING.contains(dimension) && !value.isEmpty()) {
+        if (!isDeleted) {
+          table.add(List.of(value), slot, click.link());
+        }
+      } else if (!isDeleted || dimension != Dimension.LINK) {
+        table.add(List.of(value), slot);
+      }
+    });
+  }
+
+  /**
+   * Adds another aggregate of the same day. The same deletions must have been applied to both.
+   *
+   * @return false, without any change, if their visitors {@linkplain VisitorSample#tryAdd cannot be
+   *     merged}
+   */
+  public boolean tryAdd(DaySum other) {
+    if (!visitors.tryAdd(other.visitors)) {
+      return false;
+    }
+    clicks.add(other.clicks);
+    firstOnLink.add(other.firstOnLink);
+    firstToday.add(other.firstToday);
+    withoutVisitor.add(other.withoutVisitor);
+    origins.add(other.origins);
+    tables.forEach((dimension, table) -> table.add(other.table(dimension)));
+    other.clickedSinceDeletion.forEach(
+        (link, time) -> clickedSinceDeletion.merge(link, time, Math::max));
+    return true;
+  }
+
+  /**
+   * Removes links whose clicks were deleted, and the pages and paths that no other link is known to
+   * have had. Their clicks then count as other values. Applying a deletion again changes nothing.
+   *
+   * @param day the epoch day of this aggregate
+   * @return whether the aggregate has changed
+   */
+  public boolean erase(long day, Map<Long, ClickDeletion> deletions) {
+    LongPredicate isDeleted = link -> isPending(deletions.get(link));
+    FrequentValues links = table(Dimension.LINK);
+    boolean namesAllLinks = links.total() == clicks.total();
+    List<ClickDeletion> possible =
+        deletions.values().stream()
+            .filter(each -> each.days().contains(day) && isPending(each))
+            .filter(each -> !namesAllLinks || links.has(List.of(Long.toString(each.link()))))
+            .toList();
+    Predicate<List<String>> mayBeDeleted =
+        page ->
+            !page.getFirst().isEmpty()
+                && possible.stream().anyMatch(each -> each.mayInclude(page.getFirst()));
+    boolean isChanged = links.removeIf(link -> isDeleted.test(Long.parseLong(link.getFirst())));
+    for (Dimension dimension : EXPIRING) {
+      isChanged |= table(dimension).removeLinks(isDeleted, mayBeDeleted);
+    }
+    return isChanged;
+  }
+
+  private boolean isPending(@Nullable ClickDeletion deletion) {
+    return deletion != null
+        && deletion.time().toEpochMilli() > clickedSinceDeletion.getOrDefault(deletion.link(), 0L);
+  }
+
+  /** Counts a click without its hour or details, for the all-time aggregate. */
+  public void count(Click click) {
+    clicks.add(HourCounts.slot(0, click.isBot()), 1);
+  }
+
+  /** Returns the number of clicks added with {@link #count}. */
+  public Count counted() {
+    return new Count(clicks.total(), clicks.in(0, Audience.BOTS));
+  }
+
+  /** Returns the memory use as a number of dimension values. */
+  public int size() {
+    return origins.size()
+        + tables.values().stream().mapToInt(FrequentValues::size).sum()
+        + visitors.size() / VISITORS_PER_VALUE;
+  }
+
+  public HourCounts clicks() {
+    return clicks;
+  }
+
+  /** Returns the imported clicks that are flagged as a visitor's first on their link. */
+  public HourCounts firstOnLink() {
+    return firstOnLink;
+  }
+
+  /** Returns the imported clicks that are flagged as a visitor's first on any link. */
+  public HourCounts firstToday() {
+    return firstToday;
+  }
+
+  public HourCounts withoutVisitor() {
+    return withoutVisitor;
+  }
+
+  public VisitorSample visitors() {
+    return visitors;
+  }
+
+  /** Reports the clicks of a dimension's most frequent values. A value may come several times. */
+  public void forEachValue(Dimension dimension, BiConsumer<String, HourCounts> action) {
+    if (dimension.derivation().isEmpty()) {
+      table(dimension).forEach((value, hourly) -> action.accept(value.getFirst(), hourly));
+    } else {
+      origins.forEach(
+          (origin, hourly) -> action.accept(dimension.of(Origins.example(origin)), hourly));
+    }
+  }
+
+  public boolean areDetailsExpired() {
+    return areDetailsExpired;
+  }
+
+  /** Removes the details, which an aggregate of version 0 partly stores with its values. */
+  public void expireDetails() {
+    areDetailsExpired = true;
+    withoutVisitor = new HourCounts();
+    visitors = new VisitorSample();
+    EXPIRING.forEach(this::setUnknown);
+  }
+
+  private void setUnknown(Dimension dimension) {
+    table(dimension).clear();
+    table(dimension).add(List.of(dimension.of(UNKNOWN)), clicks);
+  }
+
+  /** Encodes the counts that are kept permanently. */
+  public byte[] values() {
+    ByteBuffer head = ByteBuffer.allocate(Byte.BYTES + 3 * HourCounts.MAX_BYTES).put(VERSION);
+    clicks.write(head);
+    firstOnLink.write(head);
+    firstToday.write(head);
+    ByteBuffer tail = ByteBuffer.allocate(2 * Varint.MAX_LONG_BYTES * clickedSinceDeletion.size());
+    clickedSinceDeletion.forEach((link, time) -> {
+      Varint.writeZigzag(tail, link);
+      Varint.write(tail, time);
+    });
+    List<ByteBuffer> parts = new ArrayList<>(List.of(head.flip(), origins.encode()));
+    KEPT.forEach(dimension -> parts.add(table(dimension).encode()));
+    parts.add(tail.flip());
+    return join(parts);
+  }
+
+  /** Encodes the details, which expire. */
+  public byte[] details() {
+    ByteBuffer head = ByteBuffer.allocate(HourCounts.MAX_BYTES + visitors.maxBytes());
+    withoutVisitor.write(head);
+    visitors.write(head);
+    List<ByteBuffer> parts = new ArrayList<>(List.of(head.flip()));
+    EXPIRING.forEach(dimension -> parts.add(table(dimension).encode()));
+    EXPIRING.forEach(dimension -> parts.add(table(dimension).encodeLinks()));
+    return join(parts);
+  }
+
+  private static byte[] join(List<ByteBuffer> parts) {
+    ByteBuffer out = ByteBuffer.allocate(parts.stream().mapToInt(ByteBuffer::remaining).sum());
+    parts.forEach(out::put);
+    return out.array();
+  }
+
+  /** Decodes the output of {@link #values} and {@link #details}. Expired details are empty. */
+  public static DaySum read(byte[] values, byte[] details) {
+    ByteBuffer in = ByteBuffer.wrap(values);
+    byte version = in.get();
+    DaySum sum = new DaySum();
+    switch (version) {
+      case 0 -> sum.readVersion0(in, ByteBuffer.wrap(details));
+      case VERSION -> sum.read(in, ByteBuffer.wrap(details));
+      default ->
+          throw new IllegalStateException(
+              "click aggregates use unsupported version "
+                  + version
+                  + "; upgrade Goto on this server");
+    }
+    return sum;
+  }
+
+  private void read(ByteBuffer values, ByteBuffer details) {
+    clicks.read(values);
+    firstOnLink.read(values);
+    firstToday.read(values);
+    origins.read(values, VERSION, Origins.WIDTH);
+    KEPT.forEach(dimension -> table(dimension).read(values, VERSION, 1));
+    while (values.hasRemaining()) {
+      clickedSinceDeletion.put(Varint.readZigzag(values), Varint.read(values));
+    }
+    if (details.hasRemaining()) {
+      withoutVisitor.read(details);
+      visitors = VisitorSample.read(details);
+      EXPIRING.forEach(dimension -> table(dimension).read(details, VERSION, 1));
+      if (details.hasRemaining()) {
+        EXPIRING.forEach(dimension -> table(dimension).readLinks(details));
+      }
+    } else {
+      expireDetails();
+    }
+  }
+
+  private void readVersion0(ByteBuffer values, ByteBuffer details) {
+    clicks.read(values);
+    VERSION_0.forEach(dimension -> table(dimension).read(values, 0, 1));
+    tables.keySet().stream().filter(each -> !VERSION_0.contains(each)).forEach(this::setUnknown);
+    // A server recorded a browser if, and only if, it recorded a visitor ID and the other details.
+    withoutVisitor.add(table(Dimension.BROWSER).clicks(List.of("")));
+    Origins.derive(table(Dimension.REFERRER), withoutVisitor, origins);
+    visitors = VisitorSample.readVersion0(details);
+  }
+}

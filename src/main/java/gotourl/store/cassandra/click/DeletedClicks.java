@@ -1,0 +1,70 @@
+package gotourl.store.cassandra.click;
+
+import gotourl.click.Click;
+import gotourl.click.LinkNumbers;
+import gotourl.store.cassandra.click.BlockStore.Block;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Describes the clicks that are about to be deleted from a cluster, based on their blocks. */
+record DeletedClicks(BlockStore store) {
+
+  /** The number of distinct pages and paths that are recorded per link. */
+  private static final int MAX_PAGES = 256;
+
+  /** The limits on the blocks that are read per link, which keep a purge within a few seconds. */
+  private static final int MAX_BLOCKS = 2_000;
+
+  private static final int MAX_BYTES = 4 << 20;
+
+  private static final long DAY = Duration.ofDays(1).toSeconds();
+
+  List<ClickDeletion> of(LinkNumbers links, Instant now) {
+    Map<Long, Set<Long>> days = new HashMap<>();
+    store.forEachQuarter(
+        links,
+        0,
+        Integer.MAX_VALUE,
+        each ->
+            days.computeIfAbsent(each.link(), _ -> new HashSet<>())
+                .add(each.quarter() * Click.QUARTER_HOUR / DAY));
+    return links.stream()
+        .mapToObj(link -> of(link, now, days.getOrDefault(link, Set.of())))
+        .toList();
+  }
+
+  private ClickDeletion of(long link, Instant now, Set<Long> clickedDays) {
+    Set<Long> days = new HashSet<>(clickedDays);
+    days.add(now.minus(ClickDeletion.MAX_BACKLOG).getEpochSecond() / DAY);
+    days.add(now.getEpochSecond() / DAY);
+    Set<Integer> pages = new HashSet<>();
+    boolean isComplete = clickedDays.isEmpty() || tryCollectPages(link, pages);
+    return new ClickDeletion(link, now, days, isComplete ? pages : Set.of(), !isComplete);
+  }
+
+  /** Adds the hash codes of a link's pages and paths. Returns false if it has reached a limit. */
+  private boolean tryCollectPages(long link, Set<Integer> pages) {
+    int blocks = 0;
+    long bytes = 0;
+    for (Block block : store.blocks(link, 0, Integer.MAX_VALUE, false)) {
+      LinkBlock.read(
+          block,
+          click ->
+              Stream.of(click.referrerPage(), click.path())
+                  .filter(page -> !page.isEmpty())
+                  .forEach(page -> pages.add(page.hashCode())));
+      blocks++;
+      bytes += block.bytes();
+      if (pages.size() > MAX_PAGES || blocks > MAX_BLOCKS || bytes > MAX_BYTES) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

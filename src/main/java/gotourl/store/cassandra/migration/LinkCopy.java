@@ -1,0 +1,178 @@
+package gotourl.store.cassandra.migration;
+
+import gotourl.link.Link;
+import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Added;
+import gotourl.link.code.Key;
+import gotourl.store.cassandra.LinkReplica;
+import gotourl.store.embedded.EmbeddedStore;
+import gotourl.transfer.model.TransferException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Copies links from a data directory into a cluster concurrently. */
+public final class LinkCopy {
+
+  /**
+   * The maximum number of links that are copied concurrently. At 15 ms per link, this allows a few
+   * thousand links per second without slowing down the cluster's servers.
+   */
+  private static final int MAX_COPIES = 64;
+
+  /** The limit on attempts to free a code. The second attempt normally finds it free. */
+  private static final int MAX_ATTEMPTS = 10;
+
+  private final LinkReplica replica;
+  private final ServerStateCopy state;
+  private final Consumer<String> conflicts;
+  private final AtomicLong copied = new AtomicLong();
+  private final AtomicLong removed = new AtomicLong();
+
+  /** Link numbers that were skipped because the short code is already taken in the cluster. */
+  private final Set<Long> leftOut = ConcurrentHashMap.newKeySet();
+
+  /** Creates a copier that sends a line to {@code conflicts} for each link that it cannot copy. */
+  public LinkCopy(LinkReplica replica, ServerStateCopy state, Consumer<String> conflicts) {
+    this.replica = replica;
+    this.state = state;
+    this.conflicts = conflicts;
+  }
+
+  public long copied() {
+    return copied.get();
+  }
+
+  public long removed() {
+    return removed.get();
+  }
+
+  public int leftOut() {
+    return leftOut.size();
+  }
+
+  public boolean isLeftOut(long number) {
+    return leftOut.contains(number);
+  }
+
+  public Batch begin(EmbeddedStore source) {
+    return new Batch(source);
+  }
+
+  /** A group of links that are copied in the background. Closing it waits for the copies. */
+  public final class Batch implements AutoCloseable {
+
+    private final EmbeddedStore source;
+    private final Semaphore free = new Semaphore(MAX_COPIES);
+    private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    Batch(EmbeddedStore source) {
+      this.source = source;
+    }
+
+    public void copy(Link link) {
+      start(() -> LinkCopy.this.copy(source, link));
+    }
+
+    public void remove(long number) {
+      start(() -> LinkCopy.this.remove(number));
+    }
+
+    private void start(Runnable task) {
+      throwFailure();
+      free.acquireUninterruptibly();
+      threads.execute(() -> {
+        try {
+          task.run();
+        } catch (RuntimeException e) {
+          failure.compareAndSet(null, e);
+        } finally {
+          free.release();
+        }
+      });
+    }
+
+    private void throwFailure() {
+      RuntimeException first = failure.get();
+      if (first != null) {
+        throw first;
+      }
+    }
+
+    @Override
+    public void close() {
+      threads.close();
+      throwFailure();
+    }
+  }
+
+  private void copy(EmbeddedStore source, Link sourceLink) {
+    Link link = toTarget(sourceLink);
+    int visits = source.visits(sourceLink.number());
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      switch (ClusterRetry.<Added>saveLink(
+          () -> replica.copy(link, visits), LinkStore.Saved::new, unsaved -> unsaved)) {
+        case LinkStore.Saved _ -> {
+          copied.incrementAndGet();
+          leftOut.remove(link.number());
+          return;
+        }
+        case LinkStore.Existing _ -> {
+          return;
+        }
+        case LinkStore.Taken(Link holder) -> {
+          if (!isGone(source, holder)) {
+            refuse(link, holder);
+            return;
+          }
+          remove(holder.number());
+        }
+        case LinkStore.Reserved _, LinkStore.Unsaved _ ->
+            throw new TransferException(link.key().code() + " cannot be saved");
+      }
+    }
+    throw new TransferException(link.key().code() + " is still in use by a deleted link");
+  }
+
+  /** Maps a link's domain and author to their numbers in the cluster. */
+  private Link toTarget(Link sourceLink) {
+    Key key = Key.ofStored(state.domain(sourceLink.key().domain()), sourceLink.key().code());
+    return new Link(
+        sourceLink.number(),
+        sourceLink.version(),
+        key,
+        sourceLink.content().withAuthor(state.author(sourceLink.author())),
+        sourceLink.created(),
+        sourceLink.changed());
+  }
+
+  /** Returns whether a link was copied to the cluster and then deleted from the source. */
+  private boolean isGone(EmbeddedStore source, Link holder) {
+    return holder.number() < replica.end()
+        && source.find(holder.number()).toCompletableFuture().join().isEmpty();
+  }
+
+  private void refuse(Link link, Link holder) {
+    if (holder.number() != link.number() && leftOut.add(link.number())) {
+      conflicts.accept(
+          "%s redirects to %s in the cluster, not to %s"
+              .formatted(link.key().code(), holder.target(), link.target()));
+    }
+  }
+
+  private void remove(long number) {
+    LinkStore.Removed outcome =
+        ClusterRetry.saveLink(
+            () -> replica.remove(number), LinkStore.Deleted::new, unsaved -> unsaved);
+    if (outcome instanceof LinkStore.Deleted) {
+      removed.incrementAndGet();
+    }
+  }
+}

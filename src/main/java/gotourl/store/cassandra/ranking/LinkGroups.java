@@ -1,0 +1,111 @@
+package gotourl.store.cassandra.ranking;
+
+import gotourl.click.LinkGroup;
+import gotourl.click.LinkNumbers;
+import gotourl.link.Link;
+import gotourl.link.LinkStore;
+import gotourl.link.TagName;
+import gotourl.link.UnreachableException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+
+/**
+ * Finds the groups (domain and tags) of links whose clicks were recorded without them, such as
+ * imported clicks. Results are cached briefly, because each lookup queries the database. Not
+ * thread-safe.
+ */
+public final class LinkGroups {
+
+  /** The maximum number of cached links. A full cache takes about 10 MB. */
+  private static final int MAX_CACHED = 50_000;
+
+  /** How long groups are cached, and thus how long clicks can still count toward a removed tag. */
+  private static final Duration CACHE_TTL = Duration.ofMinutes(1);
+
+  /** The maximum number of concurrent lookups. */
+  private static final int MAX_STARTED = 128;
+
+  private record CacheEntry(List<LinkGroup> groups, long nanos) {}
+
+  private final LinkStore store;
+  private final LongSupplier nanos;
+
+  /** The cache, oldest entry first. */
+  private final Map<Long, CacheEntry> cache = new LinkedHashMap<>();
+
+  public LinkGroups(LinkStore store, LongSupplier nanos) {
+    this.store = store;
+    this.nanos = nanos;
+  }
+
+  /** Returns each link's groups (none for a deleted link). Blocks while querying the store. */
+  public Map<Long, List<LinkGroup>> of(LinkNumbers links) {
+    evict();
+    Map<Long, List<LinkGroup>> groups = new HashMap<>();
+    Queue<Runnable> started = new ArrayDeque<>();
+    links.stream()
+        .forEach(number -> {
+          CacheEntry known = cache.get(number);
+          if (known != null) {
+            groups.put(number, known.groups);
+            return;
+          }
+          if (started.size() == MAX_STARTED) {
+            started.remove().run();
+          }
+          CompletionStage<Optional<Link>> found = store.find(number);
+          started.add(() -> {
+            List<LinkGroup> own = await(found).map(this::groups).orElse(List.of());
+            cache.put(number, new CacheEntry(own, nanos.getAsLong()));
+            groups.put(number, own);
+          });
+        });
+    started.forEach(Runnable::run);
+    return groups;
+  }
+
+  private static Optional<Link> await(CompletionStage<Optional<Link>> found) {
+    try {
+      return found.toCompletableFuture().join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof UnreachableException unreachable ? unreachable : e;
+    }
+  }
+
+  private void evict() {
+    long now = nanos.getAsLong();
+    var oldest = cache.values().iterator();
+    while (oldest.hasNext()) {
+      boolean isOld = now - oldest.next().nanos > CACHE_TTL.toNanos();
+      if (!isOld && cache.size() <= MAX_CACHED) {
+        return;
+      }
+      oldest.remove();
+    }
+  }
+
+  /** Returns a link's domain and tags as groups. A previous code uses its current link's tags. */
+  private List<LinkGroup> groups(Link link) {
+    Link current =
+        link.successor()
+            .flatMap(key -> await(store.find(key)))
+            .filter(successor -> successor.isSuccessorOf(link))
+            .orElse(link);
+    List<LinkGroup> groups = new ArrayList<>();
+    groups.add(LinkGroup.ofDomain(link.key().domain()));
+    for (TagName tag : current.metadata().tags().names()) {
+      groups.add(LinkGroup.ofTag(tag.folded()));
+    }
+    return groups;
+  }
+}

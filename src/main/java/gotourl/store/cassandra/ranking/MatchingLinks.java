@@ -1,0 +1,67 @@
+package gotourl.store.cassandra.ranking;
+
+import gotourl.link.Cursor;
+import gotourl.link.Link;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkStore.Page;
+import gotourl.link.LinkStore.Unlisted;
+import gotourl.link.ListRequest;
+import gotourl.link.PendingPage;
+import gotourl.link.ranking.LinkClicks;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Reads the links that belong in a ranking: those that pass a filter and are not the previous code
+ * of another link. Its methods block.
+ *
+ * @param filter includes the restrictions of the caller's API key
+ * @param searches receives each store search as it starts, so that the caller can cancel it
+ */
+record MatchingLinks(LinkClicks totals, LinkFilter filter, Consumer<PendingPage> searches) {
+
+  /** The maximum number of links to read concurrently. */
+  static final int MAX_READS = 64;
+
+  /** The store could not list the links. */
+  static final class SearchFailedException extends Exception {
+    final Unlisted why;
+
+    SearchFailedException(Unlisted why) {
+      super(why.reason().message());
+      this.why = why;
+    }
+  }
+
+  /** Lists one page of the links that also pass another filter. */
+  Page list(LinkFilter also, Cursor from, int limit) throws SearchFailedException {
+    PendingPage pending = totals.links().list(new ListRequest(from, limit, also.and(filter)));
+    searches.accept(pending);
+    return switch (pending.join()) {
+      case Unlisted why -> throw new SearchFailedException(why);
+      case Page page ->
+          new Page(
+                  page.links().stream()
+                      .filter(link -> totals.currentLink(link).equals(link))
+                      .toList(),
+                  page.next())
+              .withExactSearch(page.isSearchExact());
+    };
+  }
+
+  /**
+   * Returns the links with up to {@link #MAX_READS} numbers, in the same order. The number of a
+   * previous code stands for its link.
+   */
+  List<Link> find(List<Long> numbers) {
+    List<CompletableFuture<Optional<Link>>> reads =
+        numbers.stream().map(number -> totals.links().find(number).toCompletableFuture()).toList();
+    return reads.stream()
+        .flatMap(read -> read.join().stream())
+        .map(totals::currentLink)
+        .filter(filter::passes)
+        .toList();
+  }
+}

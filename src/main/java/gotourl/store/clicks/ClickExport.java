@@ -1,0 +1,97 @@
+package gotourl.store.clicks;
+
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickStore.Sink;
+import gotourl.click.LinkNumbers;
+import gotourl.click.Periods;
+import gotourl.store.clicks.ClickBlock.Batch;
+import gotourl.store.clicks.ClickSnapshot.Part;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Streams the clicks that match a filter, month by month and link by link. */
+public final class ClickExport {
+
+  private ClickExport() {}
+
+  public static void forEach(ClickFilter filter, ClickSnapshot snapshot, Sink sink)
+      throws IOException {
+    for (List<ClickBlock> blocks : volumes(snapshot).values()) {
+      List<MergeInput> inputs = inputs(filter, blocks);
+      List<BlockDictionaries> texts =
+          inputs.stream().map(input -> new BlockDictionaries()).toList();
+      MergeCursor runs = new MergeCursor(inputs);
+      Batch batch = new Batch();
+      while (runs.hasNext()) {
+        runs.next(Integer.MAX_VALUE);
+        ClickBlock block = inputs.get(runs.input()).block();
+        for (int row = runs.from(); row < runs.from() + runs.count(); row++) {
+          sink.accept(block.click(row, runs.link(), batch, texts.get(runs.input())));
+        }
+      }
+    }
+  }
+
+  /** Groups the snapshot's blocks by the monthly file that they belong to. */
+  static Map<Volume, List<ClickBlock>> volumes(ClickSnapshot snapshot)
+      throws InterruptedIOException {
+    Map<Volume, List<ClickBlock>> volumes = new TreeMap<>();
+    for (Part part : snapshot.parts()) {
+      volumes.computeIfAbsent(part.volume(), none -> new ArrayList<>()).addAll(part.blocks());
+    }
+    for (RecentClicks.View recent : snapshot.recent()) {
+      ClickSorter.sortOnce(recent)
+          .forEach((volume, clicks) ->
+              volumes.computeIfAbsent(volume, none -> new ArrayList<>()).add(clicks));
+    }
+    return volumes;
+  }
+
+  /** Returns the blocks that have selected clicks, with their other clicks marked as dropped. */
+  static List<MergeInput> inputs(ClickFilter filter, List<ClickBlock> blocks) {
+    List<MergeInput> selected = new ArrayList<>();
+    long before = 0;
+    for (ClickBlock block : blocks) {
+      BitSet rows = rows(block, filter, Periods.one(filter.from(), filter.until()));
+      if (!rows.isEmpty()) {
+        rows.flip(0, block.rows());
+        // Copying the BitSet trims it to its last set bit, so the copy takes no space if no row is
+        // dropped.
+        selected.add(new MergeInput(block, false, BitSet.valueOf(rows.toLongArray()), before));
+        before += block.rows();
+      }
+    }
+    return selected;
+  }
+
+  /** Returns the rows that match a filter, in a block of either link clicks or orphan visits. */
+  static BitSet rows(ClickBlock block, ClickFilter filter, Periods periods) {
+    BitSet rows = new BitSet();
+    if (!filter.links().has(block.links().at(0)) && isWhole(filter)) {
+      return rows;
+    }
+    ClickScan.scan(
+        block,
+        filter,
+        periods,
+        (from, selected, count, periodOf) -> {
+          for (int i = 0; i < count; i++) {
+            rows.set(from + selected[i]);
+          }
+        });
+    return rows;
+  }
+
+  /**
+   * Returns whether a filter selects all link clicks or all orphan visits, rather than specific
+   * links. A stored block never mixes link clicks with orphan visits.
+   */
+  private static boolean isWhole(ClickFilter filter) {
+    return !(filter.links() instanceof LinkNumbers);
+  }
+}

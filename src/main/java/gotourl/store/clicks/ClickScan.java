@@ -1,0 +1,190 @@
+package gotourl.store.clicks;
+
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickFilter.Audience;
+import gotourl.click.Dimension;
+import gotourl.click.Periods;
+import gotourl.concurrent.TimeSlices;
+import gotourl.store.clicks.ClickBlock.Batch;
+import gotourl.store.clicks.ClickBlock.LinkCursor;
+import gotourl.store.clicks.ClickBlock.PeriodReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the rows of a block that match a filter, batch by batch. Each condition reads one column of
+ * the batch and keeps the matching rows.
+ */
+public final class ClickScan {
+
+  public interface Visitor {
+
+    /**
+     * Receives the rows of a batch that match the filter.
+     *
+     * @param from the first row of the batch
+     * @param rows the selected rows, as offsets from {@code from}
+     * @param count the number of selected rows, at least one
+     * @param periodOf the period of each row in the batch
+     */
+    void visit(int from, int[] rows, int count, int[] periodOf);
+  }
+
+  /** A column and a lookup table of the values that match. */
+  @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
+  private record Condition(DimensionColumn column, boolean[] passes) {}
+
+  private static final class Buffers {
+    final Batch times = new Batch();
+    final Batch values = new Batch();
+    final int[] rows = new int[ClickBlock.BATCH_ROWS];
+  }
+
+  /**
+   * The buffers of the scan that ended last. A query makes several scans of every block, and new
+   * buffers for each would be most of its garbage.
+   */
+  private static final AtomicReference<@Nullable Buffers> SPARE = new AtomicReference<>();
+
+  private final ClickBlock block;
+  private final ClickFilter filter;
+  private final PeriodReader periods;
+  private final List<Condition> conditions = new ArrayList<>();
+  private final LinkCursor links;
+
+  /** Whether every row of the block falls within the periods. */
+  private final boolean isWithin;
+
+  private final Visitor visitor;
+  private final Batch times;
+  private final Batch values;
+  private final int[] rows;
+
+  private ClickScan(
+      ClickBlock block, ClickFilter filter, Periods periods, Visitor visitor, Buffers buffers) {
+    this.times = buffers.times;
+    this.values = buffers.values;
+    this.rows = buffers.rows;
+    this.block = block;
+    this.filter = filter;
+    this.periods = block.periods(periods);
+    this.links = block.links();
+    long[] starts = periods.starts();
+    this.isWithin = block.earliest() >= starts[0] && block.latest() < starts[starts.length - 1];
+    this.visitor = visitor;
+    filter.values().keySet().forEach(dimension -> conditions.add(condition(dimension)));
+  }
+
+  /**
+   * Visits the rows that match the filter and fall within the periods. The filter's own time range
+   * is ignored.
+   */
+  public static void scan(ClickBlock block, ClickFilter filter, Periods periods, Visitor visitor) {
+    if (overlaps(block, periods)) {
+      Buffers buffers = Objects.requireNonNullElseGet(SPARE.getAndSet(null), Buffers::new);
+      ClickScan scan = new ClickScan(block, filter, periods, visitor, buffers);
+      block.ranges(filter.links(), scan::range);
+      SPARE.set(buffers);
+    }
+  }
+
+  public static boolean overlaps(ClickBlock block, Periods periods) {
+    long[] starts = periods.starts();
+    return block.rows() > 0
+        && block.latest() >= starts[0]
+        && block.earliest() < starts[starts.length - 1];
+  }
+
+  private Condition condition(Dimension dimension) {
+    DimensionColumn column = DimensionColumn.of(block, dimension);
+    List<String> texts = column.values();
+    boolean[] passes = new boolean[texts.size()];
+    for (int i = 0; i < passes.length; i++) {
+      passes[i] = filter.accepts(dimension, texts.get(i));
+    }
+    return new Condition(column, passes);
+  }
+
+  private void range(int from, int until) {
+    for (int at = from; at < until; at += ClickBlock.BATCH_ROWS) {
+      int count = Math.min(ClickBlock.BATCH_ROWS, until - at);
+      TimeSlices.yieldIfDue();
+      periods.read(at, count, times);
+      int selected = select(at, count);
+      if (selected > 0) {
+        visitor.visit(at, rows, selected, times.numbers);
+      }
+    }
+  }
+
+  /** Selects the matching rows. The loops avoid branches, which the CPU would often mispredict. */
+  private int select(int from, int count) {
+    int selected = isWithin ? all(count) : withTime(count);
+    if (filter.audience() != Audience.ALL && selected > 0) {
+      int wanted = filter.audience() == Audience.BOTS ? 1 : 0;
+      block.read(ClickColumn.BOT, from, count, values);
+      selected = keep(selected, wanted);
+    }
+    for (Condition condition : conditions) {
+      if (selected > 0) {
+        condition.column.read(from, count, values);
+        selected = keep(selected, condition.passes);
+      }
+    }
+    if (filter.visitor() != ClickFilter.ANY_VISITOR && selected > 0) {
+      block.read(ClickColumn.VISITOR, from, count, values);
+      selected = keep(selected, filter.visitor());
+    }
+    return block.isSorted() ? selected : keepLinks(from, selected);
+  }
+
+  private int all(int count) {
+    for (int i = 0; i < count; i++) {
+      rows[i] = i;
+    }
+    return count;
+  }
+
+  private int withTime(int count) {
+    int selected = 0;
+    for (int i = 0; i < count; i++) {
+      rows[selected] = i;
+      selected += ~times.numbers[i] >>> (Integer.SIZE - 1);
+    }
+    return selected;
+  }
+
+  private int keep(int selected, int wanted) {
+    int kept = 0;
+    for (int i = 0; i < selected; i++) {
+      int row = rows[i];
+      rows[kept] = row;
+      kept += values.numbers[row] == wanted ? 1 : 0;
+    }
+    return kept;
+  }
+
+  private int keep(int selected, boolean[] passes) {
+    int kept = 0;
+    for (int i = 0; i < selected; i++) {
+      int row = rows[i];
+      rows[kept] = row;
+      kept += passes[values.numbers[row]] ? 1 : 0;
+    }
+    return kept;
+  }
+
+  private int keepLinks(int from, int selected) {
+    int kept = 0;
+    for (int i = 0; i < selected; i++) {
+      int row = rows[i];
+      if (filter.links().has(links.at(from + row))) {
+        rows[kept++] = row;
+      }
+    }
+    return kept;
+  }
+}

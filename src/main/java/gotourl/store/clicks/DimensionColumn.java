@@ -1,0 +1,41 @@
+package gotourl.store.clicks;
+
+import gotourl.click.Dimension;
+import gotourl.store.clicks.ClickBlock.Batch;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The values of one dimension in a block, as indexes into a list of strings. Not thread-safe. */
+public interface DimensionColumn {
+
+  /** Returns the strings, which may be decoded lazily. A string can occur more than once. */
+  List<String> values();
+
+  /** Reads each row's index into {@link #values} into the batch. */
+  void read(int from, int count, Batch batch);
+
+  /** Returns the column for any dimension except {@link Dimension#LINK}. */
+  static DimensionColumn of(ClickBlock block, Dimension dimension) {
+    if (!dimension.derivation().isEmpty()) {
+      return new DerivedColumn(block, dimension.derivation());
+    }
+    ClickColumn column = ClickColumn.of(dimension);
+    List<String> values =
+        switch (column) {
+          case TARGET -> IntStream.range(0, block.targets()).mapToObj(Integer::toString).toList();
+          case QR -> List.of("false", "true");
+          default -> block.textsOrEmpty(column);
+        };
+    return new DimensionColumn() {
+      @Override
+      public List<String> values() {
+        return values;
+      }
+
+      @Override
+      public void read(int from, int count, Batch batch) {
+        block.read(column, from, count, batch);
+      }
+    };
+  }
+}

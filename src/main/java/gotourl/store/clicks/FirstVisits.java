@@ -1,0 +1,157 @@
+package gotourl.store.clicks;
+
+import gotourl.click.Periods;
+import java.util.Arrays;
+import java.util.stream.LongStream;
+
+/**
+ * Counts each visitor once per UTC day, in the period of their first click, in limited memory.
+ *
+ * <p>As in {@link ValueCounts}, each pass covers one range of keys, and the range shrinks when the
+ * table is full. The caller offers the same clicks in each pass. Not thread-safe.
+ *
+ * <pre>
+ * entry   day, 17 bits | visitor, 32 bits | extended period, 14 bits
+ * </pre>
+ */
+public final class FirstVisits {
+
+  private static final int PERIOD_BITS = 14;
+  private static final int INITIAL_SLOTS = 1 << 8;
+
+  /** The number of keys sampled to choose the new end of a range. */
+  private static final int SAMPLE_SIZE = 256;
+
+  /** The heap bytes per slot, including 50% for the old table during a resize. */
+  private static final int SLOT_BYTES = Long.BYTES * 3 / 2;
+
+  private final Periods extended;
+  private final long[] visitors;
+  private final long maxSlots;
+
+  /** A hash table with linear probing, in which 0 is a free slot. */
+  private long[] entries = new long[INITIAL_SLOTS];
+
+  private int size;
+  private long from;
+  private long until = Long.MAX_VALUE;
+
+  /** Creates a counter that adds each period's visitor count to {@code visitors}. */
+  public FirstVisits(Periods periods, long[] visitors, long maxBytes) {
+    long[] starts = periods.starts();
+    this.extended =
+        new Periods(
+            LongStream.concat(
+                    LongStream.concat(LongStream.of(Long.MIN_VALUE / 2), Arrays.stream(starts)),
+                    LongStream.of(Long.MAX_VALUE / 2))
+                .toArray());
+    this.visitors = visitors;
+    this.maxSlots = maxBytes / SLOT_BYTES;
+  }
+
+  /**
+   * Returns the periods plus one catch-all period at each end. A visitor whose first click of the
+   * day falls into a catch-all period is not counted.
+   */
+  public Periods extendedPeriods() {
+    return extended;
+  }
+
+  /** Returns the first day that the current pass covers. */
+  public long firstDay() {
+    return from >>> Integer.SIZE;
+  }
+
+  /** Returns the last day of the current pass. The day moves earlier if memory runs out. */
+  public long lastDay() {
+    return (until - 1) >>> Integer.SIZE;
+  }
+
+  /**
+   * Records a click.
+   *
+   * @param day the click's UTC day, counted from any fixed day
+   * @param visitor the visitor ID, which must not be 0
+   * @param period the click's index in {@link #extendedPeriods}
+   */
+  public void offer(long day, int visitor, int period) {
+    long key = day << Integer.SIZE | Integer.toUnsignedLong(visitor);
+    if (key < from || key >= until) {
+      return;
+    }
+    long entry = key << PERIOD_BITS | period;
+    int slot = slot(key);
+    if (entries[slot] != 0) {
+      entries[slot] = Math.min(entries[slot], entry);
+      return;
+    }
+    entries[slot] = entry;
+    if (++size > entries.length / 4 * 3) {
+      if (2L * entries.length <= maxSlots) {
+        grow();
+      } else {
+        shrinkRange();
+      }
+    }
+  }
+
+  private static long key(long entry) {
+    return entry >>> PERIOD_BITS;
+  }
+
+  private int slot(long key) {
+    int mask = entries.length - 1;
+    int slot = (int) EarliestClicks.mix(key) & mask;
+    while (entries[slot] != 0 && key(entries[slot]) != key) {
+      slot = (slot + 1) & mask;
+    }
+    return slot;
+  }
+
+  private void grow() {
+    long[] old = entries;
+    entries = new long[2 * old.length];
+    for (long entry : old) {
+      if (entry != 0) {
+        entries[slot(key(entry))] = entry;
+      }
+    }
+  }
+
+  /** Defers about a quarter of the keys to a later pass, and rehashes the other keys in place. */
+  private void shrinkRange() {
+    long[] sample =
+        Arrays.stream(entries).filter(entry -> entry != 0).limit(SAMPLE_SIZE).sorted().toArray();
+    until = key(sample[sample.length * 3 / 4]);
+    // Start at a free slot, so that each collision chain is reinserted in its original order.
+    int free = 0;
+    while (entries[free] != 0) {
+      free++;
+    }
+    size = 0;
+    for (int i = 1; i < entries.length; i++) {
+      int slot = (free + i) & (entries.length - 1);
+      long entry = entries[slot];
+      entries[slot] = 0;
+      if (entry != 0 && key(entry) < until) {
+        entries[slot(key(entry))] = entry;
+        size++;
+      }
+    }
+  }
+
+  /** Counts the visitors of this pass, and returns whether another pass is needed. */
+  public boolean endPass() {
+    for (long entry : entries) {
+      int period = (int) (entry & ((1 << PERIOD_BITS) - 1)) - 1;
+      if (period >= 0 && period < visitors.length) {
+        visitors[period]++;
+      }
+    }
+    Arrays.fill(entries, 0);
+    size = 0;
+    from = until;
+    until = Long.MAX_VALUE;
+    return from != Long.MAX_VALUE;
+  }
+}

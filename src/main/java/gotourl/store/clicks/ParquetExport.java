@@ -1,0 +1,72 @@
+package gotourl.store.clicks;
+
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickStore.LinkName;
+import gotourl.click.QueryBudget;
+import gotourl.parquet.ParquetColumn;
+import gotourl.parquet.ParquetColumn.ColumnType;
+import gotourl.parquet.ParquetWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.WritableByteChannel;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Exports the clicks that match a filter as a Parquet file, with each link's domain and code. */
+public final class ParquetExport {
+
+  /**
+   * The stored columns plus the domain and short code, because link numbers are internal. Those two
+   * keep the positions that they had in version 0.
+   */
+  private static final List<ParquetColumn> COLUMNS =
+      Stream.of(
+              ClickColumn.VERSION_0.stream().map(ClickColumn::column),
+              Stream.of(
+                  new ParquetColumn("domain", ColumnType.TEXT),
+                  new ParquetColumn("code", ColumnType.TEXT)),
+              ClickColumn.ADDED.stream().map(ClickColumn::column))
+          .flatMap(Function.identity())
+          .toList();
+
+  private final ClickFilter filter;
+  private final Function<Long, LinkName> names;
+  private final QueryBudget budget;
+  private final ParquetWriter writer;
+
+  public ParquetExport(
+      ClickFilter filter, Function<Long, LinkName> names, OutputStream out, QueryBudget budget)
+      throws IOException {
+    this.filter = filter;
+    this.names = names;
+    this.budget = budget;
+    WritableByteChannel channel = Channels.newChannel(out);
+    this.writer =
+        new ParquetWriter(
+            bytes -> {
+              while (bytes.hasRemaining()) {
+                channel.write(bytes);
+              }
+            },
+            COLUMNS);
+  }
+
+  /** Writes the selected clicks month by month. The snapshot must contain whole UTC days. */
+  public void write(ClickSnapshot snapshot) throws IOException {
+    for (Map.Entry<Volume, List<ClickBlock>> volume : ClickExport.volumes(snapshot).entrySet()) {
+      budget.checkCancelled();
+      List<MergeInput> inputs = ClickExport.inputs(filter, volume.getValue());
+      if (!inputs.isEmpty()) {
+        VolumeWriter.export(
+            writer, volume.getKey(), inputs, names, new StopSignal(budget.isCancelled()));
+      }
+    }
+  }
+
+  public void finish() throws IOException {
+    writer.finish(Map.of());
+  }
+}

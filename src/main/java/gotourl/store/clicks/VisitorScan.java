@@ -1,0 +1,278 @@
+package gotourl.store.clicks;
+
+import gotourl.click.ClickFilter;
+import gotourl.click.LinkNumbers;
+import gotourl.click.Periods;
+import gotourl.click.QueryBudget;
+import gotourl.store.clicks.ClickBlock.Batch;
+import gotourl.store.clicks.ClickBlock.PeriodReader;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+
+/**
+ * Counts daily visitors. Each visitor counts once per UTC day, in the period of their first click.
+ *
+ * <p>Monthly files mark these first clicks, both overall and per link, so it is usually enough to
+ * add up the marks. For days with unmerged clicks, and for filters that the marks do not cover,
+ * visitors are deduplicated by ID. Once the visitor IDs have expired, queries with such filters
+ * fall back to adding up the visitor counts of the individual links.
+ */
+final class VisitorScan {
+
+  private final ClickFilter filter;
+  private final Periods periods;
+  private final Map<StoredClicks, Boolean> marked;
+
+  /** Whether the stored first-click marks suit this filter. If not, visitor IDs are compared. */
+  private final boolean hasMarks;
+
+  private final ClickColumn mark;
+  private final ScanPlan plan;
+  private final PeriodCounts counts;
+  private final long[] visitors;
+  private final QueryBudget budget;
+
+  /** The blocks that need no deduplication, so the caller can add up their first-click marks. */
+  private final Set<ClickBlock> deferred = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  private final Batch marks = new Batch();
+  private final Batch visitorIds = new Batch();
+  private final Batch times = new Batch();
+
+  private VisitorScan(
+      ClickFilter filter,
+      Periods periods,
+      ClickSnapshot snapshot,
+      ScanPlan plan,
+      PeriodCounts counts,
+      QueryBudget budget) {
+    this.filter = filter;
+    this.periods = periods;
+    this.marked = snapshot.markedBlocks();
+
+    boolean isOneLink = filter.links() instanceof LinkNumbers links && links.size() == 1;
+    this.hasMarks =
+        !filter.selectsByDetails() && (isOneLink || !(filter.links() instanceof LinkNumbers));
+    this.mark = hasMarks && !isOneLink ? ClickColumn.FIRST_TODAY : ClickColumn.FIRST_ON_LINK;
+    this.plan = plan;
+    this.counts = counts;
+    this.visitors = counts.visitors();
+    this.budget = budget;
+  }
+
+  /**
+   * Adds each period's daily visitor count to {@code counts}. Some blocks are left for the caller
+   * to count (see {@link #marks}).
+   */
+  static VisitorScan scan(
+      ClickFilter filter,
+      Periods periods,
+      ClickSnapshot snapshot,
+      ScanPlan plan,
+      PeriodCounts counts,
+      QueryBudget budget) {
+    VisitorScan scan = new VisitorScan(filter, periods, snapshot, plan, counts, budget);
+    List<ClickBlock> blocks = plan.blocks();
+    for (YearMonth month : scan.months(blocks)) {
+      scan.count(month, blocks);
+    }
+    new ReturningVisitors(filter, periods, plan, scan.mark, counts, budget).count();
+    return scan;
+  }
+
+  /**
+   * Returns the first-click column that the caller must add to {@link #visitors} during its own
+   * scan of the block, or empty if the block's visitors have already been counted.
+   */
+  Optional<ClickColumn> marks(ClickBlock block) {
+    return deferred.contains(block) ? Optional.of(mark) : Optional.empty();
+  }
+
+  private static LocalDate day(long second) {
+    return LocalDate.ofInstant(Instant.ofEpochSecond(second), ZoneOffset.UTC);
+  }
+
+  /** Returns the months in which the blocks or summaries overlap the periods. */
+  private Set<YearMonth> months(List<ClickBlock> blocks) {
+    long[] starts = periods.starts();
+    Set<YearMonth> months = new TreeSet<>();
+    plan.summaries().keySet().forEach(summary -> months.add(YearMonth.from(day(summary.start()))));
+    for (ClickBlock block : blocks) {
+      if (block.rows() > 0) {
+        long from = Math.max(block.earliest(), starts[0]);
+        long until = Math.min(block.latest(), starts[starts.length - 1] - 1);
+        if (from <= until) {
+          YearMonth last = YearMonth.from(day(until));
+          for (YearMonth month = YearMonth.from(day(from));
+              !month.isAfter(last);
+              month = month.plusMonths(1)) {
+            months.add(month);
+          }
+        }
+      }
+    }
+    return months;
+  }
+
+  /** Returns the days of a month that overlap the periods. */
+  private Periods days(YearMonth month) {
+    long[] starts = periods.starts();
+    LocalDate first = later(month.atDay(1), day(Math.max(0, starts[0])));
+    LocalDate last = earlier(month.atEndOfMonth(), day(starts[starts.length - 1] - 1));
+    return new Periods(
+        LongStream.rangeClosed(first.toEpochDay(), last.toEpochDay() + 1)
+            .map(day -> LocalDate.ofEpochDay(day).atStartOfDay(ZoneOffset.UTC).toEpochSecond())
+            .toArray());
+  }
+
+  private static LocalDate later(LocalDate one, LocalDate other) {
+    return one.isAfter(other) ? one : other;
+  }
+
+  private static LocalDate earlier(LocalDate one, LocalDate other) {
+    return one.isBefore(other) ? one : other;
+  }
+
+  private void count(YearMonth month, List<ClickBlock> blocks) {
+    Periods days = days(month);
+    BitSet deduplicatedDays = new BitSet();
+    for (ClickBlock block : blocks) {
+      budget.checkCancelled();
+      if (!hasMarks || !isMarked(block)) {
+        ClickScan.scan(
+            block,
+            filter,
+            days,
+            (from, rows, count, dayOf) -> {
+              for (int i = 0; i < count; i++) {
+                deduplicatedDays.set(dayOf[rows[i]]);
+              }
+            });
+      }
+    }
+    MonthSummary summary = plan.summaryAt(days.from());
+    int lastDay = summary == null ? -1 : days.of(summary.lastDay());
+    boolean deduplicatesLastDay = lastDay >= 0 && deduplicatedDays.get(lastDay);
+    if (summary != null) {
+      addSummary(summary, deduplicatesLastDay ? summary.lastDay() : summary.end());
+    }
+    if (deduplicatedDays.isEmpty()) {
+      blocks.stream().filter(block -> isMarked(block) && isIn(month, block)).forEach(deferred::add);
+      return;
+    }
+    List<ClickBlock> withVisitorIds = new ArrayList<>();
+    for (ClickBlock block : blocks) {
+      budget.checkCancelled();
+      if (ClickScan.overlaps(block, days)) {
+        addMarks(block, days, deduplicatedDays);
+        if (block.has(ClickColumn.VISITOR)) {
+          withVisitorIds.add(block);
+        }
+      }
+    }
+    FirstVisits first = new FirstVisits(periods, visitors, StatisticsScan.tableBytes(budget));
+    do {
+      if (summary != null && deduplicatesLastDay) {
+        summary.forEachOnLastDay(
+            filter.audience(),
+            (visitor, second) -> first.offer(lastDay, visitor, first.extendedPeriods().of(second)));
+      }
+      for (ClickBlock block : withVisitorIds) {
+        budget.checkCancelled();
+        deduplicate(block, days, deduplicatedDays, first);
+      }
+    } while (first.endPass());
+  }
+
+  /** Adds the visitors in a summary. Those with an ID count only before {@code until}. */
+  private void addSummary(MonthSummary summary, long until) {
+    long[] starts = periods.starts();
+    for (int period = 0; period < visitors.length; period++) {
+      long from = starts[period];
+      long end = starts[period + 1];
+      visitors[period] +=
+          summary.sum(Counter.FIRST_CLICKS, filter.audience(), from, Math.min(end, until))
+              + summary.sum(Counter.EXPIRED_FIRST_CLICKS, filter.audience(), from, end);
+    }
+  }
+
+  private static boolean isIn(YearMonth month, ClickBlock block) {
+    return YearMonth.from(day(block.earliest())).equals(month);
+  }
+
+  private boolean isMarked(ClickBlock block) {
+    return block instanceof StoredClicks stored && marked.getOrDefault(stored, false);
+  }
+
+  /** Adds up the first-click marks of all clicks that are not deduplicated by visitor ID. */
+  private void addMarks(ClickBlock block, Periods days, BitSet deduplicatedDays) {
+    if (!ClickScan.overlaps(block, periods)) {
+      return;
+    }
+    boolean isExpired = !block.has(ClickColumn.VISITOR);
+    scanVisitors(
+        block,
+        days,
+        periods,
+        (from, rows, count, dayOf) -> {
+          block.readMarks(mark, filter.audience(), from, rows[count - 1] + 1, marks);
+          for (int i = 0; i < count; i++) {
+            int row = rows[i];
+            if (!needsDeduplication(row, dayOf, deduplicatedDays) && times.numbers[row] >= 0) {
+              visitors[times.numbers[row]] += marks.numbers[row];
+              if (!hasMarks && (isExpired || marks.numbers[row] == 1)) {
+                counts.markVisitorsEstimated();
+              }
+            }
+          }
+        });
+  }
+
+  /** Passes the clicks of these days to {@code first}, which finds each visitor's first click. */
+  private void deduplicate(
+      ClickBlock block, Periods days, BitSet deduplicatedDays, FirstVisits first) {
+    scanVisitors(
+        block,
+        days,
+        first.extendedPeriods(),
+        (from, rows, count, dayOf) -> {
+          for (int i = 0; i < count; i++) {
+            int row = rows[i];
+            if (needsDeduplication(row, dayOf, deduplicatedDays)) {
+              first.offer(dayOf[row], visitorIds.numbers[row], times.numbers[row]);
+            }
+          }
+        });
+  }
+
+  private boolean needsDeduplication(int row, int[] dayOf, BitSet deduplicatedDays) {
+    return visitorIds.numbers[row] != 0 && deduplicatedDays.get(dayOf[row]);
+  }
+
+  /** Scans the selected rows, loading each batch's periods and visitor IDs before the callback. */
+  private void scanVisitors(ClickBlock block, Periods days, Periods by, ClickScan.Visitor visitor) {
+    PeriodReader reader = block.periods(by);
+    ClickScan.scan(
+        block,
+        filter,
+        days,
+        (from, rows, count, dayOf) -> {
+          int length = rows[count - 1] + 1;
+          reader.read(from, length, times);
+          block.read(ClickColumn.VISITOR, from, length, visitorIds);
+          visitor.visit(from, rows, count, dayOf);
+        });
+  }
+}

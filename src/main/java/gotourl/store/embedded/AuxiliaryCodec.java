@@ -1,0 +1,91 @@
+package gotourl.store.embedded;
+
+import gotourl.access.PackedUser;
+import gotourl.io.MalformedRecordException;
+import gotourl.io.Varint;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.stream.IntStream;
+
+/**
+ * Encodes and decodes auxiliary records, which describe tags, domains, credentials, visits,
+ * documents and users. Each payload begins with a zigzag-encoded time relative to the segment's
+ * epoch. The rest of the payload does not depend on the segment.
+ */
+public final class AuxiliaryCodec {
+
+  private AuxiliaryCodec() {}
+
+  public static boolean isAuxiliary(int kind) {
+    return CredentialCodec.isCredential(kind)
+        || DomainCodec.isDomain(kind)
+        || TagCodec.isTag(kind)
+        || VisitCodec.isVisits(kind)
+        || DocumentCodec.isDocument(kind)
+        || UserCodec.isUser(kind);
+  }
+
+  public static int maxBytes() {
+    return IntStream.of(
+            CredentialCodec.maxBytes(),
+            VisitCodec.maxBytes(),
+            DomainCodec.maxBytes(),
+            TagCodec.maxBytes(),
+            DocumentCodec.maxBytes(),
+            UserCodec.maxBytes(PackedUser.MAX_BYTES))
+        .max()
+        .orElseThrow();
+  }
+
+  /** Writes a payload with times relative to {@code epochMillis}, and returns the frame's kind. */
+  public static int encode(ByteBuffer out, long epochMillis, LinkRecord.Auxiliary record) {
+    return switch (record) {
+      case LinkRecord.OfCredential credential ->
+          CredentialCodec.encode(out, epochMillis, credential);
+      case LinkRecord.OfVisits visits -> VisitCodec.encode(out, epochMillis, visits);
+      case LinkRecord.OfDomain domain -> DomainCodec.encode(out, epochMillis, domain);
+      case LinkRecord.OfTag tag -> TagCodec.encode(out, epochMillis, tag);
+      case LinkRecord.Document document -> DocumentCodec.encode(out, epochMillis, document);
+      case LinkRecord.OfUser user -> UserCodec.encode(out, epochMillis, user);
+    };
+  }
+
+  /**
+   * Reads the payload of a frame for which {@link #isAuxiliary} is true.
+   *
+   * @throws MalformedRecordException if this version of Goto could not have written it
+   */
+  public static LinkRecord.Auxiliary decode(long epochMillis, int kind, ByteBuffer in) {
+    try {
+      return decode(Instant.ofEpochMilli(epochMillis + Varint.readZigzag(in)), kind, in);
+    } catch (BufferUnderflowException e) {
+      throw new MalformedRecordException("the payload is truncated");
+    }
+  }
+
+  private static LinkRecord.Auxiliary decode(Instant time, int kind, ByteBuffer in) {
+    if (VisitCodec.isVisits(kind)) {
+      return VisitCodec.decode(time, in);
+    }
+    if (DocumentCodec.isDocument(kind)) {
+      return DocumentCodec.decode(time, kind, in);
+    }
+    if (UserCodec.isUser(kind)) {
+      return UserCodec.decode(time, kind, in);
+    }
+    if (TagCodec.isTag(kind)) {
+      return TagCodec.decode(time, kind, in);
+    }
+    return DomainCodec.isDomain(kind)
+        ? DomainCodec.decode(time, kind, in)
+        : CredentialCodec.decode(time, kind, in);
+  }
+
+  /** Copies a payload from another segment, adjusting its time to the new epoch. */
+  public static void encodeMoved(
+      ByteBuffer out, long epochMillis, long fromEpochMillis, ByteBuffer in) {
+    Varint.writeZigzag(out, fromEpochMillis + Varint.readZigzag(in) - epochMillis);
+    out.put(in);
+  }
+}

@@ -1,0 +1,160 @@
+package gotourl.store.embedded;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The store's auxiliary tables of credentials, domains, tags, visits, documents and users, restored
+ * from the journal. One thread writes them (first recovery, then the save loop), and any thread may
+ * read them.
+ */
+public final class AuxiliaryTables {
+
+  private final CredentialTable credentials;
+  private final DomainTable domains;
+  private final TagTable tags;
+  private final VisitTable visits;
+  private final DocumentTable documents;
+  private final UserRecords users;
+
+  public AuxiliaryTables() {
+    this(
+        new CredentialTable(),
+        new DomainTable(),
+        new TagTable(),
+        new VisitTable(),
+        new DocumentTable(),
+        new UserRecords());
+  }
+
+  private AuxiliaryTables(
+      CredentialTable credentials,
+      DomainTable domains,
+      TagTable tags,
+      VisitTable visits,
+      DocumentTable documents,
+      UserRecords users) {
+    this.credentials = credentials;
+    this.domains = domains;
+    this.tags = tags;
+    this.visits = visits;
+    this.documents = documents;
+    this.users = users;
+  }
+
+  public CredentialTable credentials() {
+    return credentials;
+  }
+
+  public DomainTable domains() {
+    return domains;
+  }
+
+  public TagTable tags() {
+    return tags;
+  }
+
+  public VisitTable visits() {
+    return visits;
+  }
+
+  public DocumentTable documents() {
+    return documents;
+  }
+
+  public UserRecords users() {
+    return users;
+  }
+
+  public void apply(LinkRecord.Auxiliary record) {
+    switch (record) {
+      case LinkRecord.OfCredential credential -> credentials.apply(credential);
+      case LinkRecord.OfDomain domain -> domains.apply(domain);
+      case LinkRecord.OfTag tag -> tags.apply(tag);
+      case LinkRecord.OfVisits visited -> visits.apply(visited);
+      case LinkRecord.Document document -> documents.apply(document);
+      case LinkRecord.OfUser user -> users.apply(user);
+    }
+  }
+
+  /** Returns a copy. The caller must prevent concurrent writes. */
+  public AuxiliaryTables copy() {
+    return new AuxiliaryTables(
+        credentials.copy(),
+        domains.copy(),
+        tags.copy(),
+        visits.copy(),
+        documents.copy(),
+        users.copy());
+  }
+
+  /** Returns records that rebuild these tables. The caller must prevent concurrent writes. */
+  public List<LinkRecord.Auxiliary> records() {
+    List<LinkRecord.Auxiliary> records = new ArrayList<>(credentials.records());
+    records.addAll(domains.records());
+    records.addAll(tags.records());
+    records.addAll(visits.records());
+    records.addAll(documents.records());
+    records.addAll(users.records());
+    return records;
+  }
+
+  /**
+   * Returns whether a frame with this record is still needed. A record that is no longer needed
+   * never becomes needed again. The result is only valid if the journal is undamaged. Thread-safe.
+   */
+  public boolean isNeeded(LinkRecord.Auxiliary record) {
+    return switch (record) {
+      case LinkRecord.OfCredential credential -> credentials.isNeeded(credential);
+      case LinkRecord.OfDomain domain -> domains.isNeeded(domain);
+      case LinkRecord.OfTag tag -> tags.isNeeded(tag);
+      case LinkRecord.OfVisits visited -> visits.isNeeded(visited);
+      case LinkRecord.Document document -> documents.isNeeded(document);
+      case LinkRecord.OfUser user -> users.isNeeded(user);
+    };
+  }
+
+  /** Returns the part of a record to keep, provided that {@link #isNeeded} is true. Thread-safe. */
+  public LinkRecord.Auxiliary reduced(LinkRecord.Auxiliary record) {
+    return record instanceof LinkRecord.OfCredential credential
+        ? credentials.reduced(credential)
+        : record;
+  }
+
+  /** Returns whether the record is of a kind that is superseded frequently. */
+  public static boolean isShortLived(LinkRecord.Auxiliary record) {
+    return record instanceof LinkRecord.Used
+        || record instanceof LinkRecord.Visited
+        || record instanceof LinkRecord.OfUser;
+  }
+
+  /**
+   * Skips all credential, domain and tag numbers that a damaged range of this size may have used.
+   *
+   * @param numbersEnd links with lower numbers may have lost visits in the range
+   */
+  public void skipPossiblyUsedNumbers(long damagedBytes, long numbersEnd) {
+    credentials.skipPossiblyUsedNumbers(damagedBytes);
+    domains.skipPossiblyUsedNumbers(damagedBytes);
+    tags.skipPossiblyUsedNumbers(damagedBytes);
+    visits.doubt(numbersEnd);
+  }
+
+  /** Skips one number in each table, because an unrecognized frame may have used it. */
+  public void skipOneNumber() {
+    credentials.skipPossiblyUsedNumbers(0);
+    domains.skipPossiblyUsedNumbers(0);
+    tags.skipPossiblyUsedNumbers(0);
+  }
+
+  /** Returns the records that make {@code others} skip every number that these tables have used. */
+  public List<LinkRecord.Auxiliary> usedUpBeyond(AuxiliaryTables others, Instant now) {
+    List<LinkRecord.Auxiliary> records =
+        new ArrayList<>(credentials.usedUpBeyond(others.credentials, now));
+    records.addAll(domains.usedUpBeyond(others.domains, now));
+    records.addAll(tags.usedUpBeyond(others.tags, now));
+    records.addAll(visits.doubtBeyond(others.visits));
+    return records;
+  }
+}

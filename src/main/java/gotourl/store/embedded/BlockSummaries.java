@@ -1,0 +1,169 @@
+package gotourl.store.embedded;
+
+import gotourl.store.embedded.index.NumberIndex;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches the link count and the range of creation times for each block of link numbers. With these,
+ * counting all links reads none of them, and sorting by creation time reads only the blocks that
+ * can contribute to the page. The cache takes about 50 bytes per block, or 5 MB for 100 million
+ * links. Thread-safe.
+ *
+ * <p>The writer never updates a summary. It only increments a revision when a link changes, and the
+ * next reader summarizes that block again. Adding a link costs nothing, because it only makes the
+ * last block longer than its summary.
+ */
+public final class BlockSummaries {
+
+  /** The number of link numbers per block. Summarizing a block takes about 0.1 ms. */
+  public static final int NUMBERS = 1024;
+
+  /**
+   * The number of blocks per array. Arrays are allocated on demand, since numbers can be sparse.
+   */
+  private static final int GROUP = 256;
+
+  /** The number of revisions. Beyond four million links, several blocks share each one. */
+  private static final int REVISIONS = 4096;
+
+  /** The number of links that requests may have to summarize themselves, in about 25 ms. */
+  private static final int MAX_COLD_NUMBERS = 256 * NUMBERS;
+
+  /** Preselected links are summarized on their own if a block has at most this many. */
+  private static final int MAX_PRESELECTED = NUMBERS / 8;
+
+  /** The number of blocks per call of {@link #warmUp}, which then takes about 0.1 s. */
+  private static final int WARM_UP_BLOCKS = 1024;
+
+  /**
+   * A summary of the links that are being served with numbers from {@code first} to {@code first +
+   * count - 1}. If there are none, {@code oldestMillis} is greater than {@code newestMillis}.
+   *
+   * @param untrashed the number of links outside the trash
+   */
+  public record Summary(
+      long first, int count, int revision, int untrashed, long oldestMillis, long newestMillis) {
+
+    public boolean isEmpty() {
+      return oldestMillis > newestMillis;
+    }
+
+    public long last() {
+      return first + count - 1;
+    }
+  }
+
+  private final NumberIndex numbers;
+  private final Supplier<NumberedLinks> readers;
+  private final AtomicIntegerArray revisions = new AtomicIntegerArray(REVISIONS);
+
+  /** Summaries are immutable and checked before use, so threads may race to store them. */
+  private final Map<Long, @Nullable Summary[]> groups = new ConcurrentHashMap<>();
+
+  /** The link number at which {@link #warmUp} continues. */
+  private long warmEnd;
+
+  BlockSummaries(NumberIndex numbers, Supplier<NumberedLinks> readers) {
+    this.numbers = numbers;
+    this.readers = readers;
+  }
+
+  /** Invalidates the summary that covers this link. Call it after the change is visible. */
+  void changed(long number) {
+    revisions.incrementAndGet(revisionIndex(number));
+  }
+
+  private static int revisionIndex(long number) {
+    return (int) (number / NUMBERS % REVISIONS);
+  }
+
+  /** Summarizes some blocks of a large store in advance. Only one thread may call this. */
+  public void warmUp() {
+    if (numbers.end() - warmEnd > MAX_COLD_NUMBERS) {
+      Walk walk = new Walk(warmEnd, null);
+      for (int i = 0; i < WARM_UP_BLOCKS && walk.hasNext(); i++) {
+        walk.step(summary -> warmEnd = summary.first());
+      }
+    }
+  }
+
+  /**
+   * Starts a walk over all blocks that may have links, lowest numbers first.
+   *
+   * @param preselection if present, a summary may cover only these links. A search for a few links
+   *     then does not wait for the cache to fill after a start.
+   */
+  public Walk walk(@Nullable Preselection preselection) {
+    return new Walk(0, preselection);
+  }
+
+  /** A walk over the blocks that existed when it began. Not thread-safe. */
+  public final class Walk {
+
+    private final NumberedLinks links = readers.get();
+    private final long end = numbers.end();
+    private final BitSet wholeBlock = new BitSet(NUMBERS);
+    private final @Nullable Preselection preselection;
+    private long first;
+
+    private Walk(long first, @Nullable Preselection preselection) {
+      this.preselection = preselection;
+      this.first = numbers.skipUnallocated(first);
+      wholeBlock.set(0, NUMBERS);
+    }
+
+    public boolean hasNext() {
+      return first < end;
+    }
+
+    /**
+     * Passes up-to-date summaries of the next blocks to {@code visitor}. It stops after the first
+     * block whose links had to be read, so that a step is always short.
+     */
+    public void step(Consumer<Summary> visitor) {
+      long groupNumber = first / NUMBERS / GROUP;
+      @Nullable Summary[] group = groups.computeIfAbsent(groupNumber, _ -> new Summary[GROUP]);
+      boolean hasRead = false;
+      while (!hasRead && hasNext() && first / NUMBERS / GROUP == groupNumber) {
+        int index = (int) (first / NUMBERS % GROUP);
+        int count = (int) Math.min(NUMBERS, end - first);
+        int revision = revisions.get(revisionIndex(first));
+        Summary summary = group[index];
+        if (summary == null || summary.revision != revision || summary.count < count) {
+          BitSet selected = preselection == null ? null : preselection.numbers(first, count);
+          if (selected != null && selected.cardinality() <= MAX_PRESELECTED) {
+            summary = summarize(count, revision, selected);
+          } else {
+            summary = summarize(count, revision, wholeBlock);
+            group[index] = summary;
+          }
+          hasRead = true;
+        }
+        visitor.accept(summary);
+        first = numbers.skipUnallocated(first + NUMBERS);
+      }
+    }
+
+    private Summary summarize(int count, int revision, BitSet selected) {
+      int untrashed = 0;
+      long oldest = Long.MAX_VALUE;
+      long newest = Long.MIN_VALUE;
+      for (int i = selected.nextSetBit(0); i >= 0 && i < count; i = selected.nextSetBit(i + 1)) {
+        long number = first + i;
+        Match match = links.match(number, FrameFilter.ALL);
+        if (match == Match.YES || (match == Match.MAYBE && links.link(number) != null)) {
+          untrashed += links.isTrashed() ? 0 : 1;
+          oldest = Math.min(oldest, links.createdMillis());
+          newest = Math.max(newest, links.createdMillis());
+        }
+      }
+      return new Summary(first, count, revision, untrashed, oldest, newest);
+    }
+  }
+}

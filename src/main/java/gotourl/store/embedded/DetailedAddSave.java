@@ -1,0 +1,90 @@
+package gotourl.store.embedded;
+
+import gotourl.journal.Batch;
+import gotourl.link.AddOptions;
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.Tags;
+import gotourl.link.code.Key;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds an imported or tagged link. Its link and tag numbers are assigned on the save loop, so its
+ * frame is encoded there too. {@link AddSave} is the fast path for all other links.
+ */
+public final class DetailedAddSave extends NewLinkSave {
+
+  /** Fields written by a newer version of Goto, which are copied unchanged. */
+  private final byte[] unknown;
+
+  /** The added link, with its tags resolved to tag numbers. */
+  private @Nullable Link added;
+
+  public DetailedAddSave(
+      LinkDecisions decisions,
+      StoreTables tables,
+      Key key,
+      LinkContent content,
+      AddOptions options) {
+    this(decisions, tables, key, content, options, LinkFields.NO_BYTES);
+  }
+
+  DetailedAddSave(
+      LinkDecisions decisions,
+      StoreTables tables,
+      Key key,
+      LinkContent content,
+      AddOptions options,
+      byte[] unknown) {
+    super(
+        decisions,
+        tables,
+        maxBytes(key, content) + RetryField.BYTES + unknown.length,
+        tables.links().hashed(key).hash(),
+        key,
+        content,
+        options);
+    this.unknown = unknown;
+  }
+
+  @Override
+  void add(Batch batch) {
+    decisions.tags().frames().begin();
+    if (NumberedTags.isNone(content.metadata().tags())) {
+      add(batch, Tags.NONE);
+    } else {
+      decisions
+          .tags()
+          .intern(batch, content.metadata().tags())
+          .ifPresentOrElse(interned -> add(batch, interned), this::decidedTooManyTags);
+    }
+  }
+
+  private void add(Batch batch, Tags interned) {
+    LinkContent numbered = content.withMetadata(content.metadata().withTags(interned));
+    Link link = decisions.newLink(batch, key, numbered, options.origin());
+    byte[] further =
+        options
+            .idempotencyKey()
+            .map(RetryField::write)
+            .orElseGet(() -> VisitsField.write(options.origin().visits()));
+    byte[] fields = Arrays.copyOf(further, further.length + unknown.length);
+    System.arraycopy(unknown, 0, fields, further.length, unknown.length);
+    long position = decisions.addVersion(batch, hash(), link, fields);
+    change(decisions.tags().frames().change());
+    added = link;
+    added(link, position);
+  }
+
+  @Override
+  protected void publish() {
+    super.publish();
+    if (added != null) {
+      tables().auxiliary().tags().count(LinkDecisions.counted(added), 1);
+      if (options.origin().visits() > 0) {
+        tables().auxiliary().visits().atLeast(added.number(), options.origin().visits());
+      }
+    }
+  }
+}

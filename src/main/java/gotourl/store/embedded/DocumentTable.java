@@ -1,0 +1,70 @@
+package gotourl.store.embedded;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * The table of documents, restored from the journal. One thread writes it (first recovery, then the
+ * save loop), and any thread may read it.
+ */
+public final class DocumentTable implements AuxiliaryTable<DocumentTable, LinkRecord.Document> {
+
+  private final Map<String, LinkRecord.Document> records = new ConcurrentHashMap<>();
+  private final NavigableMap<String, String> bodies = new ConcurrentSkipListMap<>();
+  private volatile long nextRevision;
+
+  @Override
+  public DocumentTable copy() {
+    DocumentTable copy = new DocumentTable();
+    copy.records.putAll(records);
+    copy.bodies.putAll(bodies);
+    copy.nextRevision = nextRevision;
+    return copy;
+  }
+
+  @Override
+  public void apply(LinkRecord.Document record) {
+    if (record.body().isPresent()) {
+      records.put(record.name(), record);
+      bodies.put(record.name(), record.body().get());
+    } else {
+      records.remove(record.name());
+      bodies.remove(record.name());
+    }
+    if (record.revision() >= nextRevision) {
+      nextRevision = record.revision() + 1;
+    }
+  }
+
+  /** Returns a live view of the bodies by name. */
+  public NavigableMap<String, String> all() {
+    return Collections.unmodifiableNavigableMap(bodies);
+  }
+
+  public long nextRevision() {
+    return nextRevision;
+  }
+
+  /** Returns records that rebuild this table. The caller must prevent concurrent writes. */
+  List<LinkRecord.Document> records() {
+    return List.copyOf(records.values());
+  }
+
+  /**
+   * Returns whether compaction must keep this record: a deletion, a document's newest record, or
+   * one that has not been applied yet.
+   */
+  boolean isNeeded(LinkRecord.Document record) {
+    // Read nextRevision before records, because the writer thread updates nextRevision last.
+    return record.body().isEmpty() || record.revision() >= nextRevision || isCurrent(record);
+  }
+
+  private boolean isCurrent(LinkRecord.Document record) {
+    LinkRecord.Document current = records.get(record.name());
+    return current != null && current.revision() == record.revision();
+  }
+}

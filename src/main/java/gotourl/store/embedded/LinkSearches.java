@@ -1,0 +1,78 @@
+package gotourl.store.embedded;
+
+import gotourl.journal.Disk;
+import gotourl.journal.RawFrameReader;
+import gotourl.journal.Segments;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkStore.Page;
+import gotourl.link.LinkStore.Total;
+import gotourl.link.ListRequest;
+import gotourl.link.PendingPage;
+import gotourl.link.TagStore;
+import gotourl.link.code.Key;
+import gotourl.store.embedded.ScanLoop.Search;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Chooses the search for a listing or a link's history, and runs it on the {@link ScanLoop}. */
+public final class LinkSearches {
+
+  private final LinkTable links;
+  private final Segments segments;
+  private final Disk disk;
+  private final Supplier<LinkSource> sources;
+  private final ScanLoop scanLoop;
+
+  public LinkSearches(LinkTable links, Segments segments, Disk disk) {
+    this.links = links;
+    this.segments = segments;
+    this.disk = disk;
+    RawFrameReader raw = new RawFrameReader(segments, disk);
+    this.sources = () -> links.source(raw);
+    this.scanLoop = new ScanLoop(sources, System::nanoTime);
+  }
+
+  public ScanLoop loop() {
+    return scanLoop;
+  }
+
+  public PendingPage list(ListRequest listing) {
+    if (listing.isCount()) {
+      return count(listing.filter());
+    }
+    return listing.from().order() == ListRequest.Order.CREATED
+        ? scanLoop.submit(createdSearch(listing, System::nanoTime))
+        : scanLoop.submit(listing);
+  }
+
+  private PendingPage count(LinkFilter filter) {
+    // After damage, the count of a tag can include links that are not served.
+    Optional<TagStore.Tag> tag =
+        filter
+            .countedTag()
+            .filter(_ -> links.isIntact())
+            .flatMap(links.tags()::number)
+            .flatMap(links.tags()::tag);
+    return tag.isPresent()
+        ? PendingPage.of(Page.of(new Total(tag.get().links(), true)))
+        : scanLoop.submit(countSearch(filter, System::nanoTime));
+  }
+
+  public Search countSearch(LinkFilter filter, LongSupplier nanos) {
+    return new CountScan(sources.get(), links.summaries(), filter, nanos);
+  }
+
+  public Search createdSearch(ListRequest listing, LongSupplier nanos) {
+    return new CreatedScan(sources.get(), links.summaries(), listing, nanos);
+  }
+
+  public Search historySearch(Key key) {
+    return new VersionHistory(links, segments, disk, key);
+  }
+
+  public Search earlierSearch(Map<Key, Integer> versions) {
+    return new EarlierVersions(links, segments, disk, versions);
+  }
+}

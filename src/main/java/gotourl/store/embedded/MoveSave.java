@@ -1,0 +1,180 @@
+package gotourl.store.embedded;
+
+import gotourl.journal.Batch;
+import gotourl.link.AddOptions;
+import gotourl.link.CodeChangeRules;
+import gotourl.link.CodeChangeRules.Plan;
+import gotourl.link.CodeChangeRules.Rejected;
+import gotourl.link.ImportOrigin;
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Missing;
+import gotourl.link.LinkStore.Moved;
+import gotourl.link.LinkStore.Reserved;
+import gotourl.link.LinkStore.Saved;
+import gotourl.link.LinkStore.Stale;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.code.Key;
+import gotourl.store.embedded.KeyHash.HashedKey;
+import gotourl.store.embedded.LinkTable.Holder;
+import gotourl.store.embedded.LinkTable.Holder.Held;
+import gotourl.store.embedded.LinkTable.Holder.Nobody;
+import gotourl.store.embedded.LinkTable.Holder.Unreadable;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Changes a link's short code with several ordinary saves in one batch. It adds the link under the
+ * new code, points each earlier code to the new code, and finally does the same for the code being
+ * replaced.
+ *
+ * <p>If a crash interrupts the write, both the old code and the new code redirect, and the change
+ * can be retried.
+ */
+public final class MoveSave extends StoreSave<Moved> {
+
+  /**
+   * The maximum size of the frames for a link (128 KiB) and its previous codes (9 KB each, since a
+   * target can be 8 KiB long).
+   */
+  static final int MAX_OTHERS_BYTES = 1 << 18;
+
+  private final LinkDecisions decisions;
+  private final HashedKey from;
+  private final int version;
+  private final HashedKey to;
+  private final LinkContent content;
+  private final boolean redirectsOldCode;
+  private final List<StoreSave<?>> parts = new ArrayList<>();
+
+  public MoveSave(
+      LinkDecisions decisions,
+      StoreTables tables,
+      HashedKey from,
+      int version,
+      Key to,
+      LinkContent content,
+      boolean redirectsOldCode) {
+    super(tables, MAX_OTHERS_BYTES + content.settings().rules().footprint(), from);
+    this.decisions = decisions;
+    this.from = from;
+    this.version = version;
+    this.to = tables.links().hashed(to);
+    this.content = content;
+    this.redirectsOldCode = redirectsOldCode;
+  }
+
+  /** Returns whether the link has previous codes or is itself a previous code. Thread-safe. */
+  static boolean hasOtherCodes(StoreTables tables, HashedKey key) {
+    if (tables.links().fieldsBytes(key) == 0) {
+      return false;
+    }
+    Link link = tables.links().find(key.key());
+    return link != null && link.hasOtherCodes();
+  }
+
+  @Override
+  protected void decide(Batch batch) {
+    switch (decisions.holder(from)) {
+      case Nobody _ -> decided(new Missing());
+      case Unreadable unreadable -> decidedUnreadable(unreadable);
+      case Held(Link link, long _) when LinkDecisions.isStale(link, version) ->
+          decided(new Stale(link));
+      case Held held -> decide(batch, held);
+    }
+  }
+
+  private void decide(Batch batch, Held held) {
+    Holder holder = decisions.holder(to);
+    if (holder instanceof Unreadable) {
+      decided(new Reserved(to.key()));
+      return;
+    }
+    switch (CodeChangeRules.decide(held.link(), to.key(), decisions::find)) {
+      case Rejected(Moved outcome) -> decided(outcome);
+      case Plan plan -> move(batch, held, plan, holder);
+    }
+  }
+
+  private void move(Batch batch, Held held, Plan plan, Holder holder) {
+    LinkContent moved = plan.atNewCode(content);
+    Object outcome =
+        holder instanceof Held(Link own, long _)
+            ? takeBack(batch, held.link(), own, moved)
+            : decide(batch, add(held, moved));
+    switch (outcome) {
+      case Saved saved -> {
+        plan.previous().forEach(old -> replace(batch, old.key(), plan.repointed(old)));
+        replace(batch, from.key(), content.movedTo(to.key().code(), redirectsOldCode));
+        decided(saved);
+      }
+      case Unsaved unsaved -> decided(unsaved);
+      default ->
+          throw new IllegalStateException(
+              "unexpected outcome when saving to an available code: " + outcome);
+    }
+  }
+
+  private DetailedAddSave add(Held held, LinkContent moved) {
+    Link link = held.link();
+    Instant created = link.created();
+    Instant now = decisions.now();
+    ImportOrigin origin =
+        new ImportOrigin(
+            ImportOrigin.NO_NUMBER,
+            link.version() + 1,
+            Optional.of(created),
+            Optional.of(now.isBefore(created) ? created : now),
+            decisions.visits().counted(link));
+    return new DetailedAddSave(
+        decisions,
+        tables(),
+        to.key(),
+        moved,
+        AddOptions.from(origin),
+        LinkFields.ofNewerVersions(tables().links().unknownFields(held.position())));
+  }
+
+  /** Moves the link back to one of its previous codes, reusing that code's link number. */
+  private Object takeBack(Batch batch, Link link, Link own, LinkContent moved) {
+    int visits = decisions.visits().counted(link);
+    if (visits > 0) {
+      change(
+          decisions
+              .visits()
+              .write(batch, new LinkRecord.Visited(own.number(), visits, decisions.now())));
+    }
+    return replace(batch, own.key(), moved);
+  }
+
+  private Object replace(Batch batch, Key key, LinkContent content) {
+    HashedKey hashed = tables().links().hashed(key);
+    return decide(
+        batch, new ReplaceSave(decisions, tables(), hashed, LinkStore.ANY_VERSION, content));
+  }
+
+  /** Runs a nested save, which is published together with this one. */
+  private Object decide(Batch batch, StoreSave<?> part) {
+    part.decide(batch);
+    parts.add(part);
+    Object outcome = part.outcome();
+    if (outcome == null) {
+      throw new IllegalStateException("a nested save produced no outcome");
+    }
+    return outcome;
+  }
+
+  @Override
+  protected void publish() {
+    super.publish();
+    parts.forEach(StoreSave::publish);
+  }
+
+  @Override
+  public Moved unsaved(Unsaved unsaved) {
+    return unsaved;
+  }
+}

@@ -1,0 +1,96 @@
+package gotourl.store.embedded;
+
+import gotourl.journal.Batch;
+import gotourl.link.AddOptions;
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkStore.Added;
+import gotourl.link.LinkStore.Reserved;
+import gotourl.link.LinkStore.Saved;
+import gotourl.link.LinkStore.Taken;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.code.Key;
+import gotourl.store.embedded.LinkTable.Holder.Held;
+import gotourl.store.embedded.LinkTable.Holder.Nobody;
+import gotourl.store.embedded.LinkTable.Holder.Unreadable;
+import org.jspecify.annotations.Nullable;
+
+abstract class NewLinkSave extends StoreSave<Added> {
+
+  /** A sentinel position at which no frame can start. */
+  private static final long NOT_ADDED = 0;
+
+  final LinkDecisions decisions;
+  final Key key;
+  final LinkContent content;
+  final AddOptions options;
+  private final SimilarCodes.@Nullable Entry similar;
+  private long number;
+  private long createdMillis;
+  private long position = NOT_ADDED;
+
+  NewLinkSave(
+      LinkDecisions decisions,
+      StoreTables tables,
+      int maxBytes,
+      long hash,
+      Key key,
+      LinkContent content,
+      AddOptions options) {
+    super(tables, maxBytes, hash);
+    this.decisions = decisions;
+    this.key = key;
+    this.content = content;
+    this.options = options;
+    this.similar = options.isGenerated() ? null : tables.similar().entry(key);
+  }
+
+  @Override
+  protected final void decide(Batch batch) {
+    Added otherwise = decisions.earlyOutcome(key, content, options);
+    if (otherwise != null) {
+      decided(otherwise);
+      return;
+    }
+    if (decisions.isFree(hash())) {
+      add(batch);
+      return;
+    }
+    switch (decisions.holder(tables().links().hashed(key))) {
+      case Held(Link holder, long _) -> decided(new Taken(holder));
+      case Unreadable _ when tables().links().lost().hadTarget(hash(), content.target()) ->
+          add(batch);
+      case Unreadable _ -> decided(new Reserved(key));
+      case Nobody _ -> add(batch);
+    }
+  }
+
+  /** Writes the link and calls {@link #added}. The short code is known to be available. */
+  abstract void add(Batch batch);
+
+  final void added(Link link, long at) {
+    number = link.number();
+    createdMillis = link.created().toEpochMilli();
+    position = at;
+    decisions.offerForReuse(content, link);
+    decided(new Saved(link));
+  }
+
+  @Override
+  protected void publish() {
+    super.publish(); // Publish tag names before the links that use them.
+    if (position != NOT_ADDED) {
+      // Index the owner first, so that no scan skips a link that is already visible.
+      tables().links().setOwner(number, content.metadata().owner());
+      tables().links().add(hash(), number, position);
+      tables().similar().add(similar, number);
+      tables().similar().addSpelling(key, number);
+      tables().secondary().added(key.domain(), content, number, createdMillis, options);
+    }
+  }
+
+  @Override
+  public final Added unsaved(Unsaved unsaved) {
+    return unsaved;
+  }
+}

@@ -1,0 +1,132 @@
+package gotourl.store.embedded;
+
+import gotourl.journal.Batch;
+import gotourl.link.CodeChangeRules;
+import gotourl.link.Link;
+import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Deleted;
+import gotourl.link.LinkStore.Missing;
+import gotourl.link.LinkStore.Removed;
+import gotourl.link.LinkStore.Stale;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.store.embedded.KeyHash.HashedKey;
+import gotourl.store.embedded.LinkTable.Holder.Held;
+import gotourl.store.embedded.LinkTable.Holder.Nobody;
+import gotourl.store.embedded.LinkTable.Holder.Unreadable;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes a link and its previous codes. A purge also erases their frames from disk. If the code is
+ * itself a previous code, only that code is deleted, and the renamed link stops listing it.
+ */
+public final class RemoveSave extends StoreSave<Removed> {
+
+  private final LinkDecisions decisions;
+  private final HashedKey key;
+  private final int version;
+  private final boolean purges;
+  private final SimilarCodes.@Nullable Entry similar;
+  private final OtherCodes otherCodes;
+  private @Nullable Link gone;
+
+  /** How this save handles the other codes of the same link. */
+  private enum OtherCodes {
+    /** The link had no other codes when the save was queued, so no space is reserved for them. */
+    NONE,
+    CHANGED,
+    /** This is a nested save, and the enclosing save handles the other codes. */
+    LEFT
+  }
+
+  private final List<StoreSave<?>> others = new ArrayList<>();
+
+  public RemoveSave(
+      LinkDecisions decisions, StoreTables tables, HashedKey key, int version, boolean purges) {
+    this(
+        decisions,
+        tables,
+        key,
+        version,
+        purges,
+        MoveSave.hasOtherCodes(tables, key) ? OtherCodes.CHANGED : OtherCodes.NONE);
+  }
+
+  private RemoveSave(
+      LinkDecisions decisions,
+      StoreTables tables,
+      HashedKey key,
+      int version,
+      boolean purges,
+      OtherCodes otherCodes) {
+    super(
+        tables,
+        maxBytes(key.key(), "")
+            + (purges ? RecordCodec.FRAME_OVERHEAD_BYTES : 0)
+            + (otherCodes == OtherCodes.CHANGED ? MoveSave.MAX_OTHERS_BYTES : 0),
+        key);
+    this.decisions = decisions;
+    this.key = key;
+    this.version = version;
+    this.purges = purges;
+    this.similar = tables.similar().entry(key.key());
+    this.otherCodes = otherCodes;
+  }
+
+  @Override
+  protected void decide(Batch batch) {
+    switch (decisions.holder(key)) {
+      case Nobody _ -> decided(new Missing());
+      case Unreadable unreadable -> decidedUnreadable(unreadable);
+      case Held held when LinkDecisions.isStale(held.link(), version) ->
+          decided(new Stale(held.link()));
+      case Held held when otherCodes == OtherCodes.NONE && held.link().hasOtherCodes() ->
+          decided(new Stale(held.link()));
+      case Held held -> {
+        if (otherCodes == OtherCodes.CHANGED) {
+          decideOthers(batch, held.link());
+        }
+        LinkDecisions.Decided removed =
+            purges ? decisions.purge(batch, key, held) : decisions.remove(batch, key, held);
+        change(removed.change());
+        decided(new Deleted(removed.link()));
+        gone = held.link();
+      }
+    }
+  }
+
+  /** Updates the link's other codes first, so that the deletion can be retried after a crash. */
+  private void decideOthers(Batch batch, Link link) {
+    for (Link previous : CodeChangeRules.previousCodes(link, decisions::find)) {
+      HashedKey other = tables().links().hashed(previous.key());
+      others.add(
+          new RemoveSave(
+              decisions, tables(), other, LinkStore.ANY_VERSION, purges, OtherCodes.LEFT));
+    }
+    Link successor = link.successor().flatMap(decisions::find).orElse(null);
+    if (successor != null) {
+      HashedKey other = tables().links().hashed(successor.key());
+      CodeChangeRules.withoutPreviousCode(successor, link)
+          .map(rest -> new ReplaceSave(decisions, tables(), other, LinkStore.ANY_VERSION, rest))
+          .ifPresent(others::add);
+    }
+    others.forEach(other -> other.decide(batch));
+  }
+
+  @Override
+  protected void publish() {
+    others.forEach(StoreSave::publish);
+    super.publish();
+    tables().secondary().changed(gone, null);
+    if (gone != null) {
+      tables().similar().remove(similar, gone.number());
+      tables().similar().removeSpelling(gone.key(), gone.number());
+    }
+  }
+
+  @Override
+  public Removed unsaved(Unsaved unsaved) {
+    return unsaved;
+  }
+}

@@ -1,0 +1,392 @@
+package gotourl.store.embedded;
+
+import gotourl.io.MalformedRecordException;
+import gotourl.journal.Batch;
+import gotourl.journal.Disk;
+import gotourl.journal.Journal;
+import gotourl.journal.ReplayListener;
+import gotourl.journal.ReplayStart;
+import gotourl.journal.Save;
+import gotourl.journal.Save.Refusal;
+import gotourl.journal.SaveLoop;
+import gotourl.journal.SegmentHeader;
+import gotourl.journal.Segments;
+import gotourl.journal.SyncPolicy;
+import gotourl.link.Link;
+import gotourl.link.LinkStore;
+import gotourl.store.embedded.index.NumberIndex;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies the frames of one journal to a new one in order, through the normal save path. Each new
+ * segment gets the same base time and base link number as the original segment.
+ */
+public final class RepairWriter implements ReplayListener, Closeable {
+
+  /**
+   * The maximum size of a chunk of frames. A chunk must fit in one batch, and the limit keeps its
+   * delta-encoded link numbers small.
+   */
+  private static final int MAX_CHUNK_BYTES = 1 << 20;
+
+  private static final int MAX_PAYLOAD_BYTES = 1 << 17;
+
+  /**
+   * An entry in {@link #written} has the version in its low bits and the segment number above them.
+   */
+  private static final int VERSION_BITS = 32;
+
+  private final Disk clean;
+  private final LinkRecord.StoreIdentity identity;
+  private final Set<Long> skipped;
+  private final LongPredicate lost;
+  private final RandomGenerator random;
+  private final ByteBuffer payload = ByteBuffer.allocate(MAX_PAYLOAD_BYTES);
+  private final long[] claimed = new long[LinkStore.MAX_SEQUENCE + 1];
+
+  private final NumberIndex written = new NumberIndex();
+
+  /** The new journal's segments, which {@link Journal#open} requires but this class never reads. */
+  private final Segments segments = new Segments();
+
+  /** The number of frames left to copy. Frames appended after the first pass are ignored. */
+  private long framesLeft;
+
+  private final Set<Long> disabled = new HashSet<>();
+
+  private boolean hasIdentity;
+  private Instant identityTime = Instant.EPOCH;
+
+  /** An exclusive upper bound on the link numbers in the new journal. */
+  private long nextNumber;
+
+  private final AuxiliaryTables auxiliary = new AuxiliaryTables();
+
+  private Instant epoch = Instant.EPOCH;
+  private @Nullable Journal journal;
+  private @Nullable SaveLoop saveLoop;
+  private List<LinkRecord> chunk = new ArrayList<>();
+  private int chunkBytes;
+
+  /**
+   * Creates a writer that copies the first {@code frames} frames.
+   *
+   * @param skipped the link numbers to leave out
+   * @param lost tests whether a damaged link's content could be recovered
+   */
+  public RepairWriter(
+      Disk clean,
+      LinkRecord.StoreIdentity identity,
+      Set<Long> skipped,
+      LongPredicate lost,
+      long frames,
+      RandomGenerator random) {
+    this.lost = lost;
+    this.clean = clean;
+    this.identity = identity;
+    this.skipped = skipped;
+    this.framesLeft = frames;
+    this.random = random;
+  }
+
+  @Override
+  public void segment(SegmentHeader header) {
+    save();
+    epoch = Instant.ofEpochMilli(header.epochMillis());
+    raiseNextNumber(header.base());
+    if (journal == null) {
+      try {
+        open();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  private void open() throws IOException {
+    InstantSource clock = () -> epoch;
+    Journal opened =
+        Journal.open(
+            clean,
+            Journal.Options.of(RecordCodec.CONTENT, SyncPolicy.ALWAYS),
+            segments,
+            new NewOwner(),
+            clock,
+            random);
+    journal = opened;
+    saveLoop = new SaveLoop(opened, new SaveLoop.Options(1, Long.MAX_VALUE), () -> {});
+  }
+
+  @Override
+  public void frame(SegmentHeader segment, long position, int kind, ByteBuffer bytes) {
+    if (framesLeft == 0) {
+      return;
+    }
+    framesLeft--;
+    LinkRecord record;
+    try {
+      record = RecordCodec.decode(segment, kind, bytes.duplicate());
+    } catch (MalformedRecordException e) {
+      return; // The first pass has already reported this frame.
+    }
+    int length = bytes.remaining();
+    switch (record) {
+      case LinkRecord.StoreIdentity _ ->
+          writeIdentity(RecordCodec.birthTime(segment, bytes), length);
+      case LinkRecord.Claim(int sequence, long next) -> {
+        claimed[sequence] = next;
+        add(record, length);
+      }
+      case LinkRecord.Auxiliary other -> {
+        auxiliary.apply(other);
+        add(other, length);
+      }
+      case LinkRecord.Put put -> addOfLink(put.link().number(), put, length);
+      case LinkRecord.Purge purge -> addOfLink(purge.number(), purge, length);
+      case LinkRecord.Tombstone tombstone -> addOfLink(tombstone.number(), tombstone, length);
+    }
+  }
+
+  private void addOfLink(long number, LinkRecord record, int length) {
+    if (!skipped.contains(number)) {
+      add(record, length);
+    }
+  }
+
+  /**
+   * Restores a link that was lost to damage, but disables it. Its code stays reserved, and the
+   * operator can decide whether to enable it.
+   */
+  @Override
+  public void suspect(SegmentHeader segment, int kind, ByteBuffer bytes, boolean isCertain) {
+    if (!isCertain || framesLeft == 0) {
+      return;
+    }
+    try {
+      if (RecordCodec.decode(segment, kind, bytes.duplicate())
+              instanceof LinkRecord.Put(Link link, long previous, byte[] fields)
+          && lost.test(link.number())) {
+        add(new LinkRecord.Put(disabled(link), previous, fields), bytes.remaining());
+        disabled.add(link.number());
+      }
+    } catch (MalformedRecordException e) {
+      return; // The frame cannot be decoded, so its content is unknown.
+    }
+  }
+
+  private static Link disabled(Link link) {
+    return new Link(
+        link.number(),
+        link.version(),
+        link.key(),
+        link.target(),
+        link.settings().withEnabled(false),
+        link.metadata(),
+        link.author(),
+        link.created(),
+        link.changed());
+  }
+
+  int disabledLinks() {
+    return disabled.size();
+  }
+
+  /** Writes the usual two copies of the store's identity record, even if only one was readable. */
+  private void writeIdentity(Instant time, int length) {
+    if (!hasIdentity) {
+      hasIdentity = true;
+      identityTime = time;
+      add(identity, length);
+      add(identity, length);
+    }
+  }
+
+  private void raiseNextNumber(long atLeast) {
+    nextNumber = Math.max(nextNumber, atLeast);
+  }
+
+  private void add(LinkRecord record, int length) {
+    chunk.add(record);
+    chunkBytes += length + RecordCodec.FRAME_OVERHEAD_BYTES;
+    if (chunkBytes >= MAX_CHUNK_BYTES) {
+      save();
+    }
+  }
+
+  private void save() {
+    if (chunk.isEmpty()) {
+      return;
+    }
+    if (saveLoop == null) {
+      throw new IllegalStateException("received frames before the first segment");
+    }
+    Chunk save = new Chunk(chunk, chunkBytes);
+    chunk = new ArrayList<>();
+    chunkBytes = 0;
+    saveLoop.submit(save);
+    saveLoop.saveOnce();
+    if (!save.saved) {
+      throw new UncheckedIOException(new IOException("cannot write to the new directory"));
+    }
+  }
+
+  /** Reserves any numbers that damaged frames may have used, and closes the journal. */
+  public void finish(StoreTables counted) throws IOException {
+    Journal open = journal;
+    if (framesLeft > 0 || open == null) {
+      throw new IOException(
+          "the original directory changed while it was being read; stop the server that "
+              + "is using it");
+    }
+    for (int sequence = 0; sequence < claimed.length; sequence++) {
+      long next = counted.claimed(sequence);
+      if (next > claimed[sequence]) {
+        add(new LinkRecord.Claim(sequence, next), 0);
+      }
+    }
+    counted.auxiliary().usedUpBeyond(auxiliary, epoch).forEach(each -> add(each, 0));
+    save();
+    // Closing the journal stores the next link number in the last segment's header.
+    raiseNextNumber(counted.links().nextNumber());
+    journal = null;
+    open.close();
+  }
+
+  /** Closes the journal. An unfinished copy keeps its {@link IncompleteMarker}. */
+  @Override
+  public void close() throws IOException {
+    Journal open = journal;
+    journal = null;
+    if (open != null) {
+      open.close();
+    }
+    segments.close();
+  }
+
+  @Override
+  public void moved(SegmentHeader segment, long position, int kind, ByteBuffer bytes) {
+    frame(segment, position, kind, bytes);
+  }
+
+  private int encode(LinkRecord record, SegmentHeader segment) {
+    payload.clear();
+    return switch (record) {
+      case LinkRecord.StoreIdentity stored ->
+          RecordCodec.encodeBirth(payload, segment, stored, identityTime);
+      case LinkRecord.Claim claim -> RecordCodec.encodeClaim(payload, claim);
+      case LinkRecord.Auxiliary other ->
+          AuxiliaryCodec.encode(payload, segment.epochMillis(), other);
+      case LinkRecord.Put(Link link, long previous, byte[] fields) -> {
+        long before = previous(link.number(), link.version(), previous, segment);
+        yield RecordCodec.encodePut(payload, segment, new LinkRecord.Put(link, before, fields));
+      }
+      case LinkRecord.Purge purge -> RecordCodec.encodePurge(payload, segment, purge);
+      case LinkRecord.Tombstone t -> {
+        long before = previous(t.number(), t.version(), t.previousSegment(), segment);
+        yield RecordCodec.encodeTombstone(
+            payload,
+            segment,
+            new LinkRecord.Tombstone(t.number(), t.version(), t.key(), t.removed(), before));
+      }
+    };
+  }
+
+  /**
+   * Records which segment of the new journal holds this version of the link, and returns the
+   * segment of the previous version. Returns {@code NO_SEGMENT} if the previous version was not
+   * copied or the original frame did not refer to it.
+   */
+  private long previous(long number, int version, long previousInOld, SegmentHeader segment) {
+    long before = written.get(number);
+    written.put(number, segment.number() << VERSION_BITS | version);
+    boolean wasCopied = before != 0 && (int) before == version - 1;
+    return wasCopied && previousInOld != LinkFrame.NO_SEGMENT
+        ? before >>> VERSION_BITS
+        : LinkFrame.NO_SEGMENT;
+  }
+
+  private final class Chunk extends Save {
+    private final List<LinkRecord> records;
+    private boolean saved;
+
+    Chunk(List<LinkRecord> records, int maxBytes) {
+      super(maxBytes);
+      this.records = records;
+    }
+
+    @Override
+    protected void decide(Batch batch) {
+      for (LinkRecord record : records) {
+        int kind = encode(record, batch.segment());
+        batch.append(kind, payload.array(), payload.position());
+      }
+    }
+
+    @Override
+    protected void publish() {
+      for (LinkRecord record : records) {
+        if (record instanceof LinkRecord.Put put) {
+          raiseNextNumber(put.link().number() + 1);
+        }
+      }
+    }
+
+    @Override
+    protected void acknowledge() {
+      saved = true;
+    }
+
+    @Override
+    protected void refuse(Refusal refusal) {}
+
+    @Override
+    protected void fail(RuntimeException defect) {
+      throw defect;
+    }
+  }
+
+  /** The owner of the new journal. The journal starts empty, so there is nothing to replay. */
+  private final class NewOwner implements Journal.Owner {
+    @Override
+    public long base() {
+      return nextNumber;
+    }
+
+    @Override
+    public boolean outgrows(SegmentHeader active) {
+      return RecordCodec.outgrows(active, epoch.toEpochMilli(), nextNumber);
+    }
+
+    @Override
+    public @Nullable ReplayStart resumption() {
+      return null;
+    }
+
+    @Override
+    public void resume(IntPredicate isGone) {
+      throw new IllegalStateException("a new journal has no checkpoint to resume from");
+    }
+
+    @Override
+    public void segment(SegmentHeader header) {}
+
+    @Override
+    public void frame(SegmentHeader segment, long position, int kind, ByteBuffer bytes) {}
+
+    @Override
+    public void moved(SegmentHeader segment, long position, int kind, ByteBuffer bytes) {}
+  }
+}

@@ -1,0 +1,82 @@
+package gotourl.store.embedded;
+
+import gotourl.journal.Batch;
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkStore.Missing;
+import gotourl.link.LinkStore.Replaced;
+import gotourl.link.LinkStore.Saved;
+import gotourl.link.LinkStore.Stale;
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.store.embedded.KeyHash.HashedKey;
+import gotourl.store.embedded.LinkTable.Holder.Held;
+import gotourl.store.embedded.LinkTable.Holder.Nobody;
+import gotourl.store.embedded.LinkTable.Holder.Unreadable;
+import org.jspecify.annotations.Nullable;
+
+public final class ReplaceSave extends StoreSave<Replaced> {
+
+  private final LinkDecisions decisions;
+  private final HashedKey key;
+  private final int version;
+  private final LinkContent content;
+  private @Nullable Link from;
+  private @Nullable Link to;
+
+  public ReplaceSave(
+      LinkDecisions decisions,
+      StoreTables tables,
+      HashedKey key,
+      int version,
+      LinkContent content) {
+    super(
+        tables,
+        maxBytes(key.key(), content)
+            // Existing fields are copied, since they may come from a newer version of Goto.
+            + tables.links().fieldsBytes(key)
+            + RecordCodec.FRAME_OVERHEAD_BYTES, // Leave room for a visit count record.
+        key);
+    this.decisions = decisions;
+    this.key = key;
+    this.version = version;
+    this.content = content;
+  }
+
+  @Override
+  protected void decide(Batch batch) {
+    switch (decisions.holder(key)) {
+      case Nobody _ -> decided(new Missing());
+      case Unreadable unreadable -> decidedUnreadable(unreadable);
+      case Held held when LinkDecisions.isStale(held.link(), version) ->
+          decided(new Stale(held.link()));
+      case Held held ->
+          decisions
+              .replace(batch, key, held, content)
+              .ifPresentOrElse(
+                  replaced -> replace(held.link(), replaced), this::decidedTooManyTags);
+    }
+  }
+
+  private void replace(Link before, LinkDecisions.Decided replaced) {
+    change(replaced.change());
+    decided(new Saved(replaced.link()));
+    from = before;
+    to = replaced.link();
+  }
+
+  @Override
+  protected int readBytes() {
+    return from == null ? super.readBytes() : from.footprint();
+  }
+
+  @Override
+  protected void publish() {
+    super.publish();
+    tables().secondary().changed(from, to);
+  }
+
+  @Override
+  public Replaced unsaved(Unsaved unsaved) {
+    return unsaved;
+  }
+}

@@ -1,0 +1,29 @@
+package gotourl.store.embedded;
+
+import java.time.Duration;
+
+/**
+ * The retention policy for earlier versions of links.
+ *
+ * @param age how long earlier versions and tombstones are kept after the link's last change
+ * @param versions the maximum number of earlier versions to keep, or 0 to disable the history
+ */
+public record Retention(Duration age, int versions) {
+
+  /** Keeps enough history to review and undo the changes of the last three months. */
+  public static final Retention DEFAULT = new Retention(Duration.ofDays(90), 20);
+
+  /** Returns whether to keep a superseded link version, given the newest version and its time. */
+  boolean keeps(int version, int newestVersion, long newestChangedMillis, long nowMillis) {
+    return newestVersion - version <= versions && isRecent(newestChangedMillis, nowMillis);
+  }
+
+  /** Returns whether the tombstone of a link deleted at this time is still kept. */
+  boolean keepsTombstone(long removedMillis, long nowMillis) {
+    return versions > 0 && isRecent(removedMillis, nowMillis);
+  }
+
+  private boolean isRecent(long changedMillis, long nowMillis) {
+    return nowMillis - changedMillis < age.toMillis();
+  }
+}

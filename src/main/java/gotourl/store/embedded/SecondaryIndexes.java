@@ -1,0 +1,67 @@
+package gotourl.store.embedded;
+
+import gotourl.link.AddOptions;
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The secondary link indexes: links by idempotency key, links by target, and crawlable links. All
+ * of them can be rebuilt from the journal. Only the thread that writes the {@link LinkTable}
+ * modifies them.
+ */
+public final class SecondaryIndexes {
+
+  private final RetryTable retries = new RetryTable();
+  private final CrawlableNumbers crawlable = new CrawlableNumbers();
+
+  /** The index of targets, or null if link reuse is disabled. */
+  private @Nullable ReuseIndex reuse;
+
+  public RetryTable retries() {
+    return retries;
+  }
+
+  public CrawlableNumbers crawlable() {
+    return crawlable;
+  }
+
+  public @Nullable ReuseIndex reuse() {
+    return reuse;
+  }
+
+  /** Enables the index of targets. Call it before other threads see the table. */
+  ReuseIndex indexTargets(byte[] seed, LongFunction<@Nullable Link> links) {
+    ReuseIndex created = new ReuseIndex(seed, links);
+    reuse = created;
+    return created;
+  }
+
+  public void added(
+      int ofDomain, LinkContent content, long number, long createdMillis, AddOptions options) {
+    if (reuse != null) {
+      reuse.add(content, number);
+    }
+    if (content.settings().crawlable()) {
+      crawlable.put(ofDomain, number, true);
+    }
+    if (options.idempotencyKey().isPresent()) {
+      retries.put(new RetryTable.Entry(options.idempotencyKey().get(), number, createdMillis));
+    }
+  }
+
+  /** Records a change. A new link has a null {@code from}, and a deleted link a null {@code to}. */
+  public void changed(@Nullable Link from, @Nullable Link to) {
+    crawlable.changed(from, to);
+    if (reuse == null || (from != null && to != null && ReuseIndex.isSameEntry(from, to))) {
+      return;
+    }
+    if (from != null) {
+      reuse.remove(from.content(), from.number());
+    }
+    if (to != null) {
+      reuse.add(to.content(), to.number());
+    }
+  }
+}

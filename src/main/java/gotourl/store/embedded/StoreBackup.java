@@ -1,0 +1,159 @@
+package gotourl.store.embedded;
+
+import gotourl.io.FileOwner;
+import gotourl.journal.CopyRefusedException;
+import gotourl.journal.CopyTime;
+import gotourl.journal.DirectoryLock;
+import gotourl.journal.Disk;
+import gotourl.journal.FileDisk;
+import gotourl.journal.JournalCopy;
+import gotourl.journal.JournalCopy.Companion;
+import gotourl.journal.Timeline;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+
+/**
+ * A backup of a data directory, created with or without a running server. The source is read
+ * without its lock, and the target is locked.
+ *
+ * @param bytes the number of bytes copied, not counting hard links
+ * @param segments the number of segments added or started
+ * @param time the backup contains everything that was acknowledged before this time
+ */
+public record StoreBackup(long bytes, int segments, Instant time) {
+
+  /**
+   * Creates a backup, or updates an earlier one in the same directory.
+   *
+   * @param shouldContinue receives the bytes copied so far, and returns whether to continue
+   * @throws OpenException with a one-line message if the backup fails
+   */
+  public static StoreBackup create(
+      Path source, Path target, Companion companion, LongPredicate shouldContinue)
+      throws OpenException {
+    try (FileDisk from = source(source)) {
+      if (!JournalCopy.hasSegments(from)) {
+        throw new OpenException(source + " contains no links to back up");
+      }
+      requireDistinct(source, target);
+      try (FileDisk to = FileDisk.open(target);
+          DirectoryLock lock = DirectoryLock.acquire(target)) {
+        assert lock != null;
+        return create(from, to, companion, shouldContinue);
+      }
+    } catch (IOException e) {
+      throw failed(source, target, e);
+    }
+  }
+
+  public static StoreBackup create(
+      Disk from, Disk to, Companion companion, LongPredicate shouldContinue) throws IOException {
+    try (JournalCopy copy = open(from, to)) {
+      copy.setCompanion(companion);
+      copy.setProgressCallback(shouldContinue);
+      Instant time = time(from, InstantSource.system());
+      JournalCopy.Pass pass = copy.copy();
+      copy.recordTime(time);
+      return new StoreBackup(pass.bytes(), pass.segments(), time);
+    }
+  }
+
+  /** Returns the time of a backup that starts now. A backup of a backup keeps the source's time. */
+  static Instant time(Disk from, InstantSource clock) throws IOException {
+    Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    return CopyTime.read(from).orElse(now);
+  }
+
+  /** Returns the time of the backup in this directory, or empty if it has none. */
+  public static Optional<Instant> timeOf(Path copy) {
+    try (FileDisk disk = FileDisk.openExisting(copy)) {
+      return CopyTime.read(disk);
+    } catch (IOException e) {
+      return Optional.empty(); // The caller will see the same failure when it reads the backup.
+    }
+  }
+
+  /** Returns whether a server is known to have run on the backup in this directory. */
+  public static boolean isInService(Path copy) {
+    try (FileDisk disk = FileDisk.openExisting(copy)) {
+      return Timeline.hasStartedInBackup(disk);
+    } catch (IOException e) {
+      return false; // The backup directory may be unmounted or on another host.
+    }
+  }
+
+  /**
+   * Opens the backup. Any checkpoint left by a server that ran on it is deleted, because it would
+   * not cover the new segments.
+   */
+  static JournalCopy open(Disk from, Disk to) throws IOException {
+    JournalCopy copy = JournalCopy.open(from, RecordCodec.CONTENT, to);
+    boolean deleted = false;
+    for (String name :
+        List.of(CheckpointFile.NAME, CheckpointFile.NAME + CheckpointFile.TEMPORARY_SUFFIX)) {
+      if (to.list().contains(name)) {
+        to.delete(name);
+        deleted = true;
+      }
+    }
+    if (deleted) {
+      to.sync();
+    }
+    Timeline.forget(to);
+    return copy;
+  }
+
+  static FileDisk source(Path source) throws OpenException {
+    if (!Files.isDirectory(source)) {
+      throw new OpenException(source + " is not a directory");
+    }
+    return FileDisk.openExisting(source);
+  }
+
+  static void requireDistinct(Path source, Path target) throws IOException, OpenException {
+    if (Files.isRegularFile(target)) {
+      throw new OpenException(target + " is a file, not a directory");
+    }
+    if (Files.exists(target) && Files.isSameFile(source, target)) {
+      throw new OpenException("cannot copy a directory to itself: " + target);
+    }
+  }
+
+  static OpenException failed(Path source, Path target, IOException e) {
+    return switch (e) {
+      case DirectoryLock.HeldException held ->
+          new OpenException(target + " is in use by process " + held.pid(), held);
+      case CopyRefusedException refused ->
+          new OpenException(
+              "cannot write a backup to " + target + ": " + refused.getMessage(), refused);
+      case AccessDeniedException denied ->
+          new OpenException(
+              "cannot copy "
+                  + source
+                  + " to "
+                  + target
+                  + ": "
+                  + FileOwner.explainDenial(Path.of(denied.getFile()).resolveSibling(""), denied),
+              denied);
+      default -> new OpenException("cannot copy " + source + " to " + target + ": " + reason(e), e);
+    };
+  }
+
+  /** Describes an I/O error, adding the reason that a file system exception's message may lack. */
+  static String reason(IOException e) {
+    if (e instanceof FileSystemException named) {
+      String reason = named.getReason() == null ? e.getClass().getSimpleName() : named.getReason();
+      return String.join(": ", List.of(String.valueOf(named.getFile()), reason));
+    }
+    return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+  }
+}

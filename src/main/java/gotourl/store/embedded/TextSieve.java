@@ -1,0 +1,137 @@
+package gotourl.store.embedded;
+
+import gotourl.link.SearchTerm;
+import gotourl.link.TextFilter;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Excludes the frames whose bytes cannot match a text condition.
+ *
+ * <p>Only the first word needs a pass over all bytes, and each further word is looked for only in
+ * the frames that are left. The words are reordered by how many frames they have just excluded, so
+ * a common word next to a rare one costs almost nothing. Not thread-safe.
+ */
+final class TextSieve {
+
+  private static final Comparator<Term> RAREST_FIRST =
+      Comparator.comparingDouble(term -> term.matchRate);
+
+  /** A frame may match if it may match all terms of any one alternative. */
+  private final Term[][] alternatives;
+
+  private final BitSet unmatched = new BitSet();
+  private final BitSet matching = new BitSet();
+
+  private TextSieve(Term[]... alternatives) {
+    this.alternatives = alternatives;
+  }
+
+  static TextSieve of(TextFilter text, TagTable tags) {
+    return new TextSieve(
+        text.alternatives().stream().map(terms -> terms(terms, tags)).toArray(Term[][]::new));
+  }
+
+  /** Returns a sieve for a lowercase ASCII text that a matching frame contains literally. */
+  static TextSieve ofLiteral(String text) {
+    return new TextSieve(
+        new Term[] {new Term(TextPatterns.of(new TextSearch(text)), FrameFilter.NONE)});
+  }
+
+  /** Returns the longest term first, because it is likely to be the rarest. */
+  private static Term[] terms(List<SearchTerm> terms, TagTable tags) {
+    return terms.stream()
+        .sorted(Comparator.comparingInt(term -> -term.text().length()))
+        .map(
+            term -> new Term(TextPatterns.of(term), FrameFilter.ofAnyTag(tags.numbers(term::isIn))))
+        .toArray(Term[]::new);
+  }
+
+  /** Removes the frames that cannot match from {@code frames}. */
+  void retainMatching(FrameRun run, BitSet frames) {
+    copy(frames, unmatched);
+    for (Term[] terms : alternatives) {
+      copy(unmatched, matching);
+      for (int i = 0; i < terms.length && !matching.isEmpty(); i++) {
+        terms[i].retainMatching(run, matching);
+      }
+      Arrays.sort(terms, RAREST_FIRST);
+      unmatched.andNot(matching);
+    }
+    frames.andNot(unmatched);
+  }
+
+  private static void copy(BitSet from, BitSet to) {
+    to.clear();
+    to.or(from);
+  }
+
+  private static final class Term {
+
+    private final TextPatterns patterns;
+
+    /** Accepts the links that match by tag name, which is not stored in their frames. */
+    private final FrameFilter tagged;
+
+    private final BitSet containing = new BitSet();
+    private final BitSet missing = new BitSet();
+
+    /** The share of frames that matched most recently. It starts at 0, so every term is tried. */
+    private double matchRate;
+
+    /** Whether the required pattern has matched too many frames to be worth searching for first. */
+    private boolean isNeededCommon;
+
+    Term(TextPatterns patterns, FrameFilter tagged) {
+      this.patterns = patterns;
+      this.tagged = tagged;
+    }
+
+    void retainMatching(FrameRun run, BitSet frames) {
+      int offered = frames.cardinality();
+      copy(frames, containing);
+      retainContaining(run);
+      copy(frames, missing);
+      missing.andNot(containing);
+      if (!tagged.isNever()) {
+        run.removePassing(tagged, missing);
+      }
+      frames.andNot(missing);
+      matchRate = (double) frames.cardinality() / offered;
+    }
+
+    /** Keeps the frames that contain the required pattern and at least one of the others. */
+    private void retainContaining(FrameRun run) {
+      if (patterns.any().isEmpty()) {
+        return;
+      }
+      TextSearch needed = patterns.needed();
+      if (needed == null) {
+        retainContainingAny(run);
+      } else if (isNeededCommon) {
+        retainContainingAny(run);
+        retainContaining(run, needed);
+      } else {
+        retainContaining(run, needed);
+        isNeededCommon = !run.areFew(containing);
+        retainContainingAny(run);
+      }
+    }
+
+    private void retainContaining(FrameRun run, TextSearch pattern) {
+      copy(containing, missing);
+      run.removeContaining(pattern, missing);
+      containing.andNot(missing);
+    }
+
+    private void retainContainingAny(FrameRun run) {
+      copy(containing, missing);
+      for (int i = 0; i < patterns.any().size(); i++) {
+        run.removeContaining(patterns.any().get(i), missing);
+      }
+      containing.andNot(missing);
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package gotourl.store.embedded;
+
+import gotourl.access.UserTable;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The users, restored from the journal. One thread writes them (first recovery, then the save
+ * loop), and any thread may read them.
+ */
+public final class UserRecords implements AuxiliaryTable<UserRecords, LinkRecord.OfUser> {
+
+  private volatile UserTable table = UserTable.EMPTY;
+  private volatile long nextSequence;
+
+  @Override
+  public UserRecords copy() {
+    UserRecords copy = new UserRecords();
+    copy.table = table;
+    copy.nextSequence = nextSequence;
+    return copy;
+  }
+
+  @Override
+  public void apply(LinkRecord.OfUser record) {
+    UserTable before = table;
+    table = record.user().map(before::with).orElseGet(() -> before.without(record.number()));
+    if (record.sequence() >= nextSequence) {
+      nextSequence = record.sequence() + 1;
+    }
+  }
+
+  public UserTable table() {
+    return table;
+  }
+
+  public long nextSequence() {
+    return nextSequence;
+  }
+
+  /** Returns records that rebuild the users. The caller must prevent concurrent writes. */
+  List<LinkRecord.OfUser> records() {
+    long last = nextSequence - 1;
+    return table
+        .after(0)
+        .map(user -> new LinkRecord.OfUser(last, user.number(), Optional.of(user), Instant.EPOCH))
+        .toList();
+  }
+
+  /**
+   * Returns whether compaction must keep this record: a deletion, a user's current revision, or a
+   * record that has not been applied yet.
+   */
+  boolean isNeeded(LinkRecord.OfUser record) {
+    // Read nextSequence before table, because the writer thread updates nextSequence last.
+    return record.user().isEmpty()
+        || record.sequence() >= nextSequence
+        || record.user().equals(table.packed(record.number()));
+  }
+}

@@ -1,0 +1,141 @@
+package gotourl.transfer.model;
+
+import gotourl.memory.Footprint;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The machine-readable form of a message in an import report, so that clients can translate the
+ * message or act on it.
+ *
+ * @param values the parts of the source that the message refers to, as described for each code
+ */
+public record Diagnostic(Code code, List<String> values) {
+
+  /** The diagnostic of a rare message, which has no code of its own. */
+  public static final Diagnostic NONE = Code.NONE.of();
+
+  private static final int MAX_VALUES = 20;
+
+  /** The names appear in the API and in job files, so they must never change. */
+  public enum Code {
+    NONE,
+
+    // Reasons for rejecting a row.
+    MISSING_CODE,
+    MISSING_URL,
+    INVALID_CODE,
+    /** The value is the URL. */
+    INVALID_URL,
+    /** The value is the tag. */
+    INVALID_TAG,
+    /** The value is the content of the cell. */
+    INVALID_VALUE,
+    /** The value is the limit for the title or note. */
+    TEXT_TOO_LONG,
+    DATE_ORDER,
+    EXTRA_CELLS,
+    PASSWORD_MISSING,
+    RULES_MISSING,
+    INACTIVE,
+    /** The value is the number of clicks whose link or domain does not exist. */
+    UNKNOWN_LINK,
+    /** The value is the target, which needs a site. */
+    RELATIVE_URL,
+    /** The value is the rule's source. */
+    UNSUPPORTED_PATTERN,
+    /** The value is the rule's target. */
+    UNSUPPORTED_TEMPLATE,
+    /** The value is the directive, flag or variable. */
+    UNSUPPORTED_RULE,
+    /** The value is the rule's source, which has a query string or fragment. */
+    SOURCE_QUERY,
+    /** The value is the rule's source, which is the home page or the whole site. */
+    ROOT_RULE,
+    /** The value is the condition. */
+    CONDITIONAL_RULE,
+    /** The value is the status or directive. */
+    NOT_A_REDIRECT,
+
+    // Conflicts.
+    /** The value is the target of the existing link. There is no value for skipped clicks. */
+    CODE_TAKEN,
+    DUPLICATE_CODE,
+    /** The value is the new short code. */
+    RENAMED,
+
+    // Warnings.
+    /** The values are the row's other short URLs or codes, which are not imported. */
+    SECOND_CODE,
+    /** The value is another code of the row, which cannot be an alias. */
+    SEPARATE_LINK,
+    /** The values are the names of the columns or fields. */
+    IGNORED_COLUMNS,
+    /** The value is the content of the cell. */
+    IGNORED_VALUE,
+    /** The value is the tag. */
+    IGNORED_TAG,
+    /** The value is the first cell of the row. */
+    IGNORED_ROW,
+    /** The values are keys of a map whose links have other codes. */
+    IGNORED_KEYS,
+    /** The values are owners that are not the email address of any user. */
+    UNKNOWN_OWNERS,
+    DISABLED_RULE,
+    /** The link adds a path before the query or fragment, where the source added it at the end. */
+    PATH_BEFORE_QUERY,
+    /** The link keeps slashes in a path where the source encoded them. */
+    SLASHES_KEPT,
+    /** The value is the name of the only sheet that was read. */
+    IGNORED_SHEETS,
+    /** The value is the length to which the title or note was truncated. */
+    TEXT_TRUNCATED,
+    FILE_TRUNCATED,
+    GENERATED_CODES,
+    UNKNOWN_CHARSET,
+    /** The value is the short code of a link that may have been saved. */
+    OUTCOME_UNKNOWN,
+    /** The value is the short code for which several rules became one link. */
+    COMBINED_RULES,
+    /** Like {@link #COMBINED_RULES}, but the rules differed in status or query forwarding. */
+    COMBINED_SETTINGS,
+    /** The values are the short code and the target that it got for requests without a path. */
+    DERIVED_URL,
+    /** The values are the short code and the shorter one whose rule used to match first. */
+    HIDDEN_RULE,
+    /** The value is the rule's source, which matched more requests than the link does. */
+    NARROWED_RULE,
+    /** The value looks like a wildcard or placeholder, but was imported as text. */
+    LITERAL_PATTERN,
+    DEFAULT_STATUS,
+    /** The values are the names of the directives. */
+    IGNORED_DIRECTIVES,
+    /** The value is the first expiry date without a time. */
+    EXPIRY_START_OF_DAY,
+    /** The value is the first expiry date without a time. */
+    EXPIRY_END_OF_DAY,
+
+    // Reasons why a file cannot be imported.
+    UNSUPPORTED_FILE,
+    UNKNOWN_COLUMNS,
+    AMBIGUOUS_DATE;
+
+    public Diagnostic of(String... values) {
+      return new Diagnostic(this, List.of(values));
+    }
+
+    /** Returns the name in the API, such as {@code second-code}. It is empty for {@link #NONE}. */
+    public String word() {
+      return this == NONE ? "" : name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** Limits the number and length of the values, because they come from the source. */
+  public Diagnostic {
+    values = values.stream().limit(MAX_VALUES).map(QuotedText::shortened).toList();
+  }
+
+  public int footprint() {
+    return Footprint.of(values);
+  }
+}

@@ -1,0 +1,22 @@
+package gotourl.transfer.model;
+
+/** Selects the domain in which imported links are created. */
+public sealed interface DomainChoice {
+
+  /**
+   * Lets the import format decide. If the source lists a server's domains, links keep their
+   * domains. Otherwise, links are created in the default domain.
+   */
+  record Default() implements DomainChoice {}
+
+  /** Uses the domains from the source, and creates the missing ones. */
+  record Own() implements DomainChoice {}
+
+  /**
+   * Uses one domain for all links.
+   *
+   * @param name a {@link gotourl.link.domain.DomainName}, or {@link
+   *     gotourl.link.code.DomainKey#DEFAULT_NAME}
+   */
+  record Named(String name) implements DomainChoice {}
+}

@@ -1,0 +1,21 @@
+package gotourl.transfer.model;
+
+import gotourl.link.Link;
+import gotourl.link.domain.DomainList;
+import gotourl.link.domain.NamedDomain;
+import java.io.IOException;
+
+/**
+ * The links to export, ordered by link number. They can be read several times. A link that exists
+ * throughout one pass is visited exactly once; concurrent changes may or may not be seen.
+ */
+public interface ExportedLinks {
+
+  interface Each {
+    void link(Link link, NamedDomain domain) throws IOException;
+  }
+
+  DomainList domains();
+
+  void forEach(Each each) throws IOException;
+}

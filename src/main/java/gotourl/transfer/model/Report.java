@@ -1,0 +1,84 @@
+package gotourl.transfer.model;
+
+import gotourl.transfer.model.RowReport.Outcome;
+import java.util.function.ToLongFunction;
+
+/**
+ * The row counts of an import, one for each {@link Outcome}. Every row other than a click is
+ * counted exactly once. A damaged section counts as one refused row, because its actual number of
+ * rows is unknown. Domains, tags and credentials are counted only if they are refused.
+ */
+public record Report(
+    long added,
+    long same,
+    long replaced,
+    long renamed,
+    long taken,
+    long refused,
+    ClickReport clicks) {
+
+  public Report(long added, long same, long replaced, long renamed, long taken, long refused) {
+    this(added, same, replaced, renamed, taken, refused, ClickReport.NONE);
+  }
+
+  public static final Report NONE = new Report(0, 0, 0, 0, 0, 0);
+
+  public static Report of(ToLongFunction<Outcome> count) {
+    return new Report(
+        count.applyAsLong(Outcome.NEW),
+        count.applyAsLong(Outcome.SAME),
+        count.applyAsLong(Outcome.REPLACED),
+        count.applyAsLong(Outcome.RENAMED),
+        count.applyAsLong(Outcome.TAKEN),
+        count.applyAsLong(Outcome.REFUSED));
+  }
+
+  public Report with(ClickReport others) {
+    return new Report(added, same, replaced, renamed, taken, refused, others);
+  }
+
+  /** Returns the total number of rows, including clicks. */
+  public long rows() {
+    return links() + clicks.rows();
+  }
+
+  private long links() {
+    return added + same + replaced + renamed + taken + refused;
+  }
+
+  /** Formats the counts for a message, omitting the uncommon outcomes if their count is zero. */
+  public String summary() {
+    if (clicks.rows() == 0) {
+      return linkSummary();
+    }
+    return links() == 0 ? clicks.summary() : linkSummary() + "; " + clicks.summary();
+  }
+
+  private String linkSummary() {
+    return links(added)
+        + " added, "
+        + same
+        + " already there, "
+        + unlessZero(replaced, " replaced, ")
+        + unlessZero(renamed, " under another code, ")
+        + unlessZero(taken, " taken by other targets, ")
+        + refused
+        + " refused";
+  }
+
+  /** Formats the counts for an import that stopped early. */
+  public String soFar() {
+    return "so far " + summary() + "; it is safe to run the import again";
+  }
+
+  /**
+   * Formats a link count. Always uses the plural, even "1 links", because scripts match this text.
+   */
+  public static String links(long count) {
+    return count + " links";
+  }
+
+  private static String unlessZero(long count, String summary) {
+    return count == 0 ? "" : count + summary;
+  }
+}

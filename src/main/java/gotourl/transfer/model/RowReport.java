@@ -1,0 +1,99 @@
+package gotourl.transfer.model;
+
+import gotourl.transfer.model.Row.RowPosition;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The outcome of an imported row. The message is created lazily. */
+public final class RowReport {
+
+  private final RowPosition position;
+  private final String code;
+  private final Outcome outcome;
+  private final Supplier<String> message;
+  private final Diagnostic diagnostic;
+  private final @Nullable RowLink link;
+
+  public RowReport(RowPosition position, String code, Outcome outcome, Supplier<String> message) {
+    this(position, code, outcome, message, Diagnostic.NONE, null);
+  }
+
+  public RowReport(
+      RowPosition position,
+      String code,
+      Outcome outcome,
+      Supplier<String> message,
+      Diagnostic diagnostic,
+      @Nullable RowLink link) {
+    this.position = position;
+    this.code = code;
+    this.outcome = outcome;
+    this.message = message;
+    this.diagnostic = diagnostic;
+    this.link = link;
+  }
+
+  /** The row's position in its source, such as {@code line 7}. */
+  public String position() {
+    return position.toString();
+  }
+
+  /** The code in the source; empty if there is none or the row is not a link. */
+  public String code() {
+    return code;
+  }
+
+  public Outcome outcome() {
+    return outcome;
+  }
+
+  public String message() {
+    return message.get();
+  }
+
+  public Diagnostic diagnostic() {
+    return diagnostic;
+  }
+
+  /** Returns the link in the row, or null if the row is not a valid link. */
+  public @Nullable RowLink link() {
+    return link;
+  }
+
+  @Override
+  public String toString() {
+    return position + ": " + message.get();
+  }
+
+  /** The outcome of a row. The names appear in reports and files, so they must never change. */
+  public enum Outcome {
+    NEW("new"),
+    /** The link already exists with the same target. */
+    SAME("same"),
+    /** The link existed with another target and was overwritten with the row. */
+    REPLACED("replaced"),
+    /** The code was in use with another target, so the link was created under another code. */
+    RENAMED("renamed"),
+    /** The code is in use with another target; the existing link was kept. */
+    TAKEN("taken"),
+    /** The row is not a valid link for this server. */
+    REFUSED("refused"),
+    /** A {@link Row.Warning} rather than the outcome of a row. */
+    WARNING("warning");
+
+    private final String word;
+
+    Outcome(String word) {
+      this.word = word;
+    }
+
+    public String word() {
+      return word;
+    }
+
+    /** Returns whether the user may need to act, because the row was not imported completely. */
+    public boolean needsAttention() {
+      return this == TAKEN || this == REFUSED || this == WARNING;
+    }
+  }
+}

@@ -1,0 +1,365 @@
+package gotourl.transfer.model;
+
+import gotourl.link.ImportOrigin;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkSettings;
+import gotourl.link.field.LinkAttribute;
+import gotourl.link.rule.Rule.RuleText;
+import gotourl.memory.Footprint;
+import gotourl.owner.Owner;
+import gotourl.transfer.model.Row.RowPosition;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * A link as an import source describes it. Its strings are validated later, by {@code
+ * LinkValidator}; values of other types are already parsed.
+ *
+ * @param code empty if the source has none
+ * @param target empty if the source has none
+ * @param domain the link's host; empty for the source's default domain
+ * @param settings the link's settings, except its rules
+ * @param metadata the values of the {@link #PARSED_FIELDS} that are not settings
+ * @param author the number of the credential that last saved the link, or {@link
+ *     LinkContent#NO_AUTHOR}
+ * @param otherNames further codes in the same row. Unlike the aliases in {@code metadata}, they
+ *     have no rows of their own.
+ */
+public record SourceLink(
+    String code,
+    String target,
+    String domain,
+    String title,
+    String note,
+    List<String> tags,
+    LinkSettings settings,
+    List<RuleText> rules,
+    LinkMetadata metadata,
+    ImportOrigin origin,
+    int author,
+    List<SourceName> otherNames,
+    SourceAccess access) {
+
+  /**
+   * The simple fields that sources parse into {@link #settings} and {@link #metadata}. The title
+   * and the note stay unvalidated strings, because imports repair them.
+   */
+  public static final List<LinkAttribute> PARSED_FIELDS =
+      LinkAttribute.ALL.stream()
+          .filter(LinkAttribute::isSimple)
+          .filter(field -> field != LinkAttribute.TITLE && field != LinkAttribute.NOTE)
+          .toList();
+
+  public SourceLink {
+    tags = List.copyOf(tags);
+    rules = List.copyOf(rules);
+    otherNames = List.copyOf(otherNames);
+  }
+
+  public static SourceLink of(String code, String target) {
+    return new SourceLink(
+        code,
+        target,
+        "",
+        "",
+        "",
+        List.of(),
+        LinkSettings.NONE,
+        List.of(),
+        LinkMetadata.EMPTY,
+        ImportOrigin.LOCAL,
+        LinkContent.NO_AUTHOR,
+        List.of(),
+        SourceAccess.UNSTATED);
+  }
+
+  int footprint() {
+    int bytes = Footprint.of(code) + Footprint.of(target) + Footprint.of(domain);
+    bytes += Footprint.of(title) + Footprint.of(note) + Footprint.of(tags);
+    bytes += Footprint.of(origin.previousCodes()) + settings.movedTo().map(Footprint::of).orElse(0);
+    bytes += Footprint.of(metadata.aliases());
+    bytes += Footprint.of(metadata.owner().text()) + Footprint.of(access.ownerName());
+    for (SourceName name : otherNames) {
+      bytes += Footprint.of(name.code()) + Footprint.of(name.domain());
+    }
+    for (RuleText rule : rules) {
+      bytes += rule.footprint();
+    }
+    return bytes;
+  }
+
+  public long visits() {
+    return metadata.importedVisits();
+  }
+
+  public boolean isPartial() {
+    return code.isEmpty() || target.isEmpty();
+  }
+
+  public SourceLink withCode(String other) {
+    return new SourceLink(
+        other,
+        target,
+        domain,
+        title,
+        note,
+        tags,
+        settings,
+        rules,
+        metadata,
+        origin,
+        author,
+        otherNames,
+        access);
+  }
+
+  public SourceLink withOtherNames(List<SourceName> others) {
+    return new SourceLink(
+        code, target, domain, title, note, tags, settings, rules, metadata, origin, author, others,
+        access);
+  }
+
+  public SourceLink withTarget(String other) {
+    return new SourceLink(
+        code,
+        other,
+        domain,
+        title,
+        note,
+        tags,
+        settings,
+        rules,
+        metadata,
+        origin,
+        author,
+        otherNames,
+        access);
+  }
+
+  /** Returns the same link under one of its {@link #otherNames}, without its visit count. */
+  public SourceLink copyAs(SourceName name) {
+    LinkMetadata unvisited = metadata.withImportedVisits(0);
+    return new SourceLink(
+        name.code(),
+        target,
+        name.domain(),
+        title,
+        note,
+        tags,
+        settings,
+        rules,
+        unvisited,
+        origin,
+        author,
+        List.of(),
+        access);
+  }
+
+  public SourceLink withDomain(String other) {
+    return new SourceLink(
+        code,
+        target,
+        other,
+        title,
+        note,
+        tags,
+        settings,
+        rules,
+        metadata,
+        origin,
+        author,
+        otherNames,
+        access);
+  }
+
+  public SourceLink withTitle(String other) {
+    return new SourceLink(
+        code,
+        target,
+        domain,
+        other,
+        note,
+        tags,
+        settings,
+        rules,
+        metadata,
+        origin,
+        author,
+        otherNames,
+        access);
+  }
+
+  public SourceLink withNote(String other) {
+    return new SourceLink(
+        code,
+        target,
+        domain,
+        title,
+        other,
+        tags,
+        settings,
+        rules,
+        metadata,
+        origin,
+        author,
+        otherNames,
+        access);
+  }
+
+  public SourceLink withTags(List<String> others) {
+    return new SourceLink(
+        code,
+        target,
+        domain,
+        title,
+        note,
+        others,
+        settings,
+        rules,
+        metadata,
+        origin,
+        author,
+        otherNames,
+        access);
+  }
+
+  public SourceLink withSettings(UnaryOperator<LinkSettings> change) {
+    LinkSettings other = change.apply(settings);
+    return new SourceLink(
+        code,
+        target,
+        domain,
+        title,
+        note,
+        tags,
+        other,
+        rules,
+        metadata,
+        origin,
+        author,
+        otherNames,
+        access);
+  }
+
+  public SourceLink withRules(List<RuleText> others) {
+    return new SourceLink(
+        code,
+        target,
+        domain,
+        title,
+        note,
+        tags,
+        settings,
+        others,
+        metadata,
+        origin,
+        author,
+        otherNames,
+        access);
+  }
+
+  public SourceLink withVisits(long count) {
+    LinkMetadata other = metadata.withImportedVisits(Math.max(0, count));
+    return new SourceLink(
+        code,
+        target,
+        domain,
+        title,
+        note,
+        tags,
+        settings,
+        rules,
+        other,
+        origin,
+        author,
+        otherNames,
+        access);
+  }
+
+  /** Returns a copy with an owner that the import looks up as an email address. */
+  public SourceLink withOwnerName(String name) {
+    return new SourceLink(
+        code,
+        target,
+        domain,
+        title,
+        note,
+        tags,
+        settings,
+        rules,
+        metadata,
+        origin,
+        author,
+        otherNames,
+        access.withOwnerName(name));
+  }
+
+  public SourceLink withOwner(Owner owner) {
+    return new SourceLink(
+        code,
+        target,
+        domain,
+        title,
+        note,
+        tags,
+        settings,
+        rules,
+        metadata.withOwner(owner),
+        origin,
+        author,
+        otherNames,
+        access);
+  }
+
+  public SourceLink withOrigin(UnaryOperator<ImportOrigin> change) {
+    ImportOrigin other = change.apply(origin);
+    return new SourceLink(
+        code,
+        target,
+        domain,
+        title,
+        note,
+        tags,
+        settings,
+        rules,
+        metadata,
+        other,
+        author,
+        otherNames,
+        access);
+  }
+
+  /**
+   * The code and domain that identify a link in its source.
+   *
+   * @param code empty if missing or unreadable
+   * @param domain empty for the default domain
+   */
+  public record SourceName(String code, String domain) {
+
+    /** Reads a link's code and domain. {@code code} names the JSON member that holds the code. */
+    public static SourceName of(JsonMembers link, String code) {
+      return new SourceName(textOrEmpty(link, code), textOrEmpty(link, "domain"));
+    }
+
+    private static String textOrEmpty(JsonMembers link, String name) {
+      try {
+        return link.text(name);
+      } catch (InvalidRowException noText) {
+        return ""; // The error is reported when the link itself is read.
+      }
+    }
+
+    /** Returns a row that reports why this link cannot be imported. */
+    public Row.Unreadable unreadable(RowPosition place, InvalidRowException fault) {
+      String named =
+          code.isEmpty()
+              ? ""
+              : domain.isEmpty()
+                  ? QuotedText.code(code) + ": "
+                  : QuotedText.code(code) + " on " + QuotedText.of(domain) + ": ";
+      return new Row.Unreadable(place, named + fault.reason(), fault.diagnostic());
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package gotourl.transfer.model;
+
+/** Thrown when an import or export fails; the message is meant for users. */
+public final class TransferException extends RuntimeException {
+
+  private final Diagnostic.Code code;
+
+  public TransferException(String message) {
+    this(message, Diagnostic.Code.NONE);
+  }
+
+  public TransferException(String message, Diagnostic.Code code) {
+    super(message);
+    this.code = code;
+  }
+
+  public TransferException(String message, Throwable cause) {
+    super(message, cause);
+    this.code =
+        cause instanceof AmbiguousDateException
+            ? Diagnostic.Code.AMBIGUOUS_DATE
+            : Diagnostic.Code.NONE;
+  }
+
+  public Diagnostic.Code code() {
+    return code;
+  }
+}

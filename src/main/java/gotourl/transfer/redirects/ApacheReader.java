@@ -1,0 +1,155 @@
+package gotourl.transfer.redirects;
+
+import gotourl.link.url.UrlParts;
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.SourceLink;
+import gotourl.transfer.redirects.ConfigLines.Line;
+import gotourl.transfer.redirects.RedirectSource.RuleReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads an {@code .htaccess} file or other Apache configuration. It tracks the sections and
+ * conditions that a rule depends on, and leaves the rule itself to {@link ApacheRules}.
+ */
+final class ApacheReader implements RuleReader {
+
+  private static final Pattern RULE =
+      Pattern.compile(
+          "(?i)Redirect(?:Permanent|Temp)?\\h+(?:\\w+\\h+)?[\"']?/"
+              + "|(?:RedirectMatch|RewriteRule)\\h+\\S+\\h+\\S");
+
+  private static final Pattern WORD =
+      Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*+)\"|'([^']*+)'|(?:\\\\\\h|[^\\s\\h])++");
+
+  /** The sections whose rules apply to every request for their site. */
+  private static final Set<String> OPEN_SECTIONS = Set.of("<ifmodule", "<virtualhost");
+
+  private final ConfigLines lines;
+  private final FileNotes notes = new FileNotes();
+
+  private int depth;
+
+  /** The outermost section that restricts the current line, or "" if there is none. */
+  private String section = "";
+
+  private int sectionDepth;
+
+  /** The first RewriteCond since the last RewriteRule, or "" if there is none. */
+  private String rewriteCondition = "";
+
+  private boolean isRewritingOff;
+  private String rewriteBase = "/";
+  private String serverName = "";
+
+  ApacheReader(InputStream in) {
+    this.lines = new ConfigLines(in);
+  }
+
+  static boolean recognizes(List<String> lines) {
+    return lines.stream().anyMatch(line -> RULE.matcher(line).lookingAt());
+  }
+
+  @Override
+  public boolean read(RedirectRows rows) throws IOException {
+    Line line = nextLine();
+    if (line == null) {
+      notes.reportIgnored(rows);
+      return false;
+    }
+    List<String> words =
+        WORD.matcher(line.text())
+            .results()
+            .takeWhile(word -> !word.group().startsWith("#"))
+            .map(ApacheReader::unquoted)
+            .toList();
+    try {
+      if (line.text().startsWith("<")) {
+        enterOrLeave(line.text(), words.getFirst().toLowerCase(Locale.ROOT));
+      } else {
+        directive(line, words, rows);
+      }
+    } catch (InvalidRowException reason) {
+      rows.refuse(line.position(), ApacheRules.source(words), reason);
+    }
+    return true;
+  }
+
+  /** Joins lines that end with a backslash. */
+  private @Nullable Line nextLine() throws IOException {
+    Line line = lines.next();
+    while (line != null && line.text().endsWith("\\") && !line.isTooLong()) {
+      Line next = lines.next();
+      if (next == null) {
+        break;
+      }
+      String text = line.text().substring(0, line.text().length() - 1) + next.text();
+      line = new Line(line.position(), text, text.length() >= ConfigLines.MAX_LINE_CHARS);
+    }
+    return line;
+  }
+
+  private static String unquoted(MatchResult word) {
+    if (word.group(1) != null) {
+      return word.group(1).replace("\\\"", "\"");
+    }
+    return word.group(2) == null ? word.group() : word.group(2);
+  }
+
+  private void enterOrLeave(String tag, String name) {
+    if (name.startsWith("</")) {
+      if (depth-- == sectionDepth) {
+        section = "";
+      }
+      if (name.startsWith("</virtualhost")) {
+        serverName = "";
+      }
+      return;
+    }
+    depth++;
+    // <IfModule !mod_x.c> holds the alternative to another section.
+    if (section.isEmpty() && (!OPEN_SECTIONS.contains(name) || tag.contains("!"))) {
+      section = tag;
+      sectionDepth = depth;
+    }
+  }
+
+  private void directive(Line line, List<String> words, RedirectRows rows)
+      throws InvalidRowException {
+    String name = words.isEmpty() ? "" : words.getFirst().toLowerCase(Locale.ROOT);
+    String argument = words.size() > 1 ? words.get(1) : "";
+    String condition = name.equals("rewriterule") ? takeRewriteCondition() : section;
+    switch (name) {
+      case "rewritecond" ->
+          rewriteCondition = rewriteCondition.isEmpty() ? line.text() : rewriteCondition;
+      case "rewriteengine" -> isRewritingOff = argument.equalsIgnoreCase("off");
+      case "rewritebase" -> rewriteBase = argument.endsWith("/") ? argument : argument + "/";
+      case "servername" -> serverName = UrlParts.split(argument).host();
+      case "include", "includeoptional" -> throw Refusals.unsupported(line.text());
+      default -> {
+        line.requireIntact(words);
+        if (!ApacheRules.isRule(words)) {
+          notes.ignore(line.position(), words.isEmpty() ? "" : words.getFirst());
+        } else if (!condition.isEmpty()) {
+          throw Refusals.condition(condition);
+        } else {
+          SourceLink details = SourceLink.of("", "").withDomain(serverName);
+          rows.add(line.position(), ApacheRules.parse(words, rewriteBase), details);
+        }
+      }
+    }
+  }
+
+  /** Returns what the next RewriteRule depends on, or "" if it always applies. */
+  private String takeRewriteCondition() {
+    String condition = rewriteCondition.isEmpty() ? section : rewriteCondition;
+    rewriteCondition = "";
+    return isRewritingOff ? "RewriteEngine off" : condition;
+  }
+}

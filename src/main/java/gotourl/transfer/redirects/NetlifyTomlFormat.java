@@ -1,0 +1,61 @@
+package gotourl.transfer.redirects;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import gotourl.transfer.model.InvalidRowException;
+import gotourl.transfer.model.Source;
+import gotourl.transfer.redirects.Redirect.Syntax;
+import gotourl.transfer.redirects.RedirectRows.Precedence;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The {@code [[redirects]]} tables of a {@code netlify.toml} file. */
+public final class NetlifyTomlFormat implements RuleFormat {
+
+  static final String LIST = "redirects";
+
+  /** Matches a line that is typical of the file. It is found without loading the TOML parser. */
+  private static final Pattern MARKER =
+      Pattern.compile(
+          "(?m)^[ \\t]*+(?:\\[\\[ *\"?redirects\"? *]]|redirects *= *\\[|\\[build][ \\t]*(?:#|$))");
+
+  /** Includes {@code force}, which only overrides a site's own files. */
+  private static final Set<String> FIELDS =
+      Set.of("from", "origin", "to", "destination", "status", "force");
+
+  private static final RuleLayout LAYOUT =
+      new RuleLayout(Set.of(LIST), FIELDS, Precedence.FIRST_MATCH, List.of("from", "origin"));
+
+  private static final int DEFAULT_STATUS = 301;
+
+  private NetlifyTomlFormat() {}
+
+  public static boolean recognizes(byte[] head) {
+    return MARKER.matcher(new String(head, ISO_8859_1)).find();
+  }
+
+  public static Source open(InputStream toml, TargetSite site) {
+    RuleFormat format = new NetlifyTomlFormat();
+    return new RedirectSource(new TomlRuleReader(toml, format), site, format.layout().precedence());
+  }
+
+  @Override
+  public RuleLayout layout() {
+    return LAYOUT;
+  }
+
+  @Override
+  public void read(RuleObject rule, RedirectRows rows) throws InvalidRowException {
+    if (!rule.list().equals(LIST)) {
+      throw Refusals.condition(rule.list()); // The rule is for one deploy context.
+    }
+    rule.refuseConditions("conditions", "query", "params", "parameters");
+    String target = rule.firstText("to", "destination");
+    int status = rule.status("status", DEFAULT_STATUS);
+    rows.add(
+        rule.position(),
+        new Redirect(source(rule), Syntax.SPLAT, target, status, false).withUsualQueryForwarding());
+  }
+}

@@ -1,0 +1,124 @@
+package gotourl.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.api.message.ApiResponse;
+import gotourl.store.cassandra.click.ClusterClicks;
+import gotourl.store.cassandra.click.MemoryBlocks;
+import gotourl.store.cassandra.ranking.ClusterRanking;
+import gotourl.support.FakeOutbound;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which questions about clicks the servers of a cluster answer. */
+class ClusterQueriesTest {
+
+  @TempDir private Path data;
+
+  @SuppressWarnings("NullAway.Init") // Made before each test.
+  private TestApi api;
+
+  @BeforeEach
+  void open() {
+    InstantSource clock = InstantSource.fixed(Instant.parse("2026-12-23T12:00:00Z"));
+    MemoryBlocks blocks = new MemoryBlocks(400, clock);
+    ClusterClicks clicks =
+        ClusterClicks.open(
+            data,
+            blocks,
+            blocks.sums(),
+            new ClusterClicks.Options(
+                400,
+                entry -> {
+                  throw new IllegalStateException("nobody clicks");
+                },
+                _ -> Map.of(),
+                clock));
+    api =
+        new TestApi(
+            clicks, totals -> new ClusterRanking(totals, System::nanoTime), new FakeOutbound());
+    api.link("docs", "https://example.org/");
+  }
+
+  private ApiResponse ask(String path, String... parameters) {
+    TestCall call = new TestCall("GET", path);
+    for (int i = 0; i < parameters.length; i += 2) {
+      call.parameter(parameters[i], parameters[i + 1]);
+    }
+    return api.admin(call);
+  }
+
+  private void answers(String path, String... parameters) {
+    assertThat(ask(path, parameters).status()).as(path).isEqualTo(200);
+  }
+
+  private void refuses(String reason, String path, String... parameters) {
+    ApiResponse response = ask(path, parameters);
+    assertThat(response.status()).as(path).isEqualTo(501);
+    assertThat(new String(response.body(), UTF_8))
+        .contains("urn:goto:problem:not-supported")
+        .contains(reason);
+  }
+
+  @Test
+  void everythingADomainATagAndALinkHaveStatistics() {
+    answers("stats");
+    answers("stats", "by", "country,link", "bots", "include");
+    answers("stats", "domain", "DEFAULT");
+    answers("stats", "tag", "news");
+    answers("stats", "orphans", "true");
+    answers("stats", "code", "docs", "country", "DE", "by", "browser");
+  }
+
+  @Test
+  void whatWouldReadAllClicksIsRefusedWithTheReason() {
+    refuses("cannot be filtered by their details", "stats", "country", "DE");
+    refuses("not for combinations of them", "stats", "tag", "news", "domain", "DEFAULT");
+    refuses("Individual clicks cannot be listed", "clicks");
+  }
+
+  @Test
+  void linksAreSortedByClicksAndAnInexactOrderIsMarked() {
+    assertThat(body(ask("links", "order", "clicks"))).contains("docs").doesNotContain("orderExact");
+    for (int i = 0; i < 2_000; i++) {
+      api.link("more" + i, "https://example.org/");
+    }
+    assertThat(body(ask("links", "order", "visits"))).contains("\"orderExact\":false");
+    assertThat(body(ask("links", "order", "visits", "codePrefix", "do")))
+        .contains("docs")
+        .doesNotContain("orderExact");
+  }
+
+  private static String body(ApiResponse response) {
+    return new String(response.body(), UTF_8);
+  }
+
+  @Test
+  void tagsAreBrokenDownExceptWithinADomain() {
+    answers("stats", "by", "tag");
+    answers("stats", "by", "tag", "tag", "news");
+    answers("stats", "by", "tag", "code", "docs", "country", "DE");
+    answers("stats", "by", "tag", "orphans", "true");
+    refuses("of one domain down by tag", "stats", "by", "tag", "domain", "DEFAULT");
+  }
+
+  @Test
+  void singleClicksOfALinkAreListed() {
+    answers("clicks", "code", "docs");
+    answers("clicks", "code", "docs", "country", "DE");
+    answers("clicks", "orphans", "true", "domain", "DEFAULT");
+  }
+
+  @Test
+  void theDashboardLearnsThatItIsInACluster() {
+    assertThat(new String(ask("session").body(), UTF_8)).contains("\"cluster\":true");
+    assertThat(new String(new TestApi().admin(new TestCall("GET", "session")).body(), UTF_8))
+        .doesNotContain("cluster");
+  }
+}

@@ -1,0 +1,113 @@
+package gotourl.api;
+
+import gotourl.access.Scope;
+import gotourl.access.SecretService;
+import gotourl.api.message.ApiResponse;
+import gotourl.api.server.Features;
+import gotourl.api.server.ServerReport;
+import gotourl.click.ClickStore;
+import gotourl.link.AutoTitles;
+import gotourl.link.IdempotentCreation;
+import gotourl.link.LinkService;
+import gotourl.link.QuickLinkPasswords;
+import gotourl.link.Shortener;
+import gotourl.link.code.Key;
+import gotourl.link.ranking.LinkClicks;
+import gotourl.link.ranking.Ranking;
+import gotourl.link.redirect.Explainer;
+import gotourl.link.redirect.Redirector;
+import gotourl.link.url.BaseUrl;
+import gotourl.link.url.UrlPolicy;
+import gotourl.support.FakeOutbound;
+import gotourl.support.KnownSecrets;
+import gotourl.support.MemoryAuditEvents;
+import gotourl.support.MemoryClicks;
+import gotourl.support.MemoryCredentials;
+import gotourl.support.MemoryStore;
+import gotourl.support.TestWebhooks;
+import gotourl.transfer.Jobs;
+import gotourl.transfer.Transfer;
+import gotourl.visitor.CountryLookup;
+import gotourl.visitor.ShareSalt;
+import gotourl.visitor.VisitorFactory;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The API over a store in memory, without a wire. */
+final class TestApi {
+
+  final MemoryStore store = new MemoryStore();
+  final KnownSecrets secrets = new KnownSecrets();
+  final String admin = secrets.of(Scope.ADMIN);
+  private final Api api;
+
+  private static final ServerReport REPORT =
+      new ServerReport(
+          "Goto", "1", "http://goto.example", Instant.EPOCH, List.of(), List.of(), List.of(), null);
+
+  /** Nothing is asked for that would be kept. */
+  private static final Path NO_DIRECTORY = Path.of("no-directory");
+
+  TestApi() {
+    this(new MemoryClicks());
+  }
+
+  TestApi(ClickStore clicks) {
+    this(clicks, new FakeOutbound());
+  }
+
+  TestApi(ClickStore clicks, FakeOutbound outbound) {
+    this(clicks, Ranking::exact, outbound);
+  }
+
+  TestApi(ClickStore clicks, Function<LinkClicks, Ranking> ranking, FakeOutbound outbound) {
+    BaseUrl base = BaseUrl.parse("goto.example");
+    UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(base, Set.of()));
+    Shortener shortener = new Shortener(store, policy, new Shortener.Options(7, false));
+    SecretService made =
+        new SecretService(new MemoryCredentials(), InstantSource.system(), new SecureRandom());
+    Explainer explainer =
+        new Explainer(
+            new Redirector(policy, InstantSource.system()),
+            new VisitorFactory(CountryLookup.UNKNOWN, ShareSalt.random()));
+    api =
+        new Api(
+            secrets,
+            made,
+            shortener,
+            new LinkService(store, store, policy, AutoTitles.OFF, outbound),
+            clicks,
+            ranking,
+            new IdempotentCreation(store),
+            explainer,
+            QuickLinkPasswords.create(),
+            new Transfer(store, new MemoryCredentials(), policy, base),
+            new Jobs(NO_DIRECTORY, InstantSource.system()),
+            new MemoryAuditEvents().log(InstantSource.system()),
+            new TestWebhooks().of(store, base),
+            Optional.empty(),
+            () -> REPORT,
+            new Features(true, false, outbound, outbound.isEnabled(), false, false),
+            null,
+            base);
+  }
+
+  void link(String code, String target) {
+    var _ = store.add(Key.ofStored(store.domain(), code), target);
+  }
+
+  ApiResponse answer(TestCall call) {
+    return api.handle(call);
+  }
+
+  /** From somebody who may do everything. */
+  ApiResponse admin(TestCall call) {
+    return answer(call.header("Authorization", "Bearer " + admin));
+  }
+}

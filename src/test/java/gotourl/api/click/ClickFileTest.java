@@ -1,0 +1,82 @@
+package gotourl.api.click;
+
+import static gotourl.support.Keys.key;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.LinkName;
+import gotourl.click.Orphan;
+import gotourl.click.QueryBudget;
+import gotourl.link.LinkService;
+import gotourl.link.ShortUrls;
+import gotourl.link.ranking.LinkClicks;
+import gotourl.link.url.BaseUrl;
+import gotourl.link.url.UrlPolicy;
+import gotourl.support.MemoryClicks;
+import gotourl.support.MemoryStore;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.lang.reflect.Proxy;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Which file a client gets, and what the store needs for it. */
+class ClickFileTest {
+
+  @Test
+  void theFirstTypeThatIsKnownCounts() {
+    assertThat(ClickFile.accepted("text/csv")).contains(ClickFile.CSV);
+    assertThat(ClickFile.accepted("text/html, Application/X-NDJSON;q=0.9, text/csv"))
+        .contains(ClickFile.NDJSON);
+    assertThat(ClickFile.accepted("application/vnd.apache.parquet")).contains(ClickFile.PARQUET);
+    for (String page : new String[] {"", "*/*", "application/json, text/csv", "text/*"}) {
+      assertThat(ClickFile.accepted(page)).as(page).isEmpty();
+    }
+  }
+
+  @Test
+  void theStoreWritesParquetWithTheNamesOfLinks() throws Exception {
+    MemoryStore store = new MemoryStore();
+    BaseUrl base = BaseUrl.parse("goto.example");
+    LinkService links =
+        new LinkService(store, new UrlPolicy(new UrlPolicy.Options(base, Set.of())));
+    var _ = store.add(key("docs"), "http://a/");
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ClickFile.PARQUET.write(
+        writesNamesOf(0, 1, Orphan.BASE.number(0)),
+        ClickFilter.ALL,
+        new LinkLabels(
+            new LinkClicks(links, new MemoryClicks()), new ShortUrls(base, store.domains())),
+        out,
+        QueryBudget.DEFAULT);
+    assertThat(out.toString(UTF_8))
+        .isEqualTo(
+            "[LinkName[domain=, code=docs], LinkName[domain=, code=], LinkName[domain=, code=]]");
+  }
+
+  /** Stands for the server's own store, which alone can write the format. */
+  @SuppressWarnings("unchecked")
+  private static ClickStore writesNamesOf(long... numbers) {
+    return (ClickStore)
+        Proxy.newProxyInstance(
+            ClickFileTest.class.getClassLoader(),
+            new Class<?>[] {ClickStore.class},
+            (_, method, arguments) -> {
+              assertThat(method.getName()).isEqualTo("writeParquet");
+              Function<Long, LinkName> names = (Function<Long, LinkName>) arguments[1];
+              ((OutputStream) arguments[2])
+                  .write(
+                      LongStream.of(numbers)
+                          .mapToObj(names::apply)
+                          .collect(Collectors.toList())
+                          .toString()
+                          .getBytes(UTF_8));
+              return null;
+            });
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.api.endpoint;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,53 @@
+package gotourl.api.link;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.api.message.StreamingApiRequest.CallAbortedException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import org.junit.jupiter.api.Test;
+
+class JsonArrayLinesTest {
+
+  /** Returns the lines, followed by the status of an error. The buffer size must not matter. */
+  private static String lines(String json) throws IOException {
+    String whole = lines(json, 1_000);
+    assertThat(lines(json, 1)).isEqualTo(whole);
+    return whole;
+  }
+
+  private static String lines(String json, int bufferSize) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    byte[] buffer = new byte[bufferSize];
+    try (InputStream in = JsonArrayLines.open(new ByteArrayInputStream(json.getBytes(UTF_8)))) {
+      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+        out.write(buffer, 0, count);
+      }
+    } catch (CallAbortedException cut) {
+      return out.toString(UTF_8) + cut.status();
+    }
+    return out.toString(UTF_8);
+  }
+
+  @Test
+  void putsEachElementOnItsOwnLine() throws IOException {
+    assertThat(lines(" [ ]\n")).isEmpty();
+    assertThat(lines("[\n {\"a\":\n[1,2]},\n {}]\n")).isEqualTo("{\"a\":\t[1,2]}\n{}\n");
+    assertThat(lines("[\"ä,]\\\"\",\"\\\\\",\"a\nb\"]"))
+        .isEqualTo("\"ä,]\\\"\"\n\"\\\\\"\n\"a\tb\"\n");
+  }
+
+  @Test
+  void failsAfterTheLinesThatPrecedeASyntaxError() throws IOException {
+    assertThat(lines("")).isEqualTo("400");
+    assertThat(lines("{}")).isEqualTo("400");
+    assertThat(lines("[,{}]")).isEqualTo("400");
+    assertThat(lines("[{},]")).isEqualTo("{}\n400");
+    assertThat(lines("[{}] x")).isEqualTo("{}\n400");
+    assertThat(lines("[{},{}")).isEqualTo("{}\n{}400");
+    assertThat(lines("[{}}")).isEqualTo("{}400");
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.api.link;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.api.message;
+
+import org.jspecify.annotations.NullMarked;

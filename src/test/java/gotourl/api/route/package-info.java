@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.api.route;
+
+import org.jspecify.annotations.NullMarked;

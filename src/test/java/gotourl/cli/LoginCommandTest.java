@@ -1,0 +1,113 @@
+package gotourl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.access.Secret;
+import gotourl.cli.CliTestServer.Output;
+import gotourl.console.CommandException;
+import gotourl.console.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code goto login} and {@code goto logout}. */
+class LoginCommandTest {
+
+  @TempDir Path dir;
+
+  private CliTestServer server;
+
+  @BeforeEach
+  void start() throws CommandException {
+    server = new CliTestServer(dir);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    server.close();
+  }
+
+  @Test
+  void aSecretIsTypedOnceAndShownToThatServerFromThenOn() throws Exception {
+    String secret = newSecret("read,create");
+    assertThat(run("", "list", "-server", server.url()).err())
+        .singleElement()
+        .asString()
+        .contains("\"goto login " + server.url() + "\", or set GOTO_SECRET_FILE");
+    assertThat(run(secret + "\n", "login", server.url()).line())
+        .isEqualTo("logged in to " + server.url() + "; the API key is saved in " + file());
+    assertThat(run("", "add", "https://example.org/", "-code=docs", "-server", server.url()).code())
+        .isZero();
+    assertThat(run("", "list").out()).as("no server is named").hasSize(1);
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
+        .isEqualTo("rw-------");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file().getParent())))
+        .isEqualTo("rwx------");
+
+    assertThat(run("", "logout").line()).isEqualTo("logged out of " + server.url());
+    assertThat(Files.readString(file())).doesNotContain("goto_");
+    assertThat(run("", "list", "-server", server.url()).code()).isEqualTo(ExitCode.FAILED);
+    assertThat(run("", "logout").err()).containsExactly("goto: not logged in");
+    assertThat(run("", "logout", server.url()).code()).isEqualTo(ExitCode.FAILED);
+  }
+
+  /** What it allows is not what is asked here. */
+  @Test
+  void aSecretThatMayOnlyMakeLinksIsAcceptedToo() {
+    assertThat(run(newSecret("create"), "login", server.url()).code()).isZero();
+  }
+
+  @Test
+  void whatTheServerDoesNotAcceptIsNotKept() {
+    String unknown = Secret.random(new Random(5)).reveal();
+    Output refused = run(unknown, "login", server.url());
+    assertThat(refused.code()).isEqualTo(ExitCode.FAILED);
+    assertThat(refused.err())
+        .singleElement()
+        .asString()
+        .contains(server.url() + " rejected the API key")
+        .endsWith("The key was not saved.");
+    Output mistyped = run(unknown.substring(1), "login", server.url());
+    assertThat(mistyped.code()).isEqualTo(ExitCode.USAGE_ERROR);
+    assertThat(mistyped.toString()).doesNotContain(unknown.substring(6));
+    assertThat(run("", "login", server.url()).code()).isEqualTo(ExitCode.USAGE_ERROR);
+    assertThat(run(unknown, "login", "https://go.example/-/").code())
+        .isEqualTo(ExitCode.USAGE_ERROR);
+    assertThat(file()).doesNotExist();
+  }
+
+  @Test
+  void aDamagedFileIsNamedAndNotWrittenOver() throws Exception {
+    Files.createDirectories(file().getParent());
+    Files.writeString(file(), "{\"https://go.example\":");
+    for (String[] words : new String[][] {{"list"}, {"logout"}, {"login", server.url()}}) {
+      Output said = run(newSecret("read"), words);
+      assertThat(said.code()).isEqualTo(ExitCode.FAILED);
+      assertThat(said.err())
+          .singleElement()
+          .asString()
+          .startsWith("goto: " + file() + " cannot be");
+    }
+    assertThat(file()).hasContent("{\"https://go.example\":");
+  }
+
+  private String newSecret(String scopes) {
+    return server.run("secrets", "new", "x", "-scopes", scopes).out().getFirst();
+  }
+
+  private Path file() {
+    return dir.resolve("config/goto/logins.json");
+  }
+
+  private Output run(String input, String... words) {
+    return CliTestServer.run(
+        input, Map.of("XDG_CONFIG_HOME", dir.resolve("config").toString()), words);
+  }
+}

@@ -1,0 +1,65 @@
+package gotourl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.console.Terminal;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OutputFileTest {
+
+  private static final Terminal TERMINAL =
+      new Terminal(new PrintStream(PrintStream.nullOutputStream()), System.err);
+
+  @TempDir Path dir;
+
+  @Test
+  void aFileHasItsNameWhenItIsWhole() throws Exception {
+    Path file = dir.resolve("links");
+    try (OutputFile out = OutputFile.of(file.toString(), TERMINAL)) {
+      out.stream().write('a');
+      assertThat(file).doesNotExist();
+      out.finish();
+    }
+    assertThat(file).hasContent("a");
+    assertThat(dir).isDirectoryNotContaining("glob:**.part");
+  }
+
+  @Test
+  void whatIsNotFinishedLeavesWhatWasThere() throws Exception {
+    Path file = Files.writeString(dir.resolve("links"), "before");
+    try (OutputFile out = OutputFile.of(file.toString(), TERMINAL)) {
+      out.stream().write('a');
+    }
+    assertThat(file).hasContent("before");
+    assertThat(dir).isDirectoryNotContaining("glob:**.part");
+  }
+
+  /** Root may replace everything, even {@code /dev/null}. */
+  @Test
+  void aPipeOrADeviceIsWrittenToAndNotReplaced() throws Exception {
+    Path pipe = dir.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    CompletableFuture<String> read =
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return Files.readString(pipe);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+    try (OutputFile out = OutputFile.of(pipe.toString(), TERMINAL)) {
+      out.stream().write("links".getBytes(StandardCharsets.UTF_8));
+      out.finish();
+    }
+    assertThat(Files.isRegularFile(pipe)).isFalse();
+    assertThat(read.join()).isEqualTo("links");
+  }
+}

@@ -1,0 +1,431 @@
+package gotourl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.access.Secret;
+import gotourl.cli.CliTestServer.Output;
+import gotourl.console.ExitCode;
+import gotourl.console.Terminal;
+import gotourl.support.FakeStatistics;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What a person sees of the clicks, and what is asked for it. */
+class StatsCommandTest {
+
+  private static final String SECRET = Secret.random(new Random(5)).reveal();
+
+  private static final String PERIODS =
+      IntStream.rangeClosed(1, 14)
+          .mapToObj(day ->
+              "{\"from\":\"2026-12-%02dT00:00:00+01:00\",\"clicks\":%d,\"visitors\":1}"
+                  .formatted(day, day == 9 ? 1_200 : day * 10))
+          .collect(Collectors.joining(","));
+
+  private static final String ANSWER =
+      """
+      {"from":"2026-12-01T00:00:00+01:00","to":"2026-12-15T00:00:00+01:00","zone":"Europe/Berlin",\
+      "interval":"day","clicks":2160,"bots":56,"visitors":800,\
+      "previous":{"from":"2026-11-17T00:00:00+01:00","to":"2026-12-01T00:00:00+01:00",\
+      "clicks":1800,"bots":0,"visitors":1000},\
+      "periods":[%s],\
+      "by":{"referrer":{"values":[{"value":"","clicks":1500},{"value":"news.example","clicks":600}],\
+      "others":60},\
+      "country":{"values":[{"value":"DE","clicks":2155},{"value":"","clicks":5}],"others":0},\
+      "device":{"values":[{"value":"mobile","clicks":2160}],"others":0}}}\
+      """
+          .formatted(PERIODS);
+
+  private static final String NO_CLICKS =
+      """
+      {"from":"2026-12-01T00:00:00+01:00","to":"2026-12-02T00:00:00+01:00","zone":"Europe/Berlin",\
+      "interval":"hour","clicks":0,"bots":0,"visitors":0,\
+      "previous":{"clicks":0,"bots":0,"visitors":0},\
+      "periods":[{"from":"2026-12-01T00:00:00+01:00","clicks":0}],\
+      "by":{"referrer":{"values":[],"others":0}}}\
+      """;
+
+  private static Output ask(FakeStatistics server, String... words) {
+    return CliTestServer.ask(server.url(), SECRET, "", words);
+  }
+
+  private static FakeStatistics answering(String answer) {
+    return FakeStatistics.start(SECRET, Map.of("/stats", answer, "/links/docs", "{}"));
+  }
+
+  @Test
+  void theClicksOnALinkAreAPicture() {
+    try (FakeStatistics server = answering(ANSWER)) {
+      Output said = ask(server, "stats", "docs");
+      assertThat(said.err()).isEmpty();
+      assertThat(String.join("\n", said.out()))
+          .isEqualTo(
+              """
+              docs, 2026-12-01 to 2026-12-14 (Europe/Berlin)
+
+              2,160  clicks by people  +20%  1,800 before
+                800  daily visitors    -20%  1,000 before
+                 56  clicks by bots              0 before
+
+              1,200 ┤                                        ████
+                    │                                        ████
+                    │                                        ████
+                    │                                        ████
+                600 ┤                                        ████
+                    │                                        ████
+                    │                                        ████
+                    │▁▁▁▁ ▁▁▁▁ ▂▂▂▂ ▂▂▂▂ ▃▃▃▃ ▃▃▃▃ ▄▄▄▄ ▄▄▄▄ ████ ▅▅▅▅ ▆▆▆▆ ▆▆▆▆ ▇▇▇▇ ▇▇▇▇
+                  0 ┼──────────────────────────────────────────────────────────────────────
+                     1 Dec     3 Dec     5 Dec     7 Dec     9 Dec     11 Dec    13 Dec
+
+              Peak day: 1,200 (2026-12-09)
+
+              Referrers                                 Countries
+              (none or unknown)          1,500   69%    DE Germany                 2,155  100%
+              news.example                 600   28%    (unknown)                      5   <1%
+              (others)                      60    3%
+
+              Devices
+              mobile                     2,160  100%\
+              """);
+    }
+  }
+
+  /** Returns {@link #ANSWER} as a current server gives it, with further breakdowns. */
+  private static String answerWith(String... breakdowns) {
+    return ANSWER
+        .replace(
+            "\"visitors\":800,",
+            "\"visitors\":800,\"uniqueVisitors\":812,\"clicksWithoutVisitor\":0,\"visitorsEstimated\":false,")
+        .replaceFirst("}}$", Matcher.quoteReplacement("," + String.join(",", breakdowns) + "}}"));
+  }
+
+  /** Returns a breakdown in which all clicks have one value. */
+  private static String by(String name, String value) {
+    return "\"%s\":{\"values\":[{\"value\":\"%s\",\"clicks\":2160}],\"others\":0}"
+        .formatted(name, value);
+  }
+
+  private static List<String> report(String answer, String... words) {
+    String link = "{\"rules\":[{\"longUrl\":\"https://a.example/\"}],\"ruleIds\":[\"0a1b2c3d\"]}";
+    try (FakeStatistics server =
+        FakeStatistics.start(SECRET, Map.of("/stats", answer, "/links/docs", link))) {
+      Output output = ask(server, words);
+      assertThat(output.err()).isEmpty();
+      return output.out();
+    }
+  }
+
+  @Test
+  void sourcesAndVisitorsFollowTheLinesThatScriptsKnow() {
+    List<String> expected = new ArrayList<>(report(ANSWER, "stats", "docs"));
+    expected.addAll(
+        List.of(
+            "",
+            "Sources                                   Channels",
+            "Facebook                   2,160  100%    social                     2,160  100%",
+            "",
+            "Unique visitors: 812 (each counted once per UTC day)"));
+    String answer =
+        answerWith(by("source", "Facebook"), by("channel", "social"), by("utmCampaign", ""));
+    assertThat(report(answer, "stats", "docs")).isEqualTo(expected);
+  }
+
+  @Test
+  void campaignsAndPathsAreShownIfThereAreAny() {
+    String answer = answerWith(by("utmCampaign", "Spring"), by("path", "unknown\\u001b[2J"));
+    assertThat(report(answer, "stats", "-orphans"))
+        .anyMatch(line -> line.startsWith("Spring "))
+        .contains("UTM campaigns", "Unknown paths")
+        .noneMatch(line -> line.contains("\u001b"));
+    assertThat(report(answerWith(by("utmCampaign", "")), "stats", "-by=utmCampaign"))
+        .anyMatch(line -> line.contains("UTM campaigns"));
+  }
+
+  @Test
+  void titlesFollowTheColumnsOfTheTopLinks() {
+    String links =
+        """
+        "link":{"values":[\
+        {"value":"sale","shortUrl":"http://a.example/sale","title":"Winter sale","clicks":1440},\
+        {"value":"docs","shortUrl":"http://a.example/docs","title":null,"clicks":720}],"others":0}\
+        """;
+    assertThat(report(answerWith(links), "stats"))
+        .containsSequence(
+            "Links", "sale   1,440   67%  ██████████  Winter sale", "docs     720   33%  █████");
+  }
+
+  @Test
+  void aCampaignIsNotMistakenForAKindOfOrphanVisit() {
+    assertThat(report(answerWith(by("utmCampaign", "base")), "stats"))
+        .contains("UTM campaigns")
+        .doesNotContain("Reasons");
+  }
+
+  @Test
+  void rulesAreNamedByTheirTargetsAndTagsHaveATable() {
+    String answer = answerWith(by("rule", "0a1b2c3d"), by("tag", ""));
+    assertThat(String.join("\n", report(answer, "stats", "docs", "-by=rule,tag")))
+        .contains("Rules", "0a1b2c3d https://a.exa", "Tags", "(no tag)");
+  }
+
+  @Test
+  void inexactVisitorCountsAreMarked() {
+    String answer =
+        answerWith(by("source", ""))
+            .replace("Estimated\":false", "Estimated\":true")
+            .replace("WithoutVisitor\":0", "WithoutVisitor\":1200");
+    assertThat(report(answer, "stats"))
+        .endsWith(
+            "Unique visitors: about 812 (each counted once per UTC day)",
+            "Clicks without a visitor ID: 1,200");
+  }
+
+  @Test
+  void aServerWithoutSourcesStillGivesTheDefaultReport() {
+    try (FakeStatistics server = answering(ANSWER).withoutBreakdown("source")) {
+      assertThat(ask(server, "stats", "docs").out()).isEqualTo(report(ANSWER, "stats", "docs"));
+      assertThat(ask(server, "stats", "-by=source").code()).isEqualTo(ExitCode.FAILED);
+    }
+  }
+
+  /** There may be a comma in a name, so each value is escaped by itself. */
+  @Test
+  void whatIsChosenIsAskedFor() {
+    String zone = ZoneId.systemDefault().getId();
+    try (FakeStatistics server = answering(ANSWER)) {
+      assertThat(ask(server, "stats", server.url() + "/docs+").code()).isZero();
+      assertThat(ask(server, "stats", "-tag", "a&b").code()).isZero();
+      assertThat(
+              ask(
+                      server,
+                      "stats",
+                      "-domain=d.example",
+                      "-from=2026-12-01",
+                      "-to=2026-12-14",
+                      "-by=country",
+                      "-top=3",
+                      "-bots=only",
+                      "-only=country=DE",
+                      "-only=device=mobile",
+                      "-only=country=AT")
+                  .code())
+          .isZero();
+      assertThat(ask(server, "stats", "-orphans", "-interval=week").code()).isZero();
+      assertThat(server.asked().stream().filter(path -> path.contains("/stats?")))
+          .map(path -> URLDecoder.decode(path.replaceAll(".*[?]", ""), StandardCharsets.UTF_8))
+          .containsExactly(
+              "zone="
+                  + zone
+                  + "&by=referrer,country,browser,system,device,source,channel,utmCampaign&code=docs",
+              "zone=" + zone + "&by=link,referrer,country,source,channel,utmCampaign&tag=a&b",
+              "from=2026-12-01&to=2026-12-14&zone="
+                  + zone
+                  + "&interval=day&by=country&top=3&bots=only&country=DE,AT&device=mobile"
+                  + "&domain=d.example",
+              "zone="
+                  + zone
+                  + "&interval=week&by=link,referrer,country,source,channel,utmCampaign,path&orphans=true");
+    }
+  }
+
+  @Test
+  void theLastDaysEndToday() {
+    LocalDate before = LocalDate.now(ZoneId.systemDefault());
+    try (FakeStatistics server = answering(ANSWER)) {
+      assertThat(ask(server, "stats", "-days", "7").code()).isZero();
+      LocalDate after = LocalDate.now(ZoneId.systemDefault());
+      assertThat(server.asked().getLast())
+          .containsAnyOf("from=" + before.minusDays(6), "from=" + after.minusDays(6))
+          .contains("&interval=day")
+          .doesNotContain("to=");
+    }
+  }
+
+  @Test
+  void jsonIsWhatTheServerAnswered() {
+    try (FakeStatistics server = answering(ANSWER)) {
+      assertThat(ask(server, "stats", "docs", "-json").line()).isEqualTo(ANSWER);
+    }
+  }
+
+  @Test
+  void whereNobodyClickedThereIsNothingToDraw() {
+    try (FakeStatistics server = answering(NO_CLICKS)) {
+      assertThat(ask(server, "stats").out())
+          .containsExactly(
+              "all links, 2026-12-01 (Europe/Berlin)",
+              "",
+              "0  clicks by people    0 before",
+              "0  daily visitors      0 before",
+              "0  clicks by bots      0 before");
+    }
+  }
+
+  @Test
+  void aTerminalWithoutBlocksGetsTheSameInAscii() {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    PrintStream print = new PrintStream(out, true, StandardCharsets.US_ASCII);
+    try (FakeStatistics server = answering(ANSWER)) {
+      Map<String, String> environment = Map.of("GOTO_SERVER", server.url(), "GOTO_SECRET", SECRET);
+      assertThat(Main.run(new Terminal(print, print), environment, "stats", "docs")).isZero();
+    }
+    List<String> lines = out.toString(StandardCharsets.US_ASCII).lines().toList();
+    assertThat(lines)
+        .hasSize(26)
+        .noneMatch(line -> line.contains("\\u"))
+        .contains("1,200 +                                        ####")
+        .contains("      |.... .... .... .... .... .... :::: :::: #### :::: :::: :::: :::: ::::");
+  }
+
+  @Test
+  void anOlderServerCountsNoClicksAndThatIsSaid() {
+    Map<String, String> older = Map.of("/openapi.json", "{\"paths\":{\"/links\":{}}}");
+    try (FakeStatistics server = FakeStatistics.start(SECRET, older)) {
+      Output said = ask(server, "stats", "docs");
+      assertThat(said.code()).isEqualTo(ExitCode.FAILED);
+      assertThat(said.out()).isEmpty();
+      assertThat(said.err())
+          .containsExactly(
+              "goto: "
+                  + server.url()
+                  + " runs an older version of Goto that has no click statistics");
+    }
+  }
+
+  @Test
+  void aSecretThatMayNotReadIsToldSoAndAMissingLinkIsNamed() {
+    String description = "{\"paths\":{\"/stats\":{}}}";
+    Map<String, String> hidden = Map.of("/openapi.json", description);
+    try (FakeStatistics server = FakeStatistics.start(SECRET, hidden)) {
+      assertThat(ask(server, "stats").err())
+          .containsExactly("goto: permission denied: this requires an API key with the read scope");
+    }
+    Map<String, String> missing =
+        Map.of("/openapi.json", description, "/stats", "There is no such link.");
+    try (FakeStatistics server = FakeStatistics.start(SECRET, missing)) {
+      assertThat(ask(server, "stats", "dosc").err())
+          .containsExactly("goto: There is no such link.");
+    }
+  }
+
+  @Test
+  void whatMakesNoSenseIsRefusedBeforeAnythingIsAsked() {
+    try (FakeStatistics server = answering(ANSWER)) {
+      for (String words :
+          List.of(
+              "docs -tag=x",
+              "docs -orphans",
+              "-only=referrerPage=a.example/x -only=referrerPage=a.example/y",
+              "-only=utmCampaign=a -only=utmCampaign=b",
+              "-only=tag=a",
+              "-tag=a -tag=b",
+              "-days=0",
+              "-days=x",
+              "-days=7 -from=2026-12-01",
+              "-from=2026-13-01",
+              "-from=soon",
+              "-only=DE",
+              "-only=link=docs",
+              "-only=colour=red")) {
+        assertThat(ask(server, ("stats " + words).split(" ", -1)).code())
+            .as(words)
+            .isEqualTo(ExitCode.USAGE_ERROR);
+      }
+      assertThat(server.asked()).isEmpty();
+    }
+  }
+
+  @Test
+  void anAnswerThatIsNoneIsSaidInOneLine() {
+    for (String answer : List.of("{}", ANSWER.replace("2026-12-09T", "yesterday"))) {
+      try (FakeStatistics server = answering(answer)) {
+        assertThat(ask(server, "stats").err())
+            .containsExactly("goto: the server's response does not contain valid click statistics");
+      }
+    }
+  }
+
+  @Test
+  void importedVisitsAreNeverHidden() {
+    String link =
+        """
+        {"shortCode":"docs","longUrl":"https://example.org/","createdAt":"2026-12-01T10:00:00.000Z",\
+        "state":"active","clicks":{"total":12,"bots":2,"last":null},"importedVisits":6941}\
+        """;
+    Map<String, String> answers =
+        Map.of(
+            "/links", "{\"links\":[" + link + "],\"next\":null}",
+            "/links/docs", link,
+            "/stats", NO_CLICKS);
+    try (FakeStatistics server = FakeStatistics.start(SECRET, answers)) {
+      Output byVisits = ask(server, "list", "-order=visits");
+      assertThat(byVisits.out())
+          .containsExactly("6,951  docs  2026-12-01  active  https://example.org/");
+      assertThat(byVisits.err()).isEmpty();
+      Output byClicks = ask(server, "list", "-order=clicks");
+      assertThat(byClicks.out())
+          .containsExactly("10  docs  2026-12-01  active  https://example.org/");
+      assertThat(byClicks.err()).singleElement().asString().contains("-order visits");
+      assertThat(ask(server, "get", "docs").out()).contains("importedVisits  6941");
+      assertThat(ask(server, "stats", "docs").out())
+          .endsWith("Not included: 6,941 recorded before the import");
+    }
+  }
+
+  @Test
+  void aListSaysIfOnlyItsTopLinksAreSorted() throws Exception {
+    Map<String, String> answers =
+        Map.of("/links", "{\"links\":[],\"next\":null,\"orderExact\":false}");
+    try (FakeStatistics server = FakeStatistics.start(SECRET, answers)) {
+      assertThat(ask(server, "list", "-order=clicks").err())
+          .singleElement()
+          .asString()
+          .contains("only the top links are sorted");
+      assertThat(ask(server, "list", "-order=clicks", "-json").err()).isEmpty();
+    }
+  }
+
+  /** Other lists keep the columns that scripts know. */
+  @Test
+  void listsByClicksAndSingleLinksHaveTheirClicks() {
+    String link =
+        """
+        {"shortCode":"docs","longUrl":"https://example.org/","createdAt":"2026-12-01T10:00:00.000Z",\
+        "state":"active","title":null,"clicks":{"total":1300,"bots":100,"last":null}}\
+        """;
+    String other = link.replace("docs", "x").replace("1300", "109");
+    Map<String, String> answers =
+        Map.of(
+            "/links",
+            "{\"links\":[" + link + "," + other + "],\"next\":null}",
+            "/links/docs",
+            link,
+            "/links/docs/history",
+            "{\"versions\":[" + link + "]}");
+    try (FakeStatistics server = FakeStatistics.start(SECRET, answers)) {
+      assertThat(ask(server, "list", "-order=clicks").out())
+          .containsExactly(
+              "1,200  docs  2026-12-01  active  https://example.org/",
+              "    9  x     2026-12-01  active  https://example.org/");
+      assertThat(ask(server, "list").out())
+          .contains("docs  2026-12-01  active  https://example.org/");
+      assertThat(ask(server, "history", "docs").out())
+          .contains("   longUrl    https://example.org/")
+          .noneMatch(line -> line.contains("clicks"));
+      assertThat(ask(server, "get", "docs").out()).contains("clicks     total 1300, bots 100");
+    }
+  }
+}

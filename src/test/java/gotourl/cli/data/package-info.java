@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.cli.data;
-
-import org.jspecify.annotations.NullMarked;

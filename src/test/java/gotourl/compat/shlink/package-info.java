@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.compat.shlink;
+
+import org.jspecify.annotations.NullMarked;

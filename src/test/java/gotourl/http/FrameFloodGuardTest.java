@@ -1,0 +1,166 @@
+package gotourl.http;
+
+import static gotourl.http.FrameClient.CONTINUATION;
+import static gotourl.http.FrameClient.DATA;
+import static gotourl.http.FrameClient.END_HEADERS;
+import static gotourl.http.FrameClient.END_STREAM;
+import static gotourl.http.FrameClient.HEADERS;
+import static gotourl.http.FrameClient.PING;
+import static gotourl.http.FrameClient.WHOLE;
+import static gotourl.http.FrameClient.frame;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.Unpooled;
+import java.time.Duration;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+
+/** What a walk along the frames knows, at every byte. */
+class FrameFloodGuardTest {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final byte[] PREFACE = FrameClient.PREFACE.getBytes(ISO_8859_1);
+  private static final byte[] SETTINGS = frame(FrameClient.SETTINGS, 0, 0);
+
+  private final FrameFloodGuard floodGuard = new FrameFloodGuard(0);
+
+  private boolean look(byte[] bytes, long nanos) {
+    return floodGuard.check(Unpooled.wrappedBuffer(bytes), nanos);
+  }
+
+  private void begin() {
+    look(PREFACE, 0);
+    look(SETTINGS, 0);
+  }
+
+  private boolean isHeldUp() {
+    return floodGuard.isTimedOut(PATIENCE.toNanos() + 1, PATIENCE);
+  }
+
+  @Test
+  void aPrefaceIsAwaited() {
+    for (byte one : PREFACE) {
+      assertThat(isHeldUp()).isTrue();
+      look(new byte[] {one}, 0);
+    }
+    assertThat(isHeldUp()).isFalse();
+  }
+
+  @Test
+  void aFrameHoldsUpFromItsFirstByteToItsLast() {
+    begin();
+    for (byte[] frame : new byte[][] {frame(PING, 0, 0, new byte[8]), SETTINGS}) {
+      for (int at = 0; at < frame.length; at++) {
+        assertThat(isHeldUp()).as("%d", at).isEqualTo(at > 0);
+        look(new byte[] {frame[at]}, 0);
+      }
+      assertThat(isHeldUp()).isFalse();
+    }
+  }
+
+  @Test
+  void aHeaderHoldsUpUntilItsLastFrame() {
+    begin();
+    look(frame(HEADERS, END_STREAM, 1, (byte) 1), 0);
+    assertThat(isHeldUp()).isTrue();
+    // From its beginning, however its frames come.
+    look(frame(CONTINUATION, 0, 1, (byte) 1), PATIENCE.toNanos());
+    assertThat(isHeldUp()).isTrue();
+    look(frame(CONTINUATION, END_HEADERS, 1, (byte) 1), PATIENCE.toNanos());
+    assertThat(isHeldUp()).isFalse();
+  }
+
+  @Test
+  void patienceIsCountedFromTheFrameThatIsNotWhole() {
+    begin();
+    look(frame(HEADERS, WHOLE, 1, (byte) 1), 0);
+    look(new byte[] {0}, PATIENCE.toNanos());
+    assertThat(isHeldUp()).isFalse();
+    assertThat(floodGuard.isTimedOut(2 * PATIENCE.toNanos() + 1, PATIENCE)).isTrue();
+  }
+
+  @Test
+  void aBodyHoldsNothingUpAndItsBytesAreCounted() {
+    begin();
+    byte[] frame = frame(DATA, END_STREAM, 5, new byte[100]);
+    look(Arrays.copyOf(frame, 9 + 40), 0);
+    assertThat(isHeldUp()).isFalse();
+    assertThat(floodGuard.partialBody(5)).isEqualTo(40);
+    assertThat(floodGuard.partialBody(3)).isZero();
+    look(Arrays.copyOfRange(frame, 9 + 40, frame.length), 0);
+    assertThat(floodGuard.partialBody(5)).isZero();
+  }
+
+  @Test
+  void requestsAndTimePayForFramesThatAskForNothing() {
+    begin();
+    int most = 0;
+    while (look(frame(PING, 0, 0, new byte[8]), 0)) {
+      most++;
+    }
+    assertThat(most).isBetween(100, 1_000);
+    look(frame(HEADERS, WHOLE, 1, (byte) 1), 0);
+    assertThat(look(frame(PING, 0, 0, new byte[8]), 0)).isTrue();
+    // As much as at first, and not more.
+    long later = Duration.ofHours(1).toNanos();
+    int again = 0;
+    while (look(frame(PING, 0, 0, new byte[8]), later)) {
+      again++;
+    }
+    assertThat(again).isBetween(most, most + 1);
+  }
+
+  private static byte[] roomOf(int stream) {
+    return frame(FrameClient.WINDOW_UPDATE, 0, stream, FrameClient.number(1));
+  }
+
+  @Test
+  void whatWasSentAllowsForTheRoomThatIsMadeForIt() {
+    begin();
+    // A client that reads as little at once as one segment of TCP has.
+    for (int sent = 0; sent < 100_000_000; sent += 16_384) {
+      floodGuard.sent(16_384);
+      for (int read = 0; read < 16_384; read += 1_448) {
+        assertThat(look(roomOf(0), 0)).isTrue();
+        assertThat(look(roomOf(1), 0)).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void smallPiecesAllowForRoomAsWell() {
+    begin();
+    for (int i = 0; i < 10_000; i++) {
+      floodGuard.sent(1);
+      assertThat(look(roomOf(0), 0)).isTrue();
+      assertThat(look(roomOf(1), 0)).isTrue();
+    }
+  }
+
+  @Test
+  void whatWasSentAllowsForNoOtherFramesNorForAnyNumber() {
+    begin();
+    for (int i = 0; i < 1_000_000; i++) {
+      floodGuard.sent(16_384);
+    }
+    int most = 0;
+    while (look(roomOf(0), 0)) {
+      most++;
+    }
+    assertThat(most).isBetween(1_000, 10_000);
+    floodGuard.sent(16_384);
+    assertThat(look(roomOf(0), 0)).isFalse();
+    assertThat(look(frame(PING, 0, 0, new byte[8]), 0)).isFalse();
+  }
+
+  @Test
+  void bodiesAndRequestsCostNothing() {
+    begin();
+    for (int i = 0; i < 10_000; i++) {
+      assertThat(look(frame(HEADERS, WHOLE, 1 + 2 * i, (byte) 1), 0)).isTrue();
+      assertThat(look(frame(DATA, 0, 1, (byte) 1), 0)).isTrue();
+      assertThat(look(frame(DATA, END_STREAM, 1), 0)).isTrue();
+    }
+  }
+}

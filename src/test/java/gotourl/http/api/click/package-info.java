@@ -1,5 +1,0 @@
-/** Tests of what the API asks about clicks. */
-@NullMarked
-package gotourl.http.api.click;
-
-import org.jspecify.annotations.NullMarked;

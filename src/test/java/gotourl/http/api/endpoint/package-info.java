@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.http.api.endpoint;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.http.api.link;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.http.api.message;
-
-import org.jspecify.annotations.NullMarked;

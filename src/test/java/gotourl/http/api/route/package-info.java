@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.http.api.route;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.http.api.shlink;
-
-import org.jspecify.annotations.NullMarked;

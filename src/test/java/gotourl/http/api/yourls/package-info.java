@@ -1,5 +1,0 @@
-/** Tests of the parts of the YOURLS API that need no server. */
-@NullMarked
-package gotourl.http.api.yourls;
-
-import org.jspecify.annotations.NullMarked;

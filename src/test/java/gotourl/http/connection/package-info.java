@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.http.connection;
-
-import org.jspecify.annotations.NullMarked;

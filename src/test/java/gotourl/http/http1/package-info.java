@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.http.http1;
-
-import org.jspecify.annotations.NullMarked;

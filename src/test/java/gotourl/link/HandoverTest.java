@@ -1,0 +1,58 @@
+package gotourl.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.code.Key;
+import gotourl.link.url.BaseUrl;
+import gotourl.link.url.UrlPolicy;
+import gotourl.owner.Owner;
+import gotourl.support.MemoryStore;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class HandoverTest {
+
+  private static final Owner FROM = Owner.ofGroup("sales");
+  private static final Owner TO = Owner.ofGroup("marketing");
+
+  private final MemoryStore store = new MemoryStore();
+  private final LinkService links =
+      new LinkService(
+          store, new UrlPolicy(new UrlPolicy.Options(BaseUrl.parse("goto.example"), Set.of())));
+
+  private void addLinks(int count) {
+    LinkContent content =
+        LinkContent.to("https://example.org/").withMetadata(LinkMetadata.EMPTY.withOwner(FROM));
+    for (int i = 0; i < count; i++) {
+      var _ = store.add(((Key.Valid) Key.parse(store.domain(), "link" + i)).key(), content);
+    }
+  }
+
+  /** Runs a step in which each batch takes the whole time limit. */
+  private Handover.Outcome slowStep() {
+    AtomicLong nanos = new AtomicLong();
+    return new Handover(links, FROM, TO, 1, () -> nanos.addAndGet(Handover.TIME_LIMIT.toNanos()))
+        .run(() -> true);
+  }
+
+  @Test
+  void aStepEndsAtItsTimeLimitAndTheNextOneContinues() {
+    addLinks(Handover.BATCH_SIZE + 7);
+
+    assertThat(slowStep()).isEqualTo(new Handover.Step(Handover.BATCH_SIZE, false));
+    assertThat(slowStep()).isEqualTo(new Handover.Step(7, true));
+    assertThat(slowStep()).isEqualTo(new Handover.Step(0, true));
+  }
+
+  @Test
+  void aFailedSaveIsReported() {
+    addLinks(1);
+    Unsaved diskFull = new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(9));
+    store.refuseWith(diskFull);
+
+    assertThat(slowStep()).isEqualTo(new Handover.Failed(diskFull));
+  }
+}

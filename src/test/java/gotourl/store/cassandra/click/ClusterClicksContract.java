@@ -1,0 +1,340 @@
+package gotourl.store.cassandra.click;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.click.Campaign;
+import gotourl.click.Click;
+import gotourl.click.ClickCursor;
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickFilter.Audience;
+import gotourl.click.ClickFilter.Links;
+import gotourl.click.ClickStore.ListedClick;
+import gotourl.click.Dimension;
+import gotourl.click.FirstClick;
+import gotourl.click.Interval;
+import gotourl.click.LinkGroup;
+import gotourl.click.LinkNumbers;
+import gotourl.click.Orphan;
+import gotourl.click.Periods;
+import gotourl.click.QueryBudget;
+import gotourl.click.Statistics;
+import gotourl.click.Statistics.Value;
+import gotourl.click.StatisticsQuery;
+import gotourl.support.MemoryClicks;
+import gotourl.support.Seed;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Two servers share their clicks, and every answer is that of a list. */
+@SuppressWarnings("EnumOrdinal") // any value
+abstract class ClusterClicksContract {
+
+  private static final Instant FIRST = Instant.parse("2026-09-28T00:00:00Z");
+  private static final List<ZoneId> ZONES =
+      List.of(ZoneId.of("UTC"), ZoneId.of("Europe/Berlin"), ZoneId.of("Asia/Kathmandu"));
+
+  private static final Duration DAY = Duration.ofDays(1);
+  private static final int LINKS = 12;
+
+  private final MemoryClicks expected = new MemoryClicks();
+
+  abstract BlockStore blocks();
+
+  abstract SumStore sums();
+
+  abstract int rounds();
+
+  private static String oneOf(Random random, String... values) {
+    return values[random.nextInt(values.length)];
+  }
+
+  private static Click click(Random random) {
+    int visitor = random.nextInt(30);
+    boolean isOrphan = random.nextInt(9) == 0;
+    long link = isOrphan ? Orphan.UNKNOWN.number(random.nextInt(3)) : random.nextInt(LINKS);
+    return Click.at(link, day(random).plusSeconds(random.nextLong(DAY.toSeconds())))
+        .target(random.nextInt(3))
+        .rule(oneOf(random, "", Click.OWN_TARGET, "a1b2c3"))
+        .bot(visitor % 5 == 1 || random.nextInt(20) == 0)
+        .referrer(oneOf(random, "", "", "t.co", "x.com", "google.com", "news.example"))
+        .referrerPage("page" + random.nextInt(20))
+        .campaign(
+            new Campaign(
+                oneOf(random, "", "", "", "x.com", "Newsletter"),
+                oneOf(random, "", "", "", "email", "poster"),
+                oneOf(random, "", "Frühling")))
+        .qr(random.nextInt(6) == 0)
+        .country(oneOf(random, "DE", "FR", ""))
+        .region(oneOf(random, "", "Bavaria"))
+        .city(oneOf(random, "", "Munich", "Passau"))
+        .language("de")
+        .browser(oneOf(random, "", "firefox", "instagram"))
+        .system("linux")
+        .device("desktop")
+        .path(isOrphan ? "missing" + random.nextInt(4) : "")
+        .visitor(visitor)
+        .build();
+  }
+
+  /** Returns the start of one of a few UTC days, so that visitors often return on the same day. */
+  private static Instant day(Random random) {
+    return FIRST.plus(DAY.multipliedBy(13L * random.nextInt(5) + random.nextInt(2)));
+  }
+
+  @Test
+  void everyAnswerIsThatOfTheList() throws IOException {
+    Random random = new Random(Seed.next("ClusterClicksTest"));
+    InstantSource clock = InstantSource.fixed(ClusterServer.NOW);
+    List<ClusterServer> servers =
+        List.of(
+            new ClusterServer(1, blocks(), sums(), clock),
+            new ClusterServer(2, blocks(), sums(), clock));
+    int rounds = rounds();
+    for (int round = 0; round < rounds; round++) {
+      for (ClusterServer server : servers) {
+        for (int i = random.nextInt(200); i > 0; i--) {
+          Click click = click(random);
+          server.record(click);
+          expected.add(click);
+        }
+        server.clicks().share();
+      }
+      compare(servers.get(random.nextInt(2)).clicks(), random);
+    }
+  }
+
+  private ClusterClicks share(Click... clicks) throws IOException {
+    ClusterServer server =
+        new ClusterServer(1, blocks(), sums(), InstantSource.fixed(ClusterServer.NOW));
+    server.record(clicks);
+    server.clicks().share();
+    return server.clicks();
+  }
+
+  /** Returns the statistics of the rest of a UTC day. */
+  private static Statistics since(Instant from, ClusterClicks clicks, ClickFilter filter) {
+    Periods rest = Periods.one(from, from.truncatedTo(ChronoUnit.DAYS).plus(DAY));
+    return clicks.statistics(new StatisticsQuery(filter, rest, EnumSet.allOf(Dimension.class), 9));
+  }
+
+  private static List<Value> values(Statistics statistics, Dimension dimension) {
+    return requireNonNull(statistics.by().get(dimension)).values();
+  }
+
+  @Test
+  void firstClickFlagsOfImportedClicksCountAsVisitors() throws IOException {
+    Instant noon = FIRST.plus(Duration.ofHours(12));
+    ClusterClicks clicks =
+        share(
+            Click.at(3, FIRST).first(FirstClick.TODAY).build(),
+            Click.at(6, FIRST).first(FirstClick.ON_LINK).build(),
+            Click.at(6, noon).first(FirstClick.TODAY).country("DE").build());
+    ClickFilter link = ClickFilter.of(LinkNumbers.of(6));
+    for (ClickFilter exact : List.of(link, ClickFilter.ALL)) {
+      assertThat(since(FIRST, clicks, exact))
+          .returns(2L, Statistics::visitors)
+          .returns(2L, Statistics::uniqueVisitors)
+          .returns(0L, Statistics::clicksWithoutVisitor)
+          .returns(false, Statistics::areVisitorsEstimated);
+      assertThat(since(noon, clicks, exact))
+          .as("the visitor of the morning may have returned")
+          .returns(1L, Statistics::visitors)
+          .returns(true, Statistics::areVisitorsEstimated);
+    }
+    for (Links several : List.of(LinkNumbers.of(3, 6), LinkGroup.ofTag("news"))) {
+      assertThat(since(FIRST, clicks, ClickFilter.of(several)))
+          .returns(3L, Statistics::visitors)
+          .returns(true, Statistics::areVisitorsEstimated);
+    }
+    assertThat(since(FIRST, clicks, link.with(Map.of(Dimension.COUNTRY, Set.of("DE")))))
+        .returns(1L, Statistics::visitors)
+        .returns(true, Statistics::areVisitorsEstimated);
+  }
+
+  @Test
+  void pagesPathsAndVisitorIdsExpireInBlocksAndAggregates() throws IOException {
+    Instant old = FIRST.minus(Duration.ofDays(ClusterServer.FULL_DAYS));
+    long unknown = Orphan.UNKNOWN.number(0);
+    ClusterClicks clicks =
+        share(
+            Click.at(unknown, old)
+                .referrer("news.example")
+                .referrerPage("news.example/private")
+                .path("private")
+                .campaign(new Campaign("", "email", "spring"))
+                .visitor(7)
+                .build(),
+            Click.withoutDetails(unknown, old));
+    for (Links links : List.of(LinkNumbers.of(unknown), Links.Orphans.ORPHANS)) {
+      Statistics statistics = since(old, clicks, ClickFilter.of(links));
+      assertThat(values(statistics, Dimension.REFERRER_PAGE)).containsExactly(new Value("", 2));
+      assertThat(values(statistics, Dimension.PATH)).containsExactly(new Value("", 2));
+      assertThat(values(statistics, Dimension.UTM_CAMPAIGN)).contains(new Value("spring", 1));
+      assertThat(values(statistics, Dimension.CHANNEL)).contains(new Value("email", 1));
+      assertThat(statistics)
+          .returns(0L, Statistics::visitors)
+          .returns(0L, Statistics::clicksWithoutVisitor)
+          .returns(true, Statistics::areVisitorsEstimated);
+    }
+    long day = old.getEpochSecond() / DAY.toSeconds();
+    assertThat(sums().sums(GroupSums.ORPHANS.label(), day, day + 1))
+        .singleElement()
+        .satisfies(
+            sum -> assertThat(new String(sum.values(), ISO_8859_1)).doesNotContain("private"));
+  }
+
+  private static Click clickFrom(String page, long link, Instant time) {
+    return Click.at(link, time).referrerPage(page).build();
+  }
+
+  @Test
+  void deletedClicksLeaveNoLinkOrPageInAggregates() throws IOException {
+    Instant start = ClusterServer.NOW;
+    Instant[] now = {start};
+    ClusterServer one = new ClusterServer(1, blocks(), sums(), () -> now[0]);
+    ClusterServer other = new ClusterServer(2, blocks(), sums(), () -> now[0]);
+    one.record(
+        clickFrom("private", 6, start.minusSeconds(9)),
+        clickFrom("public", 6, start.minusSeconds(9)),
+        clickFrom("public", 12, start.minusSeconds(9)));
+    one.clicks().share();
+    other.record(clickFrom("not uploaded yet", 6, start.minusSeconds(1)));
+    assertThat(other.clicks().purge(ClickFilter.of(LinkNumbers.of(6)))).isEqualTo(2);
+    now[0] = start.plusSeconds(5);
+    other.clicks().share();
+    one.record(clickFrom("public", 12, now[0]));
+    one.clicks().share();
+    Instant from = start.minus(Duration.ofHours(1));
+    for (Links links : List.of(Links.All.ALL, LinkGroup.ofDomain(2), LinkGroup.ofTag("news"))) {
+      Statistics statistics = since(from, other.clicks(), ClickFilter.of(links));
+      assertThat(values(statistics, Dimension.LINK)).containsExactly(new Value("12", 2));
+      assertThat(values(statistics, Dimension.REFERRER_PAGE))
+          .containsExactly(new Value("public", 3));
+    }
+
+    one.record(clickFrom("later", 6, now[0]));
+    one.clicks().share();
+    Statistics again = since(from, other.clicks(), ClickFilter.ALL);
+    assertThat(values(again, Dimension.LINK))
+        .containsExactly(new Value("12", 2), new Value("6", 1));
+    assertThat(values(again, Dimension.REFERRER_PAGE))
+        .containsExactly(new Value("public", 3), new Value("later", 1));
+  }
+
+  private static ClickFilter filter(Random random) {
+    Map<Dimension, Set<String>> values = new EnumMap<>(Dimension.class);
+    if (random.nextInt(3) == 0) {
+      values.put(Dimension.COUNTRY, Set.of("DE", ""));
+    }
+    if (random.nextInt(5) == 0) {
+      values.put(Dimension.TARGET, Set.of("1"));
+    }
+    if (random.nextInt(5) == 0) {
+      values.put(Dimension.CHANNEL, Set.of("social", "direct"));
+    }
+    return ClickFilter.of(LinkNumbers.of(random.longs(1 + random.nextInt(3), -2, LINKS).toArray()))
+        .by(Audience.values()[random.nextInt(3)])
+        .with(values);
+  }
+
+  private static Periods periods(Random random, ZoneId zone) {
+    LocalDate day = LocalDate.ofInstant(day(random), ZoneOffset.UTC);
+    Instant from = day.atTime(random.nextInt(24), 0).atZone(zone).toInstant();
+    Instant until =
+        from.plus(Duration.ofHours(1 + random.nextInt(random.nextBoolean() ? 12 : 960)));
+    Interval interval = List.of(Interval.HOUR, Interval.DAY, Interval.MONTH).get(random.nextInt(3));
+    return Periods.of(interval, zone, from, until);
+  }
+
+  private void compare(ClusterClicks clicks, Random random) throws IOException {
+    assertThat(clicks.count()).isEqualTo(expected.count());
+    for (int i = 0; i < 10; i++) {
+      Periods periods = periods(random, ZONES.get(random.nextInt(ZONES.size())));
+      Set<Dimension> by = EnumSet.allOf(Dimension.class);
+      by.removeIf(_ -> random.nextBoolean());
+      StatisticsQuery query =
+          new StatisticsQuery(filter(random), periods, by, 1 + random.nextInt(10));
+      assertThat(clicks.statistics(query)).as("%s", query).isEqualTo(expected.statistics(query));
+    }
+    compareSums(clicks, random);
+    LinkNumbers some = LinkNumbers.of(random.longs(5, 0, LINKS).toArray());
+    assertThat(clicks.totals(some)).isEqualTo(expected.totals(some));
+    assertThat(clicks.count(some)).isEqualTo(expected.count(some));
+    ZoneId zone = ZONES.get(random.nextInt(ZONES.size()));
+    LocalDate today = LocalDate.of(2026, 11, 26);
+    long[] links = some.stream().toArray();
+    assertThat(clicks.daily(links, today, 30, zone))
+        .isDeepEqualTo(expected.daily(links, today, 30, zone));
+    compareNewest(clicks, filter(random), 1 + random.nextInt(50));
+    ClickFilter all = filter(random);
+    List<Click> passed = new ArrayList<>();
+    clicks.forEach(all, passed::add);
+    List<Click> wanted = new ArrayList<>();
+    expected.forEach(all, wanted::add);
+    assertThat(passed).containsExactlyInAnyOrderElementsOf(wanted);
+  }
+
+  /** Sums know whole hours of UTC. */
+  private void compareSums(ClusterClicks clicks, Random random) {
+    Periods periods = periods(random, ZONES.get(random.nextInt(2)));
+    Map<Links, Links> groups =
+        Map.of(
+            Links.All.ALL,
+            Links.All.ALL,
+            Links.Orphans.ORPHANS,
+            Links.Orphans.ORPHANS,
+            LinkGroup.ofDomain(2),
+            LinkNumbers.of(0, 2, 4, 6, 8, 10),
+            LinkGroup.ofTag("news"),
+            LinkNumbers.of(0, 3, 6, 9));
+    Audience audience = Audience.values()[random.nextInt(3)];
+    groups.forEach((group, links) -> {
+      Set<Dimension> by = EnumSet.allOf(Dimension.class);
+      assertThat(
+              clicks.statistics(
+                  new StatisticsQuery(ClickFilter.of(group).by(audience), periods, by, 20)))
+          .isEqualTo(
+              expected.statistics(
+                  new StatisticsQuery(ClickFilter.of(links).by(audience), periods, by, 20)));
+    });
+    assertThat(clicks.count(LinkGroup.ofTag("news")))
+        .isEqualTo(expected.count(LinkNumbers.of(0, 3, 6, 9)));
+  }
+
+  private void compareNewest(ClusterClicks clicks, ClickFilter filter, int page) {
+    List<ListedClick> all = new ArrayList<>();
+    ClickCursor at = ClickCursor.START;
+    while (true) {
+      List<ListedClick> next = clicks.newest(filter, at, page, QueryBudget.DEFAULT);
+      all.addAll(next);
+      if (next.size() < page) {
+        break;
+      }
+      at = next.getLast().cursor();
+    }
+    List<ListedClick> wanted =
+        expected.newest(filter, ClickCursor.START, Integer.MAX_VALUE, QueryBudget.DEFAULT);
+    assertThat(all)
+        .extracting(ListedClick::cursor)
+        .isEqualTo(wanted.stream().map(ListedClick::cursor).toList());
+    assertThat(all)
+        .extracting(ListedClick::click)
+        .containsExactlyInAnyOrderElementsOf(wanted.stream().map(ListedClick::click).toList());
+  }
+}

@@ -1,0 +1,137 @@
+package gotourl.store.cassandra.click;
+
+import gotourl.click.Click;
+import gotourl.click.ClickRing;
+import gotourl.click.LinkGroup;
+import gotourl.click.LinkNumbers;
+import gotourl.link.TagName;
+import gotourl.support.SimDisk;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A server that shares its clicks, without threads. Links with an even number are of domain 2, and
+ * each third one has the tag "news".
+ */
+public final class ClusterServer {
+
+  public static final int FULL_DAYS = 400;
+  public static final Instant NOW = Instant.parse("2026-12-23T12:00:00Z");
+
+  /** Few enough for the ring buffer. */
+  private static final int WRITTEN_AT_ONCE = 1_000;
+
+  private static final int NEWS = 7;
+
+  private final SimClickJournals journals;
+  private final BlockStore blocks;
+  private final SumStore sums;
+  private final InstantSource clock;
+  private final List<Click> recorded = new ArrayList<>();
+  private final List<Long> lookedUp = new ArrayList<>();
+
+  @SuppressWarnings("NullAway.Init") // Opened at once.
+  private ClusterClicks clicks;
+
+  @SuppressWarnings("NullAway.Init") // The same.
+  private ClickRing ring;
+
+  public ClusterServer(long seed, BlockStore blocks, SumStore sums, InstantSource clock) {
+    this.journals = new SimClickJournals(seed);
+    this.blocks = blocks;
+    this.sums = sums;
+    this.clock = clock;
+    start();
+  }
+
+  private void start() {
+    clicks =
+        ClusterClicks.open(
+            journals,
+            blocks,
+            sums,
+            new ClusterClicks.Options(
+                FULL_DAYS,
+                entry -> recorded.get((int) entry.millis()),
+                this::groups,
+                tag -> tag == NEWS ? Optional.of(TagName.ofStored("News")) : Optional.empty(),
+                clock));
+    ring = clicks.rings().newRing();
+  }
+
+  private Map<Long, List<LinkGroup>> groups(LinkNumbers links) {
+    Map<Long, List<LinkGroup>> groups = new HashMap<>();
+    links.stream()
+        .forEach(link -> {
+          lookedUp.add(link);
+          List<LinkGroup> own = new ArrayList<>();
+          if (link % 2 == 0) {
+            own.add(LinkGroup.ofDomain(2));
+          }
+          if (link % 3 == 0) {
+            own.add(LinkGroup.ofTag("news"));
+          }
+          groups.put(link, own);
+        });
+    return groups;
+  }
+
+  public ClusterClicks clicks() {
+    return clicks;
+  }
+
+  /** Returns the links whose groups were read back. */
+  List<Long> lookedUp() {
+    return lookedUp;
+  }
+
+  public SimClickJournals journals() {
+    return journals;
+  }
+
+  /** The power goes, and comes back. */
+  void crash() {
+    journals.crash();
+    start();
+  }
+
+  /** Kills the process and starts it again. The disk keeps what was written. */
+  void restart() {
+    journals.disks().forEach(SimDisk::restart);
+    start();
+  }
+
+  /** Records clicks, which are written but not durable. */
+  public void record(Click... clicksOfNow) {
+    record(false, clicksOfNow);
+  }
+
+  /** Records clicks with their groups, as a redirect does. Each link also has a deleted tag. */
+  void redirect(Click... clicksOfNow) {
+    record(true, clicksOfNow);
+  }
+
+  private void record(boolean hasGroups, Click... clicksOfNow) {
+    for (Click click : clicksOfNow) {
+      recorded.add(click);
+      if (ring.begin(click.link(), click.target(), recorded.size() - 1L)) {
+        ring.field("");
+        ring.field("");
+        ring.field("");
+        if (hasGroups) {
+          ring.groups(click.link() % 2 == 0 ? 2 : 0, click.link() % 3 == 0 ? "1 " + NEWS : "1");
+        }
+        ring.end(new byte[0]);
+      }
+      if (recorded.size() % WRITTEN_AT_ONCE == 0) {
+        clicks.intake().recordOnce();
+      }
+    }
+    clicks.intake().recordOnce();
+  }
+}

@@ -1,0 +1,95 @@
+package gotourl.store.cassandra.click;
+
+import static gotourl.support.Keys.key;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gotourl.click.Click;
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickFilter.Links;
+import gotourl.click.LinkGroup;
+import gotourl.click.LinkNumbers;
+import gotourl.click.Periods;
+import gotourl.click.QueryBudget;
+import gotourl.click.Statistics.Value;
+import gotourl.click.UnsupportedQueryException;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkService;
+import gotourl.link.TagName;
+import gotourl.link.Tags;
+import gotourl.link.ranking.LinkClicks;
+import gotourl.link.ranking.TagClicks;
+import gotourl.link.url.BaseUrl;
+import gotourl.link.url.UrlPolicy;
+import gotourl.support.MemoryStore;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The breakdown by tag in a cluster, where every third link is aggregated under "news". */
+class ClusterTagClicksTest {
+
+  private static final Instant TIME = ClusterServer.NOW.minusSeconds(3_600);
+  private static final InstantSource CLOCK = InstantSource.fixed(ClusterServer.NOW);
+
+  private final MemoryBlocks blocks = new MemoryBlocks(ClusterServer.FULL_DAYS, CLOCK);
+  private final ClusterServer cluster = new ClusterServer(0, blocks, blocks.sums(), CLOCK);
+  private final MemoryStore store = new MemoryStore();
+  private final LinkService links =
+      new LinkService(
+          store, new UrlPolicy(new UrlPolicy.Options(BaseUrl.parse("goto.example"), Set.of())));
+
+  @BeforeEach
+  void fill() throws IOException {
+    Tags news = Tags.of(List.of(TagName.ofStored("News")));
+    for (int i = 0; i < 7; i++) {
+      long number = store.nextNumber();
+      LinkMetadata metadata = new LinkMetadata("", "", number % 3 == 0 ? news : Tags.NONE);
+      var _ = store.add(key("c" + i), LinkContent.to("http://a/").withMetadata(metadata));
+    }
+    for (long link : new long[] {3, 3, 4, 6}) {
+      cluster.record(Click.withoutDetails(link, TIME));
+    }
+    cluster.clicks().share();
+  }
+
+  private List<Value> rows(Links selected) {
+    return new TagClicks(new LinkClicks(links, cluster.clicks()), links)
+        .breakdown(
+            ClickFilter.of(selected), Periods.one(TIME, ClusterServer.NOW), 10, QueryBudget.DEFAULT)
+        .values();
+  }
+
+  @Test
+  void manyLinksAreCountedFromTheAggregatesOfTheirTags() {
+    assertThat(rows(Links.All.ALL)).containsExactly(new Value("News", 3));
+    assertThat(rows(LinkGroup.ofTag("news"))).containsExactly(new Value("News", 3));
+  }
+
+  @Test
+  void selectingOneTagRevealsNoOther() {
+    assertThat(rows(LinkGroup.ofTag("shop"))).isEmpty();
+  }
+
+  @Test
+  void oneLinkIsCountedForItsOwnTags() {
+    assertThat(rows(LinkNumbers.of(3))).containsExactly(new Value("News", 2));
+    assertThat(rows(LinkNumbers.of(4))).containsExactly(new Value("", 1));
+  }
+
+  @Test
+  void moreThan500TagsAreRefused() {
+    for (int i = 0; i < 500; i++) {
+      var _ = store.tags().create(TagName.ofStored("t" + i));
+    }
+    assertThatThrownBy(() -> rows(Links.All.ALL))
+        .isInstanceOf(UnsupportedQueryException.class)
+        .hasMessageContaining("at most 500 tags, but there are 501");
+    assertThat(rows(LinkGroup.ofTag("news"))).hasSize(1);
+  }
+}

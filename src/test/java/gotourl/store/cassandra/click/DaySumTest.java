@@ -1,0 +1,77 @@
+package gotourl.store.cassandra.click;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import gotourl.click.Click;
+import gotourl.click.ClickFilter.Audience;
+import gotourl.click.Dimension;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DaySumTest {
+
+  private static final String FREQUENT = "news.example";
+
+  private static Click from(String referrer) {
+    return Click.at(1, Instant.EPOCH).referrer(referrer).build();
+  }
+
+  private static DaySum reloaded(DaySum sum) {
+    return DaySum.read(sum.values(), sum.details());
+  }
+
+  private static Map<String, Long> counts(DaySum sum, Dimension dimension) {
+    Map<String, Long> counts = new HashMap<>();
+    sum.forEachValue(
+        dimension, (value, clicks) -> counts.merge(value, clicks.in(0, Audience.ALL), Long::sum));
+    return counts;
+  }
+
+  /** Returns an aggregate whose tables are full of referrers with this many clicks each. */
+  private static DaySum full(int clicksEach) {
+    DaySum sum = new DaySum();
+    for (int i = 0; i < clicksEach * FrequentValues.MAX_VALUES; i++) {
+      sum.add(from("early" + i / clicksEach), false, Map.of());
+    }
+    return sum;
+  }
+
+  private static void assertCounted(DaySum sum, long least, long most) {
+    for (Dimension dimension : List.of(Dimension.REFERRER, Dimension.SOURCE)) {
+      Map<String, Long> counts = counts(reloaded(sum), dimension);
+      assertThat(counts).hasSize(FrequentValues.MAX_VALUES);
+      assertThat(counts.get(FREQUENT)).as("%s", dimension).isBetween(least, most);
+    }
+  }
+
+  @Test
+  void aFrequentValueDisplacesEarlierOnesEvenIfEachClickIsFollowedByAReload() {
+    DaySum sum = full(2);
+    for (int i = 0; i < 20; i++) {
+      sum.add(from(FREQUENT), false, Map.of());
+      sum = reloaded(sum);
+    }
+    assertCounted(sum, 18, 20);
+  }
+
+  @Test
+  void aFrequentValueDisplacesEarlierOnesAmidManyRareOnes() {
+    DaySum sum = full(10);
+    for (int i = 0; i < 30_000; i++) {
+      sum.add(from(i % 300 == 0 ? FREQUENT : "rare" + i), false, Map.of());
+    }
+    assertCounted(sum, 80, 100);
+  }
+
+  @Test
+  void aNewerVersionIsRefusedWithAdvice() {
+    byte[] values = new DaySum().values();
+    values[0]++;
+    assertThatThrownBy(() -> DaySum.read(values, new byte[0]))
+        .hasMessageContaining("version 2; upgrade Goto");
+  }
+}

@@ -1,0 +1,270 @@
+package gotourl.store.cassandra.click;
+
+import static java.util.Comparator.comparingLong;
+
+import gotourl.click.Click;
+import gotourl.click.ClickStore.Count;
+import gotourl.click.ClickStore.Total;
+import gotourl.click.LinkNumbers;
+import gotourl.link.UnreachableException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * The shared clicks of a cluster in memory. Each single write can be the last one before the
+ * cluster is away.
+ */
+public final class MemoryBlocks implements BlockStore {
+
+  private static final Comparator<Block> ORDER =
+      comparingLong((Block block) -> block.key().quarter())
+          .thenComparing(block -> block.key().journal().toString())
+          .thenComparingLong(block -> block.key().position());
+
+  private final int fullDays;
+  private final InstantSource clock;
+
+  /** By link. */
+  private final Map<Long, Map<BlockStore.BlockKey, Block>> blocks = new ConcurrentHashMap<>();
+
+  private final List<Merged> merged = new CopyOnWriteArrayList<>();
+  private final Map<Long, Instant> deletions = new ConcurrentHashMap<>();
+  private final AtomicLong writes = new AtomicLong();
+  private volatile long lastWrite = Long.MAX_VALUE;
+  private final Sums sums = new Sums();
+
+  public MemoryBlocks(int fullDays, InstantSource clock) {
+    this.fullDays = fullDays;
+    this.clock = clock;
+  }
+
+  /** The sums that belong to the blocks. */
+  public SumStore sums() {
+    return sums;
+  }
+
+  /** After so many single writes, every one fails until this is called again. */
+  public void failAfter(long more) {
+    lastWrite = more == Long.MAX_VALUE ? more : writes.get() + more;
+  }
+
+  /** How many blocks there are. */
+  public int size() {
+    return blocks.values().stream().mapToInt(Map::size).sum();
+  }
+
+  private void step() {
+    if (writes.get() >= lastWrite) {
+      throw new UnreachableException("the cluster is away", Duration.ofSeconds(1));
+    }
+    writes.incrementAndGet();
+  }
+
+  /** Blocks that were merged, so that they stay away if they are written again. */
+  private record Merged(BlockStore.BlockKey first, long lastPosition, Instant recorded) {
+
+    boolean covers(BlockStore.BlockKey place) {
+      return place.link() == first.link()
+          && place.quarter() == first.quarter()
+          && place.journal().equals(first.journal())
+          && place.position() > first.position()
+          && place.position() <= lastPosition;
+    }
+  }
+
+  private void put(Block block) {
+    if (merged.stream()
+        .anyMatch(each -> each.covers(block.key()) && !block.recorded().isAfter(each.recorded))) {
+      return;
+    }
+    blocks
+        .computeIfAbsent(block.key().link(), _ -> new ConcurrentHashMap<>())
+        .merge(
+            block.key(), block, (old, now) -> now.recorded().isBefore(old.recorded()) ? old : now);
+  }
+
+  @Override
+  public void write(Collection<Block> some) {
+    for (Block block : some) {
+      step();
+      put(block);
+    }
+  }
+
+  @Override
+  public void replace(Block block, long lastPosition) {
+    step();
+    Merged now = new Merged(block.key(), lastPosition, block.recorded());
+    merged.add(now);
+    blocks.getOrDefault(now.first.link(), Map.of()).keySet().removeIf(now::covers);
+    put(block);
+  }
+
+  private List<Block> of(long link) {
+    Instant deleted = deletions.getOrDefault(link, Instant.MIN);
+    return blocks.getOrDefault(link, Map.of()).values().stream()
+        .filter(block -> block.recorded().isAfter(deleted))
+        .sorted(ORDER)
+        .toList();
+  }
+
+  private Block asOfNow(Block block) {
+    Instant start = Instant.ofEpochSecond(block.key().quarter() * Click.QUARTER_HOUR);
+    return hasDetails(LocalDate.ofInstant(start, ZoneOffset.UTC))
+        ? block
+        : new Block(block.key(), block.recorded(), block.count(), start, block.kept(), new byte[0]);
+  }
+
+  private SumStore.Sum sumAsOfNow(SumStore.Sum sum) {
+    return hasDetails(LocalDate.ofEpochDay(sum.key().day()))
+        ? sum
+        : new SumStore.Sum(sum.key(), sum.end(), sum.values(), new byte[0]);
+  }
+
+  private boolean hasDetails(LocalDate day) {
+    LocalDate last = YearMonth.from(day).atEndOfMonth().plusDays(fullDays);
+    return !last.isBefore(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC));
+  }
+
+  @Override
+  public Iterable<Block> blocks(long link, long from, long until, boolean isNewestFirst) {
+    List<Block> found =
+        new ArrayList<>(
+            of(link).stream()
+                .filter(each -> each.key().quarter() >= from && each.key().quarter() < until)
+                .map(this::asOfNow)
+                .toList());
+    if (isNewestFirst) {
+      Collections.reverse(found);
+    }
+    return found;
+  }
+
+  @Override
+  public void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> action) {
+    Map<List<Long>, Count> counts = new HashMap<>();
+    links.stream()
+        .forEach(link ->
+            blocks(link, from, until, false)
+                .forEach(block ->
+                    counts.merge(
+                        List.of(link, block.key().quarter()), block.count(), Count::plus)));
+    counts.entrySet().stream()
+        .map(each -> new Quarter(each.getKey().get(0), each.getKey().get(1), each.getValue()))
+        .forEach(action);
+  }
+
+  @Override
+  public Map<Long, Total> totals(LinkNumbers links) {
+    Map<Long, Total> totals = new HashMap<>();
+    links.stream()
+        .forEach(link -> {
+          List<Block> all = of(link).stream().map(this::asOfNow).toList();
+          Optional<Instant> last = all.stream().map(Block::last).max(Comparator.naturalOrder());
+          last.ifPresent(time ->
+              totals.put(
+                  link,
+                  new Total(all.stream().map(Block::count).reduce(Count.NONE, Count::plus), time)));
+        });
+    return totals;
+  }
+
+  @Override
+  public LinkNumbers clicked(LinkNumbers links) {
+    return LinkNumbers.of(links.stream().filter(link -> !of(link).isEmpty()).toArray());
+  }
+
+  @Override
+  public Instant beginDeletion() {
+    return clock.instant();
+  }
+
+  @Override
+  public void delete(LinkNumbers links, Instant time) {
+    links.stream().forEach(link -> deletions.put(link, time));
+  }
+
+  private final class Sums implements SumStore {
+
+    private final Map<SumStore.SumKey, Sum> all = new ConcurrentHashMap<>();
+    private final Set<UUID> finished = ConcurrentHashMap.newKeySet();
+    private volatile Deletions deletions = new Deletions(0, Map.of());
+
+    @Override
+    public void write(Collection<Sum> some) {
+      for (Sum sum : some) {
+        step();
+        if (!finished.contains(sum.key().journal())) {
+          all.merge(sum.key(), sum, (old, now) -> now.end() < old.end() ? old : now);
+        }
+      }
+    }
+
+    @Override
+    public void finish(UUID journal) {
+      step();
+      finished.add(journal);
+    }
+
+    @Override
+    public synchronized void erase(Collection<ClickDeletion> more) {
+      Map<Long, ClickDeletion> byLink = new HashMap<>(deletions.byLink());
+      more.forEach(each -> byLink.merge(each.link(), each, ClickDeletion::plus));
+      deletions = new Deletions(deletions.revision() + 1, byLink);
+    }
+
+    @Override
+    public Deletions deletions() {
+      return deletions;
+    }
+
+    private Sum erased(Sum sum) {
+      if (deletions.byLink().isEmpty()) {
+        return sum;
+      }
+      DaySum content = DaySum.read(sum.values(), sum.details());
+      return content.erase(sum.key().day(), deletions.byLink())
+          ? new Sum(sum.key(), sum.end(), content.values(), content.details())
+          : sum;
+    }
+
+    @Override
+    public Map<SumStore.SumKey, Sum> read(Collection<SumStore.SumKey> places) {
+      Map<SumStore.SumKey, Sum> found = new HashMap<>();
+      places.forEach(place ->
+          Optional.ofNullable(all.get(place))
+              .ifPresent(sum -> found.put(place, sumAsOfNow(erased(sum)))));
+      return found;
+    }
+
+    @Override
+    public Iterable<Sum> sums(String group, long from, long until) {
+      return all.values().stream()
+          .filter(sum -> Objects.equals(sum.key().group(), group))
+          .filter(sum -> sum.key().day() >= from && sum.key().day() < until)
+          .sorted(comparingLong(sum -> sum.key().day()))
+          .map(this::erased)
+          .map(MemoryBlocks.this::sumAsOfNow)
+          .toList();
+    }
+  }
+}

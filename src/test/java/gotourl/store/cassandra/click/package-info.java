@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.store.cassandra.click;
+
+import org.jspecify.annotations.NullMarked;

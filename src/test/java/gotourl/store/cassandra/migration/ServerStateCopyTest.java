@@ -1,0 +1,90 @@
+package gotourl.store.cassandra.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.journal.SyncPolicy;
+import gotourl.link.LinkStore;
+import gotourl.link.url.BaseUrl;
+import gotourl.outbound.webhook.OutboundWebhookSender;
+import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.TestStores;
+import gotourl.store.cassandra.webhook.SharedWebhooks;
+import gotourl.store.embedded.EmbeddedStore;
+import gotourl.store.webhook.WebhookFiles;
+import gotourl.support.CassandraKeyspaces;
+import gotourl.webhook.WebhookAdministration;
+import gotourl.webhook.WebhookEventType;
+import gotourl.webhook.WebhookSender;
+import gotourl.webhook.WebhookSettings;
+import gotourl.webhook.WebhookStore;
+import gotourl.webhook.Webhooks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("cluster")
+class ServerStateCopyTest {
+
+  @TempDir private Path data;
+
+  @AfterEach
+  void release() {
+    CassandraKeyspaces.release();
+  }
+
+  private static Webhooks webhooks(LinkStore links, WebhookStore store) {
+    WebhookSender unused =
+        new OutboundWebhookSender(() -> {
+          throw new AssertionError("nothing may be sent");
+        });
+    return new Webhooks(
+        links,
+        BaseUrl.parse("https://go.example"),
+        () -> new Webhooks.Resources(store, unused),
+        InstantSource.system());
+  }
+
+  private static WebhookAdministration.State state(WebhookAdministration admin) throws IOException {
+    return admin.view(admin.all().getFirst()).state();
+  }
+
+  @Test
+  void aWebhookArrivesPausedAndStaysEnabledUntilItChangesInTheSource() throws Exception {
+    try (EmbeddedStore source =
+            EmbeddedStore.open(new EmbeddedStore.Options(data, SyncPolicy.NEVER, 1_000, false));
+        CassandraStore cluster = TestStores.open(CassandraKeyspaces.empty(false));
+        Webhooks inSource = webhooks(source, WebhookFiles.in(data));
+        Webhooks inCluster = webhooks(cluster, new SharedWebhooks(cluster.session()))) {
+      WebhookAdministration admin = inCluster.administration();
+      ServerStateCopy copy = new ServerStateCopy(cluster, cluster.access().credentials());
+      WebhookSettings settings =
+          new WebhookSettings(
+              "https://receiver.example/",
+              "",
+              Set.of(WebhookEventType.LINK_CREATED),
+              Set.of(),
+              Set.of(),
+              true);
+      var _ = inSource.administration().create(settings, Optional.empty());
+
+      copy.update(source, true);
+      assertThat(state(admin)).isEqualTo(WebhookAdministration.State.PAUSED);
+
+      String id = admin.all().getFirst().id();
+      var _ = admin.update(id, same -> same, true);
+      copy.update(source, true);
+      assertThat(state(admin)).isEqualTo(WebhookAdministration.State.ACTIVE);
+
+      var _ = inSource.administration().rotateSecret(id);
+      copy.update(source, true);
+      assertThat(state(admin)).isEqualTo(WebhookAdministration.State.PAUSED);
+      assertThat(admin.all().getFirst().previousSecret()).isPresent();
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package gotourl.store.clicks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.click.ClickStore.Count;
+import gotourl.click.ClickStore.Rank;
+import gotourl.support.DirectMemory;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** How often links were clicked, also if that is billions of times. */
+class ClickTotalsTest {
+
+  private static final int BILLION = 1_000_000_000;
+
+  private final ClickTotals totals = new ClickTotals();
+
+  @Test
+  void billionsOfClicksAreCountedAndTakenAwayAgain() {
+    for (int i = 0; i < 5; i++) {
+      totals.add(7, BILLION, BILLION / 2);
+    }
+    totals.add(8, 3, 0);
+    assertThat(totals.count(7)).isEqualTo(new Count(5L * BILLION, 5L * BILLION / 2));
+    assertThat(totals.ranking(Rank.FIRST, 10))
+        .containsExactly(new Rank(5L * BILLION / 2, 7), new Rank(3, 8));
+    for (int i = 0; i < 5; i++) {
+      totals.add(7, -BILLION, -BILLION / 2);
+    }
+    assertThat(totals.count(7)).isEqualTo(Count.NONE);
+    assertThat(totals.count(8)).isEqualTo(new Count(3, 0));
+    assertThat(totals.count()).isEqualTo(new Count(3, 0));
+  }
+
+  @Test
+  void theTotalsOfManyLinksDoNotCountAsDirectMemory() {
+    long links = 8_000_000;
+    long direct = DirectMemory.usedBytes();
+    for (long link = 0; link < links; link += 1000) {
+      totals.add(link, 1, 0);
+    }
+    assertThat(DirectMemory.usedBytes() - direct).isLessThan(links * Long.BYTES / 2);
+    assertThat(totals.count()).isEqualTo(new Count(links / 1000, 0));
+  }
+
+  @Test
+  void allClicksCanBeTakenWhateverTheirNumber() {
+    totals.add(1, BILLION, 0);
+    totals.add(1, BILLION, 1);
+    totals.add(100_000, 2, 2);
+    List<Count> taken = new ArrayList<>();
+    long next = 0;
+    while (next >= 0) {
+      next =
+          totals.drain(next, BILLION, (link, clicks, bots) -> taken.add(new Count(clicks, bots)));
+    }
+    assertThat(taken.stream().reduce(Count.NONE, Count::plus))
+        .isEqualTo(new Count(2L * BILLION + 2, 3));
+    assertThat(totals.count()).isEqualTo(Count.NONE);
+  }
+
+  @Test
+  void theEndIsBehindTheLastLinkThatHasClicks() {
+    assertThat(totals.end()).isZero();
+    totals.add(0, 1, 0);
+    assertThat(totals.end()).isEqualTo(1);
+    totals.add(70_000, 1, 0);
+    totals.add(200_000, 1, 0);
+    totals.add(200_000, -1, 0);
+    assertThat(totals.end()).isEqualTo(70_001);
+  }
+}

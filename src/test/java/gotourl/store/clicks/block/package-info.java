@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.store.clicks.block;
-
-import org.jspecify.annotations.NullMarked;

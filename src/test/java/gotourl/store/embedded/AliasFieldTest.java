@@ -1,0 +1,41 @@
+package gotourl.store.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What becomes of aliases when an older version, which does not know their field, saves a link. */
+class AliasFieldTest {
+
+  @Test
+  void aliasesRemainAliasesIfTheOlderVersionAddsAPreviousCode() {
+    LinkMetadata read = savedByOlderVersion(List.of("a", "b", "old"));
+    assertThat(read.aliases()).containsExactly("a", "b");
+    assertThat(read.previousCodes()).containsExactly("old");
+  }
+
+  @Test
+  void aPreviousCodeDoesNotTakeThePlaceOfADeletedAlias() {
+    LinkMetadata read = savedByOlderVersion(List.of("b", "old"));
+    assertThat(read.aliases()).isEmpty();
+    assertThat(read.previousCodes()).containsExactly("b", "old");
+  }
+
+  /**
+   * Saves a link that had the aliases a and b with other codes, and carries the last field over.
+   */
+  private static LinkMetadata savedByOlderVersion(List<String> codes) {
+    byte[] before = write(LinkMetadata.EMPTY.withAliases(List.of("a", "b")), LinkFields.NO_BYTES);
+    byte[] unknown = Arrays.copyOfRange(before, before.length - 7, before.length);
+    byte[] after = write(LinkMetadata.EMPTY.withPreviousCodes(codes), unknown);
+    return LinkFields.read(after, 0, after.length).metadata();
+  }
+
+  private static byte[] write(LinkMetadata metadata, byte[] unknown) {
+    return LinkFields.of(LinkContent.to("http://a/").withMetadata(metadata), unknown).write();
+  }
+}

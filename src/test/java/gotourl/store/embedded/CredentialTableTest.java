@@ -1,0 +1,40 @@
+package gotourl.store.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.access.Credential;
+import gotourl.access.CredentialLimits;
+import gotourl.access.Scope;
+import gotourl.access.Secret;
+import gotourl.access.Secret.SecretHash;
+import gotourl.access.StoredCredential;
+import java.time.Instant;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class CredentialTableTest {
+
+  private static final Instant TIME = Instant.parse("2026-12-01T00:00:00Z");
+
+  /** So a start finds them after a power cut between a compaction's new file and its old ones. */
+  @Test
+  void aRevokedSecretLetsNobodyInThoughItsFrameIsReadAsItWasAndAsCompactionLeavesIt() {
+    SecretHash hash = Secret.random(new Random(1)).hash();
+    Credential credential = new Credential(1, "anna", Set.of(Scope.READ), CredentialLimits.NONE);
+    var issued =
+        new LinkRecord.Issued(new StoredCredential(credential, hash, false, TIME, null, null));
+    var revoked = new LinkRecord.Revoked(1, TIME);
+    CredentialTable before = new CredentialTable();
+    before.apply(issued);
+    before.apply(revoked);
+    LinkRecord.OfCredential compacted = before.reduced(issued);
+    assertThat(compacted).isNotEqualTo(issued);
+
+    CredentialTable after = new CredentialTable();
+    after.apply(issued);
+    after.apply(compacted);
+    after.apply(revoked);
+    assertThat(after.find(hash)).isEmpty();
+  }
+}

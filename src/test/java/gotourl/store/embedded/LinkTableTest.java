@@ -1,0 +1,159 @@
+package gotourl.store.embedded;
+
+import static gotourl.support.Keys.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.journal.Batch;
+import gotourl.journal.Journal;
+import gotourl.journal.RawFrameReader;
+import gotourl.journal.Save;
+import gotourl.journal.Save.Refusal;
+import gotourl.journal.SaveLoop;
+import gotourl.journal.Segments;
+import gotourl.journal.SyncPolicy;
+import gotourl.link.Link;
+import gotourl.link.ListRequest;
+import gotourl.link.ListRequest.Order;
+import gotourl.support.SimDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** What the table makes of a journal, also of one that damage has made holes in. */
+class LinkTableTest {
+
+  private final SimDisk disk = new SimDisk(1);
+  private final List<String> findings = new ArrayList<>();
+
+  /** Its removal was lost with a damaged stretch of the journal. */
+  @Test
+  void aLinkWhoseKeyHasANewOwnerIsNotListed() throws Exception {
+    Link owner = link(2, 1, "k");
+    StoreTables tables = recovered(put(link(1, 1, "k")), put(owner));
+    assertThat(listed(tables)).containsExactly(owner);
+    assertThat(tables.links().size()).isEqualTo(1);
+    tables = recovered(tombstone(2, 2, "k"));
+    assertThat(listed(tables)).isEmpty();
+    assertThat(tables.links().size()).isZero();
+  }
+
+  /** The removal of the first and the add of the second were lost. */
+  @Test
+  void aLinkWhoseKeyWasRemovedIsNotListed() throws Exception {
+    StoreTables tables = recovered(put(link(1, 1, "k")), tombstone(2, 2, "k"));
+    assertThat(listed(tables)).isEmpty();
+    assertThat(tables.links().find(key("k"))).isNull();
+  }
+
+  @Test
+  void aTombstoneWithoutALinkChangesNothing() throws Exception {
+    StoreTables tables = recovered(put(link(1, 1, "k")), tombstone(2, 2, "j"));
+    assertThat(listed(tables)).containsExactly(link(1, 1, "k"));
+    assertThat(tables.links().nextNumber()).isEqualTo(3);
+  }
+
+  @Test
+  void aVersionWithoutFieldsHasNone() throws Exception {
+    StoreTables tables =
+        recovered(
+            new LinkRecord.Put(link(1, 1, "k"), LinkFrame.NO_SEGMENT, new byte[] {9, 1, 1}),
+            new LinkRecord.Put(link(1, 2, "k"), 1, LinkFields.NO_BYTES));
+    assertThat(tables.links().fieldsBytes(tables.links().hashed(key("k")))).isZero();
+    assertThat(tables.links().find(key("k"))).isEqualTo(link(1, 2, "k"));
+  }
+
+  /** Appends the records to the journal, as they are, and reads all of it into a new table. */
+  private StoreTables recovered(LinkRecord... records) throws IOException {
+    Segments segments = new Segments();
+    StoreTables tables = new StoreTables(segments, KeyHash.random(new Random(3)));
+    Recovery recovery = new Recovery(tables, findings::add);
+    Journal journal =
+        Journal.open(
+            disk,
+            Journal.Options.of(RecordCodec.CONTENT, SyncPolicy.ALWAYS),
+            segments,
+            new TableReplay(recovery, tables, InstantSource.system(), null),
+            InstantSource.system(),
+            new Random(4));
+    SaveLoop loop = new SaveLoop(journal, new SaveLoop.Options(10, 1 << 20), () -> {});
+    for (LinkRecord record : records) {
+      loop.submit(new Raw(record));
+      loop.saveOnce();
+    }
+    loop.close();
+    journal.close();
+    Segments read = new Segments();
+    StoreTables result = new StoreTables(read, KeyHash.random(new Random(3)));
+    Journal.replay(disk, RecordCodec.CONTENT, read, new Recovery(result, findings::add));
+    assertThat(findings).isEmpty();
+    return result;
+  }
+
+  /** Appends a record without a decision. */
+  private static final class Raw extends Save {
+    private final LinkRecord record;
+
+    Raw(LinkRecord record) {
+      super(1000);
+      this.record = record;
+    }
+
+    @Override
+    protected void decide(Batch batch) {
+      ByteBuffer out = ByteBuffer.allocate(1000);
+      int kind =
+          switch (record) {
+            case LinkRecord.Put put -> RecordCodec.encodePut(out, batch.segment(), put);
+            case LinkRecord.Tombstone tombstone ->
+                RecordCodec.encodeTombstone(out, batch.segment(), tombstone);
+            case LinkRecord.Purge purge -> RecordCodec.encodePurge(out, batch.segment(), purge);
+            case LinkRecord.Auxiliary aside -> throw new AssertionError(aside);
+            case LinkRecord.StoreIdentity birth -> throw new AssertionError(birth);
+            case LinkRecord.Claim claim -> throw new AssertionError(claim);
+          };
+      batch.append(kind, out.array(), out.position());
+    }
+
+    @Override
+    protected void publish() {}
+
+    @Override
+    protected void acknowledge() {}
+
+    @Override
+    protected void refuse(Refusal refusal) {
+      throw new AssertionError(refusal);
+    }
+
+    @Override
+    protected void fail(RuntimeException defect) {
+      throw defect;
+    }
+  }
+
+  private static LinkRecord put(Link link) {
+    return new LinkRecord.Put(link, LinkFrame.NO_SEGMENT, LinkFields.NO_BYTES);
+  }
+
+  private static LinkRecord tombstone(long number, int version, String code) {
+    return new LinkRecord.Tombstone(
+        number, version, key(code), Instant.EPOCH, LinkFrame.NO_SEGMENT);
+  }
+
+  private static List<Link> listed(StoreTables tables) {
+    // A page without a filter has no need of bytes.
+    RawFrameReader none = new RawFrameReader(new Segments(), new SimDisk(1));
+    PageScan scan = new PageScan(tables.links().source(none), ListRequest.first(Order.NEWEST, 10));
+    assertThat(scan.step()).isFalse();
+    return scan.page().links();
+  }
+
+  private static Link link(long number, int version, String code) {
+    return new Link(number, version, key(code), "http://a/", Instant.EPOCH, Instant.EPOCH);
+  }
+}

@@ -1,0 +1,109 @@
+package gotourl.store.embedded;
+
+import static gotourl.support.Keys.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.link.AddOptions;
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkSettings;
+import gotourl.link.LinkStore.Added;
+import gotourl.link.LinkStore.Existing;
+import gotourl.link.LinkStore.Reuse;
+import gotourl.link.LinkStore.Saved;
+import gotourl.support.SimDisk;
+import gotourl.support.TagCounts;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+/** Which links lead where, beyond what every engine does. */
+class ReuseIndexTest {
+
+  private static final AddOptions REUSING = new AddOptions(Optional.empty(), true);
+
+  private final SimDisk disk = new SimDisk(1);
+
+  private EmbeddedStore open() throws Exception {
+    return SimStore.openWithReuse(disk);
+  }
+
+  private static Added saved(EmbeddedStore store, CompletionStage<Added> stage) {
+    store.saveOnce();
+    return stage.toCompletableFuture().join();
+  }
+
+  @Test
+  void afterAStartItIsFilledBitByBit() throws Exception {
+    EmbeddedStore first = open();
+    saved(first, first.add(key("a"), "http://a/"));
+    first.close();
+    EmbeddedStore store = open();
+    assertThat(store.reuse()).isEqualTo(Reuse.FILLING);
+    store.maintenance().maintainOnce();
+    assertThat(store.reuse()).isEqualTo(Reuse.READY);
+    assertThat(saved(store, store.add(key("b"), LinkContent.to("http://a/"), REUSING)))
+        .isInstanceOfSatisfying(
+            Existing.class, there -> assertThat(there.link().key()).isEqualTo(key("a")));
+  }
+
+  @Test
+  void equalLinksOfOneBatchKnowOfEachOther() throws Exception {
+    EmbeddedStore store = open();
+    LinkContent noted =
+        new LinkContent("http://a/", LinkSettings.NONE, new LinkMetadata("a", ""), 3);
+    var plain = store.add(key("a"), LinkContent.to("http://a/"), REUSING);
+    var other = store.add(key("b"), noted, REUSING);
+    var again = store.add(key("c"), noted.withoutAuthor(), REUSING);
+    store.saveOnce();
+    assertThat(plain.toCompletableFuture().join()).isInstanceOf(Saved.class);
+    assertThat(other.toCompletableFuture().join()).isInstanceOf(Saved.class);
+    assertThat(again.toCompletableFuture().join())
+        .isInstanceOfSatisfying(
+            Existing.class, there -> assertThat(there.link().key()).isEqualTo(key("b")));
+  }
+
+  @Test
+  void tagsAreComparedByTheirNames() throws Exception {
+    EmbeddedStore store = open();
+    LinkContent tagged =
+        LinkContent.to("http://a/")
+            .withMetadata(LinkMetadata.EMPTY.withTags(TagCounts.tags("x", "y")));
+    var made = store.add(key("a"), tagged, REUSING);
+    var same = store.add(key("b"), tagged, REUSING);
+    store.saveOnce();
+    assertThat(made.toCompletableFuture().join()).isInstanceOf(Saved.class);
+    assertThat(same.toCompletableFuture().join()).isInstanceOf(Existing.class);
+    assertThat(saved(store, store.add(key("c"), tagged, REUSING))).isInstanceOf(Existing.class);
+    assertThat(saved(store, store.add(key("d"), LinkContent.to("http://a/"), REUSING)))
+        .isInstanceOf(Saved.class);
+  }
+
+  @Test
+  void ofManyLinksWithOneTargetSomeAreLookedAt() throws Exception {
+    EmbeddedStore store = open();
+    int count = 10 * ReuseIndex.MAX_CANDIDATES;
+    for (int i = 0; i < count; i++) {
+      saved(store, store.add(key("k" + i), titled(i), AddOptions.DEFAULT));
+    }
+    assertThat(saved(store, store.add(key("x"), titled(0), REUSING))).isInstanceOf(Existing.class);
+    assertThat(saved(store, store.add(key("y"), titled(count - 1), REUSING)))
+        .isInstanceOf(Saved.class);
+  }
+
+  private static LinkContent titled(int i) {
+    return new LinkContent(
+        "http://a/", LinkSettings.NONE, new LinkMetadata("title " + i, ""), LinkContent.NO_AUTHOR);
+  }
+
+  @Test
+  void itTakesTwelveBytesALink() throws Exception {
+    ReuseIndex index = new ReuseIndex(new byte[16], number -> (Link) null);
+    int count = 1_000_000;
+    for (int i = 0; i < count; i++) {
+      index.add(LinkContent.to("http://a/" + i), i);
+    }
+    assertThat(index.bytes() / (double) count).isBetween(8.0, 14.0);
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.store.embedded.copy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.store.embedded.maintenance;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.store.embedded.record;
-
-import org.jspecify.annotations.NullMarked;

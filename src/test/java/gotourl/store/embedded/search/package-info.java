@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.store.embedded.search;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.store.embedded.table;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package gotourl.transfer.model;
+
+import org.jspecify.annotations.NullMarked;

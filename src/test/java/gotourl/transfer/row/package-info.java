@@ -1,4 +1,0 @@
-@NullMarked
-package gotourl.transfer.row;
-
-import org.jspecify.annotations.NullMarked;
