@@ -68,8 +68,8 @@ async function constantsOf(/** @type {string} */ name) {
 
 test('German has a text for each problem type and each code of a field error', async () => {
   const { TYPES, CODES } = await import(`${WEB}texts/de/problems.js`);
-  assert.deepEqual((await constantsOf('http/api/message/Problem')).filter((type) => !(type in TYPES)), []);
-  const source = (await javaSource('http/api/link/FieldValidation')) + (await javaSource('http/api/message/ApiTypes'));
+  assert.deepEqual((await constantsOf('api/message/Problem')).filter((type) => !(type in TYPES)), []);
+  const source = (await javaSource('api/link/FieldValidation')) + (await javaSource('api/message/ApiTypes'));
   const codes = [...source.matchAll(/"([a-z]+(?:-[a-z]+)+)"/g)].map(([, code]) => code);
   assert.ok(codes.includes('reserved-code'));
   assert.deepEqual(codes.filter((code = '') => !(code in CODES)), []);

@@ -1,6 +1,6 @@
 package gotourl.access;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import java.util.Optional;
 
 /** Authenticates clients by API key. Implementations are thread-safe and never block. */

@@ -1,12 +1,12 @@
 package gotourl.access;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.CredentialStore.Added;
 import gotourl.access.CredentialStore.Full;
 import gotourl.access.CredentialStore.Gone;
 import gotourl.access.CredentialStore.Missing;
 import gotourl.access.CredentialStore.New;
 import gotourl.access.CredentialStore.Removed;
-import gotourl.access.Secret.SecretHash;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package gotourl.access;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -83,7 +83,7 @@ public interface CredentialStore {
   sealed interface Added {}
 
   /** The credential was not added. */
-  sealed interface NotAdded extends Added, Claim, SecretService.CreateOutcome {}
+  sealed interface NotAdded extends Added, Claim, ApiKeyService.CreateOutcome {}
 
   sealed interface Claim {}
 

@@ -1,6 +1,6 @@
 package gotourl.access;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.concurrent.Intervals;
 import gotourl.crypto.Hmac;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package gotourl.access;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.UserStore.Outcome;
 import gotourl.owner.Owner;
 import java.time.InstantSource;

@@ -2,7 +2,7 @@ package gotourl.access;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.concurrent.Intervals;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package gotourl.access;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import java.time.Duration;
 import java.util.Optional;
 

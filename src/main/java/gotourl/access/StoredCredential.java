@@ -1,6 +1,6 @@
 package gotourl.access;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public record StoredCredential(
     return expires == null || now.isBefore(expires);
   }
 
-  /** Returns whether this is a {@link CompatibilityKey}. */
+  /** Returns whether this is a {@link CompatibilityApiKey}. */
   public boolean isCompatibilityKey() {
     return hash.equals(hash.forCompatibility());
   }

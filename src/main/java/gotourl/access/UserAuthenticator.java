@@ -1,6 +1,6 @@
 package gotourl.access;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.User.PersonalKey;
 import gotourl.access.User.RememberedSession;
 import gotourl.concurrent.Intervals;

@@ -1,6 +1,6 @@
 package gotourl.access;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.User.Invitation;
 import gotourl.access.User.PersonalKey;
 import gotourl.access.UserException.Reason;
@@ -55,7 +55,7 @@ public final class UserService {
   public record Invited(User user, String token) {}
 
   /** A new personal API key. This is the only time its value is available. */
-  public record CreatedKey(PersonalKey key, Secret secret) {}
+  public record CreatedKey(PersonalKey key, ApiKey secret) {}
 
   public UserTable all() {
     return credentials.users().latest();
@@ -286,7 +286,7 @@ public final class UserService {
 
   /** Creates a personal API key. The caller must have validated the request. */
   public CreatedKey createKey(int number, NewCredential request) throws UserException {
-    Secret secret = Secret.random(random);
+    ApiKey secret = ApiKey.random(random);
     PersonalKey key =
         new PersonalKey(
             secret.hash(),

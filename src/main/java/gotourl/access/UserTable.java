@@ -1,6 +1,6 @@
 package gotourl.access;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.io.Varint;
 import gotourl.owner.Owner;
 import java.util.Arrays;

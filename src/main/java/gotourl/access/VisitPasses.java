@@ -2,7 +2,7 @@ package gotourl.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.crypto.Hmac;
 import gotourl.visitor.UserAgent;
 import java.security.MessageDigest;

@@ -2,7 +2,7 @@
  * Authentication and permissions: users, API keys, browser sessions and proxy sign-in.
  *
  * <ul>
- *   <li>{@link gotourl.access.SecretService} manages API keys.
+ *   <li>{@link gotourl.access.ApiKeyService} manages API keys.
  *   <li>{@link gotourl.access.UserService} manages user accounts, which the engines keep in a
  *       {@link gotourl.access.UserStore}.
  *   <li>{@link gotourl.access.PasskeyService} manages and verifies the passkeys of users.
@@ -16,7 +16,7 @@
  *
  * <p>All of these are thread-safe. Only user management, sessions and sign-in tokens may block,
  * because servers can share them. An API key is never stored, logged or included in {@code
- * toString}. Only {@link gotourl.access.Secret#reveal} returns its value.
+ * toString}. Only {@link gotourl.access.ApiKey#reveal} returns its value.
  */
 @NullMarked
 package gotourl.access;

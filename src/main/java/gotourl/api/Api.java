@@ -1,17 +1,17 @@
 package gotourl.api;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.Authenticator;
 import gotourl.access.CreationQuotas;
 import gotourl.access.Credential;
 import gotourl.access.Scope;
-import gotourl.access.SecretService;
 import gotourl.access.UserSessions;
 import gotourl.access.VisitPasses;
 import gotourl.api.ApiRoutes.Resources;
 import gotourl.api.ApiRoutes.Row;
 import gotourl.api.access.AccessApi;
 import gotourl.api.access.CreationAuthorization;
-import gotourl.api.access.RegisteredKeys;
+import gotourl.api.access.RegisteredApiKeys;
 import gotourl.api.click.ClickApi;
 import gotourl.api.domain.DomainApi;
 import gotourl.api.endpoint.AccessScope;
@@ -97,7 +97,7 @@ public final class Api {
    */
   public Api(
       Authenticator credentials,
-      SecretService secrets,
+      ApiKeyService secrets,
       Shortener shortener,
       LinkService stored,
       ClickStore clicks,
@@ -233,7 +233,7 @@ public final class Api {
     return credentials;
   }
 
-  public RegisteredKeys registeredKeys() {
+  public RegisteredApiKeys registeredKeys() {
     return resources.access().registeredKeys();
   }
 

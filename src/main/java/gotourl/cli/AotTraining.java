@@ -10,7 +10,7 @@ import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
-import gotourl.server.AdminSecret;
+import gotourl.server.AdminApiKey;
 import gotourl.server.ServerAssembly;
 import java.io.EOFException;
 import java.io.IOException;
@@ -153,7 +153,7 @@ final class AotTraining {
 
   /** Calls the API, because an event loop builds the route table for the first call. */
   private void callApi(String code) throws IOException, CommandException {
-    String secret = Files.readString(directory.resolve(AdminSecret.FILE)).strip();
+    String secret = Files.readString(directory.resolve(AdminApiKey.FILE)).strip();
     try (Socket socket = connect()) {
       String request =
           "GET /%s/links/%s HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer %s\r\n\r\n"
@@ -170,7 +170,7 @@ final class AotTraining {
             Setting.SERVER.environmentName(),
             "http://127.0.0.1:" + address.getPort(),
             Setting.SECRET.fileEnvironmentName(),
-            directory.resolve(AdminSecret.FILE).toString());
+            directory.resolve(AdminApiKey.FILE).toString());
     for (List<String> command : COMMANDS) {
       int code =
           Main.run(new Terminal(nowhere, nowhere), environment, command.toArray(String[]::new));

@@ -9,7 +9,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore;
 import gotourl.link.TagName;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BasePath;
@@ -140,16 +140,16 @@ final class BackupSelection {
     Optional<String> host = input.last(DOMAIN).or(named::domain);
     NamedDomain domain = host.isPresent() ? domain(domains, base, host.get()) : domains.ofDefault();
     Optional<Link> link =
-        switch (Key.parse(domain.domain(), named.code())) {
-          case Key.Valid(Key key) -> linkOrOwnerOfAlias(store, key);
-          case Key.Invalid _ -> Optional.empty();
+        switch (LinkKey.parse(domain.domain(), named.code())) {
+          case LinkKey.Valid(LinkKey key) -> linkOrOwnerOfAlias(store, key);
+          case LinkKey.Invalid _ -> Optional.empty();
         };
     return link.orElseThrow(
         () -> new CommandException(backup + " does not contain the link " + input.first()));
   }
 
   /** An alias restored by itself would not redirect, and might replace its own renamed link. */
-  private static Optional<Link> linkOrOwnerOfAlias(LinkStore store, Key key) {
+  private static Optional<Link> linkOrOwnerOfAlias(LinkStore store, LinkKey key) {
     Optional<Link> named = store.find(key).toCompletableFuture().join();
     return named
         .flatMap(Link::successor)

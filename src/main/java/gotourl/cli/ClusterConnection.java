@@ -5,8 +5,8 @@ import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.link.UnreachableException;
 import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.click.CassandraClicks;
 import gotourl.store.cassandra.click.ClusterClicks;
-import gotourl.store.cassandra.click.SharedClicks;
 import gotourl.store.cassandra.migration.ClusterRetry;
 import gotourl.store.cassandra.ranking.LinkGroups;
 import gotourl.store.cassandra.session.ClusterException;
@@ -25,7 +25,7 @@ record ClusterConnection(CassandraStore store, ClusterClicks clicks) implements 
       Configuration configuration, ClusterSettings cluster, Path temporary)
       throws CommandException {
     CassandraStore store = store(configuration, cluster);
-    SharedClicks shared = store.clicks(configuration.clicks().fullDays());
+    CassandraClicks shared = store.clicks(configuration.clicks().fullDays());
     ClusterClicks clicks =
         ClusterClicks.open(
             temporary,

@@ -17,16 +17,16 @@ import java.util.Optional;
  */
 final class LinkAuthors {
 
-  private final SecretNames keys;
+  private final ApiKeyNames keys;
   private final Map<String, Account> users = new HashMap<>();
 
-  private LinkAuthors(SecretNames keys) {
+  private LinkAuthors(ApiKeyNames keys) {
     this.keys = keys;
   }
 
   /** Fetches the authors with these numbers, as far as the caller may see them. */
   static LinkAuthors of(ApiClient api, Collection<String> numbers) throws CommandException {
-    LinkAuthors authors = new LinkAuthors(SecretNames.ifAllowed(api));
+    LinkAuthors authors = new LinkAuthors(ApiKeyNames.ifAllowed(api));
     for (String number : numbers) {
       if (authors.keys.name(number).isEmpty()) {
         findUser(api, number).ifPresent(user -> authors.users.put(number, user));
@@ -44,7 +44,7 @@ final class LinkAuthors {
   /** Returns a description of each author with this name or email address, by number. */
   static Map<String, String> named(ApiClient api, String name) throws CommandException {
     Map<String, String> authors = new LinkedHashMap<>();
-    SecretNames.of(api).withName(name).forEach(key -> authors.put(key.number(), key.description()));
+    ApiKeyNames.of(api).withName(name).forEach(key -> authors.put(key.number(), key.description()));
     usersNamed(api, name).forEach(user -> authors.put(user.number(), user.description()));
     return authors;
   }

@@ -1,6 +1,6 @@
 package gotourl.cli;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.cli.client.ApiClient;
 import gotourl.cli.client.LoginStore;
 import gotourl.cli.client.ServerAccess;
@@ -43,8 +43,8 @@ public final class LoginCommand implements Command {
     BaseUrl url = url(input.first());
     LoginStore logins = logins(configuration);
     ServerEndpoint server = new ServerEndpoint.Named(url);
-    Secret secret =
-        Secret.parse(terminal.readHidden("API key for " + server.text()).strip())
+    ApiKey secret =
+        ApiKey.parse(terminal.readHidden("API key for " + server.text()).strip())
             .orElseThrow(() ->
                 CommandException.usageError(
                     "the API key is invalid or mistyped (expected goto_ followed by 38 "

@@ -30,7 +30,7 @@ public final class Main {
           new ImportCommand(),
           new ExportCommand(),
           new PurgeCommand(),
-          new SecretsCommand(),
+          new ApiKeysCommand(),
           new WebhooksCommand(),
           new ClusterCommand(),
           new UsersCommand(),

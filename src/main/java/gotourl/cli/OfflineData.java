@@ -12,7 +12,7 @@ import gotourl.link.LinkStore;
 import gotourl.server.AuditSetup;
 import gotourl.server.DataDirectory;
 import gotourl.store.audit.AuditFiles;
-import gotourl.store.cassandra.webhook.SharedWebhooks;
+import gotourl.store.cassandra.webhook.CassandraWebhooks;
 import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.webhook.WebhookFiles;
@@ -102,7 +102,7 @@ record OfflineData(
           trail(
               configuration,
               connection.store().access().auditEvents(configuration.audit().retention())),
-          () -> new SharedWebhooks(connection.store().session()),
+          () -> new CassandraWebhooks(connection.store().session()),
           " (in " + cluster.address() + ")",
           () -> {
             try (temporary) {

@@ -15,7 +15,7 @@ import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import gotourl.server.DataDirectory;
@@ -132,15 +132,15 @@ public final class PurgeCommand implements Command {
         .orElseThrow(() -> new CommandException("the domain " + named.get() + " does not exist"));
   }
 
-  private static Key key(DomainKey domain, String code) throws CommandException {
-    return switch (Key.parse(domain, code)) {
-      case Key.Valid(Key key) -> key;
-      case Key.Invalid(Key.Fault fault) ->
+  private static LinkKey key(DomainKey domain, String code) throws CommandException {
+    return switch (LinkKey.parse(domain, code)) {
+      case LinkKey.Valid(LinkKey key) -> key;
+      case LinkKey.Invalid(LinkKey.Fault fault) ->
           throw new CommandException(code + ": " + fault.message());
     };
   }
 
-  private static void awaitPurged(EmbeddedStore store, Key key) throws CommandException {
+  private static void awaitPurged(EmbeddedStore store, LinkKey key) throws CommandException {
     try {
       if (!store.maintenance().awaitPurged(TIMEOUT)) {
         throw new CommandException(

@@ -1,6 +1,6 @@
 /**
  * What the Shlink and YOURLS adapters share. An adapter authenticates a request with {@link
- * gotourl.compat.KeyAuthentication} and translates it to calls of the native API, in process.
+ * gotourl.compat.ApiKeyAuthentication} and translates it to calls of the native API, in process.
  * Scopes, ownership, quotas, validation and the audit log therefore apply without any rule in the
  * adapter.
  *

@@ -14,7 +14,7 @@ public final class BackgroundLoop {
   /** Starts the thread and marks it as {@linkplain Vital vital}, so that its failure is fatal. */
   public void start(Thread loop) {
     thread = loop;
-    Vital.mark(loop).start();
+    CriticalThread.mark(loop).start();
   }
 
   public boolean isStarted() {

@@ -1,6 +1,6 @@
 package gotourl.config;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.SortedMap;

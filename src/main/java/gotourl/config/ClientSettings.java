@@ -1,6 +1,6 @@
 package gotourl.config;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.link.url.BaseUrl;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ public record ClientSettings(
     BaseUrl host,
     Precedence hostSource,
     Precedence directorySource,
-    Optional<Secret> secret,
+    Optional<ApiKey> secret,
     Optional<Path> secretFile,
     Optional<Path> userDirectory) {
 

@@ -1,6 +1,6 @@
 package gotourl.config;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.http.HttpServer;
 import gotourl.http.handler.AddMode;
 import gotourl.http.handler.ApiOptions;
@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 public record Configuration(
     String host,
     BaseUrl base,
-    Optional<Secret> adminSecret,
+    Optional<ApiKey> adminSecret,
     CertificateSettings certificates,
     int loops,
     HttpServer.Options http,

@@ -1,6 +1,6 @@
 package gotourl.config;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.accesslog.AccessLogFormat;
 import gotourl.http.handler.Rate;
 import gotourl.http.proxy.TrustedProxies;
@@ -164,19 +164,19 @@ final class SettingParsers {
     return choices.get(names.indexOf(text));
   }
 
-  static Optional<Secret> optionalSecret(String text) throws InvalidSettingException {
+  static Optional<ApiKey> optionalSecret(String text) throws InvalidSettingException {
     return secret(text, "is not a valid admin secret; generate one with \"goto secrets new\"");
   }
 
   /** Parses the API key that a command sends to a server. Returns empty if it is not set. */
-  static Optional<Secret> apiKey(String text) throws InvalidSettingException {
+  static Optional<ApiKey> apiKey(String text) throws InvalidSettingException {
     return secret(
         text, "is not a valid API key (expected goto_ followed by 38 letters and digits)");
   }
 
-  private static Optional<Secret> secret(String text, String errorMessage)
+  private static Optional<ApiKey> secret(String text, String errorMessage)
       throws InvalidSettingException {
-    Optional<Secret> secret = Secret.parse(text);
+    Optional<ApiKey> secret = ApiKey.parse(text);
     if (secret.isEmpty() && !text.isEmpty()) {
       throw new InvalidSettingException(
           text.matches("goto_[0-9A-Za-z]{38}")

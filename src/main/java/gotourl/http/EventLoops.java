@@ -1,6 +1,6 @@
 package gotourl.http;
 
-import gotourl.concurrent.Vital;
+import gotourl.concurrent.CriticalThread;
 import gotourl.http.message.ConnectionMemory;
 import gotourl.link.code.CodeBatch;
 import gotourl.link.url.BasePath;
@@ -70,7 +70,7 @@ final class EventLoops implements AutoCloseable {
 
   private void reportUnlessClosing(Future<?> ended) {
     if (!closing) {
-      Vital.report(
+      CriticalThread.report(
           Thread.currentThread(),
           new IllegalStateException("an event loop has stopped working", ended.cause()));
     }

@@ -4,7 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.owner.Owner;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
@@ -65,7 +65,7 @@ public record AliasOwners(LinkStore store, LinkWrites writes) {
    * @param ifUnattached computes the owner of a code that no link lists
    */
   CompletionStage<Optional<Unsaved>> update(
-      Key key, UnaryOperator<Owner> ifUnattached, int author, int attempt) {
+      LinkKey key, UnaryOperator<Owner> ifUnattached, int author, int attempt) {
     return store
         .findLatest(key)
         .thenCompose(found -> {

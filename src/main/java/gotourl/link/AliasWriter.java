@@ -6,7 +6,7 @@ import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.Shortener.Shortened;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ final class AliasWriter<O> {
 
   private final LinkStore store;
   private final LinkWrites writes;
-  private final Key key;
+  private final LinkKey key;
   private final LinkContent pointer;
   private final Function<Unsaved, O> unsaved;
   private final Function<Aliases.Taken, O> taken;
@@ -52,7 +52,7 @@ final class AliasWriter<O> {
   private AliasWriter(
       LinkStore store,
       LinkWrites writes,
-      Key key,
+      LinkKey key,
       LinkContent content,
       Function<Unsaved, O> unsaved,
       Function<Aliases.Taken, O> taken) {
@@ -66,7 +66,7 @@ final class AliasWriter<O> {
 
   /** Creates a link together with the aliases that its content lists. */
   static CompletionStage<Shortened> add(
-      LinkStore store, LinkWrites writes, Key key, LinkContent content, AddOptions options) {
+      LinkStore store, LinkWrites writes, LinkKey key, LinkContent content, AddOptions options) {
     List<String> aliases = content.metadata().aliases();
     if (aliases.contains(key.code())) {
       return completedFuture(new LinkStore.Reserved(key)); // A generated code equals an alias.
@@ -160,7 +160,7 @@ final class AliasWriter<O> {
    * which that request cannot delete, and this request does not delete it either.
    */
   private CompletionStage<Optional<O>> reserve(String code, ImportOrigin origin) {
-    Key alias = key.withCode(code);
+    LinkKey alias = key.withCode(code);
     Link holder = holders.get(code);
     CompletionStage<?> saving =
         holder == null

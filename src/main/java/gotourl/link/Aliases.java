@@ -1,7 +1,7 @@
 package gotourl.link;
 
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +23,7 @@ public final class Aliases {
       implements Checked, Shortener.Shortened, LinkChangeService.Edited {}
 
   /** Nothing was changed, because the code belongs to another link. */
-  public record Taken(Key alias) implements Shortener.Shortened, LinkChangeService.Edited {}
+  public record Taken(LinkKey alias) implements Shortener.Shortened, LinkChangeService.Edited {}
 
   private Aliases() {}
 
@@ -35,20 +35,20 @@ public final class Aliases {
   public static Checked check(
       DomainKey domain, String code, LinkContent content, List<String> requested) {
     LinkMetadata metadata = content.metadata();
-    Key.Parsed own = Key.parse(domain, code);
+    LinkKey.Parsed own = LinkKey.parse(domain, code);
     Set<String> aliases = new LinkedHashSet<>();
     for (String text : requested) {
-      switch (Key.parse(domain, text)) {
-        case Key.Invalid(Key.Fault fault) -> {
+      switch (LinkKey.parse(domain, text)) {
+        case LinkKey.Invalid(LinkKey.Fault fault) -> {
           return mustNotInclude(text, fault.message());
         }
-        case Key.Valid valid when valid.equals(own) -> {
+        case LinkKey.Valid valid when valid.equals(own) -> {
           return mustNotInclude(text, "it is the link's own short code");
         }
-        case Key.Valid(Key key) when metadata.previousCodes().contains(key.code()) -> {
+        case LinkKey.Valid(LinkKey key) when metadata.previousCodes().contains(key.code()) -> {
           return mustNotInclude(text, "it is already a previous code of the link");
         }
-        case Key.Valid(Key key) -> aliases.add(key.code());
+        case LinkKey.Valid(LinkKey key) -> aliases.add(key.code());
       }
     }
     if (aliases.size() + metadata.previousCodes().size() > LinkMetadata.MAX_PREVIOUS_CODES) {
@@ -66,7 +66,7 @@ public final class Aliases {
    * can make an alias the link's code, though.
    */
   static Checked checkEdit(
-      DomainKey domain, Link link, Key to, LinkContent edited, List<String> requested) {
+      DomainKey domain, Link link, LinkKey to, LinkContent edited, List<String> requested) {
     Checked checked = check(domain, link.key().code(), edited, requested);
     if (to.equals(link.key()) || !(checked instanceof Valid(LinkContent content))) {
       return checked;
@@ -76,7 +76,7 @@ public final class Aliases {
         : new Refused("cannot be changed together with the short code; make two separate changes");
   }
 
-  private static List<String> aliasesExcept(Key key, LinkContent content) {
+  private static List<String> aliasesExcept(LinkKey key, LinkContent content) {
     return content.metadata().aliases().stream().filter(code -> !code.equals(key.code())).toList();
   }
 

@@ -10,11 +10,11 @@ import gotourl.link.Shortener.NoFreeCode;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.CodeAlphabet;
 import gotourl.link.code.CodeFormat;
+import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
-import gotourl.link.code.Key.Invalid;
-import gotourl.link.code.Key.Valid;
-import gotourl.link.code.KeyGenerator;
+import gotourl.link.code.LinkKey;
+import gotourl.link.code.LinkKey.Invalid;
+import gotourl.link.code.LinkKey.Valid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ final class CodeAllocator {
    * The code generator. It is created lazily, because the store's generator secret can change until
    * the first sequence number is claimed.
    */
-  private volatile @Nullable KeyGenerator generator;
+  private volatile @Nullable CodeGenerator generator;
 
   private final List<NumberAllocator> numbers = new ArrayList<>();
 
@@ -64,14 +64,14 @@ final class CodeAllocator {
     this.store = store;
     this.writes = writes;
     alphabet = options.alphabet();
-    KeyGenerator any = new KeyGenerator(store.secret(), domain.foldsCase());
+    CodeGenerator any = new CodeGenerator(store.secret(), domain.foldsCase());
     first = options.sequential() ? SEQUENTIAL : options.keyLength();
     // As in the original program, sequential codes start at the store's next link number, so that
     // they skip the codes of imported links.
     numbers.add(
         new NumberAllocator(
             store, SEQUENTIAL, Long.MAX_VALUE, options.maxWaiting(), store::nextNumber));
-    for (int length = KeyGenerator.MIN_LENGTH; length <= KeyGenerator.MAX_LENGTH; length++) {
+    for (int length = CodeGenerator.MIN_LENGTH; length <= CodeGenerator.MAX_LENGTH; length++) {
       numbers.add(
           new NumberAllocator(store, length, any.capacity(length), options.maxWaiting(), () -> 0));
     }
@@ -92,19 +92,19 @@ final class CodeAllocator {
   }
 
   /** Returns why no valid code can have this format, or empty if the format is usable. */
-  Optional<Key.Fault> fault(CodeFormat format) {
-    int length = format.length().orElse(KeyGenerator.MIN_LENGTH);
+  Optional<LinkKey.Fault> fault(CodeFormat format) {
+    int length = format.length().orElse(CodeGenerator.MIN_LENGTH);
     // Validate a sample code. Any digits work, because generation skips individual invalid codes.
     String code = format.prefix() + "0".repeat(length);
-    return Key.parse(domain, code) instanceof Invalid(Key.Fault fault)
+    return LinkKey.parse(domain, code) instanceof Invalid(LinkKey.Fault fault)
         ? Optional.of(fault)
         : Optional.empty();
   }
 
-  private KeyGenerator generator() {
-    KeyGenerator known = generator;
+  private CodeGenerator generator() {
+    CodeGenerator known = generator;
     if (known == null) {
-      known = new KeyGenerator(store.secret(), domain.foldsCase());
+      known = new CodeGenerator(store.secret(), domain.foldsCase());
       generator = known;
     }
     return known;
@@ -203,7 +203,7 @@ final class CodeAllocator {
           }
           continue;
         }
-        Key key = key(digits);
+        LinkKey key = key(digits);
         if (key != null && !(hasCollided && store.peek(key) instanceof Peek.Found)) {
           used = taken;
           add(key);
@@ -220,14 +220,14 @@ final class CodeAllocator {
     }
 
     /** Returns the key, or null if the code is invalid or reserved, like robots.txt. */
-    private @Nullable Key key(String digits) {
-      return Key.parse(domain, prefix + digits) instanceof Valid(Key key)
-              && !Key.isSiteFile(key.code())
+    private @Nullable LinkKey key(String digits) {
+      return LinkKey.parse(domain, prefix + digits) instanceof Valid(LinkKey key)
+              && !LinkKey.isSiteFile(key.code())
           ? key
           : null;
     }
 
-    private void add(Key key) {
+    private void add(LinkKey key) {
       var _ =
           Shortener.add(store, writes, key, content, options)
               .whenComplete((outcome, defect) -> {
@@ -255,7 +255,7 @@ final class CodeAllocator {
 
     @Override
     public void usedUp() {
-      if (sequence == SEQUENTIAL || sequence == KeyGenerator.MAX_LENGTH) {
+      if (sequence == SEQUENTIAL || sequence == CodeGenerator.MAX_LENGTH) {
         result.complete(new NoFreeCode());
       } else {
         endSequence(sequence);

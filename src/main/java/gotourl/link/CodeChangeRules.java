@@ -1,7 +1,7 @@
 package gotourl.link;
 
 import gotourl.link.LinkStore.Moved;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +24,11 @@ public final class CodeChangeRules {
    * An allowed change. The engine stores {@link #atNewCode} at the new code, {@link
    * LinkContent#movedTo} at the old code, and {@link #repointed} at each previous code.
    */
-  public record Plan(Key from, Key to, List<Link> previous) implements Decision {
+  public record Plan(LinkKey from, LinkKey to, List<Link> previous) implements Decision {
 
     public LinkContent atNewCode(LinkContent content) {
-      Stream<Key> keys = Stream.concat(previous.stream().map(Link::key), Stream.of(from));
-      return withOtherCodes(content, keys.map(Key::code).toList());
+      Stream<LinkKey> keys = Stream.concat(previous.stream().map(Link::key), Stream.of(from));
+      return withOtherCodes(content, keys.map(LinkKey::code).toList());
     }
 
     public LinkContent repointed(Link previousCode) {
@@ -41,7 +41,7 @@ public final class CodeChangeRules {
   private CodeChangeRules() {}
 
   /** Decides whether the link may move to another code, reading links through {@code find}. */
-  public static Decision decide(Link link, Key to, Function<Key, Optional<Link>> find) {
+  public static Decision decide(Link link, LinkKey to, Function<LinkKey, Optional<Link>> find) {
     Link holder = find.apply(to).orElse(null);
     if (holder != null && !link.mayTakeOver(holder)) {
       return new Rejected(new LinkStore.Taken(holder));
@@ -58,7 +58,7 @@ public final class CodeChangeRules {
   }
 
   /** Returns the previous codes that still point to this link, oldest first. */
-  public static List<Link> previousCodes(Link link, Function<Key, Optional<Link>> find) {
+  public static List<Link> previousCodes(Link link, Function<LinkKey, Optional<Link>> find) {
     return link.metadata().otherCodes().stream()
         .flatMap(code -> find.apply(link.key().withCode(code)).stream())
         .filter(link::isSuccessorOf)

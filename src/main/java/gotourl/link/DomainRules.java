@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import java.util.Optional;
@@ -110,7 +110,7 @@ public final class DomainRules {
    * Returns the content as a store must save it under this key. Older releases do not know private
    * domains, so each link in one is withheld from them. An alias only refers to its link.
    */
-  public static LinkContent toSave(DomainList domains, Key key, LinkContent content) {
+  public static LinkContent toSave(DomainList domains, LinkKey key, LinkContent content) {
     LinkSettings settings = content.settings();
     boolean isWithheld = domains.isPrivate(key.domain()) && settings.movedTo().isEmpty();
     return isWithheld == settings.isWithheldForDomain()

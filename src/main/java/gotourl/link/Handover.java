@@ -8,7 +8,7 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ListRequest.Order;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.owner.Owner;
 import java.time.Duration;
 import java.util.List;
@@ -105,7 +105,7 @@ public final class Handover {
             UnaryOperator.identity(),
             old -> old.withOwner(next(old.owner())),
             author);
-    List<Key> keys = listed.stream().flatMap(this::current).map(Link::key).distinct().toList();
+    List<LinkKey> keys = listed.stream().flatMap(this::current).map(Link::key).distinct().toList();
     List<Edited> outcomes = all(keys, key -> links.changes().edit(key, VersionMatch.ANY, edit));
     changed +=
         outcomes.stream()

@@ -1,6 +1,6 @@
 package gotourl.link;
 
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.Owner;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import java.util.Optional;
 public record Link(
     long number,
     int version,
-    Key key,
+    LinkKey key,
     String target,
     LinkSettings settings,
     LinkMetadata metadata,
@@ -30,7 +30,12 @@ public record Link(
     Instant changed) {
 
   public Link(
-      long number, int version, Key key, LinkContent content, Instant created, Instant changed) {
+      long number,
+      int version,
+      LinkKey key,
+      LinkContent content,
+      Instant created,
+      Instant changed) {
     this(
         number,
         version,
@@ -43,7 +48,8 @@ public record Link(
         changed);
   }
 
-  public Link(long number, int version, Key key, String target, Instant created, Instant changed) {
+  public Link(
+      long number, int version, LinkKey key, String target, Instant created, Instant changed) {
     this(number, version, key, LinkContent.to(target), created, changed);
   }
 
@@ -60,7 +66,7 @@ public record Link(
   }
 
   /** Returns the link's current key if this is an alias or a previous code, and empty otherwise. */
-  public Optional<Key> successor() {
+  public Optional<LinkKey> successor() {
     return settings.movedTo().map(key::withCode);
   }
 

@@ -7,7 +7,7 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlPolicy;
@@ -115,12 +115,12 @@ public final class LinkChangeService {
    * <p>If the key is a previous code, the edit may change only its metadata and its {@code enabled}
    * and {@code trashed} settings.
    */
-  public CompletionStage<Edited> edit(Key key, VersionMatch versions, LinkEdit change) {
+  public CompletionStage<Edited> edit(LinkKey key, VersionMatch versions, LinkEdit change) {
     return edit(key, versions, change, policy::check);
   }
 
   private CompletionStage<Edited> edit(
-      Key key,
+      LinkKey key,
       VersionMatch versions,
       LinkEdit change,
       Function<String, UrlPolicy.Checked> targetCheck) {
@@ -150,12 +150,12 @@ public final class LinkChangeService {
    * Moves the link to the trash. It stops redirecting but keeps its code, and can be restored until
    * the cleanup deletes it.
    */
-  public CompletionStage<Edited> moveToTrash(Key key, VersionMatch versions, int author) {
+  public CompletionStage<Edited> moveToTrash(LinkKey key, VersionMatch versions, int author) {
     return edit(key, versions, LinkEdit.ofTrashed(true, author));
   }
 
   /** Restores the link from the trash. Has no effect on a link that is not in the trash. */
-  public CompletionStage<Edited> restoreFromTrash(Key key, VersionMatch versions, int author) {
+  public CompletionStage<Edited> restoreFromTrash(LinkKey key, VersionMatch versions, int author) {
     return edit(key, versions, LinkEdit.ofTrashed(false, author));
   }
 
@@ -163,7 +163,8 @@ public final class LinkChangeService {
    * Restores an earlier version of a link by saving its content as a new version. If the link is in
    * the trash, it is also restored from the trash.
    */
-  public CompletionStage<Edited> restore(Key key, VersionMatch versions, int version, int author) {
+  public CompletionStage<Edited> restore(
+      LinkKey key, VersionMatch versions, int version, int author) {
     return withLatest(
         Edited.class,
         key,
@@ -179,7 +180,7 @@ public final class LinkChangeService {
   }
 
   private CompletionStage<Edited> restore(
-      LinkStore.Page page, Key key, VersionMatch versions, int author) {
+      LinkStore.Page page, LinkKey key, VersionMatch versions, int author) {
     return page.links().stream()
         .findFirst()
         .map(link ->
@@ -192,13 +193,14 @@ public final class LinkChangeService {
   }
 
   private CompletionStage<Edited> edit(Link link, LinkEdit change) {
-    Optional<Key> code = Optional.empty();
+    Optional<LinkKey> code = Optional.empty();
     if (change.code().isPresent()) {
-      switch (Key.parse(domainOf(link), change.code().get().code())) {
-        case Key.Invalid(Key.Fault fault) -> {
+      switch (LinkKey.parse(domainOf(link), change.code().get().code())) {
+        case LinkKey.Invalid(LinkKey.Fault fault) -> {
           return completedFuture(new Shortener.CodeRefused(fault));
         }
-        case Key.Valid(Key key) -> code = Optional.of(key).filter(to -> !to.equals(link.key()));
+        case LinkKey.Valid(LinkKey key) ->
+            code = Optional.of(key).filter(to -> !to.equals(link.key()));
       }
     }
     if (code.isPresent() && code.equals(link.successor())) {
@@ -263,7 +265,7 @@ public final class LinkChangeService {
   }
 
   private CompletionStage<LinkStore.Moved> move(
-      Link link, Key to, LinkContent content, boolean keepsAlias) {
+      Link link, LinkKey to, LinkContent content, boolean keepsAlias) {
     return SeparatorRules.move(
         store,
         link.key(),
@@ -328,19 +330,19 @@ public final class LinkChangeService {
    * Permanently deletes the link if its current version is one of {@code versions}, freeing its
    * code.
    */
-  public CompletionStage<Removed> remove(Key key, VersionMatch versions) {
+  public CompletionStage<Removed> remove(LinkKey key, VersionMatch versions) {
     return remove(key, versions, writes::remove);
   }
 
   /** Permanently deletes the link and all its earlier versions. */
-  public CompletionStage<Removed> purge(Key key, VersionMatch versions) {
+  public CompletionStage<Removed> purge(LinkKey key, VersionMatch versions) {
     return remove(key, versions, writes::purge);
   }
 
   private CompletionStage<Removed> remove(
-      Key key,
+      LinkKey key,
       VersionMatch versions,
-      BiFunction<Key, Integer, CompletionStage<LinkStore.Removed>> removal) {
+      BiFunction<LinkKey, Integer, CompletionStage<LinkStore.Removed>> removal) {
     // Restricted callers always need a version check.
     boolean isAny = versions.any() && access.filter().isEmpty() && !access.owners().isLimited();
     return change(
@@ -357,7 +359,7 @@ public final class LinkChangeService {
    */
   private <O> CompletionStage<O> change(
       Class<O> type,
-      Key key,
+      LinkKey key,
       VersionMatch versions,
       Function<Link, CompletionStage<? extends O>> write) {
     return withLatest(
@@ -388,7 +390,7 @@ public final class LinkChangeService {
   }
 
   /** Tells why there is no link, unless the caller might not be allowed to know that it exists. */
-  private Edited missing(Key key) {
+  private Edited missing(LinkKey key) {
     return access.filter().isEmpty()
         ? store.unreadableReason(key).<Edited>map(why -> why).orElseGet(Missing::new)
         : new Missing();
@@ -396,7 +398,7 @@ public final class LinkChangeService {
 
   /** Runs a change on the latest version of a link, or refuses it if that cannot be read. */
   private <O> CompletionStage<O> withLatest(
-      Class<O> type, Key key, Function<Link, CompletionStage<O>> change, Supplier<O> missing) {
+      Class<O> type, LinkKey key, Function<Link, CompletionStage<O>> change, Supplier<O> missing) {
     return store
         .findLatest(key)
         .handle((found, failure) ->

@@ -1,7 +1,7 @@
 package gotourl.link;
 
 import gotourl.link.LinkState.LinkStates;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.owner.Owner;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public record LinkFilter(List<Condition> conditions) {
     boolean isMetBy(Link link);
 
     /** Returns false if the domain and code alone show that the link cannot match. */
-    default boolean canBeMetBy(Key key) {
+    default boolean canBeMetBy(LinkKey key) {
       return true;
     }
   }
@@ -52,7 +52,7 @@ public record LinkFilter(List<Condition> conditions) {
   /** A condition that depends only on the domain and code. */
   public sealed interface OnKey extends Condition {
     @Override
-    boolean canBeMetBy(Key key);
+    boolean canBeMetBy(LinkKey key);
 
     @Override
     default boolean isMetBy(Link link) {
@@ -72,7 +72,7 @@ public record LinkFilter(List<Condition> conditions) {
     }
 
     @Override
-    public boolean canBeMetBy(Key key) {
+    public boolean canBeMetBy(LinkKey key) {
       return domains.contains(key.domain());
     }
   }
@@ -84,7 +84,7 @@ public record LinkFilter(List<Condition> conditions) {
   public record WithPrefix(String prefix) implements OnKey {
 
     @Override
-    public boolean canBeMetBy(Key key) {
+    public boolean canBeMetBy(LinkKey key) {
       return key.code().regionMatches(true, 0, prefix, 0, prefix.length());
     }
   }
@@ -93,7 +93,7 @@ public record LinkFilter(List<Condition> conditions) {
   public record WithCode(Predicate<String> codes) implements OnKey {
 
     @Override
-    public boolean canBeMetBy(Key key) {
+    public boolean canBeMetBy(LinkKey key) {
       return codes.test(key.code());
     }
   }
@@ -283,7 +283,7 @@ public record LinkFilter(List<Condition> conditions) {
   }
 
   /** Returns false if the domain and code alone show that the link cannot match. */
-  public boolean canPass(Key key) {
+  public boolean canPass(LinkKey key) {
     return conditions.stream().allMatch(condition -> condition.canBeMetBy(key));
   }
 

@@ -5,7 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainName;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Rule.RuleText;
@@ -155,7 +155,7 @@ public final class LinkService {
     return RulesReader.parse(rules, policy);
   }
 
-  public CompletionStage<Optional<Link>> find(Key key) {
+  public CompletionStage<Optional<Link>> find(LinkKey key) {
     return switch (store.peek(key)) {
       case Peek.Found(Link link) -> access.visible(Optional.of(link));
       case Peek.Absent _ -> completedFuture(Optional.empty());
@@ -167,7 +167,7 @@ public final class LinkService {
    * Finds a link without using the cache of a cluster's server, which may lack a change that the
    * caller has just made on another server. During an outage, the result may be out of date.
    */
-  public CompletionStage<Optional<Link>> findUncached(Key key) {
+  public CompletionStage<Optional<Link>> findUncached(LinkKey key) {
     return store.find(key).thenCompose(access::visible);
   }
 
@@ -196,7 +196,7 @@ public final class LinkService {
    * Lists all stored versions of a link. This method does not check permissions, so the caller must
    * call {@link #canAccess} on the newest version. {@link PendingPage#cancel} stops the search.
    */
-  public PendingPage history(Key key) {
+  public PendingPage history(LinkKey key) {
     return store.history(key);
   }
 

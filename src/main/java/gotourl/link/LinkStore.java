@@ -1,10 +1,10 @@
 package gotourl.link;
 
 import gotourl.link.code.CodeBatch;
+import gotourl.link.code.CodeGenerator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.LinkKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
   }
 
   /**
-   * Returns a copy of the code generator's secret, {@link KeyGenerator#SECRET_BYTES} bytes long.
+   * Returns a copy of the code generator's secret, {@link CodeGenerator#SECRET_BYTES} bytes long.
    */
   byte[] secret();
 
@@ -52,13 +52,13 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
   CompletionStage<Adopted> adopt(Generator generator);
 
   /** Looks up a key in memory. Never blocks. */
-  Peek peek(Key key);
+  Peek peek(LinkKey key);
 
   /**
    * Works like {@link #peek}, but the link may lack its metadata and author. A redirect needs
    * neither, and decoding them can cost more than the lookup.
    */
-  default Peek peekToRedirect(Key key) {
+  default Peek peekToRedirect(LinkKey key) {
     return peek(key);
   }
 
@@ -72,10 +72,10 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
    * Looks up a key without the cache that {@link #peek} uses. The stage fails with {@link
    * UnreachableException} if the database is unavailable and no older copy of the link is at hand.
    */
-  CompletionStage<Optional<Link>> find(Key key);
+  CompletionStage<Optional<Link>> find(LinkKey key);
 
   /** Works like {@link #find}, but never returns an older copy. Use it to decide on a change. */
-  default CompletionStage<Optional<Link>> findLatest(Key key) {
+  default CompletionStage<Optional<Link>> findLatest(LinkKey key) {
     return find(key);
   }
 
@@ -88,16 +88,16 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
    * since matching them loosely would make them easier to guess. Reads only memory and never
    * blocks. If the domain ignores separators, {@link SeparatorRules#choose} decides.
    */
-  Peek peekSimilar(Key key);
+  Peek peekSimilar(LinkKey key);
 
   /**
    * Finds the links that have a {@linkplain SeparatorRules spelling} of this code, including the
    * code itself. The domain must ignore separators.
    */
-  CompletionStage<List<Link>> findSpellings(Key key);
+  CompletionStage<List<Link>> findSpellings(LinkKey key);
 
   /** Looks up a key for which {@link #peekSimilar} returned {@link Peek.Elsewhere}. */
-  default CompletionStage<Optional<Link>> findSimilar(Key key) {
+  default CompletionStage<Optional<Link>> findSimilar(LinkKey key) {
     return CompletableFuture.completedFuture(
         peekSimilar(key) instanceof Peek.Found(Link similar)
             ? Optional.of(similar)
@@ -105,7 +105,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
   }
 
   /** Works like {@link #peek}, but resolves an alias to its link. Other keys cost nothing extra. */
-  default Peek peekCurrent(Key key) {
+  default Peek peekCurrent(LinkKey key) {
     Peek peeked = peek(key);
     if (!(peeked instanceof Peek.Found(Link previous)) || !previous.isActiveAlias()) {
       return peeked;
@@ -118,7 +118,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
   }
 
   /** Looks up a key for which {@link #peekCurrent} returned {@link Peek.Elsewhere}. */
-  default CompletionStage<Optional<Link>> findCurrent(Key key) {
+  default CompletionStage<Optional<Link>> findCurrent(LinkKey key) {
     return find(key)
         .thenCompose(found ->
             found.isPresent() && found.get().isActiveAlias()
@@ -129,7 +129,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
   }
 
   /** Finds the link for a key, resolving aliases. Checks memory before querying the database. */
-  default CompletionStage<Optional<Link>> lookUp(Key key) {
+  default CompletionStage<Optional<Link>> lookUp(LinkKey key) {
     return switch (peekCurrent(key)) {
       case Peek.Found(Link link) -> CompletableFuture.completedFuture(Optional.of(link));
       case Peek.Absent _ -> CompletableFuture.completedFuture(Optional.empty());
@@ -141,7 +141,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
    * Returns why the link under this key can be neither read nor changed, or empty if there is no
    * such unreadable link. Reads only memory and never blocks.
    */
-  default Optional<Unsaved> unreadableReason(Key key) {
+  default Optional<Unsaved> unreadableReason(LinkKey key) {
     return Optional.empty();
   }
 
@@ -166,7 +166,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
    *
    * @param number the number of the link that the caller saw under this key
    */
-  CompletionStage<Charged> countVisit(Key key, long number);
+  CompletionStage<Charged> countVisit(LinkKey key, long number);
 
   /**
    * Returns the visits counted against a link's limit, or {@link #VISITS_UNKNOWN} if the count was
@@ -226,7 +226,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
    * key has no link. This runs as a search, but fails rather than returning a partial page when it
    * times out. Older versions are omitted once the page reaches {@link #MAX_VERSIONS_BYTES}.
    */
-  PendingPage history(Key key);
+  PendingPage history(LinkKey key);
 
   /**
    * Loads the given version of each link in one search, as a single unordered page. Missing links
@@ -235,7 +235,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
    *
    * @param versions at most {@link #MAX_EARLIER} entries
    */
-  PendingPage earlier(Map<Key, Integer> versions);
+  PendingPage earlier(Map<LinkKey, Integer> versions);
 
   /**
    * Returns whether any link in this domain is {@link LinkSettings#crawlable}. Reads only memory
@@ -276,7 +276,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
    * The highest sequence ID. Sequence 0 is for sequential codes, 1 to 10 are for generated codes of
    * that length, and the last one is {@link #NUMBERS}.
    */
-  int MAX_SEQUENCE = KeyGenerator.SEQUENCES;
+  int MAX_SEQUENCE = CodeGenerator.SEQUENCES;
 
   /** The ID of the sequence of link numbers. Claiming numbers from it makes new links skip them. */
   int NUMBERS = MAX_SEQUENCE;
@@ -442,7 +442,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
   record Taken(Link holder) implements Added, Moved {}
 
   /** The short code is used by a link that this server cannot read. Nothing was changed. */
-  record Reserved(Key key) implements Added, Moved {}
+  record Reserved(LinkKey key) implements Added, Moved {}
 
   /** The link already has {@link LinkMetadata#MAX_PREVIOUS_CODES} previous codes. */
   record TooManyCodes() implements Moved {}

@@ -4,7 +4,7 @@ import gotourl.link.CodeSimilarity.Match;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.PathSuffix;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class LinkSuggestions {
 
   /** Finds the link that has exactly this code, whether or not it is active. */
   public Optional<Link> find(String code) {
-    return Key.parse(domain, code) instanceof Key.Valid(Key key)
+    return LinkKey.parse(domain, code) instanceof LinkKey.Valid(LinkKey key)
         ? links.findUncached(key).toCompletableFuture().join()
         : Optional.empty();
   }
@@ -79,8 +79,8 @@ public final class LinkSuggestions {
       return List.of();
     }
     CodeSimilarity similarity = new CodeSimilarity(segments);
-    Comparator<Key> bestFirst =
-        Comparator.<Key, Match>comparing(key -> similarity.of(key.code()))
+    Comparator<LinkKey> bestFirst =
+        Comparator.<LinkKey, Match>comparing(key -> similarity.of(key.code()))
             .thenComparingInt(key -> key.code().length())
             .thenComparing(Comparator.naturalOrder());
     return candidates(segments, similarity).stream()
@@ -132,7 +132,7 @@ public final class LinkSuggestions {
         .filter(current -> links.states().of(current) == LinkState.ACTIVE);
   }
 
-  private static Suggested suggest(Key key, Link link, List<String> typed) {
+  private static Suggested suggest(LinkKey key, Link link, List<String> typed) {
     List<String> code = List.of(key.code().split("/", -1));
     List<String> rest = typed.subList(Math.min(code.size(), typed.size()), typed.size());
     PathSuffix suffix = PathSuffix.of(rest);

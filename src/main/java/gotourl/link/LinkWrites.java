@@ -1,6 +1,6 @@
 package gotourl.link;
 
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -19,13 +19,13 @@ public interface LinkWrites {
    * allow reuse and the {@link LinkStore#reuse} index is ready, an identical existing link is
    * returned instead of a new one.
    */
-  CompletionStage<LinkStore.Added> add(Key key, LinkContent content, AddOptions options);
+  CompletionStage<LinkStore.Added> add(LinkKey key, LinkContent content, AddOptions options);
 
-  default CompletionStage<LinkStore.Added> add(Key key, LinkContent content) {
+  default CompletionStage<LinkStore.Added> add(LinkKey key, LinkContent content) {
     return add(key, content, AddOptions.DEFAULT);
   }
 
-  default CompletionStage<LinkStore.Added> add(Key key, String target) {
+  default CompletionStage<LinkStore.Added> add(LinkKey key, String target) {
     return add(key, LinkContent.to(target));
   }
 
@@ -34,10 +34,10 @@ public interface LinkWrites {
    *
    * @param version the version that the caller saw, or {@link #ANY_VERSION}
    */
-  CompletionStage<LinkStore.Replaced> replace(Key key, int version, LinkContent content);
+  CompletionStage<LinkStore.Replaced> replace(LinkKey key, int version, LinkContent content);
 
   /** Saves a new version of the link that has this target and no settings or metadata. */
-  default CompletionStage<LinkStore.Replaced> replace(Key key, int version, String target) {
+  default CompletionStage<LinkStore.Replaced> replace(LinkKey key, int version, String target) {
     return replace(key, version, LinkContent.to(target));
   }
 
@@ -51,7 +51,7 @@ public interface LinkWrites {
    * @param keepsAlias whether the old key keeps redirecting as an alias
    */
   CompletionStage<LinkStore.Moved> move(
-      Key key, int version, Key to, LinkContent content, boolean keepsAlias);
+      LinkKey key, int version, LinkKey to, LinkContent content, boolean keepsAlias);
 
   /**
    * Deletes the link and its previous codes. Its codes may be reused, but its number never is. A
@@ -59,7 +59,7 @@ public interface LinkWrites {
    *
    * @param version the version that the caller saw, or {@link #ANY_VERSION}
    */
-  CompletionStage<LinkStore.Removed> remove(Key key, int version);
+  CompletionStage<LinkStore.Removed> remove(LinkKey key, int version);
 
   /**
    * Deletes the link, its previous codes and all their versions, so that none can be restored.
@@ -67,9 +67,9 @@ public interface LinkWrites {
    *
    * @param version the version that the caller saw, or {@link #ANY_VERSION}
    */
-  CompletionStage<LinkStore.Removed> purge(Key key, int version);
+  CompletionStage<LinkStore.Removed> purge(LinkKey key, int version);
 
-  default CompletionStage<LinkStore.Removed> purge(Key key) {
+  default CompletionStage<LinkStore.Removed> purge(LinkKey key) {
     return purge(key, ANY_VERSION);
   }
 }

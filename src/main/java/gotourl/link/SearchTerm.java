@@ -1,6 +1,6 @@
 package gotourl.link;
 
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.code.TextNormalizer;
 import gotourl.link.url.ReadableUrl;
 import gotourl.link.url.UrlTemplate;
@@ -33,7 +33,7 @@ public final class SearchTerm {
   private final List<String> urlForms;
   private final String decodedUrl;
   private final List<ExactCode> exactCodes;
-  private final Optional<Key> shortUrl;
+  private final Optional<LinkKey> shortUrl;
 
   private SearchTerm(
       String given,
@@ -41,7 +41,7 @@ public final class SearchTerm {
       List<String> urlForms,
       String decodedUrl,
       List<ExactCode> exactCodes,
-      Optional<Key> shortUrl) {
+      Optional<LinkKey> shortUrl) {
     this.given = given;
     this.text = text;
     this.urlForms = urlForms;
@@ -60,7 +60,7 @@ public final class SearchTerm {
 
     static final int ANY_DOMAIN = -1;
 
-    boolean isOf(Key key) {
+    boolean isOf(LinkKey key) {
       return (domain == ANY_DOMAIN || domain == key.domain())
           && code.equals(asciiLower(key.code()));
     }
@@ -121,11 +121,11 @@ public final class SearchTerm {
   }
 
   /** Returns a term that also matches a code: in the domain of {@code url}, or else in any. */
-  private SearchTerm or(String code, Optional<Key> url) {
+  private SearchTerm or(String code, Optional<LinkKey> url) {
     if (code.length() > TextNormalizer.MAX_CHARS) {
       return this;
     }
-    int domain = url.map(Key::domain).orElse(ExactCode.ANY_DOMAIN);
+    int domain = url.map(LinkKey::domain).orElse(ExactCode.ANY_DOMAIN);
     String composed = TextNormalizer.compose(code);
     List<ExactCode> all = new ArrayList<>(exactCodes);
     for (String form : List.of(composed, TextNormalizer.fold(composed))) {
@@ -200,7 +200,7 @@ public final class SearchTerm {
   }
 
   /** Returns the domain and code if the term is a short URL of this server. */
-  public Optional<Key> shortUrl() {
+  public Optional<LinkKey> shortUrl() {
     return shortUrl;
   }
 

@@ -6,7 +6,7 @@ import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Moved;
 import gotourl.link.LinkStore.Taken;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /**
  * The rules of a domain that ignores separators (hyphens and underscores) in codes, shared by all
  * storage engines. The <em>spellings</em> of a code are the custom codes that differ from it at
- * most in separators and in what {@link Key#similar} ignores.
+ * most in separators and in what {@link LinkKey#similar} ignores.
  *
  * <p>A new spelling of an existing code is refused, because it would take visitors away from that
  * link. The check is not atomic with the write, and a domain can have older duplicates. An exact
@@ -29,15 +29,15 @@ public final class SeparatorRules {
   private SeparatorRules() {}
 
   /** Returns the key that all spellings of this one have in common. */
-  public static Key canonical(Key key) {
+  public static LinkKey canonical(LinkKey key) {
     return withoutSeparators(key.similar());
   }
 
-  public static boolean hasSeparators(Key key) {
+  public static boolean hasSeparators(LinkKey key) {
     return key.code().indexOf('-') >= 0 || key.code().indexOf('_') >= 0;
   }
 
-  private static Key withoutSeparators(Key key) {
+  private static LinkKey withoutSeparators(LinkKey key) {
     return hasSeparators(key) ? key.withCode(key.code().replace("-", "").replace("_", "")) : key;
   }
 
@@ -46,7 +46,7 @@ public final class SeparatorRules {
    * Codes with the same separators come first, as they match on every domain. Codes in the same
    * case come next.
    */
-  public static Optional<Link> choose(Key requested, List<Link> spellings) {
+  public static Optional<Link> choose(LinkKey requested, List<Link> spellings) {
     List<Link> closest = matching(spellings, key -> key.similar().equals(requested.similar()));
     if (closest.isEmpty()) {
       closest =
@@ -60,11 +60,11 @@ public final class SeparatorRules {
         : Optional.empty();
   }
 
-  private static List<Link> matching(List<Link> links, Predicate<Key> test) {
+  private static List<Link> matching(List<Link> links, Predicate<LinkKey> test) {
     return links.stream().filter(link -> test.test(link.key())).toList();
   }
 
-  private static Key currentKey(Link link) {
+  private static LinkKey currentKey(Link link) {
     return link.successor().orElse(link.key());
   }
 
@@ -75,7 +75,7 @@ public final class SeparatorRules {
 
   /** Runs {@code add}, unless an unrelated link has another spelling of the key. */
   public static CompletionStage<Added> add(
-      LinkStore store, Key key, LinkContent content, Supplier<CompletionStage<Added>> add) {
+      LinkStore store, LinkKey key, LinkContent content, Supplier<CompletionStage<Added>> add) {
     return ignoresSeparators(store, key)
         ? unlessTaken(holder(store, key, content), Taken::new, unsaved -> unsaved, add)
         : add.get();
@@ -83,7 +83,7 @@ public final class SeparatorRules {
 
   /** Runs {@code move}, unless a link other than {@code from} has another spelling of the key. */
   static CompletionStage<Moved> move(
-      LinkStore store, Key from, Key to, Supplier<CompletionStage<Moved>> move) {
+      LinkStore store, LinkKey from, LinkKey to, Supplier<CompletionStage<Moved>> move) {
     return ignoresSeparators(store, to)
         ? unlessTaken(holder(store, to, from), Taken::new, unsaved -> unsaved, move)
         : move.get();
@@ -91,15 +91,16 @@ public final class SeparatorRules {
 
   /** Finds the link that prevents a new link from having this key by having another spelling. */
   public static CompletionStage<Optional<Link>> holder(
-      LinkStore store, Key key, LinkContent content) {
+      LinkStore store, LinkKey key, LinkContent content) {
     // An alias may be another spelling of the code that it redirects to.
-    Key owner = content.settings().movedTo().map(key::withCode).orElse(key);
+    LinkKey owner = content.settings().movedTo().map(key::withCode).orElse(key);
     return ignoresSeparators(store, key)
         ? holder(store, key, owner)
         : completedFuture(Optional.empty());
   }
 
-  private static CompletionStage<Optional<Link>> holder(LinkStore store, Key key, Key owner) {
+  private static CompletionStage<Optional<Link>> holder(
+      LinkStore store, LinkKey key, LinkKey owner) {
     return store
         .findSpellings(key)
         .thenApply(spellings ->
@@ -111,7 +112,7 @@ public final class SeparatorRules {
                 : Optional.empty());
   }
 
-  private static boolean ignoresSeparators(LinkStore store, Key key) {
+  private static boolean ignoresSeparators(LinkStore store, LinkKey key) {
     return store.domains().current().ignoresSeparators(key.domain());
   }
 

@@ -2,7 +2,7 @@ package gotourl.link;
 
 import gotourl.click.QrMarker;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.DomainName;
 import gotourl.link.domain.NamedDomain;
@@ -21,7 +21,7 @@ public record ShortUrls(BaseUrl base, Domains domains) {
   private static final String WWW = "www.";
 
   /** Returns the short URL of a link, percent-encoded where necessary. */
-  public String shortUrl(Key key) {
+  public String shortUrl(LinkKey key) {
     BaseUrl own = isInDefaultDomain(key) ? base : SingleLabelHosts.baseOf(domainName(key), base);
     return own.shortUrl(key.code());
   }
@@ -40,14 +40,14 @@ public record ShortUrls(BaseUrl base, Domains domains) {
    * The scheme, port and {@code www.} are optional. A trailing slash, a trailing {@code +} (as in
    * the preview URL {@code /abc+}) and a query string are ignored.
    */
-  public Optional<Key> find(String text) {
+  public Optional<LinkKey> find(String text) {
     LinkReference reference = LinkReference.parse(text, base.path());
     return reference
         .site()
         .flatMap(this::domain)
-        .map(domain -> Key.parse(domain.domain(), reference.code()))
-        .flatMap(
-            parsed -> parsed instanceof Key.Valid(Key key) ? Optional.of(key) : Optional.empty());
+        .map(domain -> LinkKey.parse(domain.domain(), reference.code()))
+        .flatMap(parsed ->
+            parsed instanceof LinkKey.Valid(LinkKey key) ? Optional.of(key) : Optional.empty());
   }
 
   private Optional<NamedDomain> domain(BaseUrl site) {
@@ -69,7 +69,7 @@ public record ShortUrls(BaseUrl base, Domains domains) {
     return now.named(host).or(() -> isDefault ? Optional.of(now.ofDefault()) : Optional.empty());
   }
 
-  public boolean isInDefaultDomain(Key key) {
+  public boolean isInDefaultDomain(LinkKey key) {
     return key.domain() == DomainKey.DEFAULT_NUMBER;
   }
 
@@ -81,7 +81,7 @@ public record ShortUrls(BaseUrl base, Domains domains) {
    * Returns the name of a key's domain. A domain whose record was lost to disk damage gets a name
    * that never resolves (RFC 6761).
    */
-  public String domainName(Key key) {
+  public String domainName(LinkKey key) {
     return domains
         .current()
         .of(key.domain())

@@ -6,11 +6,11 @@ import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Taken;
 import gotourl.link.code.CodeAlphabet;
 import gotourl.link.code.CodeFormat;
+import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
-import gotourl.link.code.Key.Invalid;
-import gotourl.link.code.Key.Valid;
-import gotourl.link.code.KeyGenerator;
+import gotourl.link.code.LinkKey;
+import gotourl.link.code.LinkKey.Invalid;
+import gotourl.link.code.LinkKey.Valid;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlPolicy.Accepted;
 import gotourl.link.url.UrlPolicy.Refused;
@@ -54,10 +54,10 @@ public final class Shortener implements AutoCloseable {
     }
 
     public Options {
-      if (keyLength < KeyGenerator.MIN_LENGTH || keyLength > KeyGenerator.MAX_LENGTH) {
+      if (keyLength < CodeGenerator.MIN_LENGTH || keyLength > CodeGenerator.MAX_LENGTH) {
         throw new IllegalArgumentException(
             "the length of generated codes must be %d to %d, not %d"
-                .formatted(KeyGenerator.MIN_LENGTH, KeyGenerator.MAX_LENGTH, keyLength));
+                .formatted(CodeGenerator.MIN_LENGTH, CodeGenerator.MAX_LENGTH, keyLength));
       }
     }
   }
@@ -71,7 +71,7 @@ public final class Shortener implements AutoCloseable {
           CodeRefused,
           NoFreeCode {}
 
-  public record CodeRefused(Key.Fault fault) implements Shortened, LinkChangeService.Edited {}
+  public record CodeRefused(LinkKey.Fault fault) implements Shortened, LinkChangeService.Edited {}
 
   /** No free code was found, because too many generated codes collided or none are left. */
   public record NoFreeCode() implements Shortened {}
@@ -128,7 +128,7 @@ public final class Shortener implements AutoCloseable {
    */
   public CompletionStage<Shortened> shortenAccepted(
       DomainKey domain, LinkContent accepted, CodeFormat format, AddOptions options) {
-    Optional<Key.Fault> fault = formatFault(format);
+    Optional<LinkKey.Fault> fault = formatFault(format);
     if (fault.isPresent()) {
       return completedFuture(new CodeRefused(fault.get()));
     }
@@ -145,7 +145,7 @@ public final class Shortener implements AutoCloseable {
   /** Looks for an identical link behind a taken alias, since no other link can have that alias. */
   private CompletionStage<Shortened> reusingByAlias(
       Shortened outcome, LinkContent requested, AddOptions options) {
-    if (!(outcome instanceof Aliases.Taken(Key alias))) {
+    if (!(outcome instanceof Aliases.Taken(LinkKey alias))) {
       return completedFuture(outcome);
     }
     return store
@@ -163,7 +163,7 @@ public final class Shortener implements AutoCloseable {
   }
 
   /** Returns why no valid code can have this format, or empty if the format is usable. */
-  public Optional<Key.Fault> formatFault(CodeFormat format) {
+  public Optional<LinkKey.Fault> formatFault(CodeFormat format) {
     return format.prefix().isEmpty() ? Optional.empty() : codes().fault(format);
   }
 
@@ -184,9 +184,9 @@ public final class Shortener implements AutoCloseable {
    */
   public CompletionStage<Shortened> shortenAccepted(
       DomainKey domain, LinkContent accepted, String code, AddOptions options) {
-    return switch (Key.parse(domain, code)) {
+    return switch (LinkKey.parse(domain, code)) {
       case Invalid invalid -> completedFuture(new CodeRefused(invalid.fault()));
-      case Valid(Key key) ->
+      case Valid(LinkKey key) ->
           requestingTitle(
               add(store, writes, key, accepted, withoutReuse(options))
                   .<Shortened>thenApply(added ->
@@ -218,7 +218,7 @@ public final class Shortener implements AutoCloseable {
 
   /** Adds the link and its aliases. */
   static CompletionStage<? extends Shortened> add(
-      LinkStore store, LinkWrites writes, Key key, LinkContent content, AddOptions options) {
+      LinkStore store, LinkWrites writes, LinkKey key, LinkContent content, AddOptions options) {
     return content.metadata().aliases().isEmpty()
         ? SeparatorRules.add(store, key, content, () -> writes.add(key, content, options))
         : AliasWriter.add(store, writes, key, content, options);

@@ -6,8 +6,8 @@ import gotourl.acme.CertificateManager;
 import gotourl.acme.ChallengeResponder;
 import gotourl.acme.FileStore;
 import gotourl.acme.PublicName;
+import gotourl.concurrent.CriticalThread;
 import gotourl.concurrent.LinuxThread;
-import gotourl.concurrent.Vital;
 import gotourl.config.CertificateSettings;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
@@ -19,7 +19,7 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
-import gotourl.store.cassandra.access.SharedAccess;
+import gotourl.store.cassandra.access.CassandraAccess;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -66,7 +66,7 @@ final class Certificates implements AutoCloseable {
    * @param shared the state shared across the cluster, or {@code null} for a single server
    */
   static Certificates of(
-      Configuration configuration, Domains domains, @Nullable SharedAccess shared)
+      Configuration configuration, Domains domains, @Nullable CassandraAccess shared)
       throws CommandException {
     CertificateSettings certification = configuration.certificates();
     Path webroot = certification.webroot();
@@ -185,7 +185,7 @@ final class Certificates implements AutoCloseable {
   void start() {
     if (manager != null) {
       manager.start(task ->
-          Vital.mark(
+          CriticalThread.mark(
               Thread.ofPlatform()
                   .name("goto-acme")
                   .daemon()

@@ -3,8 +3,8 @@ package gotourl.server;
 import gotourl.config.Configuration;
 import gotourl.link.code.SipHash;
 import gotourl.store.cassandra.CassandraStore;
+import gotourl.store.cassandra.click.CassandraClicks;
 import gotourl.store.cassandra.click.ClusterClicks;
-import gotourl.store.cassandra.click.SharedClicks;
 import gotourl.store.cassandra.ranking.LinkGroups;
 import gotourl.store.clicks.details.ClickDetails;
 import gotourl.visitor.DailyVisitors;
@@ -22,7 +22,7 @@ final class ClusterClickSetup {
   static ClusterClicks start(
       Configuration configuration,
       VisitorFactory visitors,
-      SharedClicks shared,
+      CassandraClicks shared,
       CassandraStore links,
       RestoreGuard guard) {
     InstantSource clock = InstantSource.system();

@@ -1,7 +1,7 @@
 package gotourl.server;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialStore;
-import gotourl.access.SecretService;
 import gotourl.api.server.ServerReport.Finding;
 import gotourl.audit.AuditLog;
 import gotourl.config.ClusterSettings;
@@ -15,17 +15,17 @@ import gotourl.link.UnreachableException;
 import gotourl.link.ranking.LinkClicks;
 import gotourl.link.ranking.Ranking;
 import gotourl.metrics.Metrics;
+import gotourl.store.cassandra.CassandraLinkChecks;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.ClusterJoin.Step;
-import gotourl.store.cassandra.SharedLinkChecks;
-import gotourl.store.cassandra.click.SharedClicks;
+import gotourl.store.cassandra.click.CassandraClicks;
+import gotourl.store.cassandra.job.CassandraJobs;
 import gotourl.store.cassandra.job.ClusterJobs;
-import gotourl.store.cassandra.job.SharedJobs;
 import gotourl.store.cassandra.ranking.ClusterRanking;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
 import gotourl.store.cassandra.session.Lease;
-import gotourl.store.cassandra.webhook.SharedWebhooks;
+import gotourl.store.cassandra.webhook.CassandraWebhooks;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.store.embedded.Retention;
 import gotourl.transfer.Jobs;
@@ -64,7 +64,7 @@ final class ClusterEngine implements StorageEngine {
   private final ClusterDirectory directory;
   private final CassandraStore store;
   private final RestoreGuard guard;
-  private final SharedClicks clicks;
+  private final CassandraClicks clicks;
   private final AuditLog audit;
   private final AggregateCleanup aggregateCleanup = new AggregateCleanup(this::cleanUpAggregates);
 
@@ -182,12 +182,12 @@ final class ClusterEngine implements StorageEngine {
   }
 
   @Override
-  public SecretService secrets() {
+  public ApiKeyService secrets() {
     return store.access().secrets();
   }
 
   @Override
-  public void start(Configuration settings, SecretService secrets, Terminal terminal)
+  public void start(Configuration settings, ApiKeyService secrets, Terminal terminal)
       throws CommandException {
     Step beforeApi =
         () -> {
@@ -195,7 +195,7 @@ final class ClusterEngine implements StorageEngine {
           if (!settings.isRedirectOnly()) {
             store
                 .access()
-                .runExclusively(() -> AdminSecret.atStartInCluster(settings, secrets, terminal));
+                .runExclusively(() -> AdminApiKey.atStartInCluster(settings, secrets, terminal));
           }
         };
     ClusterMembership started =
@@ -224,7 +224,7 @@ final class ClusterEngine implements StorageEngine {
 
   @Override
   public WebhookStore webhookStore() {
-    return new SharedWebhooks(store.session());
+    return new CassandraWebhooks(store.session());
   }
 
   @Override
@@ -234,7 +234,7 @@ final class ClusterEngine implements StorageEngine {
 
   @Override
   public LinkCheckStore linkChecks() {
-    return new SharedLinkChecks(store.session(), System::nanoTime);
+    return new CassandraLinkChecks(store.session(), System::nanoTime);
   }
 
   @Override
@@ -244,7 +244,7 @@ final class ClusterEngine implements StorageEngine {
 
   @Override
   public Jobs jobs(Path files) {
-    return ClusterJobs.start(files, new SharedJobs(store.session()), InstantSource.system());
+    return ClusterJobs.start(files, new CassandraJobs(store.session()), InstantSource.system());
   }
 
   @Override

@@ -1,7 +1,7 @@
 package gotourl.server;
 
+import gotourl.concurrent.CriticalThread;
 import gotourl.concurrent.StopSignal;
-import gotourl.concurrent.Vital;
 import gotourl.console.CommandException;
 import gotourl.link.UnreachableException;
 import gotourl.store.cassandra.ClusterJoin.Step;
@@ -47,7 +47,8 @@ final class ClusterMembership implements AutoCloseable {
   /** Starts joining, and waits for the first attempt, but no longer than {@code timeout}. */
   void start(Duration timeout) throws CommandException {
     fallback.restore();
-    Vital.mark(Thread.ofPlatform().daemon().name("goto-join").unstarted(this::run)).start();
+    CriticalThread.mark(Thread.ofPlatform().daemon().name("goto-join").unstarted(this::run))
+        .start();
     try {
       if (!firstAttempt
           .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)

@@ -1,7 +1,7 @@
 package gotourl.server;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialStore;
-import gotourl.access.SecretService;
 import gotourl.api.server.ServerReport.Finding;
 import gotourl.audit.AuditLog;
 import gotourl.config.Configuration;
@@ -57,13 +57,13 @@ record EmbeddedEngine(EmbeddedStore links, Path directory, AuditFiles auditFiles
   }
 
   @Override
-  public SecretService secrets() {
+  public ApiKeyService secrets() {
     return ServerAssembly.secrets(links.credentials());
   }
 
   @Override
-  public void start(Configuration configuration, SecretService secrets, Terminal terminal) {
-    AdminSecret.atStart(configuration, secrets, terminal);
+  public void start(Configuration configuration, ApiKeyService secrets, Terminal terminal) {
+    AdminApiKey.atStart(configuration, secrets, terminal);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package gotourl.server;
 
-import gotourl.access.SecretService;
+import gotourl.access.ApiKeyService;
 import gotourl.accesslog.AccessLog;
 import gotourl.api.Api;
 import gotourl.api.job.BackupResource;
@@ -47,7 +47,7 @@ final class HttpSetup {
   static HttpServer start(
       Configuration configuration,
       Links links,
-      SecretService secrets,
+      ApiKeyService secrets,
       @Nullable SingleSignOn signOn,
       Jobs jobs,
       Supplier<ServerReport> reporter,
@@ -76,7 +76,7 @@ final class HttpSetup {
   private static Api api(
       Configuration configuration,
       Links links,
-      SecretService secrets,
+      ApiKeyService secrets,
       @Nullable SingleSignOn signOn,
       Jobs jobs,
       Supplier<ServerReport> reporter) {

@@ -1,8 +1,8 @@
 package gotourl.server;
 
 import gotourl.accesslog.AccessLog;
+import gotourl.concurrent.CriticalThread;
 import gotourl.concurrent.LinuxThread;
-import gotourl.concurrent.Vital;
 import gotourl.config.Configuration;
 import gotourl.config.MonitoringSettings;
 import gotourl.console.CommandException;
@@ -45,7 +45,8 @@ final class Monitoring {
               task.run();
             };
         // The thread is a daemon, so that a blocked write cannot prevent the process from exiting.
-        return Vital.mark(Thread.ofPlatform().name("goto-access-log").daemon().unstarted(nicely));
+        return CriticalThread.mark(
+            Thread.ofPlatform().name("goto-access-log").daemon().unstarted(nicely));
       });
     }
   }

@@ -1,6 +1,6 @@
 package gotourl.server;
 
-import gotourl.access.SecretService;
+import gotourl.access.ApiKeyService;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.outbound.AddressPolicy;
@@ -20,7 +20,7 @@ final class OidcSetup {
   private OidcSetup() {}
 
   /** Returns {@code null} if no provider is configured, or if nobody signs in to this server. */
-  static @Nullable SingleSignOn of(Configuration configuration, SecretService secrets)
+  static @Nullable SingleSignOn of(Configuration configuration, ApiKeyService secrets)
       throws CommandException {
     if (configuration.oidc().isEmpty() || configuration.isRedirectOnly()) {
       return null;

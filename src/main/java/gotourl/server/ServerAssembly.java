@@ -1,7 +1,7 @@
 package gotourl.server;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialStore;
-import gotourl.access.SecretService;
 import gotourl.accesslog.AccessLog;
 import gotourl.api.Api;
 import gotourl.config.Configuration;
@@ -40,7 +40,7 @@ public final class ServerAssembly implements AutoCloseable {
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(8);
 
   private final StorageEngine engine;
-  private final SecretService secrets;
+  private final ApiKeyService secrets;
   private final Shortener shortener;
   private final VisitorSetup visitorSetup;
   private final Passwords passwords;
@@ -59,7 +59,7 @@ public final class ServerAssembly implements AutoCloseable {
 
   private ServerAssembly(
       StorageEngine engine,
-      SecretService secrets,
+      ApiKeyService secrets,
       Shortener shortener,
       VisitorSetup visitorSetup,
       Passwords passwords,
@@ -105,7 +105,7 @@ public final class ServerAssembly implements AutoCloseable {
     Webhooks webhooks = WebhookSetup.of(configuration, engine.links(), engine::webhookStore);
     OutboundSetup outbound = null;
     try {
-      SecretService secrets = engine.secrets();
+      ApiKeyService secrets = engine.secrets();
       secrets.showMembersOnlyOwnLinks(configuration.showsMembersOnlyOwnLinks());
       engine.start(configuration, secrets, terminal);
       SettingsAudit settingsAudit =
@@ -218,8 +218,8 @@ public final class ServerAssembly implements AutoCloseable {
     return file.isEmpty() ? null : BlockList.open(file.get(), policy);
   }
 
-  public static SecretService secrets(CredentialStore credentials) {
-    return new SecretService(credentials, InstantSource.system(), new SecureRandom());
+  public static ApiKeyService secrets(CredentialStore credentials) {
+    return new ApiKeyService(credentials, InstantSource.system(), new SecureRandom());
   }
 
   public List<Listener> listeners() {

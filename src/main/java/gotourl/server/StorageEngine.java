@@ -1,7 +1,7 @@
 package gotourl.server;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialStore;
-import gotourl.access.SecretService;
 import gotourl.api.server.ServerReport.Finding;
 import gotourl.audit.AuditLog;
 import gotourl.config.Configuration;
@@ -51,13 +51,13 @@ public interface StorageEngine extends AutoCloseable {
   AuditLog audit();
 
   /** Creates the service for API keys and browser sessions. Call it only once. */
-  SecretService secrets();
+  ApiKeyService secrets();
 
   /**
    * Prepares the engine for serving requests, and creates an admin secret if none exists. If a
    * cluster is unreachable, this continues in the background.
    */
-  void start(Configuration configuration, SecretService secrets, Terminal terminal)
+  void start(Configuration configuration, ApiKeyService secrets, Terminal terminal)
       throws CommandException;
 
   /** Loads the stored certificates without ordering new ones. */

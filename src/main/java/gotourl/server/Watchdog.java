@@ -2,7 +2,7 @@ package gotourl.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.concurrent.Vital;
+import gotourl.concurrent.CriticalThread;
 import gotourl.console.ExitCode;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -73,7 +73,8 @@ public final class Watchdog {
     System.err.write(watchdog.lastResort, 0, 0);
     watchdog.timeout.start();
     Thread.setDefaultUncaughtExceptionHandler(watchdog::uncaught);
-    Vital.mark(Thread.ofPlatform().daemon().name("goto-watchdog").unstarted(watchdog::watchHeap))
+    CriticalThread.mark(
+            Thread.ofPlatform().daemon().name("goto-watchdog").unstarted(watchdog::watchHeap))
         .start();
   }
 
@@ -94,7 +95,7 @@ public final class Watchdog {
   }
 
   private static boolean isFatal(Throwable thrown) {
-    return thrown instanceof Vital.Failure || isOutOfMemory(thrown);
+    return thrown instanceof CriticalThread.Failure || isOutOfMemory(thrown);
   }
 
   /**
@@ -133,7 +134,7 @@ public final class Watchdog {
 
   private void log(@Nullable Throwable failure) {
     try {
-      if (failure instanceof Vital.Failure && !isOutOfMemory(failure)) {
+      if (failure instanceof CriticalThread.Failure && !isOutOfMemory(failure)) {
         LOG.log(Level.ERROR, "exiting because " + failure.getMessage(), failure.getCause());
       } else {
         LOG.log(Level.ERROR, outOfMemory, failure);

@@ -1,6 +1,6 @@
 package gotourl.server;
 
-import gotourl.concurrent.Vital;
+import gotourl.concurrent.CriticalThread;
 import gotourl.console.CommandException;
 import gotourl.io.FileStamp;
 import java.io.BufferedReader;
@@ -83,7 +83,7 @@ final class WatchedFile implements AutoCloseable {
     Thread watching = new Thread(this::run, name);
     watching.setDaemon(true);
     thread = watching;
-    Vital.mark(watching).start();
+    CriticalThread.mark(watching).start();
   }
 
   private void run() {

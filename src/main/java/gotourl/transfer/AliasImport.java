@@ -4,7 +4,7 @@ import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.transfer.LinkValidator.Valid;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
@@ -143,7 +143,7 @@ final class AliasImport {
   }
 
   /** Returns whether the code is free, or already points to the link. */
-  private boolean isAvailable(Key alias, Key link) {
+  private boolean isAvailable(LinkKey alias, LinkKey link) {
     return find(alias)
         .map(holder -> holder.successor().filter(link::equals).isPresent())
         .orElse(!seen.contains(alias));
@@ -166,7 +166,7 @@ final class AliasImport {
     for (ListingRow row : listing) {
       Optional<Link> saved = find(row.link.key());
       for (String code : row.link.content().metadata().aliases()) {
-        Key key = row.link.key().withCode(code);
+        LinkKey key = row.link.key().withCode(code);
         boolean isListed =
             saved.filter(link -> link.metadata().otherCodes().contains(code)).isPresent();
         if (!isListed || !isAvailable(key, row.link.key())) {
@@ -183,7 +183,7 @@ final class AliasImport {
   }
 
   /** Returns the record that makes {@code key} an alias of the link. */
-  private static Valid alias(Valid link, Key key) {
+  private static Valid alias(Valid link, LinkKey key) {
     return new Valid(
         key,
         link.content().movedTo(link.key().code(), true),
@@ -194,7 +194,7 @@ final class AliasImport {
   }
 
   /** Finds a link, including one that an earlier row is still saving. */
-  private Optional<Link> find(Key key) {
+  private Optional<Link> find(LinkKey key) {
     pipeline.settle(key);
     return conflicts.find(key);
   }

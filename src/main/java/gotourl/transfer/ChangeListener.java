@@ -1,7 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.link.Link;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.transfer.model.RowReport.Outcome;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,7 @@ interface ChangeListener {
   ChangeListener UNRECORDED =
       new ChangeListener() {
         @Override
-        public void announce(Key key, String target) {}
+        public void announce(LinkKey key, String target) {}
 
         @Override
         public void flush() {}
@@ -26,7 +26,7 @@ interface ChangeListener {
   static ChangeListener both(ChangeListener one, ChangeListener other) {
     return new ChangeListener() {
       @Override
-      public void announce(Key key, String target) {
+      public void announce(LinkKey key, String target) {
         one.announce(key, target);
         other.announce(key, target);
       }
@@ -54,7 +54,7 @@ interface ChangeListener {
   /**
    * Announces a link and its new target. The job may save it only after the next {@link #flush}.
    */
-  void announce(Key key, String target);
+  void announce(LinkKey key, String target);
 
   /** Called before the announced links are saved. */
   void flush();

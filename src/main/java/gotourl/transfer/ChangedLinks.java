@@ -2,7 +2,7 @@ package gotourl.transfer;
 
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.transfer.UndoLogReader.Announced;
 import gotourl.transfer.UndoLogReader.Saved;
 import gotourl.transfer.model.BlockingReads;
@@ -36,7 +36,7 @@ final class ChangedLinks {
    * @param last the last version that the job saved
    * @param isNew whether the job created the link
    */
-  record Changed(Key key, long number, int first, int last, boolean isNew) {
+  record Changed(LinkKey key, long number, int first, int last, boolean isNew) {
 
     private static Changed of(Saved saved) {
       return new Changed(
@@ -115,7 +115,7 @@ final class ChangedLinks {
         boolean isNew = wasCreatedAfterJobStart(link) && hasOneVersion(link, throwIfCancelled);
         return Optional.of(new Saved(link.key(), link.number(), link.version(), isNew));
       }
-      Optional<Key> renamed = ConflictResolver.renamed(store, announced.key(), suffix);
+      Optional<LinkKey> renamed = ConflictResolver.renamed(store, announced.key(), suffix);
       found =
           renamed.isPresent()
               ? BlockingReads.findLatest(store, renamed.get(), throwIfCancelled)

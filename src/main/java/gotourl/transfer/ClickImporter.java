@@ -7,7 +7,7 @@ import gotourl.io.ExternalSort.Records;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.transfer.ClickRecord.Name;
 import gotourl.transfer.model.BlockingReads;
@@ -60,7 +60,7 @@ final class ClickImporter implements ChangeListener, Closeable {
   private final VisitCounts visits = new VisitCounts();
 
   /** The announced links whose outcome is still pending. */
-  private final Queue<Key> announced = new ArrayDeque<>();
+  private final Queue<LinkKey> announced = new ArrayDeque<>();
 
   /** The unit of row positions, which is the same throughout a source. */
   private RowPosition.Unit unit = RowPosition.Unit.LINE;
@@ -99,12 +99,12 @@ final class ClickImporter implements ChangeListener, Closeable {
           Code.INVALID_VALUE.of(click.click().time().toString()));
       return;
     }
-    Optional<Key> key = Optional.empty();
+    Optional<LinkKey> key = Optional.empty();
     NamedDomain domain = domains.existing(click.domain());
     if (click.orphan().isEmpty()) {
-      switch (Key.parse(domain.domain(), click.code())) {
-        case Key.Valid(Key valid) -> key = Optional.of(valid);
-        case Key.Invalid(Key.Fault fault) -> {
+      switch (LinkKey.parse(domain.domain(), click.code())) {
+        case LinkKey.Valid(LinkKey valid) -> key = Optional.of(valid);
+        case LinkKey.Invalid(LinkKey.Fault fault) -> {
           pipeline.refuseClicks(
               place,
               click.code(),
@@ -131,7 +131,7 @@ final class ClickImporter implements ChangeListener, Closeable {
     put(() -> records.click(name, click.click(), place.number(), click.isPastVisit()));
   }
 
-  private static Name name(Key key) {
+  private static Name name(LinkKey key) {
     return new Name(key.domain(), key.code());
   }
 
@@ -154,7 +154,7 @@ final class ClickImporter implements ChangeListener, Closeable {
   }
 
   @Override
-  public void announce(Key key, String target) {
+  public void announce(LinkKey key, String target) {
     announced.add(key);
   }
 
@@ -171,7 +171,7 @@ final class ClickImporter implements ChangeListener, Closeable {
    *
    * @param link null if no link was saved or found
    */
-  void settled(Key key, Outcome outcome, @Nullable Link link) {
+  void settled(LinkKey key, Outcome outcome, @Nullable Link link) {
     if (!hasVisits) {
       return;
     }
@@ -269,7 +269,7 @@ final class ClickImporter implements ChangeListener, Closeable {
         ? NO_DOMAIN
         : BlockingReads.find(
                 store,
-                Key.ofStored(new DomainKey(Math.toIntExact(name.owner()), false), name.code()))
+                LinkKey.ofStored(new DomainKey(Math.toIntExact(name.owner()), false), name.code()))
             .map(Link::number)
             .orElse(NO_DOMAIN);
   }

@@ -40,7 +40,7 @@ final class ClickRecord {
    * Identifies a link in the source. An empty code stands for orphan clicks, which have no link.
    *
    * @param owner the domain number, or the pseudo link number of the orphan clicks
-   * @param code the short code, as returned by {@link gotourl.link.code.Key#code}
+   * @param code the short code, as returned by {@link gotourl.link.code.LinkKey#code}
    */
   record Name(long owner, String code) {
 

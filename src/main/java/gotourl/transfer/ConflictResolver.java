@@ -14,7 +14,7 @@ import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Replaced;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.SeparatorRules;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.transfer.ConflictResolver.Settled.Done;
 import gotourl.transfer.ConflictResolver.Settled.NotSaved;
 import gotourl.transfer.ImportOptions.OnConflict;
@@ -63,7 +63,7 @@ final class ConflictResolver {
     return add(link.key(), link).thenCompose(added -> settle(link, added));
   }
 
-  private CompletionStage<Added> add(Key key, LinkValidator.Valid link) {
+  private CompletionStage<Added> add(LinkKey key, LinkValidator.Valid link) {
     Supplier<CompletionStage<Added>> add =
         () -> store.add(key, link.content(), AddOptions.from(link.origin()));
     return keepsSpelling(link) ? add.get() : SeparatorRules.add(store, key, link.content(), add);
@@ -114,7 +114,7 @@ final class ConflictResolver {
     };
   }
 
-  private static String reserved(Key key) {
+  private static String reserved(LinkKey key) {
     return QuotedText.code(key.code()) + " belongs to a link that is currently unreadable";
   }
 
@@ -285,11 +285,11 @@ final class ConflictResolver {
   }
 
   private CompletionStage<Settled> rename(LinkValidator.Valid link, Link existing, int suffix) {
-    Optional<Key> next = renamed(link.key(), suffix);
+    Optional<LinkKey> next = renamed(link.key(), suffix);
     if (suffix > MAX_RENAMED || next.isEmpty()) {
       return completedFuture(notRenamed(link, existing));
     }
-    Key key = next.get();
+    LinkKey key = next.get();
     return add(key, link)
         .thenCompose(added ->
             switch (added) {
@@ -307,25 +307,25 @@ final class ConflictResolver {
             });
   }
 
-  private Optional<Key> renamed(Key key, int suffix) {
+  private Optional<LinkKey> renamed(LinkKey key, int suffix) {
     return renamed(store, key, suffix);
   }
 
   /** Appends the suffix to the short code. Returns empty if the result is not a valid code. */
-  static Optional<Key> renamed(LinkStore store, Key key, int suffix) {
+  static Optional<LinkKey> renamed(LinkStore store, LinkKey key, int suffix) {
     return store
         .domains()
         .current()
         .of(key.domain())
-        .map(named -> Key.parse(named.domain(), key.code() + '-' + suffix))
+        .map(named -> LinkKey.parse(named.domain(), key.code() + '-' + suffix))
         .flatMap(parsed ->
             switch (parsed) {
-              case Key.Valid(Key other) -> Optional.of(other);
-              case Key.Invalid _ -> Optional.empty();
+              case LinkKey.Valid(LinkKey other) -> Optional.of(other);
+              case LinkKey.Invalid _ -> Optional.empty();
             });
   }
 
-  private static Done renamed(LinkValidator.Valid link, Link existing, Key key) {
+  private static Done renamed(LinkValidator.Valid link, Link existing, LinkKey key) {
     return new Done(
         Outcome.RENAMED,
         taken(link, existing) + "; imported as " + QuotedText.of(key.code()),
@@ -347,7 +347,7 @@ final class ConflictResolver {
 
   private Done predictedRename(LinkValidator.Valid link, Link existing) {
     for (int suffix = 2; suffix <= MAX_RENAMED; suffix++) {
-      Optional<Key> key = renamed(link.key(), suffix);
+      Optional<LinkKey> key = renamed(link.key(), suffix);
       if (key.isEmpty()) {
         break;
       }
@@ -374,7 +374,7 @@ final class ConflictResolver {
   }
 
   /** Finds the link with this code. May block on the store. */
-  Optional<Link> find(Key key) {
+  Optional<Link> find(LinkKey key) {
     return BlockingReads.find(store, key);
   }
 

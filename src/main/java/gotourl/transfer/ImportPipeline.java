@@ -3,7 +3,7 @@ package gotourl.transfer;
 import gotourl.concurrent.Retry;
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.memory.Footprint;
 import gotourl.transfer.ConflictResolver.Settled;
 import gotourl.transfer.ConflictResolver.Settled.Done;
@@ -123,7 +123,7 @@ final class ImportPipeline {
    * The short codes in {@link #rows}. One code must never be saved twice concurrently: if the queue
    * rejected the first save and accepted the second, the second row would win.
    */
-  private final Set<Key> keys = new HashSet<>();
+  private final Set<LinkKey> keys = new HashSet<>();
 
   private final Map<Outcome, AtomicLong> counts;
   private final AtomicLong clicksAdded = new AtomicLong();
@@ -264,7 +264,7 @@ final class ImportPipeline {
   }
 
   /** Waits until no row with this short code is pending. */
-  void settle(Key key) {
+  void settle(LinkKey key) {
     while (keys.contains(key)) {
       settleFirst();
     }

@@ -8,7 +8,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.transfer.ConflictResolver.Settled.Done;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.model.Diagnostic;

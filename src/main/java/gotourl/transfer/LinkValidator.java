@@ -8,7 +8,7 @@ import gotourl.link.LinkSettings;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Rule.RuleFault;
 import gotourl.link.rule.Rules;
@@ -46,7 +46,7 @@ final class LinkValidator {
    * @param isExplicitlyPublic whether the source states that the link is not private
    */
   record Valid(
-      Key key,
+      LinkKey key,
       LinkContent content,
       ImportOrigin origin,
       boolean hasVisitsAsClicks,
@@ -107,10 +107,10 @@ final class LinkValidator {
     refusePartial(link);
     NamedDomain named = domains.of(link.domain());
     DomainKey domain = named.domain();
-    Key key =
-        switch (Key.parse(domain, link.code())) {
-          case Key.Valid valid -> valid.key();
-          case Key.Invalid(Key.Fault fault) ->
+    LinkKey key =
+        switch (LinkKey.parse(domain, link.code())) {
+          case LinkKey.Valid valid -> valid.key();
+          case LinkKey.Invalid(LinkKey.Fault fault) ->
               throw refused(link, fault.message(), Code.INVALID_CODE.of());
         };
     String target =
@@ -261,9 +261,9 @@ final class LinkValidator {
    */
   private static String otherCode(DomainKey domain, SourceLink link, String code)
       throws InvalidRowException {
-    return switch (Key.parse(domain, code)) {
-      case Key.Valid(Key key) -> key.code();
-      case Key.Invalid(Key.Fault fault) ->
+    return switch (LinkKey.parse(domain, code)) {
+      case LinkKey.Valid(LinkKey key) -> key.code();
+      case LinkKey.Invalid(LinkKey.Fault fault) ->
           throw refused(
               link,
               "invalid code "

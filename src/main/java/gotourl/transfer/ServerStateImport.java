@@ -8,7 +8,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.document.Documents;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.QuotedText;

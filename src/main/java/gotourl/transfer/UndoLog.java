@@ -2,7 +2,7 @@ package gotourl.transfer;
 
 import gotourl.io.Varint;
 import gotourl.link.Link;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.transfer.model.RowReport.Outcome;
 import gotourl.transfer.model.SeenCodes;
 import java.io.ByteArrayOutputStream;
@@ -94,14 +94,14 @@ public final class UndoLog implements ChangeListener, Closeable {
   }
 
   @Override
-  public void announce(Key key, String target) {
+  public void announce(LinkKey key, String target) {
     waiting.write(ANNOUNCED);
     Varint.write(waiting, key.domain());
     code(key);
     waiting.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(hash(target)).array());
   }
 
-  private void code(Key key) {
+  private void code(LinkKey key) {
     byte[] code = key.code().getBytes(StandardCharsets.UTF_8);
     waiting.write(code.length);
     waiting.writeBytes(code);

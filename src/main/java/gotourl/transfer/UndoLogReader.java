@@ -3,7 +3,7 @@ package gotourl.transfer;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -31,14 +31,14 @@ final class UndoLogReader {
    * @param version the version that the job saved
    * @param isNew whether the job created the link, as opposed to changing it
    */
-  record Saved(Key key, long number, int version, boolean isNew) {}
+  record Saved(LinkKey key, long number, int version, boolean isNew) {}
 
   /**
    * A link that the job was about to save when it was killed.
    *
    * @param targetHash hash of the link's new target
    */
-  record Announced(Key key, int targetHash) {}
+  record Announced(LinkKey key, int targetHash) {}
 
   /**
    * The start of a log.
@@ -122,7 +122,7 @@ final class UndoLogReader {
         if (kind != UndoLog.UNCHANGED) {
           number += Varint.fromZigzag(Varint.read(in::readByte));
           int version = (int) Varint.read(in::readByte);
-          Key key = kind == UndoLog.RENAMED ? key(first.key.domain(), in) : first.key;
+          LinkKey key = kind == UndoLog.RENAMED ? key(first.key.domain(), in) : first.key;
           each.accept(new Saved(key, number, version, kind != UndoLog.CHANGED));
         }
         announced.remove();
@@ -133,10 +133,10 @@ final class UndoLogReader {
     return List.copyOf(announced);
   }
 
-  private static Key key(int domain, DataInputStream in) throws IOException {
+  private static LinkKey key(int domain, DataInputStream in) throws IOException {
     byte[] code = new byte[in.readUnsignedByte()];
     in.readFully(code);
     // The code is already normalized, so it does not matter whether the domain is case-sensitive.
-    return Key.ofStored(new DomainKey(domain, false), new String(code, StandardCharsets.UTF_8));
+    return LinkKey.ofStored(new DomainKey(domain, false), new String(code, StandardCharsets.UTF_8));
   }
 }

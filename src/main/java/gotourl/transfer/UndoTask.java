@@ -10,7 +10,7 @@ import gotourl.link.LinkStore.Replaced;
 import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.PendingPage;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.transfer.ChangedLinks.Changed;
 import gotourl.transfer.UndoDecisions.Count;
 import gotourl.transfer.UndoDecisions.Decision;
@@ -184,7 +184,7 @@ final class UndoTask {
    * versions are too large for one query, in which case the caller splits the batch.
    */
   private Optional<Map<Long, Link>> before(List<Changed> links) throws IOException {
-    Map<Key, Integer> wanted = new HashMap<>();
+    Map<LinkKey, Integer> wanted = new HashMap<>();
     for (Changed each : links) {
       if (!each.isNew()) {
         wanted.put(each.key(), each.first() - 1);
@@ -207,7 +207,7 @@ final class UndoTask {
     return Optional.of(before);
   }
 
-  private PendingPage search(Map<Key, Integer> wanted) {
+  private PendingPage search(Map<LinkKey, Integer> wanted) {
     PendingPage search = store.earlier(wanted);
     pending = search;
     if (isCancelled) {
@@ -278,7 +278,7 @@ final class UndoTask {
     report(saving.link.key(), decision);
   }
 
-  private void report(Key key, Decision decision) {
+  private void report(LinkKey key, Decision decision) {
     counter(decision.count()).incrementAndGet();
     Outcome outcome =
         switch (decision.count()) {
@@ -289,7 +289,7 @@ final class UndoTask {
     rows.add(key.code(), outcome, named(key) + " " + decision.message());
   }
 
-  private String named(Key key) {
+  private String named(LinkKey key) {
     String code = QuotedText.code(key.code());
     return store
         .domains()

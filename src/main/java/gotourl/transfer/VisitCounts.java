@@ -1,6 +1,6 @@
 package gotourl.transfer;
 
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.memory.NativeLongs;
 import gotourl.transfer.model.SeenCodes;
 
@@ -27,7 +27,7 @@ final class VisitCounts implements AutoCloseable {
   private int used;
 
   /** Counts a visit. Returns false if the table is full. */
-  boolean add(Key key) {
+  boolean add(LinkKey key) {
     long hash = SeenCodes.hash(key);
     int at = find(hash);
     if (hashes.get(at) == 0) {
@@ -45,7 +45,7 @@ final class VisitCounts implements AutoCloseable {
   }
 
   /** Returns the link's visit count and resets it. */
-  int take(Key key) {
+  int take(LinkKey key) {
     int at = find(SeenCodes.hash(key));
     int count = (int) counts.get(at);
     counts.set(at, 0);

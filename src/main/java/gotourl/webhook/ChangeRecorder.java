@@ -7,7 +7,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -39,7 +39,7 @@ final class ChangeRecorder {
   }
 
   CompletionStage<LinkStore.Added> add(
-      Key key, LinkContent content, Supplier<CompletionStage<LinkStore.Added>> write) {
+      LinkKey key, LinkContent content, Supplier<CompletionStage<LinkStore.Added>> write) {
     if (content.settings().movedTo().isPresent()) {
       return write.get();
     }
@@ -54,8 +54,8 @@ final class ChangeRecorder {
 
   /** Records an edit, after which the link has the key {@code to}. */
   <O> CompletionStage<O> change(
-      Key key,
-      Key to,
+      LinkKey key,
+      LinkKey to,
       LinkContent content,
       Supplier<CompletionStage<O>> write,
       Function<Unsaved, O> refused) {
@@ -78,7 +78,7 @@ final class ChangeRecorder {
   }
 
   CompletionStage<LinkStore.Removed> delete(
-      Key key, Supplier<CompletionStage<LinkStore.Removed>> write) {
+      LinkKey key, Supplier<CompletionStage<LinkStore.Removed>> write) {
     return withCurrent(
         key,
         write,
@@ -97,7 +97,7 @@ final class ChangeRecorder {
 
   /** Continues with the link that has this key, or runs the write unrecorded if there is none. */
   private <O> CompletionStage<O> withCurrent(
-      Key key,
+      LinkKey key,
       Supplier<CompletionStage<O>> write,
       Function<Unsaved, O> refused,
       Function<Link, CompletionStage<O>> next) {

@@ -195,7 +195,7 @@ final class DeliveryQueue {
     return false;
   }
 
-  void finish(Pending event, Courier.Attempt attempt, Instant now) {
+  void finish(Pending event, DeliverySender.Attempt attempt, Instant now) {
     inFlight.remove(event);
     isChanged = true;
     Delivery delivery = attempt.delivery();

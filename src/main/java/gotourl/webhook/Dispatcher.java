@@ -49,7 +49,7 @@ final class Dispatcher {
   private final WebhookStore store;
   private final Subscriptions subscriptions;
   private final DeliveryStates states;
-  private final Courier courier;
+  private final DeliverySender deliverySender;
   private final IntentRecovery recovery;
   private final EventRetention retention;
   private final Environment environment;
@@ -76,7 +76,7 @@ final class Dispatcher {
       WebhookStore store,
       Subscriptions subscriptions,
       DeliveryStates states,
-      Courier courier,
+      DeliverySender deliverySender,
       IntentRecovery recovery,
       EventRetention retention,
       Environment environment,
@@ -84,7 +84,7 @@ final class Dispatcher {
     this.store = store;
     this.subscriptions = subscriptions;
     this.states = states;
-    this.courier = courier;
+    this.deliverySender = deliverySender;
     this.recovery = recovery;
     this.retention = retention;
     this.environment = environment;
@@ -206,12 +206,12 @@ final class Dispatcher {
   private Runnable send(
       Webhook webhook, DeliveryQueue queue, DeliveryQueue.Pending pending, int attempt) {
     try {
-      Optional<WebhookEvent> event = courier.read(pending.position());
+      Optional<WebhookEvent> event = deliverySender.read(pending.position());
       if (event.isEmpty()) {
         return () -> queue.drop(pending);
       }
-      Courier.Attempt result =
-          courier.send(webhook, event.get(), Optional.of(pending.position()), attempt);
+      DeliverySender.Attempt result =
+          deliverySender.send(webhook, event.get(), Optional.of(pending.position()), attempt);
       return () -> finish(webhook, queue, pending, result);
     } catch (IOException | RuntimeException e) {
       boolean isOutage = e instanceof UnreachableException;
@@ -227,7 +227,7 @@ final class Dispatcher {
       Webhook webhook,
       DeliveryQueue queue,
       DeliveryQueue.Pending pending,
-      Courier.Attempt attempt) {
+      DeliverySender.Attempt attempt) {
     queue.finish(pending, attempt, steadyTime());
     Delivery delivery = attempt.delivery();
     if (queue.status().failures() == DeliveryBackoff.FAILURES_UNTIL_PROBING) {

@@ -7,7 +7,7 @@ import gotourl.json.JsonObject;
 import gotourl.json.JsonTree;
 import gotourl.json.JsonType;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,11 @@ sealed interface EventRecord {
   /** The part of a record that follows its kind. */
   final class Json {
     private record OfLink(
-        long number, String action, Key key, @Nullable LinkSnapshot link, @Nullable Instant time) {}
+        long number,
+        String action,
+        LinkKey key,
+        @Nullable LinkSnapshot link,
+        @Nullable Instant time) {}
 
     /** Only a fallback has a run. */
     private record OfEvent(long number, @Nullable String run, @Nullable WebhookEvent event) {}
@@ -122,11 +126,11 @@ sealed interface EventRecord {
 
     private static String encode(long number, Intent intent) {
       return switch (intent) {
-        case Intent.Creation(Key key, Instant time) ->
+        case Intent.Creation(LinkKey key, Instant time) ->
             encode(new OfLink(number, "create", key, null, time));
-        case Intent.Change(Key key, LinkSnapshot before) ->
+        case Intent.Change(LinkKey key, LinkSnapshot before) ->
             encode(new OfLink(number, "change", key, before, null));
-        case Intent.Deletion(Key key, LinkSnapshot last, Instant time) ->
+        case Intent.Deletion(LinkKey key, LinkSnapshot last, Instant time) ->
             encode(new OfLink(number, "delete", key, last, time));
         case Intent.Fallback(WebhookEvent event, String run) ->
             encode(new OfEvent(number, run, event));
@@ -146,8 +150,8 @@ sealed interface EventRecord {
     }
 
     private Optional<Intent> intent(IntFunction<DomainKey> domains) {
-      Supplier<Key> key =
-          () -> Key.ofStored(domains.apply(DOMAIN.in(json).intValue()), CODE.in(json));
+      Supplier<LinkKey> key =
+          () -> LinkKey.ofStored(domains.apply(DOMAIN.in(json).intValue()), CODE.in(json));
       Optional<LinkSnapshot> link =
           json.get(LINK) instanceof Map<?, ?> fields
               ? Optional.of(new LinkSnapshot(NUMBER.in(json).longValue(), JsonTree.members(fields)))

@@ -5,7 +5,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.ShortUrls;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkValues;
 import java.time.Duration;
 import java.time.Instant;
@@ -96,13 +96,13 @@ final class LinkEvents {
    */
   Optional<WebhookEvent> resolve(Intent intent) {
     return switch (intent) {
-      case Intent.Creation(Key key, Instant time) ->
+      case Intent.Creation(LinkKey key, Instant time) ->
           find(key)
               .filter(link -> link.created().isAfter(time.minus(CLOCK_TOLERANCE)))
               .flatMap(this::created);
-      case Intent.Change(Key key, LinkSnapshot before) ->
+      case Intent.Change(LinkKey key, LinkSnapshot before) ->
           find(key).filter(link -> follows(link, before)).flatMap(link -> changed(before, link));
-      case Intent.Deletion(Key key, LinkSnapshot last, Instant time) ->
+      case Intent.Deletion(LinkKey key, LinkSnapshot last, Instant time) ->
           links
                   .findLatest(key)
                   .toCompletableFuture()
@@ -115,7 +115,7 @@ final class LinkEvents {
     };
   }
 
-  private Optional<Link> find(Key key) {
+  private Optional<Link> find(LinkKey key) {
     return links
         .findLatest(key)
         .toCompletableFuture()

@@ -8,7 +8,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkState;
 import gotourl.link.TagName;
 import gotourl.link.code.DomainKey;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
 import gotourl.link.field.ValueType;
 import java.time.Instant;
@@ -27,30 +27,25 @@ import org.jspecify.annotations.Nullable;
  * @param fields the link's fields as in the API, except for its rules and clicks
  */
 record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
-  private static final List<LinkAttribute> SHOWN =
-      LinkAttribute.ALL.stream()
+  private static final List<LinkField> SHOWN =
+      LinkField.ALL.stream()
           .filter(
               field -> !field.access().isWriteOnly() && field.type().kind() != ValueType.Kind.JSON)
           .toList();
 
   /** The fields that differ between any two versions, or that change without a new version. */
   private static final Set<String> INCIDENTAL =
-      Stream.of(
-              LinkAttribute.VERSION,
-              LinkAttribute.AUTHOR,
-              LinkAttribute.CHANGED_AT,
-              LinkAttribute.VISITS_COUNTED)
-          .map(LinkAttribute::label)
+      Stream.of(LinkField.VERSION, LinkField.AUTHOR, LinkField.CHANGED_AT, LinkField.VISITS_COUNTED)
+          .map(LinkField::label)
           .collect(Collectors.toUnmodifiableSet());
 
   private static final JsonField<Instant> CHANGED_AT =
-      JsonField.of(LinkAttribute.CHANGED_AT.label(), JsonType.TIME);
-  private static final JsonField<List<String>> TAGS =
-      StoredFields.texts(LinkAttribute.TAGS.label());
+      JsonField.of(LinkField.CHANGED_AT.label(), JsonType.TIME);
+  private static final JsonField<List<String>> TAGS = StoredFields.texts(LinkField.TAGS.label());
 
   static LinkSnapshot of(Link link, LinkValues values) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    for (LinkAttribute field : SHOWN) {
+    for (LinkField field : SHOWN) {
       Object value = values.get(field, link);
       fields.put(field.label(), value instanceof Instant time ? Timestamp.of(time) : value);
     }
@@ -58,7 +53,7 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
   }
 
   long version() {
-    return Long.parseLong(text(LinkAttribute.VERSION));
+    return Long.parseLong(text(LinkField.VERSION));
   }
 
   Instant changed() {
@@ -66,25 +61,25 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
   }
 
   String code() {
-    return text(LinkAttribute.SHORT_CODE);
+    return text(LinkField.SHORT_CODE);
   }
 
   boolean isTrashed() {
-    return text(LinkAttribute.STATE).equals(LinkState.BINNED.label());
+    return text(LinkField.STATE).equals(LinkState.BINNED.label());
   }
 
   /** Returns a text that no other version of any link has, even on another server. */
   String identity() {
     return String.join(
         " ",
-        text(LinkAttribute.SHORT_URL),
+        text(LinkField.SHORT_URL),
         Long.toString(number),
-        text(LinkAttribute.VERSION),
-        text(LinkAttribute.CHANGED_AT));
+        text(LinkField.VERSION),
+        text(LinkField.CHANGED_AT));
   }
 
   boolean passes(WebhookSettings settings) {
-    String domain = text(LinkAttribute.DOMAIN);
+    String domain = text(LinkField.DOMAIN);
     return settings.matches(
         domain.isEmpty() ? DomainKey.DEFAULT_NAME : domain,
         TAGS.in(fields).stream().map(TagName::ofStored).toList());
@@ -104,7 +99,7 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
     return changed;
   }
 
-  private String text(LinkAttribute field) {
+  private String text(LinkField field) {
     return JsonTree.text(fields, field.label());
   }
 }

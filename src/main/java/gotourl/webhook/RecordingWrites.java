@@ -11,7 +11,7 @@ import gotourl.link.LinkStore.Replaced;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.LinkWrites;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -23,7 +23,7 @@ record RecordingWrites(
     implements LinkWrites {
 
   @Override
-  public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
+  public CompletionStage<Added> add(LinkKey key, LinkContent content, AddOptions options) {
     Supplier<CompletionStage<Added>> write = () -> store.add(key, content, options);
     return run(
         write,
@@ -33,14 +33,14 @@ record RecordingWrites(
   }
 
   @Override
-  public CompletionStage<Replaced> replace(Key key, int version, LinkContent content) {
+  public CompletionStage<Replaced> replace(LinkKey key, int version, LinkContent content) {
     return changing(
         key, key, content, () -> store.replace(key, version, content), unsaved -> unsaved);
   }
 
   @Override
   public CompletionStage<Moved> move(
-      Key key, int version, Key to, LinkContent content, boolean keepsAlias) {
+      LinkKey key, int version, LinkKey to, LinkContent content, boolean keepsAlias) {
     return changing(
         key,
         to,
@@ -50,8 +50,8 @@ record RecordingWrites(
   }
 
   private <O> CompletionStage<O> changing(
-      Key key,
-      Key to,
+      LinkKey key,
+      LinkKey to,
       LinkContent content,
       Supplier<CompletionStage<O>> write,
       Function<Unsaved, O> refused) {
@@ -66,16 +66,16 @@ record RecordingWrites(
   }
 
   @Override
-  public CompletionStage<Removed> remove(Key key, int version) {
+  public CompletionStage<Removed> remove(LinkKey key, int version) {
     return deleting(key, () -> store.remove(key, version));
   }
 
   @Override
-  public CompletionStage<Removed> purge(Key key, int version) {
+  public CompletionStage<Removed> purge(LinkKey key, int version) {
     return deleting(key, () -> store.purge(key, version));
   }
 
-  private CompletionStage<Removed> deleting(Key key, Supplier<CompletionStage<Removed>> write) {
+  private CompletionStage<Removed> deleting(LinkKey key, Supplier<CompletionStage<Removed>> write) {
     return run(
         write,
         () -> subscriptions.anyWants(WebhookEventType.LINK_DELETED),

@@ -210,12 +210,12 @@ public final class WebhookAdministration {
   private Optional<WebhookEvent> event(Delivery delivery) throws IOException {
     return delivery.position().isEmpty()
         ? Optional.empty()
-        : runtime.get().courier.read(delivery.position().get());
+        : runtime.get().deliverySender.read(delivery.position().get());
   }
 
   private Delivery sendNow(Webhook webhook, WebhookEvent event, Optional<EventPosition> position)
       throws IOException {
-    Delivery delivery = runtime.get().courier.send(webhook, event, position, 0).delivery();
+    Delivery delivery = runtime.get().deliverySender.send(webhook, event, position, 0).delivery();
     runtime.get().states.addManual(webhook.id(), delivery);
     return delivery;
   }

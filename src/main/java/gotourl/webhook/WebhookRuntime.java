@@ -35,7 +35,7 @@ final class WebhookRuntime implements Dispatcher.Environment, AutoCloseable {
   final LinkEvents events;
   final ChangeRecorder recorder;
   final DeliveryStates states;
-  final Courier courier;
+  final DeliverySender deliverySender;
   final Dispatcher dispatcher;
   final ClickBatcher clicks;
 
@@ -68,11 +68,18 @@ final class WebhookRuntime implements Dispatcher.Environment, AutoCloseable {
     events = new LinkEvents(links, urls, subscriptions, clock);
     recorder = new ChangeRecorder(links, log, events, clock);
     states = new DeliveryStates(store);
-    courier = new Courier(store, sender, clock);
+    deliverySender = new DeliverySender(store, sender, clock);
     recovery = new IntentRecovery(store, log, events, links.domains());
     dispatcher =
         new Dispatcher(
-            store, subscriptions, states, courier, recovery, EventRetention.STANDARD, this, clock);
+            store,
+            subscriptions,
+            states,
+            deliverySender,
+            recovery,
+            EventRetention.STANDARD,
+            this,
+            clock);
     clicks = new ClickBatcher(links, urls, subscriptions, log, clock);
   }
 
@@ -116,8 +123,8 @@ final class WebhookRuntime implements Dispatcher.Environment, AutoCloseable {
             .map(reason ->
                 "links cannot be changed, because their webhook events cannot be saved: " + reason)
             .or(() -> failingTasks.values().stream().findAny()),
-        courier.succeeded(),
-        courier.failed(),
+        deliverySender.succeeded(),
+        deliverySender.failed(),
         clicks.collector().dropped());
   }
 

@@ -2,10 +2,10 @@ package gotourl.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.CredentialStore.Added;
 import gotourl.access.CredentialStore.Full;
 import gotourl.access.CredentialStore.New;
-import gotourl.access.Secret.SecretHash;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

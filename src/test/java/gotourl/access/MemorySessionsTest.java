@@ -2,7 +2,7 @@ package gotourl.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.support.KnownSecrets;
 import gotourl.support.MemoryCredentials;
 import gotourl.visitor.UserAgent;
@@ -101,14 +101,14 @@ class MemorySessionsTest {
 
   @Test
   void anExpiredSecretEndsItsSessions() {
-    SecretService stored =
-        new SecretService(new MemoryCredentials(), () -> time, new SecureRandom());
+    ApiKeyService stored =
+        new ApiKeyService(new MemoryCredentials(), () -> time, new SecureRandom());
     NewCredential newCredential =
         new NewCredential("a", Set.of(Scope.CREATE), CredentialLimits.NONE, time.plusSeconds(10));
-    SecretService.CreateOutcome made = stored.create(newCredential).toCompletableFuture().join();
-    assertThat(made).isInstanceOf(SecretService.Created.class);
+    ApiKeyService.CreateOutcome made = stored.create(newCredential).toCompletableFuture().join();
+    assertThat(made).isInstanceOf(ApiKeyService.Created.class);
     SessionStore store = over(stored);
-    String token = store.create(((SecretService.Created) made).secret().hash(), UserAgent.of(""));
+    String token = store.create(((ApiKeyService.Created) made).secret().hash(), UserAgent.of(""));
     assertThat(store.authenticate(token)).isPresent();
     pass(Duration.ofSeconds(10));
     assertThat(store.authenticate(token)).isEmpty();

@@ -2,7 +2,7 @@ package gotourl.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package gotourl.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.User.Invitation;
 import gotourl.access.User.PersonalKey;
 import gotourl.access.User.RememberedSession;

@@ -11,7 +11,7 @@ public final class QuickUserPasswords {
 
   private QuickUserPasswords() {}
 
-  public static SecretService secretService(CredentialStore store, InstantSource clock) {
-    return new SecretService(store, clock, new SecureRandom(), MEMORY_KIB);
+  public static ApiKeyService secretService(CredentialStore store, InstantSource clock) {
+    return new ApiKeyService(store, clock, new SecureRandom(), MEMORY_KIB);
   }
 }

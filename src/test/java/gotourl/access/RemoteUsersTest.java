@@ -2,9 +2,9 @@ package gotourl.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.RemoteUsers.Outcome;
 import gotourl.access.RemoteUsers.SignedIn;
-import gotourl.access.Secret.SecretHash;
 import gotourl.owner.Owner;
 import gotourl.support.LogLines;
 import gotourl.support.MemoryCredentials;
@@ -25,7 +25,7 @@ class RemoteUsersTest {
 
   private Instant now = Instant.parse("2026-01-31T08:00:00Z");
   private final MemoryCredentials store = new MemoryCredentials();
-  private final SecretService secrets = new SecretService(store, () -> now, new SecureRandom());
+  private final ApiKeyService secrets = new ApiKeyService(store, () -> now, new SecureRandom());
   private final RemoteUsers users = secrets.remoteUsers();
 
   private static Outcome outcome(CompletionStage<Outcome> stage) {
@@ -105,7 +105,7 @@ class RemoteUsersTest {
           }
         };
     RemoteUsers late =
-        new SecretService(slow, InstantSource.system(), new SecureRandom()).remoteUsers();
+        new ApiKeyService(slow, InstantSource.system(), new SecureRandom()).remoteUsers();
     CompletionStage<Outcome> first = late.signIn(ADA);
     CompletionStage<Outcome> second = late.signIn(ADA);
     saved.complete(new CredentialStore.Full());

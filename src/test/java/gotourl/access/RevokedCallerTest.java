@@ -15,8 +15,8 @@ class RevokedCallerTest {
   private static final UserProfile ADMIN =
       new UserProfile("Eve", "e@example.org", Role.ADMIN, false);
 
-  private final SecretService secrets =
-      new SecretService(new MemoryCredentials(), InstantSource.system(), new SecureRandom());
+  private final ApiKeyService secrets =
+      new ApiKeyService(new MemoryCredentials(), InstantSource.system(), new SecureRandom());
   private final UserService users = secrets.users();
 
   @Test

@@ -2,7 +2,7 @@ package gotourl.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.UserStore.Refused;
 import gotourl.owner.Owner;
 import gotourl.support.Seed;

@@ -1,7 +1,7 @@
 package gotourl.api;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.Scope;
-import gotourl.access.SecretService;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.server.Features;
 import gotourl.api.server.ServerReport;
@@ -11,7 +11,7 @@ import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.QuickLinkPasswords;
 import gotourl.link.Shortener;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.ranking.LinkClicks;
 import gotourl.link.ranking.Ranking;
 import gotourl.link.redirect.Explainer;
@@ -70,8 +70,8 @@ final class TestApi {
     BaseUrl base = BaseUrl.parse("goto.example");
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(base, Set.of()));
     Shortener shortener = new Shortener(store, policy, new Shortener.Options(7, false));
-    SecretService made =
-        new SecretService(new MemoryCredentials(), InstantSource.system(), new SecureRandom());
+    ApiKeyService made =
+        new ApiKeyService(new MemoryCredentials(), InstantSource.system(), new SecureRandom());
     Explainer explainer =
         new Explainer(
             new Redirector(policy, InstantSource.system()),
@@ -99,7 +99,7 @@ final class TestApi {
   }
 
   void link(String code, String target) {
-    var _ = store.add(Key.ofStored(store.domain(), code), target);
+    var _ = store.add(LinkKey.ofStored(store.domain(), code), target);
   }
 
   ApiResponse answer(TestCall call) {

@@ -2,12 +2,12 @@ package gotourl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.config.Configuration;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
-import gotourl.server.AdminSecret;
+import gotourl.server.AdminApiKey;
 import gotourl.server.PrivateFile;
 import gotourl.server.ServerAssembly;
 import gotourl.server.ServerEndpoint;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** A whole server in this process, and somebody at a command line who has its admin secret. */
 public final class CliTestServer implements AutoCloseable {
 
-  private static final Secret ADMIN = Secret.random(new Random(7));
+  private static final ApiKey ADMIN = ApiKey.random(new Random(7));
 
   private final Path data;
   private final Configuration configuration;
@@ -88,7 +88,7 @@ public final class CliTestServer implements AutoCloseable {
     ServerEndpoint endpoint =
         ServerEndpoint.ofThisMachine(wiring.listeners(), configuration.base()).orElseThrow();
     file = ServerFile.write(data, endpoint, configuration.base());
-    PrivateFile.write(data, AdminSecret.FILE, ADMIN.reveal() + "\n");
+    PrivateFile.write(data, AdminApiKey.FILE, ADMIN.reveal() + "\n");
   }
 
   /** A command on the data directory, which has to find the server and its secret by itself. */

@@ -3,7 +3,7 @@ package gotourl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.console.ExitCode;
 import gotourl.support.GotoProcess;
 import java.io.IOException;
@@ -36,7 +36,7 @@ class FirstStartTest {
     try (GotoProcess server = GotoProcess.serve(dir)) {
       server.err().await(line -> line.contains("cli: a new admin secret is in " + file()));
       value = Files.readString(file()).strip();
-      assertThat(Secret.parse(value)).isPresent();
+      assertThat(ApiKey.parse(value)).isPresent();
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
           .isEqualTo("rw-------");
       assertThat(server.signal("KILL").exitCode()).isNotZero();
@@ -127,7 +127,7 @@ class FirstStartTest {
 
   @Test
   void aSecretOnTheCommandLineIsRefusedAndNotRepeated() throws Exception {
-    String value = Secret.random(new Random(1)).reveal();
+    String value = ApiKey.random(new Random(1)).reveal();
     try (GotoProcess server = GotoProcess.start(dir, "-admin-secret=" + value)) {
       assertThat(server.exitCode()).isEqualTo(ExitCode.USAGE_ERROR);
       assertThat(server.err().all().getFirst()).startsWith("goto: -admin-secret: ");

@@ -2,7 +2,7 @@ package gotourl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.cli.CliTestServer.Output;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
@@ -66,7 +66,7 @@ class LoginCommandTest {
 
   @Test
   void whatTheServerDoesNotAcceptIsNotKept() {
-    String unknown = Secret.random(new Random(5)).reveal();
+    String unknown = ApiKey.random(new Random(5)).reveal();
     Output refused = run(unknown, "login", server.url());
     assertThat(refused.code()).isEqualTo(ExitCode.FAILED);
     assertThat(refused.err())

@@ -2,10 +2,10 @@ package gotourl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialStore;
 import gotourl.access.PackedUser;
 import gotourl.access.Role;
-import gotourl.access.SecretService;
 import gotourl.access.User;
 import gotourl.access.UserProfile;
 import gotourl.access.UserService;
@@ -80,7 +80,7 @@ class ManyUsersTest {
         assertThat(puts).map(CompletableFuture::join).containsOnly(new UserStore.Done());
       }
       UserService users =
-          new SecretService(credentials, InstantSource.system(), new Random(1)).users();
+          new ApiKeyService(credentials, InstantSource.system(), new Random(1)).users();
       String token = users.invite(new UserProfile("Anna", EMAIL, Role.ADMIN, false)).token();
       users.accept(token, PASSWORD);
     }

@@ -6,12 +6,12 @@ import static gotourl.support.Shortening.shortenUrl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.journal.SyncPolicy;
@@ -25,7 +25,7 @@ import gotourl.link.Shortener;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
@@ -167,7 +167,7 @@ class MovingToClusterTest {
     int user = ((CredentialStore.Claimed) done(store.credentials().claimNumber())).number();
     done(store.credentials().users().put(PackedUser.of(TestUsers.user(user, "ada@example.org"))));
     for (int i = 0; i < LINKS; i++) {
-      Key key = i % 5 == 0 ? key(other, "d" + i) : key("c" + i);
+      LinkKey key = i % 5 == 0 ? key(other, "d" + i) : key("c" + i);
       saved(store.add(key, RandomLinkContent.of(random, "https://example.org/" + i)));
     }
     saved(store.add(key("tagged"), tagged("https://example.org/t", "News", "sale")));
@@ -319,7 +319,7 @@ class MovingToClusterTest {
             cluster, Duration.ofSeconds(1), 1 << 24, Duration.ofDays(90), 100, 1));
   }
 
-  private static void awaitLink(LinkStore store, Key key) throws InterruptedException {
+  private static void awaitLink(LinkStore store, LinkKey key) throws InterruptedException {
     Instant end = Instant.now().plusSeconds(60);
     while (done(store.find(key)).isEmpty()) {
       assertThat(Instant.now()).isBefore(end);

@@ -2,7 +2,7 @@ package gotourl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.http.RawClient;
 import gotourl.support.GotoProcess;
 import java.io.IOException;
@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 /** The packaged server with the default heap. Closing it checks that it is still healthy. */
 final class SmallHeapServer implements AutoCloseable {
 
-  static final String SECRET = Secret.random(new Random(1)).reveal();
+  static final String SECRET = ApiKey.random(new Random(1)).reveal();
   static final String API = "/-/api/v1/";
   static final String NDJSON = "application/x-ndjson";
 

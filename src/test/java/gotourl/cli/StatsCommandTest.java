@@ -2,7 +2,7 @@ package gotourl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.cli.CliTestServer.Output;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** What a person sees of the clicks, and what is asked for it. */
 class StatsCommandTest {
 
-  private static final String SECRET = Secret.random(new Random(5)).reveal();
+  private static final String SECRET = ApiKey.random(new Random(5)).reveal();
 
   private static final String PERIODS =
       IntStream.rangeClosed(1, 14)

@@ -2,7 +2,7 @@ package gotourl.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.link.url.BaseUrl;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientSettingsTest {
 
-  private static final Secret SECRET = Secret.random(new Random(5));
+  private static final ApiKey SECRET = ApiKey.random(new Random(5));
 
   @TempDir Path dir;
 

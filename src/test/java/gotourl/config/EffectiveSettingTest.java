@@ -2,7 +2,7 @@ package gotourl.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.config.Configuration.Valid;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ class EffectiveSettingTest {
   /** A file of its own can hold a secret by mistake, whatever the setting. */
   @Test
   void noSecretIsShown(@TempDir Path directory) throws IOException {
-    String secret = Secret.random(new Random(1)).reveal();
+    String secret = ApiKey.random(new Random(1)).reveal();
     Path file = Files.writeString(directory.resolve("name"), "confidential");
     List<EffectiveSetting> settings =
         settings(Map.of(), Map.of("GOTO_ADMIN_SECRET", secret, "GOTO_NAME_FILE", file.toString()));

@@ -2,7 +2,7 @@ package gotourl.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A setting whose value is for nobody's eyes. */
 class SecretSettingTest {
 
-  private static final Secret SECRET = Secret.random(new Random(1));
+  private static final ApiKey SECRET = ApiKey.random(new Random(1));
   private static final String VALUE = SECRET.reveal();
 
   /** As somebody mistypes it. */
@@ -87,7 +87,7 @@ class SecretSettingTest {
     return Files.writeString(Files.createTempFile(dir, "value", ""), content).toString();
   }
 
-  private static Optional<Secret> adminSecret(Map<String, String> environment) {
+  private static Optional<ApiKey> adminSecret(Map<String, String> environment) {
     Configuration.Loaded loaded = Configuration.load(Map.of(), environment);
     return ((Configuration.Valid) loaded).configuration().adminSecret();
   }

@@ -3,7 +3,7 @@ package gotourl.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.cli.Main;
-import gotourl.concurrent.Vital;
+import gotourl.concurrent.CriticalThread;
 import gotourl.console.ExitCode;
 import gotourl.support.GotoProcess;
 import java.net.HttpURLConnection;
@@ -161,7 +161,8 @@ class FatalErrorTest {
           }
         }
         case "wrapped" ->
-            Vital.report(Thread.currentThread(), new BootstrapMethodError(new OutOfMemoryError()));
+            CriticalThread.report(
+                Thread.currentThread(), new BootstrapMethodError(new OutOfMemoryError()));
         case "initializer" -> {
           try {
             retained.add(TooLarge.BYTES);

@@ -3,7 +3,7 @@ package gotourl.crash;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.support.GotoProcess;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class ManyReferrersTest {
 
-  private static final String SECRET = Secret.random(new SecureRandom()).reveal();
+  private static final String SECRET = ApiKey.random(new SecureRandom()).reveal();
   private static final YearMonth FIRST_MONTH = YearMonth.of(2021, 1);
   private static final int MONTHS = 34;
   private static final int PAGES_A_MONTH = 60_000;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.BusyStore;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.Retention;
@@ -59,7 +59,7 @@ final class StoreProcess {
   }
 
   private static CompletionStage<?> run(LinkStore store, String[] words) {
-    Key key = Keys.key(words[2]);
+    LinkKey key = Keys.key(words[2]);
     return switch (words[1]) {
       case "add" -> store.add(key, draft(words[3]));
       case "replace" -> store.replace(key, LinkStore.ANY_VERSION, draft(words[3]));

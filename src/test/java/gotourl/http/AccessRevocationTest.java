@@ -7,11 +7,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import gotourl.access.ApiKeyService;
+import gotourl.access.ApiKeyService.Created;
 import gotourl.access.CredentialLimits;
 import gotourl.access.NewCredential;
 import gotourl.access.Scope;
-import gotourl.access.SecretService;
-import gotourl.access.SecretService.Created;
 import gotourl.access.TestScopes;
 import gotourl.click.Click;
 import gotourl.http.RawClient.Response;
@@ -21,7 +21,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.ForwardingStore;
 import gotourl.support.JsonTree;
 import gotourl.support.MemoryCredentials;
@@ -63,8 +63,8 @@ class AccessRevocationTest {
       Setup.USUAL.proxies("127.0.0.1,::1,unix").signingIn("Remote-User", "Remote-Groups");
 
   private volatile Instant now = Instant.parse("2026-01-31T08:00:00Z");
-  private final SecretService secrets =
-      new SecretService(new MemoryCredentials(), () -> now, new SecureRandom());
+  private final ApiKeyService secrets =
+      new ApiKeyService(new MemoryCredentials(), () -> now, new SecureRandom());
   private final String admin = createKey(Duration.ofDays(1)).secret().reveal();
   private final Created key = createKey(Duration.ofHours(1));
   private final String bearer = "Bearer " + key.secret().reveal();
@@ -261,7 +261,7 @@ class AccessRevocationTest {
     restart(store ->
         new ForwardingStore(store) {
           @Override
-          public CompletionStage<Added> add(Key key, LinkContent draft, AddOptions options) {
+          public CompletionStage<Added> add(LinkKey key, LinkContent draft, AddOptions options) {
             hold();
             return super.add(key, draft, options);
           }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.http.RawClient.Response;
 import gotourl.http.handler.AddMode;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.text.Html;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -296,9 +296,9 @@ class AddTest {
     Response response =
         server.ask(TestServer.post("/add", FORM, "url=https://e.example/&code=" + encoded));
     assertThat(response.status()).isEqualTo(422);
-    assertThat(Key.parse(server.store().domain(), code))
+    assertThat(LinkKey.parse(server.store().domain(), code))
         .isInstanceOfSatisfying(
-            Key.Invalid.class,
+            LinkKey.Invalid.class,
             invalid ->
                 assertThat(response.body()).isEqualToIgnoringCase(invalid.fault().message() + "."));
     assertThat(server.store().size()).isZero();

@@ -10,7 +10,7 @@ import gotourl.http.ApiClient.Reply;
 import gotourl.http.TestServer.Setup;
 import gotourl.http.handler.ApiHandler;
 import gotourl.link.Link;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.ForwardingStore;
 import gotourl.support.KnownSecrets;
 import gotourl.support.LogLines;
@@ -210,7 +210,7 @@ class ApiAccessTest {
                     .around(store ->
                         new ForwardingStore(store) {
                           @Override
-                          public CompletionStage<Optional<Link>> find(Key key) {
+                          public CompletionStage<Optional<Link>> find(LinkKey key) {
                             throw new IllegalStateException("a defect");
                           }
                         }),

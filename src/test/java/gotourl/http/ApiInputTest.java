@@ -9,7 +9,7 @@ import gotourl.http.TestServer.Setup;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
 import java.time.Instant;
@@ -165,7 +165,7 @@ class ApiInputTest {
         LinkSettings.NONE
             .withValidSince(Optional.of(Instant.parse(LATE)))
             .withValidUntil(Optional.of(Instant.parse(EARLY)));
-    Key key = ((Key.Valid) Key.parse(server.store().domain(), "docs")).key();
+    LinkKey key = ((LinkKey.Valid) LinkKey.parse(server.store().domain(), "docs")).key();
     server
         .store()
         .add(key, new LinkContent("https://example.org/", never, LinkMetadata.EMPTY, 0))

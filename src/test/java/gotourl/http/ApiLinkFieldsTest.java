@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.Scope;
 import gotourl.http.TestServer.Setup;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.support.KnownSecrets;
 import gotourl.support.SampleValues;
 import java.io.IOException;
@@ -39,12 +39,12 @@ class ApiLinkFieldsTest {
         """
         [{"longUrl": "https://example.org/ios", "conditions": [{"type": "device", "value": "ios"}]}]
         """;
-    assertThat(edit(LinkAttribute.RULES, rules).json().keySet())
+    assertThat(edit(LinkField.RULES, rules).json().keySet())
         .containsExactlyElementsOf(
             Stream.concat(
-                    LinkAttribute.ALL.stream()
+                    LinkField.ALL.stream()
                         .filter(field -> !field.access().isWriteOnly())
-                        .map(LinkAttribute::label),
+                        .map(LinkField::label),
                     Stream.of("ownerName", "authorName"))
                 .toList());
   }
@@ -52,7 +52,7 @@ class ApiLinkFieldsTest {
   @Test
   void everyWritableSimpleFieldCanBeSetAndCleared() throws IOException {
     assertThat(client.post(NEW_LINK).status()).isEqualTo(201);
-    for (LinkAttribute field : LinkAttribute.ALL) {
+    for (LinkField field : LinkField.ALL) {
       if (field.isSimple() && field.access().isClearable()) {
         Object sample = SampleValues.of(field);
         Object expected = sample instanceof Instant ? sample.toString() : sample;
@@ -65,7 +65,7 @@ class ApiLinkFieldsTest {
   @Test
   void everyReadOnlyFieldIsRejected() throws IOException {
     assertThat(client.post(NEW_LINK).status()).isEqualTo(201);
-    for (LinkAttribute field : LinkAttribute.ALL) {
+    for (LinkField field : LinkField.ALL) {
       if (field.access().isReadOnly()) {
         assertThat(edit(field, "1").errors())
             .containsExactly(field.label() + ": is set by the server");
@@ -73,7 +73,7 @@ class ApiLinkFieldsTest {
     }
   }
 
-  private ApiClient.Reply edit(LinkAttribute field, String json) throws IOException {
+  private ApiClient.Reply edit(LinkField field, String json) throws IOException {
     return client.patch(LINKS + "/docs", "{\"" + field.label() + "\": " + json + "}");
   }
 

@@ -9,7 +9,7 @@ import gotourl.http.TestServer.Setup;
 import gotourl.link.Link;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore.Peek;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
@@ -173,7 +173,7 @@ class ApiLinkSettingsTest {
   }
 
   private Link link() {
-    Key key = server.key("docs");
+    LinkKey key = server.key("docs");
     if (server.store().peek(key) instanceof Peek.Found(Link link)) {
       return link;
     }

@@ -14,7 +14,7 @@ import gotourl.http.handler.AddMode;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.owner.Owner;
 import gotourl.support.ForwardingStore;
 import java.io.IOException;
@@ -201,12 +201,13 @@ class ApiOwnershipTest {
               }
 
               @Override
-              public CompletionStage<Replaced> replace(Key key, int version, LinkContent content) {
+              public CompletionStage<Replaced> replace(
+                  LinkKey key, int version, LinkContent content) {
                 return interfere().thenCompose(_ -> super.replace(key, version, content));
               }
 
               @Override
-              public CompletionStage<Removed> remove(Key key, int version) {
+              public CompletionStage<Removed> remove(LinkKey key, int version) {
                 return interfere().thenCompose(_ -> super.remove(key, version));
               }
             }));

@@ -2,7 +2,7 @@ package gotourl.http;
 
 import gotourl.link.AddOptions;
 import gotourl.link.LinkContent;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.ForwardingStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,7 +17,7 @@ public final class BlockedAdds {
     return TestServer.Setup.USUAL.around(store ->
         new ForwardingStore(store) {
           @Override
-          public CompletionStage<Added> add(Key key, LinkContent draft, AddOptions manner) {
+          public CompletionStage<Added> add(LinkKey key, LinkContent draft, AddOptions manner) {
             CompletableFuture<Added> held = new CompletableFuture<>();
             adds.add(
                 () -> held.complete(super.add(key, draft, manner).toCompletableFuture().join()));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.http.handler.Rate;
 import gotourl.http.handler.UnknownCodeHandler;
 import gotourl.link.Domains;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import java.io.IOException;
@@ -102,7 +102,7 @@ class CorrectedCodeTest {
   }
 
   private void link(NamedDomain domain, String target) {
-    Key key = ((Key.Valid) Key.parse(domain.domain(), "a")).key();
+    LinkKey key = ((LinkKey.Valid) LinkKey.parse(domain.domain(), "a")).key();
     assertThat(server.store().add(key, target)).isCompleted();
   }
 

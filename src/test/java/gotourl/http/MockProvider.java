@@ -18,9 +18,9 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.oauth2.sdk.util.URLUtils;
 import com.sun.net.httpserver.HttpExchange;
+import gotourl.access.ApiKey.SecretHash;
+import gotourl.access.ApiKeyService;
 import gotourl.access.Role;
-import gotourl.access.Secret.SecretHash;
-import gotourl.access.SecretService;
 import gotourl.access.SignUpRules;
 import gotourl.link.url.BaseUrl;
 import gotourl.outbound.OutboundClient;
@@ -101,7 +101,7 @@ final class MockProvider implements AutoCloseable {
     return token.serialize();
   }
 
-  SingleSignOn signOn(BaseUrl base, SignUpRules rules, SecretService secrets, InstantSource clock) {
+  SingleSignOn signOn(BaseUrl base, SignUpRules rules, ApiKeyService secrets, InstantSource clock) {
     var options =
         new OidcOptions(issuer, CLIENT, SECRET, List.of("email"), groupsClaim, "A & B", rules);
     return new SingleSignOn(options, base, client, timeout, secrets, clock);

@@ -12,7 +12,7 @@ import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlPolicy;
@@ -152,7 +152,7 @@ class NginxParityTest {
     while (samples.size() < LINKS) {
       DomainKey domain = domains.get(random.nextInt(10) < 8 ? 0 : 1 + random.nextInt(2));
       String code = code();
-      if (Key.parse(domain, code) instanceof Key.Valid(Key key)) {
+      if (LinkKey.parse(domain, code) instanceof LinkKey.Valid(LinkKey key)) {
         LinkContent draft = draft();
         if (server.store().add(key, draft).toCompletableFuture().join()
             instanceof LinkStore.Saved) {
@@ -264,7 +264,7 @@ class NginxParityTest {
 
   private String code() {
     if (random.nextInt(100) == 0) {
-      int letters = 1 + random.nextInt(Key.MAX_CODE_BYTES);
+      int letters = 1 + random.nextInt(LinkKey.MAX_CODE_BYTES);
       String code = random.nextBoolean() ? "$".repeat(letters) : "aB".repeat(letters / 2 + 1);
       return code.substring(0, Math.min(code.length(), letters));
     }
@@ -300,7 +300,7 @@ class NginxParityTest {
         : "https://example.com/";
   }
 
-  private Sample sample(DomainKey domain, Key key, LinkContent draft) {
+  private Sample sample(DomainKey domain, LinkKey key, LinkContent draft) {
     boolean gives = draft.settings().forwardsQuery();
     boolean hasRoom =
         draft.target().indexOf('?') < 0
@@ -354,7 +354,7 @@ class NginxParityTest {
 
   /** Whether it does not belong to the server itself. */
   private boolean isFree(String code) {
-    return Key.parse(domains.getFirst(), code) instanceof Key.Valid;
+    return LinkKey.parse(domains.getFirst(), code) instanceof LinkKey.Valid;
   }
 
   private static void compare(Sample sample, String path, RawClient theirs, RawClient ours)
@@ -378,7 +378,7 @@ class NginxParityTest {
     String code = PercentDecoder.decode(path, 1, path.length());
     DomainKey domain = server.store().domains().current().forHost(host).domain();
     return code != null
-        && Key.parse(domain, code) instanceof Key.Valid(Key key)
+        && LinkKey.parse(domain, code) instanceof LinkKey.Valid(LinkKey key)
         && server.store().peek(key) instanceof LinkStore.Peek.Found;
   }
 

@@ -21,7 +21,7 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.qr.QrLogo;
 import gotourl.qr.TestLogos;
 import gotourl.support.ClusterLikeStore;
@@ -67,7 +67,7 @@ class OpenApiTest {
           Setup.USUAL.around(store ->
               new ForwardingStore(store) {
                 @Override
-                public PendingPage history(Key key) {
+                public PendingPage history(LinkKey key) {
                   return busy
                       ? PendingPage.of(new Unlisted(Unlisted.Reason.BUSY, Duration.ofSeconds(1)))
                       : super.history(key);

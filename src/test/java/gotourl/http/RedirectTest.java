@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.RawClient.Response;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.ForwardingStore;
 import java.io.IOException;
 import java.net.URI;
@@ -240,7 +240,7 @@ class RedirectTest {
         TestServer.Setup.USUAL.around(store ->
             new ForwardingStore(store) {
               @Override
-              public Peek peek(Key key) {
+              public Peek peek(LinkKey key) {
                 throw new IllegalStateException("secret detail");
               }
             });

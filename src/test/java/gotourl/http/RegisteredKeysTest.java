@@ -3,7 +3,7 @@ package gotourl.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.access.TestScopes;
 import gotourl.http.ApiClient.Reply;
 import gotourl.http.handler.ApiOptions;
@@ -111,7 +111,7 @@ class RegisteredKeysTest {
         List.of(
             "'value': 'short'",
             "'value': 'with a space in it'",
-            "'value': '" + Secret.random(new Random(1)).reveal() + "'",
+            "'value': '" + ApiKey.random(new Random(1)).reveal() + "'",
             "'valueSha256': 'abc'",
             value + ", " + hash,
             hash + ", 'timeLimitedTokens': true",

@@ -7,7 +7,7 @@ import gotourl.http.TestServer.Setup;
 import gotourl.http.handler.UnknownCodeHandler;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.ForwardingStore;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;
@@ -54,12 +54,12 @@ class RemoteLookupTest {
   private static LinkStore withRemoteSimilarCodes(LinkStore store) {
     return new ForwardingStore(store) {
       @Override
-      public Peek peekSimilar(Key key) {
+      public Peek peekSimilar(LinkKey key) {
         return Peek.Elsewhere.ELSEWHERE;
       }
 
       @Override
-      public CompletionStage<Optional<Link>> findSimilar(Key key) {
+      public CompletionStage<Optional<Link>> findSimilar(LinkKey key) {
         return store.findSimilar(key).thenComposeAsync(CompletableFuture::completedFuture);
       }
     };

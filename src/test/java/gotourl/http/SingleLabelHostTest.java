@@ -11,7 +11,7 @@ import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.PasswordHash;
 import gotourl.link.ShortUrls;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.url.BaseUrl;
 import gotourl.support.KnownSecrets;
@@ -41,7 +41,7 @@ class SingleLabelHostTest {
   @Test
   void aDomainWithoutACertificateServesLinksOverPlainHttp() throws IOException {
     try (TestServer server = server(TestCertificate.LOCALHOST)) {
-      Key docs = addDomain(server);
+      LinkKey docs = addDomain(server);
       PasswordHash password =
           new PasswordHash("pbkdf2-sha256$1$" + "a".repeat(22) + '$' + "b".repeat(43));
       LinkSettings locked = LinkSettings.NONE.withPassword(Optional.of(password));
@@ -68,7 +68,7 @@ class SingleLabelHostTest {
   @Test
   void aPrivateLinkOnPlainHttpSignsItsVisitorInOnTheMainHost() throws IOException {
     try (TestServer server = new TestServer(setup(TestCertificate.LOCALHOST), new KnownSecrets())) {
-      Key plans = addDomain(server).withCode("plans");
+      LinkKey plans = addDomain(server).withCode("plans");
       server
           .store()
           .add(
@@ -99,7 +99,7 @@ class SingleLabelHostTest {
   }
 
   /** Adds the domain {@code go}, and returns the key of a link in it. */
-  private static Key addDomain(TestServer server) {
+  private static LinkKey addDomain(TestServer server) {
     Domains.Saved saved =
         (Domains.Saved)
             server
@@ -108,7 +108,7 @@ class SingleLabelHostTest {
                 .create("go", false, Fallbacks.NONE)
                 .toCompletableFuture()
                 .join();
-    Key key = Key.ofStored(saved.domain().domain(), "docs");
+    LinkKey key = LinkKey.ofStored(saved.domain().domain(), "docs");
     server.store().add(key, "http://wiki/");
     return key;
   }

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.support.GotoProcess;
 import gotourl.support.JsonSchema;
 import gotourl.support.JsonTree;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class StatisticsAgreementTest {
 
-  private static final String SECRET = Secret.random(new SecureRandom()).reveal();
+  private static final String SECRET = ApiKey.random(new SecureRandom()).reveal();
 
   /** All of these zones that change their clocks do so between 30 March and 6 April 2025. */
   private static final List<String> ZONES =

@@ -2,12 +2,12 @@ package gotourl.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.QuickUserPasswords;
 import gotourl.access.Scope;
-import gotourl.access.SecretService;
 import gotourl.access.SignUpRules;
 import gotourl.access.UserStore;
 import gotourl.http.ApiClient.Reply;
@@ -41,7 +41,7 @@ final class TestAccounts implements AutoCloseable {
 
   private volatile Instant now = Instant.parse("2026-01-31T08:00:00Z");
   private final MemoryCredentials store = new MemoryCredentials();
-  private final SecretService secrets = QuickUserPasswords.secretService(store, () -> now);
+  private final ApiKeyService secrets = QuickUserPasswords.secretService(store, () -> now);
   private final String adminKey = createAdminKey();
   private Setup setup = SETUP;
   private TestServer server = new TestServer(setup, store, () -> now);
@@ -142,7 +142,7 @@ final class TestAccounts implements AutoCloseable {
 
   private String createAdminKey() {
     var key = new NewCredential("admin", Set.of(Scope.ADMIN), CredentialLimits.NONE, null);
-    var created = (SecretService.Created) secrets.create(key).toCompletableFuture().join();
+    var created = (ApiKeyService.Created) secrets.create(key).toCompletableFuture().join();
     return created.secret().reveal();
   }
 
@@ -151,7 +151,7 @@ final class TestAccounts implements AutoCloseable {
   }
 
   /** Returns a service on the server's store, for setups that would take many password hashes. */
-  SecretService secrets() {
+  ApiKeyService secrets() {
     return secrets;
   }
 

@@ -1,9 +1,9 @@
 package gotourl.http;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.Authenticator;
 import gotourl.access.QuickUserPasswords;
 import gotourl.access.RemoteUsers;
-import gotourl.access.SecretService;
 import gotourl.accesslog.AccessLog;
 import gotourl.api.Api;
 import gotourl.api.job.BackupResource;
@@ -29,7 +29,7 @@ import gotourl.link.LinkWrites;
 import gotourl.link.Passwords;
 import gotourl.link.QuickLinkPasswords;
 import gotourl.link.Shortener;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.redirect.Redirector;
 import gotourl.link.url.BaseUrl;
@@ -91,7 +91,7 @@ public final class TestServer implements AutoCloseable {
   final MemoryAuditEvents auditEvents = new MemoryAuditEvents();
   final TestWebhooks receivers = new TestWebhooks();
   private final Webhooks webhooks;
-  private final SecretService made;
+  private final ApiKeyService made;
 
   /** Made by the first job only. */
   private final Path jobs = Path.of("target", "test-jobs", UUID.randomUUID().toString());
@@ -299,7 +299,7 @@ public final class TestServer implements AutoCloseable {
       Setup setup,
       MemoryCredentials kept,
       InstantSource clock,
-      Function<SecretService, @Nullable SingleSignOn> signOn) {
+      Function<ApiKeyService, @Nullable SingleSignOn> signOn) {
     this(setup, kept, clock, signOn, made -> made, Optional.empty(), HttpServer.Acme.NONE);
   }
 
@@ -322,8 +322,8 @@ public final class TestServer implements AutoCloseable {
       Setup setup,
       MemoryCredentials kept,
       InstantSource clock,
-      Function<SecretService, @Nullable SingleSignOn> signOn,
-      Function<SecretService, @Nullable Authenticator> authenticator,
+      Function<ApiKeyService, @Nullable SingleSignOn> signOn,
+      Function<ApiKeyService, @Nullable Authenticator> authenticator,
       Optional<BackupResource.BackupTarget> backup,
       HttpServer.Acme acme) {
     this.kept = kept;
@@ -474,8 +474,8 @@ public final class TestServer implements AutoCloseable {
     var _ = store.add(key(code), target);
   }
 
-  public Key key(String code) {
-    if (Key.parse(store.domain(), code) instanceof Key.Valid(Key key)) {
+  public LinkKey key(String code) {
+    if (LinkKey.parse(store.domain(), code) instanceof LinkKey.Valid(LinkKey key)) {
       return key;
     }
     throw new AssertionError("no code: " + code);

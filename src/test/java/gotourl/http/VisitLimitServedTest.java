@@ -11,7 +11,7 @@ import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.support.ForwardingStore;
 import java.io.IOException;
@@ -149,17 +149,17 @@ class VisitLimitServedTest {
             Setup.USUAL.around(store ->
                 new ForwardingStore(store) {
                   @Override
-                  public Peek peek(Key key) {
+                  public Peek peek(LinkKey key) {
                     return Peek.Elsewhere.ELSEWHERE;
                   }
 
                   @Override
-                  public CompletionStage<Optional<Link>> find(Key key) {
+                  public CompletionStage<Optional<Link>> find(LinkKey key) {
                     return super.find(key).thenApplyAsync(found -> found);
                   }
 
                   @Override
-                  public CompletionStage<Charged> countVisit(Key key, long number) {
+                  public CompletionStage<Charged> countVisit(LinkKey key, long number) {
                     return CompletableFuture.supplyAsync(
                         () -> super.countVisit(key, number).toCompletableFuture().join());
                   }

@@ -1,6 +1,6 @@
 package gotourl.link;
 
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.ForwardingStore;
 import gotourl.support.MemoryStore;
 import java.util.ArrayDeque;
@@ -112,12 +112,12 @@ final class BlockingStore extends ForwardingStore {
   }
 
   @Override
-  public synchronized Peek peek(Key key) {
+  public synchronized Peek peek(LinkKey key) {
     return elsewhere ? Peek.Elsewhere.ELSEWHERE : memory.peek(key);
   }
 
   @Override
-  public CompletionStage<Added> add(Key key, LinkContent draft, AddOptions options) {
+  public CompletionStage<Added> add(LinkKey key, LinkContent draft, AddOptions options) {
     CompletableFuture<Added> stage = new CompletableFuture<>();
     synchronized (this) {
       if (holdingAdds) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.CodeChangeRules.Plan;
 import gotourl.link.CodeChangeRules.Rejected;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ class CodeChangeRulesTest {
 
   private static final LinkContent CONTENT = LinkContent.to("https://example.org/");
 
-  private final Map<Key, Link> links = new HashMap<>();
+  private final Map<LinkKey, Link> links = new HashMap<>();
 
   @Test
   void aPlanRepointsOnlyCodesThatStillBelongToTheLink() {
@@ -66,7 +66,7 @@ class CodeChangeRulesTest {
     return CodeChangeRules.decide(link, key(code), this::find);
   }
 
-  private Optional<Link> find(Key key) {
+  private Optional<Link> find(LinkKey key) {
     return Optional.ofNullable(links.get(key));
   }
 

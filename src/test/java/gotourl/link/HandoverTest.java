@@ -3,7 +3,7 @@ package gotourl.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.Owner;
@@ -27,7 +27,7 @@ class HandoverTest {
     LinkContent content =
         LinkContent.to("https://example.org/").withMetadata(LinkMetadata.EMPTY.withOwner(FROM));
     for (int i = 0; i < count; i++) {
-      var _ = store.add(((Key.Valid) Key.parse(store.domain(), "link" + i)).key(), content);
+      var _ = store.add(((LinkKey.Valid) LinkKey.parse(store.domain(), "link" + i)).key(), content);
     }
   }
 

@@ -10,7 +10,7 @@ import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.Keys;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class LinkServiceTest {
 
-  private static final Key KEY = Keys.key("docs");
+  private static final LinkKey KEY = Keys.key("docs");
   private static final String A = "https://example.org/a";
   private static final String B = "https://example.org/b";
   private static final Unsaved DISK = new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(9));

@@ -14,9 +14,9 @@ import gotourl.link.Shortener.NoFreeCode;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.CodeAlphabet;
 import gotourl.link.code.CodeFormat;
-import gotourl.link.code.Key;
-import gotourl.link.code.Key.Fault;
-import gotourl.link.code.KeyGenerator;
+import gotourl.link.code.CodeGenerator;
+import gotourl.link.code.LinkKey;
+import gotourl.link.code.LinkKey.Fault;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryStore;
@@ -50,7 +50,7 @@ class ShortenerTest {
 
   @Test
   void aUrlBecomesALinkWithACodeOfTheChosenLength() {
-    for (int length = 1; length <= KeyGenerator.MAX_LENGTH; length++) {
+    for (int length = 1; length <= CodeGenerator.MAX_LENGTH; length++) {
       Link link = made(shortenUrl(shortener(store, length), "HTTP://Example.com"));
       assertThat(link.target()).isEqualTo(URL);
       assertThat(link.key().code()).hasSize(length);
@@ -200,7 +200,7 @@ class ShortenerTest {
 
   @Test
   void whenTheLongestLengthIsUsedUpThereIsNoFreeCode() {
-    KeyGenerator generator = new KeyGenerator(store.secret(), false);
+    CodeGenerator generator = new CodeGenerator(store.secret(), false);
     long capacity = generator.capacity(10);
     now(store.claim(10, capacity - 2, 1));
     Shortener shortener = shortener(store, 10);
@@ -325,7 +325,7 @@ class ShortenerTest {
     }
     held.memory().refuseWith(null);
     Link next = made(shortenUrl(shortener, URL));
-    assertThat(next.key().code()).isEqualTo(new KeyGenerator(held.secret(), false).sequential(1));
+    assertThat(next.key().code()).isEqualTo(new CodeGenerator(held.secret(), false).sequential(1));
     assertThat(held.claims).hasSize(1);
   }
 
@@ -547,17 +547,17 @@ class ShortenerTest {
   }
 
   private void takeSequential(int count) {
-    KeyGenerator generator = new KeyGenerator(store.secret(), false);
+    CodeGenerator generator = new CodeGenerator(store.secret(), false);
     for (int i = 0; i < count; i++) {
       take(store, generator.sequential(count + i));
     }
   }
 
   private static void take(LinkStore store, String code) {
-    switch (Key.parse(store.domain(), code)) {
-      case Key.Valid(Key key) ->
+    switch (LinkKey.parse(store.domain(), code)) {
+      case LinkKey.Valid(LinkKey key) ->
           assertThat(now(store.add(key, URL))).isInstanceOf(LinkStore.Saved.class);
-      case Key.Invalid(Fault fault) -> throw new AssertionError(fault);
+      case LinkKey.Invalid(Fault fault) -> throw new AssertionError(fault);
     }
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.link.LinkStore.Deleted;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.ForwardingStore;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Another server has moved a link to the trash, and this one still has it in its cache. */
 class StaleCacheTest {
 
-  private static final Key KEY = key("docs");
+  private static final LinkKey KEY = key("docs");
 
   private final MemoryStore shared = new MemoryStore();
   private final Link cached = ((Saved) join(shared.add(KEY, LinkContent.to("http://a/")))).link();
@@ -30,7 +30,7 @@ class StaleCacheTest {
       service(
           new ForwardingStore(shared) {
             @Override
-            public Peek peek(Key key) {
+            public Peek peek(LinkKey key) {
               return new Peek.Found(cached);
             }
           });
@@ -74,12 +74,12 @@ class StaleCacheTest {
         service(
             new ForwardingStore(shared) {
               @Override
-              public CompletionStage<Optional<Link>> find(Key key) {
+              public CompletionStage<Optional<Link>> find(LinkKey key) {
                 return CompletableFuture.completedFuture(Optional.of(cached));
               }
 
               @Override
-              public CompletionStage<Optional<Link>> findLatest(Key key) {
+              public CompletionStage<Optional<Link>> findLatest(LinkKey key) {
                 return CompletableFuture.failedFuture(
                     new UnreachableException("cut off", Duration.ZERO));
               }

@@ -9,9 +9,9 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.CodeAlphabet;
 import gotourl.link.code.CodeFormat;
+import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
@@ -55,7 +55,7 @@ class UnambiguousCodesTest {
     DomainKey domain = ((Domains.Saved) created.toCompletableFuture().join()).domain().domain();
     CodeFormat format = new CodeFormat(OptionalInt.of(10), "10-");
     for (int i = 0; i < 300; i++) {
-      Key key =
+      LinkKey key =
           key(shortener.shortenAccepted(domain, LinkContent.to(URL), format, AddOptions.DEFAULT));
       assertThat(key.code()).matches("10-[2-9a-km-z]{10}");
     }
@@ -63,7 +63,7 @@ class UnambiguousCodesTest {
 
   @Test
   void sequentialCodesCountUpWithoutGaps() {
-    KeyGenerator generator = new KeyGenerator(store.secret(), false);
+    CodeGenerator generator = new CodeGenerator(store.secret(), false);
     List<String> expected =
         LongStream.range(0, 10_000)
             .mapToObj(generator::sequential)
@@ -84,7 +84,7 @@ class UnambiguousCodesTest {
           }
         };
     var _ =
-        counting.claim(0, new KeyGenerator(store.secret(), false).sequentialNumber("1aBcDeF"), 1);
+        counting.claim(0, new CodeGenerator(store.secret(), false).sequentialNumber("1aBcDeF"), 1);
     assertThat(codes(shortener(counting, true, UNAMBIGUOUS), 3))
         .containsExactly("2aBcDeG", "2aBcDeH", "2aBcDeJ");
   }
@@ -97,7 +97,7 @@ class UnambiguousCodesTest {
       try (Shortener full = shortener(store, sequential, FULL);
           Shortener unambiguous = shortener(store, sequential, UNAMBIGUOUS)) {
         for (int i = 0; i < 200; i++) {
-          Key key = key(shortenUrl((i % 3 == restart % 3 ? full : unambiguous), URL));
+          LinkKey key = key(shortenUrl((i % 3 == restart % 3 ? full : unambiguous), URL));
           published.add(key.code());
           assertThat(store.purge(key, LinkStore.ANY_VERSION).toCompletableFuture()).isDone();
           assertThat(store.peek(key)).isNotInstanceOf(LinkStore.Peek.Found.class);
@@ -119,7 +119,7 @@ class UnambiguousCodesTest {
         Stream.generate(() -> key(shortenUrl(shortener, URL)).code()).limit(count).toList());
   }
 
-  private static Key key(CompletionStage<Shortened> stage) {
+  private static LinkKey key(CompletionStage<Shortened> stage) {
     return ((Saved) stage.toCompletableFuture().join()).link().key();
   }
 }

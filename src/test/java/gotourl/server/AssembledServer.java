@@ -3,7 +3,7 @@ package gotourl.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.config.Configuration;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 /** A complete server of a cluster that runs in the test's own process. */
 final class AssembledServer implements AutoCloseable {
 
-  private static final String ADMIN_SECRET = Secret.random(new Random(1)).reveal();
+  private static final String ADMIN_SECRET = ApiKey.random(new Random(1)).reveal();
   private static final String BROWSER =
       "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0";
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

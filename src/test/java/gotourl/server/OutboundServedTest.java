@@ -131,7 +131,7 @@ class OutboundServedTest {
   }
 
   private HttpRequest.Builder api(GotoProcess server, String path) throws Exception {
-    String key = Files.readString(dir.resolve("goto-data").resolve(AdminSecret.FILE)).strip();
+    String key = Files.readString(dir.resolve("goto-data").resolve(AdminApiKey.FILE)).strip();
     return HttpRequest.newBuilder(URI.create("http://" + server.address() + "/-/api/v1/" + path))
         .header("Authorization", "Bearer " + key)
         .header("Content-Type", "application/json");

@@ -7,7 +7,7 @@ import gotourl.link.LinkStore.Range;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.TestSessions;
-import gotourl.store.cassandra.webhook.SharedWebhooks;
+import gotourl.store.cassandra.webhook.CassandraWebhooks;
 import gotourl.support.CassandraKeyspaces;
 import gotourl.support.LogLines;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ class RestoreGuardTest {
   }
 
   private static String installation(ClusterAddress address) throws Exception {
-    return new SharedWebhooks(TestSessions.open(address)).installation();
+    return new CassandraWebhooks(TestSessions.open(address)).installation();
   }
 
   private static LinkStore.Claimed join(LinkStore store, int sequence) {

@@ -2,8 +2,8 @@ package gotourl.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey;
 import gotourl.access.RemoteUsers;
-import gotourl.access.Secret;
 import gotourl.audit.AuditChange;
 import gotourl.audit.AuditLog;
 import gotourl.config.Configuration;
@@ -60,8 +60,8 @@ class SettingsAuditTest {
 
   @Test
   void aSecretAppearsOnlyAsChanged() throws IOException {
-    String second = Secret.random(new Random(2)).reveal();
-    start(Map.of("GOTO_ADMIN_SECRET", Secret.random(new Random(1)).reveal(), "GOTO_BIN_DAYS", "7"));
+    String second = ApiKey.random(new Random(2)).reveal();
+    start(Map.of("GOTO_ADMIN_SECRET", ApiKey.random(new Random(1)).reveal(), "GOTO_BIN_DAYS", "7"));
     start(Map.of("GOTO_ADMIN_SECRET", second));
 
     assertThat(changes())

@@ -22,7 +22,7 @@ import gotourl.link.ListRequest;
 import gotourl.link.Shortener;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.VersionMatch;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
@@ -81,9 +81,9 @@ public abstract class AliasContract extends LinkStoreContract {
     NamedDomain domain =
         ((Domains.Saved) await(store.domains().create("team.example", false, Fallbacks.NONE)))
             .domain();
-    Key before = Key.ofStored(domain.domain(), "before");
-    Key after = before.withCode("after");
-    Key renamed = before.withCode("renamed");
+    LinkKey before = LinkKey.ofStored(domain.domain(), "before");
+    LinkKey after = before.withCode("after");
+    LinkKey renamed = before.withCode("renamed");
     LinkContent content = LinkContent.to("http://a/");
     LinkService service = new LinkService(store, POLICY);
     await(store.add(before, content));
@@ -128,7 +128,7 @@ public abstract class AliasContract extends LinkStoreContract {
     LinkStore unaware =
         new ForwardingStore(store) {
           @Override
-          public CompletionStage<Optional<Link>> findLatest(Key key) {
+          public CompletionStage<Optional<Link>> findLatest(LinkKey key) {
             return key.code().equals("late") ? completedFuture(Optional.empty()) : find(key);
           }
         };
@@ -147,7 +147,7 @@ public abstract class AliasContract extends LinkStoreContract {
     LinkStore failing =
         new ForwardingStore(store) {
           @Override
-          public CompletionStage<Replaced> replace(Key key, int version, LinkContent content) {
+          public CompletionStage<Replaced> replace(LinkKey key, int version, LinkContent content) {
             return completedFuture(unconfirmed);
           }
         };

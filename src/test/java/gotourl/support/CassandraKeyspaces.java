@@ -6,7 +6,7 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import gotourl.link.code.KeyGenerator;
+import gotourl.link.code.CodeGenerator;
 import gotourl.store.cassandra.Schema;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
@@ -130,7 +130,7 @@ public final class CassandraKeyspaces {
 
   /** As {@link Schema#init} does, which has to connect twice. */
   private static void identify(ClusterAddress address, boolean foldsCase) {
-    byte[] secret = new byte[KeyGenerator.SECRET_BYTES];
+    byte[] secret = new byte[CodeGenerator.SECRET_BYTES];
     ThreadLocalRandom.current().nextBytes(secret);
     Session.OPEN.execute(
         "INSERT INTO %s.sequences (scope, secret, folds_case, sharded_from) VALUES (0, ?, ?, 0)"

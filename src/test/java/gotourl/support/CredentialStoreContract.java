@@ -2,6 +2,8 @@ package gotourl.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey;
+import gotourl.access.ApiKeyService;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
@@ -9,8 +11,6 @@ import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
 import gotourl.access.RevokedCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret;
-import gotourl.access.SecretService;
 import gotourl.access.StoredCredential;
 import gotourl.access.User;
 import gotourl.access.UserStore;
@@ -53,7 +53,7 @@ public abstract class CredentialStoreContract {
   @Test
   void whoShowsASecretIsWhoItWasMadeFor() throws Exception {
     CredentialLimits limits = new CredentialLimits(Set.of("go.example"), Set.of("shop"), 10);
-    Secret secret = make(new NewCredential("shop", Set.of(Scope.CREATE), limits, null));
+    ApiKey secret = make(new NewCredential("shop", Set.of(Scope.CREATE), limits, null));
     for (CredentialStore each : List.of(store, reopen())) {
       assertThat(secrets(each).authenticate(secret.reveal()))
           .contains(new Credential(1, "shop", Set.of(Scope.CREATE), limits));
@@ -69,7 +69,7 @@ public abstract class CredentialStoreContract {
   @Test
   void anExpiredSecretLetsNobodyInFromThatMomentOn() throws Exception {
     Instant expires = now.plusSeconds(60);
-    Secret secret =
+    ApiKey secret =
         make(new NewCredential("a", Set.of(Scope.READ), CredentialLimits.NONE, expires));
     now = expires.minusMillis(1);
     assertThat(isLetIn(store, secret)).isTrue();
@@ -84,8 +84,8 @@ public abstract class CredentialStoreContract {
 
   @Test
   void aRevokedSecretLetsNobodyInFromTheAcknowledgementOn() throws Exception {
-    Secret secret = make("a");
-    Secret other = make("b");
+    ApiKey secret = make("a");
+    ApiKey other = make("b");
     assertThat(join(store.revoke(1))).isInstanceOf(CredentialStore.Gone.class);
     assertThat(isLetIn(store, secret)).isFalse();
     assertThat(isLetIn(store, other)).isTrue();
@@ -122,13 +122,13 @@ public abstract class CredentialStoreContract {
 
   @Test
   void changesAtTheSameTimeKnowOfEachOther() {
-    List<CompletionStage<SecretService.CreateOutcome>> making = new ArrayList<>();
+    List<CompletionStage<ApiKeyService.CreateOutcome>> making = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       making.add(secrets(store).create(request("n" + i)));
     }
     List<Integer> numbers = new ArrayList<>();
     for (var each : making) {
-      SecretService.Created shown = shown(each);
+      ApiKeyService.Created shown = shown(each);
       assertThat(isLetIn(store, shown.secret())).isTrue();
       numbers.add(shown.stored().credential().number());
     }
@@ -140,7 +140,7 @@ public abstract class CredentialStoreContract {
 
   @Test
   void aSecretBelongsToItsLastCredentialOnly() {
-    Secret secret = Secret.random(random);
+    ApiKey secret = ApiKey.random(random);
     join(store.add(request("a"), secret.hash()));
     join(store.add(request("b"), secret.hash()));
     assertThat(store.all()).extracting(each -> each.credential().name()).containsExactly("b");
@@ -150,10 +150,10 @@ public abstract class CredentialStoreContract {
 
   @Test
   void ofTheOperatorsSecretsOnlyTheLastIsInForce() throws Exception {
-    Secret other = make("other");
-    Secret first = Secret.random(random);
-    Secret second = Secret.random(random);
-    for (Secret each : List.of(first, second)) {
+    ApiKey other = make("other");
+    ApiKey first = ApiKey.random(random);
+    ApiKey second = ApiKey.random(random);
+    for (ApiKey each : List.of(first, second)) {
       join(secrets(store).replaceAdminSecret(each));
       assertThat(secrets(store).isAdmin(each)).isTrue();
     }
@@ -171,11 +171,11 @@ public abstract class CredentialStoreContract {
   /** So that no start brings it back; one that another took the place of may return. */
   @Test
   void anAdminSecretThatSomebodyRevokedIsBarredAndNoOther() throws Exception {
-    Secret replaced = Secret.random(random);
-    Secret leaked = Secret.random(random);
+    ApiKey replaced = ApiKey.random(random);
+    ApiKey leaked = ApiKey.random(random);
     join(secrets(store).replaceAdminSecret(replaced));
     join(secrets(store).replaceAdminSecret(leaked));
-    Secret reader = make("reader");
+    ApiKey reader = make("reader");
     join(store.revoke(2));
     join(store.revoke(3));
     for (CredentialStore each : List.of(store, reopen())) {
@@ -192,7 +192,7 @@ public abstract class CredentialStoreContract {
     assertThat(secrets(store).hasNoAdmin()).isTrue();
     join(store.adopt(elsewhere(5, Scope.READ, null)));
     assertThat(secrets(store).hasNoAdmin()).isTrue();
-    join(secrets(store).replaceAdminSecret(Secret.random(random)));
+    join(secrets(store).replaceAdminSecret(ApiKey.random(random)));
     assertThat(secrets(store).hasNoAdmin()).isFalse();
     store = reopen();
     assertThat(secrets(store).hasNoAdmin()).isFalse();
@@ -328,32 +328,32 @@ public abstract class CredentialStoreContract {
   private StoredCredential elsewhere(int number, Scope scope, @Nullable Instant used) {
     return new StoredCredential(
         new Credential(number, "elsewhere", Set.of(scope), CredentialLimits.NONE),
-        Secret.random(random).hash(),
+        ApiKey.random(random).hash(),
         false,
         now,
         null,
         used);
   }
 
-  private SecretService secrets(CredentialStore of) {
-    return new SecretService(of, () -> now, random);
+  private ApiKeyService secrets(CredentialStore of) {
+    return new ApiKeyService(of, () -> now, random);
   }
 
   /** Without a use that would have to be saved. */
-  private boolean isLetIn(CredentialStore into, Secret secret) {
+  private boolean isLetIn(CredentialStore into, ApiKey secret) {
     return secrets(into).find(secret.hash()).isPresent();
   }
 
-  private Secret make(String name) {
+  private ApiKey make(String name) {
     return make(request(name));
   }
 
-  private Secret make(NewCredential request) {
+  private ApiKey make(NewCredential request) {
     return shown(secrets(store).create(request)).secret();
   }
 
-  private SecretService.Created shown(CompletionStage<SecretService.CreateOutcome> made) {
-    return (SecretService.Created) join(made);
+  private ApiKeyService.Created shown(CompletionStage<ApiKeyService.CreateOutcome> made) {
+    return (ApiKeyService.Created) join(made);
   }
 
   private static NewCredential request(String name) {

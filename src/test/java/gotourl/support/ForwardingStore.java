@@ -10,9 +10,9 @@ import gotourl.link.LinkStore;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
 import gotourl.link.TagStore;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.LinkKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,12 +33,12 @@ public class ForwardingStore implements LinkStore {
   public static LinkStore elsewhere(LinkStore store) {
     return new ForwardingStore(store) {
       @Override
-      public Peek peek(Key key) {
+      public Peek peek(LinkKey key) {
         return Peek.Elsewhere.ELSEWHERE;
       }
 
       @Override
-      public CompletionStage<Optional<Link>> find(Key key) {
+      public CompletionStage<Optional<Link>> find(LinkKey key) {
         return CompletableFuture.supplyAsync(() -> store.find(key).toCompletableFuture().join());
       }
     };
@@ -70,7 +70,7 @@ public class ForwardingStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Optional<Link>> findLatest(Key key) {
+  public CompletionStage<Optional<Link>> findLatest(LinkKey key) {
     return store.findLatest(key);
   }
 
@@ -85,38 +85,38 @@ public class ForwardingStore implements LinkStore {
   }
 
   @Override
-  public Peek peekSimilar(Key key) {
+  public Peek peekSimilar(LinkKey key) {
     return store.peekSimilar(key);
   }
 
   @Override
-  public CompletionStage<Optional<Link>> findSimilar(Key key) {
+  public CompletionStage<Optional<Link>> findSimilar(LinkKey key) {
     return store.findSimilar(key);
   }
 
   @Override
-  public CompletionStage<List<Link>> findSpellings(Key key) {
+  public CompletionStage<List<Link>> findSpellings(LinkKey key) {
     return store.findSpellings(key);
   }
 
   @Override
-  public Peek peek(Key key) {
+  public Peek peek(LinkKey key) {
     return store.peek(key);
   }
 
   @Override
   public CompletionStage<Moved> move(
-      Key key, int version, Key to, LinkContent draft, boolean redirectsOldCode) {
+      LinkKey key, int version, LinkKey to, LinkContent draft, boolean redirectsOldCode) {
     return store.move(key, version, to, draft, redirectsOldCode);
   }
 
   @Override
-  public CompletionStage<Optional<Link>> find(Key key) {
+  public CompletionStage<Optional<Link>> find(LinkKey key) {
     return store.find(key);
   }
 
   @Override
-  public CompletionStage<Added> add(Key key, LinkContent draft, AddOptions options) {
+  public CompletionStage<Added> add(LinkKey key, LinkContent draft, AddOptions options) {
     return store.add(key, draft, options);
   }
 
@@ -136,17 +136,17 @@ public class ForwardingStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Replaced> replace(Key key, int version, LinkContent draft) {
+  public CompletionStage<Replaced> replace(LinkKey key, int version, LinkContent draft) {
     return store.replace(key, version, draft);
   }
 
   @Override
-  public CompletionStage<Removed> remove(Key key, int version) {
+  public CompletionStage<Removed> remove(LinkKey key, int version) {
     return store.remove(key, version);
   }
 
   @Override
-  public CompletionStage<Charged> countVisit(Key key, long number) {
+  public CompletionStage<Charged> countVisit(LinkKey key, long number) {
     return store.countVisit(key, number);
   }
 
@@ -156,7 +156,7 @@ public class ForwardingStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Removed> purge(Key key, int version) {
+  public CompletionStage<Removed> purge(LinkKey key, int version) {
     return store.purge(key, version);
   }
 
@@ -176,12 +176,12 @@ public class ForwardingStore implements LinkStore {
   }
 
   @Override
-  public PendingPage history(Key key) {
+  public PendingPage history(LinkKey key) {
     return store.history(key);
   }
 
   @Override
-  public PendingPage earlier(Map<Key, Integer> versions) {
+  public PendingPage earlier(Map<LinkKey, Integer> versions) {
     return store.earlier(versions);
   }
 

@@ -1,10 +1,10 @@
 package gotourl.support;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Authenticator;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

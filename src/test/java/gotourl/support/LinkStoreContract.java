@@ -54,10 +54,10 @@ import gotourl.link.TagStore.Tag;
 import gotourl.link.Tags;
 import gotourl.link.TargetHostFilter;
 import gotourl.link.code.CodeBatch;
+import gotourl.link.code.CodeGenerator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Condition;
@@ -116,14 +116,14 @@ public abstract class LinkStoreContract {
   }
 
   /** What the store says of a key, in memory or elsewhere. */
-  final Peek look(Key key) {
+  final Peek look(LinkKey key) {
     Peek peeked = store.peek(key);
     return peeked == Peek.Elsewhere.ELSEWHERE
         ? join(store.find(key)).<Peek>map(Peek.Found::new).orElse(Peek.Absent.ABSENT)
         : peeked;
   }
 
-  private Optional<Link> similar(Key key) {
+  private Optional<Link> similar(LinkKey key) {
     return join(store.findSimilar(key));
   }
 
@@ -133,7 +133,7 @@ public abstract class LinkStoreContract {
   }
 
   /** What is under a key at this moment, even if the store may answer from memory. */
-  protected Peek newest(LinkStore store, Key key) {
+  protected Peek newest(LinkStore store, LinkKey key) {
     return look(key);
   }
 
@@ -152,9 +152,9 @@ public abstract class LinkStoreContract {
   void aRedirectSeesTheTargetAndAllSettingsOfALink() {
     LinkMetadata metadata = new LinkMetadata("A title", "A note", Tags.NONE, 7, List.of());
     LinkSettings disabled = LinkSettings.NONE.withEnabled(false);
-    for (String code : List.of("a", "\u00f6", "x".repeat(Key.MAX_CODE_BYTES - 1))) {
+    for (String code : List.of("a", "\u00f6", "x".repeat(LinkKey.MAX_CODE_BYTES - 1))) {
       for (LinkSettings settings : List.of(LinkSettings.NONE, disabled)) {
-        Key key = key(code + (settings.enabled() ? "1" : "0"));
+        LinkKey key = key(code + (settings.enabled() ? "1" : "0"));
         Link link = added(store.add(key, new LinkContent("http://a/", settings, metadata, 2)));
         assertThat(look(key)).isEqualTo(new Peek.Found(link));
 
@@ -231,7 +231,7 @@ public abstract class LinkStoreContract {
   @Test
   void generatedCodesAreNeverSimilar() {
     join(store.claim(7, 0, 1));
-    String code = new KeyGenerator(store.secret(), false).code(7, 0);
+    String code = new CodeGenerator(store.secret(), false).code(7, 0);
     added(store.add(key(code), "http://a/"));
     String other =
         code.equals(code.toLowerCase(Locale.ROOT))
@@ -339,10 +339,10 @@ public abstract class LinkStoreContract {
   @Test
   void earlierVersionsOfManyLinksAreFoundTogether() {
     Random random = new Random(Seed.next("earlierVersionsOfManyLinksAreFoundTogether"));
-    Map<Key, Integer> wanted = new HashMap<>();
+    Map<LinkKey, Integer> wanted = new HashMap<>();
     List<Link> expected = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
-      Key key = key("a" + i);
+      LinkKey key = key("a" + i);
       List<Link> versions = new ArrayList<>();
       versions.add(added(store.add(key, RandomLinkContent.of(random, "http://a/" + i))));
       for (int version = 1; version < 5; version++) {
@@ -516,9 +516,9 @@ public abstract class LinkStoreContract {
 
   @Test
   void theSameCodeIsAnotherLinkInAnotherDomain() {
-    Key here = key("abc");
-    Key there = key(made("d.example", false).domain(), "abc");
-    Key elsewhere = key(made("e.example", true).domain(), "ABC");
+    LinkKey here = key("abc");
+    LinkKey there = key(made("d.example", false).domain(), "abc");
+    LinkKey elsewhere = key(made("e.example", true).domain(), "ABC");
     Link first = added(store.add(here, "http://a/"));
     Link second = added(store.add(there, "http://b/"));
     Link third = added(store.add(elsewhere, "http://c/"));
@@ -639,7 +639,7 @@ public abstract class LinkStoreContract {
     assertThat(similar(key(in, "ONE-TWO"))).contains(hyphen);
     assertThat(similar(key(in, "onetwo"))).isEmpty();
     assertThat(similar(key(store.domain(), "otherdomain"))).isEmpty();
-    Key second = key(in, "oncall");
+    LinkKey second = key(in, "oncall");
     LinkContent content = LinkContent.to("http://g/");
     assertThat(join(SeparatorRules.add(store, second, content, () -> store.add(second, content))))
         .isEqualTo(new LinkStore.Taken(later));
@@ -821,19 +821,19 @@ public abstract class LinkStoreContract {
   }
 
   private void changeWhilePaging(Order order, LinkFilter filter, Random random) {
-    Map<Key, Link> there = new HashMap<>();
+    Map<LinkKey, Link> there = new HashMap<>();
     Listings.newest(store).forEach(link -> there.put(link.key(), link));
     for (int i = 0; i < rounds(60); i++) {
       Link link = added(store.add(key("p" + store.nextNumber()), "http://t/"));
       there.put(link.key(), link);
     }
-    Set<Key> allTheWhile = new HashSet<>(there.keySet());
+    Set<LinkKey> allTheWhile = new HashSet<>(there.keySet());
     List<Link> listed =
         Listings.all(
             ListRequest.first(order, 7).withFilter(filter),
             listing -> {
               Page page = Listings.page(store, listing);
-              for (Key key : List.copyOf(allTheWhile)) {
+              for (LinkKey key : List.copyOf(allTheWhile)) {
                 switch (random.nextInt(20)) {
                   case 0 -> {
                     join(store.remove(key, ANY));
@@ -983,7 +983,7 @@ public abstract class LinkStoreContract {
   void aFoldingStoreTakesCodesAsOneWhateverTheirCase() throws Exception {
     try (LinkStore folding = create(true)) {
       assertThat(folding.domain().foldsCase()).isTrue();
-      Key upper = key(folding.domain(), "ABC");
+      LinkKey upper = key(folding.domain(), "ABC");
       Link link = added(folding.add(upper, "http://a/"));
       assertThat(folding.peek(key(folding.domain(), "abc"))).isEqualTo(new Peek.Found(link));
     }
@@ -1229,7 +1229,7 @@ public abstract class LinkStoreContract {
   @Test
   void theSecretIsThereAndACopy() {
     byte[] secret = store.secret();
-    assertThat(secret).hasSize(KeyGenerator.SECRET_BYTES);
+    assertThat(secret).hasSize(CodeGenerator.SECRET_BYTES);
     secret[0]++;
     assertThat(store.secret()).isNotEqualTo(secret);
   }
@@ -1266,7 +1266,7 @@ public abstract class LinkStoreContract {
     Random random = new Random(Seed.next("LinkStoreContract"));
     try (ExecutorService threads = Executors.newFixedThreadPool(RACING_THREADS)) {
       for (int round = 0; round < rounds(Seed.rounds(50, 5_000)); round++) {
-        Key key = key("raced" + round);
+        LinkKey key = key("raced" + round);
         OneKeyHistory history = new OneKeyHistory();
         List<Future<?>> racing = new ArrayList<>();
         for (int i = 0; i < RACING_THREADS; i++) {
@@ -1281,7 +1281,7 @@ public abstract class LinkStoreContract {
     }
   }
 
-  private void race(Key key, OneKeyHistory history, Random random) {
+  private void race(LinkKey key, OneKeyHistory history, Random random) {
     for (int i = 0; i < 20; i++) {
       String target = "http://t/" + random.nextLong();
       // Low versions: as often the one that is there as not.

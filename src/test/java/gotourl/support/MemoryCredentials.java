@@ -1,11 +1,11 @@
 package gotourl.support;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Credential;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.RevokedCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.StoredCredential;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -17,11 +17,11 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
 import gotourl.link.SeparatorRules;
 import gotourl.link.TagStore;
+import gotourl.link.code.CodeGenerator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.GeneratedCodes;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.LinkKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -56,7 +56,7 @@ public class MemoryStore implements TestStore {
   private final MemoryDomains domains;
   private byte[] secret;
   private final InstantSource clock;
-  private final Map<Key, Link> byKey = new HashMap<>();
+  private final Map<LinkKey, Link> byKey = new HashMap<>();
   private final TreeMap<Long, Link> byNumber = new TreeMap<>();
   private final Map<Long, Deque<Link>> histories = new HashMap<>();
   private final Map<Long, Integer> visits = new HashMap<>();
@@ -73,7 +73,7 @@ public class MemoryStore implements TestStore {
     this.domain = DomainKey.ofDefault(foldsCase);
     this.domains = new MemoryDomains(domain, this::hasLinks, () -> Optional.ofNullable(refusing));
     this.clock = clock;
-    this.secret = new byte[KeyGenerator.SECRET_BYTES];
+    this.secret = new byte[CodeGenerator.SECRET_BYTES];
     Arrays.fill(secret, (byte) 7);
   }
 
@@ -130,29 +130,29 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
-  public synchronized Peek peek(Key key) {
+  public synchronized Peek peek(LinkKey key) {
     return Peek.of(byKey.get(key));
   }
 
   @Override
-  public synchronized Peek peekSimilar(Key key) {
+  public synchronized Peek peekSimilar(LinkKey key) {
     if (domains().current().ignoresSeparators(key.domain())) {
       return Peek.of(
           SeparatorRules.choose(key, alike(key, SeparatorRules::canonical)).orElse(null));
     }
-    List<Link> found = alike(key, Key::similar);
+    List<Link> found = alike(key, LinkKey::similar);
     return Peek.of(found.size() == 1 ? found.getFirst() : null);
   }
 
   @Override
-  public synchronized CompletionStage<List<Link>> findSpellings(Key key) {
+  public synchronized CompletionStage<List<Link>> findSpellings(LinkKey key) {
     return CompletableFuture.completedFuture(alike(key, SeparatorRules::canonical));
   }
 
-  private List<Link> alike(Key key, UnaryOperator<Key> fold) {
+  private List<Link> alike(LinkKey key, UnaryOperator<LinkKey> fold) {
     GeneratedCodes generated =
         new GeneratedCodes(
-            new KeyGenerator(secret, domain.foldsCase()),
+            new CodeGenerator(secret, domain.foldsCase()),
             sequence -> claimed[sequence],
             () -> nextNumber);
     return byKey.values().stream()
@@ -162,7 +162,7 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
-  public synchronized CompletionStage<Optional<Link>> find(Key key) {
+  public synchronized CompletionStage<Optional<Link>> find(LinkKey key) {
     return CompletableFuture.completedFuture(Optional.ofNullable(byKey.get(key)));
   }
 
@@ -171,7 +171,8 @@ public class MemoryStore implements TestStore {
     return CompletableFuture.completedFuture(Optional.ofNullable(byNumber.get(number)));
   }
 
-  private synchronized CompletionStage<Added> add(Key key, LinkContent draft, ImportOrigin origin) {
+  private synchronized CompletionStage<Added> add(
+      LinkKey key, LinkContent draft, ImportOrigin origin) {
     if (refusing != null) {
       return CompletableFuture.completedFuture(refusing);
     }
@@ -189,7 +190,7 @@ public class MemoryStore implements TestStore {
             .orElse(TOO_MANY_TAGS));
   }
 
-  private Link newLink(Key key, LinkContent draft, ImportOrigin origin) {
+  private Link newLink(LinkKey key, LinkContent draft, ImportOrigin origin) {
     Instant created = origin.created().orElseGet(this::now);
     Instant changed = origin.changed().orElse(created);
     boolean keeps =
@@ -203,7 +204,8 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
-  public synchronized CompletionStage<Added> add(Key key, LinkContent draft, AddOptions manner) {
+  public synchronized CompletionStage<Added> add(
+      LinkKey key, LinkContent draft, AddOptions manner) {
     if (refusing == null && manner.reuses() && reuse == Reuse.READY) {
       Optional<Link> equal =
           manner.reusable(draft).stream()
@@ -265,7 +267,8 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
-  public synchronized CompletionStage<Replaced> replace(Key key, int version, LinkContent draft) {
+  public synchronized CompletionStage<Replaced> replace(
+      LinkKey key, int version, LinkContent draft) {
     if (refusing != null) {
       return CompletableFuture.completedFuture(refusing);
     }
@@ -284,7 +287,7 @@ public class MemoryStore implements TestStore {
 
   @Override
   public synchronized CompletionStage<Moved> move(
-      Key key, int version, Key to, LinkContent draft, boolean redirectsOldCode) {
+      LinkKey key, int version, LinkKey to, LinkContent draft, boolean redirectsOldCode) {
     Link link = byKey.get(key);
     if (refusing != null || link == null || version != link.version()) {
       return CompletableFuture.completedFuture(
@@ -341,7 +344,7 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
-  public synchronized CompletionStage<Removed> remove(Key key, int version) {
+  public synchronized CompletionStage<Removed> remove(LinkKey key, int version) {
     if (refusing != null) {
       return CompletableFuture.completedFuture(refusing);
     }
@@ -368,12 +371,12 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
-  public CompletionStage<Removed> purge(Key key, int version) {
+  public CompletionStage<Removed> purge(LinkKey key, int version) {
     return remove(key, version);
   }
 
   @Override
-  public synchronized CompletionStage<Charged> countVisit(Key key, long number) {
+  public synchronized CompletionStage<Charged> countVisit(LinkKey key, long number) {
     if (refusing != null) {
       return CompletableFuture.completedFuture(refusing);
     }
@@ -459,14 +462,14 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
-  public synchronized PendingPage history(Key key) {
+  public synchronized PendingPage history(LinkKey key) {
     Link link = byKey.get(key);
     List<Link> versions = link == null ? List.of() : List.copyOf(histories.get(link.number()));
     return PendingPage.of(new Page(versions, Optional.empty()));
   }
 
   @Override
-  public synchronized PendingPage earlier(Map<Key, Integer> versions) {
+  public synchronized PendingPage earlier(Map<LinkKey, Integer> versions) {
     List<Link> found =
         versions.entrySet().stream()
             .flatMap(each ->

@@ -1,7 +1,7 @@
 package gotourl.support;
 
 import gotourl.link.LinkContent;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.field.ValueType;
 import java.time.Instant;
 import java.util.List;
@@ -14,27 +14,27 @@ public final class SampleLinkFields {
   private SampleLinkFields() {}
 
   /** Returns a content in which only this field differs from its default. */
-  public static LinkContent with(LinkAttribute field) {
+  public static LinkContent with(LinkField field) {
     return with(PLAIN, field);
   }
 
   /** Returns a content in which every simple field differs from its default. */
   public static LinkContent withAll() {
     LinkContent content = PLAIN;
-    for (LinkAttribute field : LinkAttribute.SIMPLE) {
+    for (LinkField field : LinkField.SIMPLE) {
       content = with(content, field);
     }
     return content;
   }
 
-  private static LinkContent with(LinkContent content, LinkAttribute field) {
+  private static LinkContent with(LinkContent content, LinkField field) {
     Object value = value(field);
     return content
         .withSettings(field.set(content.settings(), value))
         .withMetadata(field.set(content.metadata(), value));
   }
 
-  private static Object value(LinkAttribute field) {
+  private static Object value(LinkField field) {
     ValueType type = field.type();
     if (!type.choices().isEmpty()) {
       return type.choices().getLast();
@@ -42,11 +42,11 @@ public final class SampleLinkFields {
     return switch (type.kind()) {
       case BOOLEAN -> !Boolean.TRUE.equals(field.defaultValue());
       case INTEGER -> type.max();
-      case TIME -> Instant.ofEpochMilli(1_000L + LinkAttribute.ALL.indexOf(field));
+      case TIME -> Instant.ofEpochMilli(1_000L + LinkField.ALL.indexOf(field));
       case LIST -> List.of("a", "b");
       case LINE, TEXT ->
           switch (type.format()) {
-            case ANY -> "é" + LinkAttribute.ALL.indexOf(field);
+            case ANY -> "é" + LinkField.ALL.indexOf(field);
             case URL -> "https://example.org/a.png";
             case TEMPLATE -> "https://example.org/{1}";
             case OWNER -> "group:Sales";

@@ -1,6 +1,6 @@
 package gotourl.support;
 
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.field.ValueType;
 import java.time.Instant;
 import java.util.List;
@@ -11,7 +11,7 @@ public final class SampleValues {
   private SampleValues() {}
 
   /** Returns a valid value of a simple field that differs from its default. */
-  public static Object of(LinkAttribute field) {
+  public static Object of(LinkField field) {
     ValueType type = field.type();
     if (!type.choices().isEmpty()) {
       return type.choices().stream()

@@ -22,7 +22,7 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
 import gotourl.link.Tags;
 import gotourl.link.TextFilter;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.UrlTemplate;
 import gotourl.owner.Owner;
 import java.time.Duration;
@@ -154,7 +154,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
         String target = "http://race/" + round;
         List<Future<Added>> outcomes = new ArrayList<>();
         for (int i = 0; i < RACING_THREADS; i++) {
-          Key key = key("r" + round + "/" + i);
+          LinkKey key = key("r" + round + "/" + i);
           outcomes.add(threads.submit(() -> join(store.add(key, LinkContent.to(target), REUSING))));
         }
         int made = 0;
@@ -180,7 +180,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
   void aListIsFilteredAsAPlainListWouldBe() {
     Random random = new Random(Seed.next("LinkStoreContract"));
     for (int i = 0; i < rounds(500); i++) {
-      Key key = key(word(random, 3) + i);
+      LinkKey key = key(word(random, 3) + i);
       added(store.add(key, "http://" + word(random, 3) + "/" + word(random, 6)));
       if (random.nextInt(3) == 0) {
         join(store.replace(key, ANY, "http://x/" + word(random, 6)));

@@ -3,7 +3,7 @@ package gotourl.support;
 import gotourl.link.AddOptions;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.TestStores;
 import gotourl.store.cassandra.session.ClusterException;
 import java.util.concurrent.CompletableFuture;
@@ -54,17 +54,17 @@ public final class SharedTestStore extends ForwardingStore implements TestStore 
   }
 
   @Override
-  public CompletionStage<Added> add(Key key, LinkContent draft, AddOptions manner) {
+  public CompletionStage<Added> add(LinkKey key, LinkContent draft, AddOptions manner) {
     return awaited(super.add(key, draft, manner));
   }
 
   @Override
-  public CompletionStage<Replaced> replace(Key key, int version, LinkContent draft) {
+  public CompletionStage<Replaced> replace(LinkKey key, int version, LinkContent draft) {
     return awaited(super.replace(key, version, draft));
   }
 
   @Override
-  public CompletionStage<Removed> remove(Key key, int version) {
+  public CompletionStage<Removed> remove(LinkKey key, int version) {
     return awaited(super.remove(key, version));
   }
 
@@ -90,34 +90,34 @@ public final class SharedTestStore extends ForwardingStore implements TestStore 
     }
 
     @Override
-    public CompletionStage<Added> add(Key key, LinkContent draft, AddOptions manner) {
+    public CompletionStage<Added> add(LinkKey key, LinkContent draft, AddOptions manner) {
       return unlessRefusing(() -> super.add(key, draft, manner), unsaved -> unsaved);
     }
 
     @Override
-    public CompletionStage<Replaced> replace(Key key, int version, LinkContent draft) {
+    public CompletionStage<Replaced> replace(LinkKey key, int version, LinkContent draft) {
       return unlessRefusing(() -> super.replace(key, version, draft), unsaved -> unsaved);
     }
 
     @Override
     public CompletionStage<Moved> move(
-        Key key, int version, Key to, LinkContent draft, boolean redirectsOldCode) {
+        LinkKey key, int version, LinkKey to, LinkContent draft, boolean redirectsOldCode) {
       return unlessRefusing(
           () -> super.move(key, version, to, draft, redirectsOldCode), unsaved -> unsaved);
     }
 
     @Override
-    public CompletionStage<Removed> remove(Key key, int version) {
+    public CompletionStage<Removed> remove(LinkKey key, int version) {
       return unlessRefusing(() -> super.remove(key, version), unsaved -> unsaved);
     }
 
     @Override
-    public CompletionStage<Removed> purge(Key key, int version) {
+    public CompletionStage<Removed> purge(LinkKey key, int version) {
       return unlessRefusing(() -> super.purge(key, version), unsaved -> unsaved);
     }
 
     @Override
-    public CompletionStage<Charged> countVisit(Key key, long number) {
+    public CompletionStage<Charged> countVisit(LinkKey key, long number) {
       return unlessRefusing(() -> super.countVisit(key, number), unsaved -> unsaved);
     }
 

@@ -2,7 +2,7 @@ package gotourl.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.json.JsonTree;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;

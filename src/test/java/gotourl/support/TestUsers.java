@@ -1,10 +1,10 @@
 package gotourl.support;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.ExternalIdentity;
 import gotourl.access.Passkey;
 import gotourl.access.Role;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.User;
 import gotourl.access.UserProfile;
 import gotourl.owner.Owner;

@@ -17,7 +17,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
@@ -168,7 +168,7 @@ class ClickFilesTest {
     Server old = new Server();
     old.add("a", "=1+1", "never", "b/c", "ü");
     NamedDomain other = domain(old);
-    Key elsewhere = ((Key.Valid) Key.parse(other.domain(), "a")).key();
+    LinkKey elsewhere = ((LinkKey.Valid) LinkKey.parse(other.domain(), "a")).key();
     old.links.add(elsewhere, "https://example.org/").toCompletableFuture().join();
     long last = old.links.nextNumber() - 1;
     for (int i = 0; i < 2_000; i++) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.ForwardingStore;
 import gotourl.support.MemoryStore;
 import gotourl.transfer.model.Report;
@@ -33,12 +33,12 @@ class DryRunTest {
     AtomicInteger started = new AtomicInteger();
     return new ForwardingStore(links) {
       @Override
-      public Peek peek(Key key) {
+      public Peek peek(LinkKey key) {
         return Peek.Elsewhere.ELSEWHERE;
       }
 
       @Override
-      public CompletionStage<Optional<Link>> find(Key key) {
+      public CompletionStage<Optional<Link>> find(LinkKey key) {
         if (started.incrementAndGet() == lookups) {
           enough.complete(null);
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.Listings;
@@ -369,7 +369,7 @@ class TransferTest {
     return store.find(key(code)).toCompletableFuture().join().orElseThrow().target();
   }
 
-  private Key key(String code) {
-    return ((Key.Valid) Key.parse(store.domain(), code)).key();
+  private LinkKey key(String code) {
+    return ((LinkKey.Valid) LinkKey.parse(store.domain(), code)).key();
   }
 }

@@ -9,7 +9,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.TestStores;
 import gotourl.store.cassandra.session.ClusterAddress;
@@ -105,7 +105,7 @@ class UnconfirmedImportTest {
     LinkStore cutOff =
         new ForwardingStore(store) {
           @Override
-          public CompletionStage<Optional<Link>> findLatest(Key key) {
+          public CompletionStage<Optional<Link>> findLatest(LinkKey key) {
             attempts.incrementAndGet();
             jobs.cancelAll();
             return CompletableFuture.failedFuture(

@@ -10,7 +10,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
@@ -117,7 +117,7 @@ class UndoTest {
     }
   }
 
-  private Link link(Key key) {
+  private Link link(LinkKey key) {
     return store.find(key).toCompletableFuture().join().orElseThrow();
   }
 
@@ -235,7 +235,7 @@ class UndoTest {
 
     assertThat(link("taken").settings().trashed()).isFalse();
     assertThat(link("taken-2").settings().trashed()).isTrue();
-    Key sale = Key.ofStored(new DomainKey(shop, true), "sale");
+    LinkKey sale = LinkKey.ofStored(new DomainKey(shop, true), "sale");
     assertThat(link(sale).settings().trashed()).isTrue();
   }
 

@@ -5,14 +5,14 @@ import static gotourl.support.TestUsers.user;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey.SecretHash;
+import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialLimits;
 import gotourl.access.ExternalIdentity;
 import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
 import gotourl.access.RemoteUser;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
-import gotourl.access.SecretService;
 import gotourl.access.User;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
@@ -212,7 +212,7 @@ class UserImportTest {
     }
 
     void signInThroughProxy(String name) {
-      new SecretService(credentials, InstantSource.system(), new Random(hashCode()))
+      new ApiKeyService(credentials, InstantSource.system(), new Random(hashCode()))
           .remoteUsers()
           .signIn(new RemoteUser(name, Set.of("staff")));
     }

@@ -10,7 +10,7 @@ import gotourl.link.AddOptions;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.ForwardingStore;
 import gotourl.support.LostWrite;
 import gotourl.support.Seed;
@@ -56,23 +56,23 @@ class EventDurabilityTest {
       }
 
       @Override
-      public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
+      public CompletionStage<Added> add(LinkKey key, LinkContent content, AddOptions options) {
         return hang(() -> join(store.add(key, content, options)));
       }
 
       @Override
-      public CompletionStage<Replaced> replace(Key key, int version, LinkContent content) {
+      public CompletionStage<Replaced> replace(LinkKey key, int version, LinkContent content) {
         return hang(() -> join(store.replace(key, version, content)));
       }
 
       @Override
       public CompletionStage<Moved> move(
-          Key key, int version, Key to, LinkContent content, boolean keepsAlias) {
+          LinkKey key, int version, LinkKey to, LinkContent content, boolean keepsAlias) {
         return hang(() -> join(store.move(key, version, to, content, keepsAlias)));
       }
 
       @Override
-      public CompletionStage<Removed> remove(Key key, int version) {
+      public CompletionStage<Removed> remove(LinkKey key, int version) {
         return hang(() -> join(store.remove(key, version)));
       }
     };
@@ -137,7 +137,7 @@ class EventDurabilityTest {
       for (int round = 0; round < 60; round++) {
         own.disk.faultAfter(random.nextInt(25), SimDisk.Fault.CRASH);
         for (int i = 0; i < 30 && !own.disk.isDown(); i++) {
-          Key key = key("k" + random.nextInt(5));
+          LinkKey key = key("k" + random.nextInt(5));
           LinkContent content = LinkContent.to("https://example.org/" + round + "/" + i);
           Object outcome =
               join(own.store.find(key)).isPresent()
@@ -232,7 +232,8 @@ class EventDurabilityTest {
         store ->
             new ForwardingStore(store) {
               @Override
-              public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
+              public CompletionStage<Added> add(
+                  LinkKey key, LinkContent content, AddOptions options) {
                 boolean isApplied = key.code().equals("applied");
                 Link link =
                     isApplied

@@ -78,7 +78,7 @@ final class WebhookBench implements Dispatcher.Environment, AutoCloseable {
             files,
             subscriptions,
             new DeliveryStates(files),
-            new Courier(files, receiver, clock),
+            new DeliverySender(files, receiver, clock),
             recovery,
             retention,
             this,

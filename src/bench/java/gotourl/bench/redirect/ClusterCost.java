@@ -13,7 +13,7 @@ import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore;
 import gotourl.link.Passwords;
 import gotourl.link.Shortener;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.redirect.Redirector;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
@@ -169,7 +169,7 @@ public final class ClusterCost {
     ArrayDeque<CompletionStage<?>> adding = new ArrayDeque<>();
     for (int i = 0; i < links; i++) {
       String code = code(i);
-      if (Key.parse(store.domain(), code) instanceof Key.Valid(Key key)) {
+      if (LinkKey.parse(store.domain(), code) instanceof LinkKey.Valid(LinkKey key)) {
         adding.add(store.add(key, "https://example.com/some/path/" + i));
         if (adding.size() == MAX_ADDS || i == links - 1) {
           adding.forEach(each -> each.toCompletableFuture().join());

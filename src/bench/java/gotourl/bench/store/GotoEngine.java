@@ -3,7 +3,7 @@ package gotourl.bench.store;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.EmbeddedStore;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -47,10 +47,10 @@ final class GotoEngine implements Engine {
     return store;
   }
 
-  Key key(String code) {
-    return switch (Key.parse(domain, code)) {
-      case Key.Valid valid -> valid.key();
-      case Key.Invalid invalid ->
+  LinkKey key(String code) {
+    return switch (LinkKey.parse(domain, code)) {
+      case LinkKey.Valid valid -> valid.key();
+      case LinkKey.Invalid invalid ->
           throw new IllegalStateException(code + ": " + invalid.fault().message());
     };
   }
@@ -76,7 +76,7 @@ final class GotoEngine implements Engine {
         break;
       }
       links.target(number, target);
-      Key key = key(latin(target, Links.CODE_IN_TARGET, Links.CODE_BYTES));
+      LinkKey key = key(latin(target, Links.CODE_IN_TARGET, Links.CODE_BYTES));
       answers.awaitRoom();
       answers.await(store.add(key, latin(target)));
       number++;

@@ -8,7 +8,7 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.TextFilter;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.EmbeddedStore;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -82,7 +82,7 @@ public final class Scan {
   /** There was one that had it: that none has it now, only a look at each can say. */
   private TagName tagOfNoLink() {
     TagName name = TagName.ofStored("none");
-    Key key = ((Key.Valid) Key.parse(store.domain(), "tag-of-no-link")).key();
+    LinkKey key = ((LinkKey.Valid) LinkKey.parse(store.domain(), "tag-of-no-link")).key();
     LinkContent draft = LinkContent.to("https://example.org/");
     var _ =
         store

@@ -18,7 +18,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.Shortener;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.store.cassandra.session.CassandraSession;
@@ -207,8 +207,8 @@ public final class ClusterBench {
     return target.toString();
   }
 
-  private static Key key(int link) {
-    return Key.ofStored(DomainKey.ofDefault(false), "f" + Integer.toString(link, 36));
+  private static LinkKey key(int link) {
+    return LinkKey.ofStored(DomainKey.ofDefault(false), "f" + Integer.toString(link, 36));
   }
 
   /** Writes links as the store has them, until there are so many. */
@@ -219,7 +219,7 @@ public final class ClusterBench {
     LinkDirectory directory =
         new LinkDirectory(
             session,
-            new SharedSequences(session, store.secret(), false),
+            new CassandraSequences(session, store.secret(), false),
             new LinkHints(session, InstantSource.system()));
     Deque<CompletionStage<AsyncResultSet>> running = new ArrayDeque<>();
     Instant now = Instant.ofEpochMilli(System.currentTimeMillis());

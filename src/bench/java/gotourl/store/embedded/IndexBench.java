@@ -1,6 +1,6 @@
 package gotourl.store.embedded;
 
-import gotourl.store.embedded.index.KeyIndex;
+import gotourl.store.embedded.index.LinkKeyIndex;
 import gotourl.store.embedded.index.NumberIndex;
 import gotourl.store.embedded.index.Shard;
 import gotourl.store.embedded.index.SlotPages;
@@ -14,8 +14,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * {@link KeyIndex} and {@link NumberIndex} by themselves: what an add, a find, a growth, a dump and
- * a load cost, and memory a key.
+ * {@link LinkKeyIndex} and {@link NumberIndex} by themselves: what an add, a find, a growth, a dump
+ * and a load cost, and memory a key.
  *
  * <p>Times are CPU time of the thread, so that other work on the machine does not count (it still
  * takes its share of the caches).
@@ -43,7 +43,7 @@ public final class IndexBench {
     System.out.printf("%,d keys%n", keys);
     warmUp();
     long before = residentBytes();
-    KeyIndex index = new KeyIndex();
+    LinkKeyIndex index = new LinkKeyIndex();
     addOneByOne(index, keys);
     System.out.printf(
         "memory a key: %.2f bytes taken, %.2f resident%n",
@@ -57,7 +57,7 @@ public final class IndexBench {
     churn(index, keys);
     dumpAndLoad(index, keys, 1);
     dumpAndLoad(index, keys, 2);
-    batches(new KeyIndex(), keys);
+    batches(new LinkKeyIndex(), keys);
     numbers(keys);
     System.out.println("(" + (sink[0] + sink[1]) + ")");
   }
@@ -65,7 +65,7 @@ public final class IndexBench {
   private static void warmUp() throws InterruptedException {
     long[] sink = new long[1];
     for (int round = 0; round < 3; round++) {
-      KeyIndex index = new KeyIndex();
+      LinkKeyIndex index = new LinkKeyIndex();
       for (int i = 0; i < 400_000; i++) {
         index.add(hash(i), position(i));
       }
@@ -74,9 +74,9 @@ public final class IndexBench {
     }
   }
 
-  private static void addOneByOne(KeyIndex index, int keys) {
-    int[] counts = new int[KeyIndex.SHARDS];
-    int[] fullAt = new int[KeyIndex.SHARDS];
+  private static void addOneByOne(LinkKeyIndex index, int keys) {
+    int[] counts = new int[LinkKeyIndex.SHARDS];
+    int[] fullAt = new int[LinkKeyIndex.SHARDS];
     long maxGrowth = 0;
     long growths = 0;
     long start = cpuNanos();
@@ -99,7 +99,7 @@ public final class IndexBench {
   }
 
   /** As the save loop does it: the slots of a batch are touched first. */
-  private static void batches(KeyIndex index, int keys) {
+  private static void batches(LinkKeyIndex index, int keys) {
     long start = cpuNanos();
     for (int i = 0; i < keys; i += BATCH) {
       for (int j = i; j < i + BATCH; j++) {
@@ -114,7 +114,7 @@ public final class IndexBench {
         BATCH, (double) (cpuNanos() - start) / keys);
   }
 
-  private static void churn(KeyIndex index, int keys) {
+  private static void churn(LinkKeyIndex index, int keys) {
     long start = cpuNanos();
     int count = Math.min(keys, 2_000_000);
     for (int i = 0; i < count; i++) {
@@ -124,24 +124,24 @@ public final class IndexBench {
     System.out.printf("remove and add again: %.0f ns%n", (double) (cpuNanos() - start) / count);
   }
 
-  private static void dumpAndLoad(KeyIndex index, int keys, int threads)
+  private static void dumpAndLoad(LinkKeyIndex index, int keys, int threads)
       throws InterruptedException {
-    long[][] dumps = new long[KeyIndex.SHARDS][];
-    int[] counts = new int[KeyIndex.SHARDS];
-    for (int shard = 0; shard < KeyIndex.SHARDS; shard++) {
+    long[][] dumps = new long[LinkKeyIndex.SHARDS][];
+    int[] counts = new int[LinkKeyIndex.SHARDS];
+    for (int shard = 0; shard < LinkKeyIndex.SHARDS; shard++) {
       dumps[shard] = new long[index.maxWords(shard)];
     }
     long start = cpuNanos();
-    for (int shard = 0; shard < KeyIndex.SHARDS; shard++) {
+    for (int shard = 0; shard < LinkKeyIndex.SHARDS; shard++) {
       counts[shard] = index.dump(shard, MemorySegment.ofArray(dumps[shard]));
     }
     double dumped = cpuNanos() - start;
-    KeyIndex loaded = new KeyIndex();
+    LinkKeyIndex loaded = new LinkKeyIndex();
     double took =
         together(
             threads,
             thread -> {
-              for (int shard = thread; shard < KeyIndex.SHARDS; shard += threads) {
+              for (int shard = thread; shard < LinkKeyIndex.SHARDS; shard += threads) {
                 loaded.load(shard, dumps[shard], counts[shard]);
               }
             });
@@ -175,7 +175,7 @@ public final class IndexBench {
         put / keys, get / keys, (double) (residentBytes() - before) / keys);
   }
 
-  private static double finds(KeyIndex index, int keys, boolean there, int threads, long[] sink)
+  private static double finds(LinkKeyIndex index, int keys, boolean there, int threads, long[] sink)
       throws InterruptedException {
     long nanos =
         together(
@@ -191,7 +191,7 @@ public final class IndexBench {
                 int key = (int) (((random >>> 32) * keys) >>> 32);
                 wanted.position = there ? position(key) : 0;
                 long found = index.find(hash(there ? key : ~key), wanted);
-                if ((found == KeyIndex.NONE) == there) {
+                if ((found == LinkKeyIndex.NONE) == there) {
                   throw new IllegalStateException("key " + key + " is at " + found);
                 }
                 sum += found;
@@ -226,7 +226,7 @@ public final class IndexBench {
     return THREADS.getCurrentThreadCpuTime();
   }
 
-  private static final class Wanted implements KeyIndex.Candidate {
+  private static final class Wanted implements LinkKeyIndex.Candidate {
     private long position;
 
     @Override

@@ -3,9 +3,9 @@ package gotourl.api.access;
 import static gotourl.access.Scope.ADMIN;
 import static gotourl.api.openapi.Operation.ResponseHeader.SET_COOKIE;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.Authenticator;
 import gotourl.access.CreationQuotas;
-import gotourl.access.SecretService;
 import gotourl.access.UserSessions;
 import gotourl.access.VisitPasses;
 import gotourl.api.endpoint.ApiRoute;
@@ -37,7 +37,7 @@ public final class AccessApi {
 
   private final BearerAuthentication bearer;
   private final CreationAuthorization creationAuthorization;
-  private final SecretsResource secrets;
+  private final ApiKeysResource secrets;
   private final UsersResource users;
   private final AccountResource account;
   private final PasskeysResource passkeys;
@@ -49,7 +49,7 @@ public final class AccessApi {
 
   public AccessApi(
       Authenticator credentials,
-      SecretService secrets,
+      ApiKeyService secrets,
       UserSessions sessions,
       @Nullable SingleSignOn signOn,
       CreationQuotas quotas,
@@ -62,7 +62,7 @@ public final class AccessApi {
     this.bearer = new BearerAuthentication(credentials, sessions, secrets.remoteUsers());
     this.creationAuthorization =
         new CreationAuthorization(credentials, sessions, secrets.remoteUsers(), quotas, audit);
-    this.secrets = new SecretsResource(secrets, links);
+    this.secrets = new ApiKeysResource(secrets, links);
     this.users = new UsersResource(secrets.users(), base);
     this.account = new AccountResource(secrets.users(), sessions);
     this.passkeys = new PasskeysResource(secrets.passkeys(), account, base);
@@ -94,7 +94,7 @@ public final class AccessApi {
     return visitTokens.passes();
   }
 
-  public RegisteredKeys registeredKeys() {
+  public RegisteredApiKeys registeredKeys() {
     return secrets.registeredKeys();
   }
 
@@ -122,10 +122,10 @@ public final class AccessApi {
     @Override
     public List<JsonType<?>> schemas() {
       return List.of(
-          SecretField.KEY,
-          SecretField.CREATED,
-          SecretField.NEW_KEY,
-          SecretField.LIST,
+          ApiKeyJson.KEY,
+          ApiKeyJson.CREATED,
+          ApiKeyJson.NEW_KEY,
+          ApiKeyJson.LIST,
           SessionJson.SESSION,
           SessionJson.SIGN_IN,
           AccountJson.IDENTITY_REQUEST,

@@ -9,11 +9,11 @@ import static gotourl.api.access.AccountJson.PASSWORD;
 import static gotourl.api.access.AccountJson.SCOPES;
 import static gotourl.api.access.UserProblems.attempt;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.NewCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.User;
 import gotourl.access.UserException;
 import gotourl.access.UserProfile;

@@ -1,11 +1,11 @@
 package gotourl.api.access;
 
+import gotourl.access.ApiKey;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Authenticator;
 import gotourl.access.Credential;
 import gotourl.access.RemoteUser;
 import gotourl.access.RemoteUsers;
-import gotourl.access.Secret;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.SessionStore;
 import gotourl.access.UserException;
 import gotourl.api.endpoint.Caller;
@@ -136,7 +136,7 @@ final class BearerAuthentication {
    * because the client that sent it does not expect to act as the proxy's user.
    */
   static boolean isProxyToken(String header, Optional<RemoteUser> user) {
-    return user.isPresent() && !Secret.appearsIn(header);
+    return user.isPresent() && !ApiKey.appearsIn(header);
   }
 
   /** Returns the API key in an Authorization header, or empty if the header is not "Bearer KEY". */

@@ -90,7 +90,7 @@ final class SessionJson {
 
   static final JsonObject<Identity> SESSION =
       new JsonObject<Identity>()
-          .include(SecretField.CREDENTIAL, Identity::credential)
+          .include(ApiKeyJson.CREDENTIAL, Identity::credential)
           .include(OWNERSHIP, caller -> caller.credential.ownership())
           .field(
               "signedInBy",

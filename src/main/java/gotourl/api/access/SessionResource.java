@@ -1,8 +1,8 @@
 package gotourl.api.access;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Authenticator;
 import gotourl.access.Credential;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.SessionStore;
 import gotourl.access.SignInTokens;
 import gotourl.access.UserSessions;

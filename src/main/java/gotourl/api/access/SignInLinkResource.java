@@ -1,6 +1,6 @@
 package gotourl.api.access;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.SignInTokens;
 import gotourl.api.endpoint.Caller;
 import gotourl.api.endpoint.RoutedCall;

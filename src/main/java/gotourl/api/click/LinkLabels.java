@@ -4,7 +4,7 @@ import gotourl.click.ClickStore.LinkName;
 import gotourl.click.Orphan;
 import gotourl.link.Link;
 import gotourl.link.ShortUrls;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.LinkClicks;
 import java.util.Optional;
@@ -77,7 +77,7 @@ record LinkLabels(LinkClicks totals, ShortUrls urls, boolean hidesInaccessible) 
   }
 
   private Label label(Link link, String title) {
-    Key key = link.key();
+    LinkKey key = link.key();
     return new Label(
         key.code(),
         urls.isInDefaultDomain(key) ? "" : urls.domainName(key),

@@ -30,7 +30,7 @@ import gotourl.link.LinkService;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.owner.Owner;
@@ -239,7 +239,7 @@ final class SharesResource {
   }
 
   /** A share, with either the current key of its link or the name of its tag. */
-  record View(Share share, ShortUrls urls, @Nullable Key key, @Nullable String tag) {
+  record View(Share share, ShortUrls urls, @Nullable LinkKey key, @Nullable String tag) {
 
     /** The token is in the fragment, which browsers send neither to servers nor in a Referer. */
     String url() {

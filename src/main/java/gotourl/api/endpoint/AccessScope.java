@@ -19,9 +19,9 @@ import gotourl.link.PendingPage;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +73,7 @@ public record AccessScope(LinkService links) {
   public static void requireOwnTag(Credential credential, Tags tags, FieldErrors faults) {
     Set<TagName> own = tags(credential);
     if (!own.isEmpty() && !tags.hasAnyOf(own)) {
-      faults.add(FieldError.value(LinkAttribute.TAGS.label(), mustHaveOneOf(credential)));
+      faults.add(FieldError.value(LinkField.TAGS.label(), mustHaveOneOf(credential)));
     }
   }
 
@@ -84,14 +84,14 @@ public record AccessScope(LinkService links) {
   }
 
   /** Returns a link's domain and code. Throws 404 for an invalid code or an inaccessible domain. */
-  public Key key(Credential credential, LinkName name) throws ApiException {
+  public LinkKey key(Credential credential, LinkName name) throws ApiException {
     NamedDomain domain =
         new DomainAccess(links)
             .find(credential, name.domain().orElse(DomainKey.DEFAULT_NAME))
             .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink()));
-    return switch (Key.parse(domain.domain(), name.code())) {
-      case Key.Valid(Key key) -> key;
-      case Key.Invalid _ -> throw new ApiException(AccessDenied.noSuchLink());
+    return switch (LinkKey.parse(domain.domain(), name.code())) {
+      case LinkKey.Valid(LinkKey key) -> key;
+      case LinkKey.Invalid _ -> throw new ApiException(AccessDenied.noSuchLink());
     };
   }
 
@@ -101,7 +101,7 @@ public record AccessScope(LinkService links) {
         .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink()));
   }
 
-  private Optional<Link> find(Credential credential, Key key) {
+  private Optional<Link> find(Credential credential, LinkKey key) {
     return of(credential).findUncached(key).toCompletableFuture().join();
   }
 
@@ -136,7 +136,7 @@ public record AccessScope(LinkService links) {
    * Requires permission to change a link. Without it, throws 403 if the link is visible, or else
    * 404. {@link LinkService} checks the owner again when it saves.
    */
-  public void requireWrite(Credential credential, Key key) throws ApiException {
+  public void requireWrite(Credential credential, LinkKey key) throws ApiException {
     if (!credential.allows(Scope.WRITE)) {
       throw credential.allows(Scope.READ) && find(credential, key).isPresent()
           ? AccessDenied.forbidden()

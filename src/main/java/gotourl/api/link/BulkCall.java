@@ -11,7 +11,7 @@ import gotourl.api.message.StreamingApiRequest.CallAbortedException;
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.memory.SpooledOutput;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +63,7 @@ final class BulkCall {
       return (number, results) -> results.problem(number, response);
     }
 
-    static PendingRow link(int status, Key key, ShortUrls urls) {
+    static PendingRow link(int status, LinkKey key, ShortUrls urls) {
       return (number, results) -> results.link(number, status, key, urls);
     }
   }

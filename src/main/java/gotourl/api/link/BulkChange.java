@@ -8,7 +8,7 @@ import gotourl.access.Scope;
 import gotourl.api.endpoint.AccessScope;
 import gotourl.api.endpoint.AccessScope.LinkName;
 import gotourl.api.endpoint.RoutedCall;
-import gotourl.api.link.LinkField.Purpose;
+import gotourl.api.link.LinkJson.Purpose;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ContentTypes;
@@ -29,8 +29,8 @@ import gotourl.link.Passwords;
 import gotourl.link.ShortUrls;
 import gotourl.link.Shortener;
 import gotourl.link.VersionMatch;
-import gotourl.link.code.Key;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.code.LinkKey;
+import gotourl.link.field.LinkField;
 import gotourl.owner.OwnerDirectory;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -96,7 +96,7 @@ final class BulkChange {
     /**
      * The changes in progress, by link. A later row for the same link waits for the earlier one.
      */
-    private final Map<Key, CompletionStage<?>> inProgress = new HashMap<>();
+    private final Map<LinkKey, CompletionStage<?>> inProgress = new HashMap<>();
 
     Run(Credential credential) {
       this.credential = credential;
@@ -106,28 +106,28 @@ final class BulkChange {
     public BulkCall.PendingRow begin(Map<String, @Nullable Object> row, FieldErrors faults)
         throws ApiException {
       Map<String, @Nullable Object> fields = new LinkedHashMap<>(row);
-      Optional<String> code = take(fields, LinkAttribute.SHORT_CODE.label(), faults);
+      Optional<String> code = take(fields, LinkField.SHORT_CODE.label(), faults);
       Optional<String> domain = take(fields, RoutedCall.DOMAIN.name(), faults);
       Optional<String> remove = take(fields, REMOVE, faults);
       if (code.isEmpty()) {
-        faults.add(FieldError.shape(LinkAttribute.SHORT_CODE.label(), "is required"));
+        faults.add(FieldError.shape(LinkField.SHORT_CODE.label(), "is required"));
       }
       faults.throwIfAny();
-      Key key = access.key(credential, new LinkName(code.get(), domain));
+      LinkKey key = access.key(credential, new LinkName(code.get(), domain));
       if (remove.isPresent()) {
         fields.values().removeIf(Objects::isNull);
         return remove(key, remove.get(), fields, faults);
       }
       if (fields.containsKey(NEW_CODE)) {
-        fields.put(LinkAttribute.SHORT_CODE.label(), fields.remove(NEW_CODE));
+        fields.put(LinkField.SHORT_CODE.label(), fields.remove(NEW_CODE));
       }
       return edit(key, fields, faults);
     }
 
     private BulkCall.PendingRow edit(
-        Key key, Map<String, @Nullable Object> fields, FieldErrors faults) throws ApiException {
+        LinkKey key, Map<String, @Nullable Object> fields, FieldErrors faults) throws ApiException {
       LinkInput input =
-          LinkField.read(
+          LinkJson.read(
               fields,
               Purpose.EDIT,
               new FieldValidation(shortener, links, passwords, credential),
@@ -160,7 +160,7 @@ final class BulkChange {
     }
 
     private BulkCall.PendingRow remove(
-        Key key, String way, Map<String, @Nullable Object> fields, FieldErrors faults)
+        LinkKey key, String way, Map<String, @Nullable Object> fields, FieldErrors faults)
         throws ApiException {
       fields
           .keySet()
@@ -191,7 +191,7 @@ final class BulkChange {
       throw new ApiException(faults.response());
     }
 
-    private void awaitBefore(Key key) {
+    private void awaitBefore(LinkKey key) {
       CompletionStage<?> before = inProgress.get(key);
       if (before != null) {
         var _ = before.toCompletableFuture().join();
@@ -199,7 +199,7 @@ final class BulkChange {
     }
 
     private <O> BulkCall.PendingRow begun(
-        Key key, CompletionStage<O> stage, Function<O, BulkCall.PendingRow> toResult) {
+        LinkKey key, CompletionStage<O> stage, Function<O, BulkCall.PendingRow> toResult) {
       CompletableFuture<BulkCall.PendingRow> result =
           stage
               .thenApply(toResult)
@@ -213,7 +213,7 @@ final class BulkChange {
       };
     }
 
-    private static BulkCall.PendingRow result(Key key, ApiResponse response) {
+    private static BulkCall.PendingRow result(LinkKey key, ApiResponse response) {
       return response.status() < 300
           ? (number, results) -> results.done(number, response.status(), key.code())
           : BulkCall.PendingRow.problem(response);
@@ -253,10 +253,10 @@ final class BulkChange {
     }
   }
 
-  /** The schema of a row. Its link fields are read as those of {@link LinkField#CHANGE}. */
+  /** The schema of a row. Its link fields are read as those of {@link LinkJson#CHANGE}. */
   static JsonType<?> row() {
     List<JsonField<?>> fields = new ArrayList<>();
-    fields.add(JsonField.of(LinkAttribute.SHORT_CODE.label(), TEXT).required());
+    fields.add(JsonField.of(LinkField.SHORT_CODE.label(), TEXT).required());
     fields.add(JsonField.of(RoutedCall.DOMAIN.name(), TEXT.orNull()));
     fields.add(
         JsonField.of(
@@ -264,9 +264,9 @@ final class BulkChange {
             JsonType.oneOf(BIN, RemoveParameter.RELEASE.label(), RemoveParameter.PURGE.label()),
             "Moves the link to the trash (bin), deletes it and frees its code (release), or also erases its history (purge). Cannot be combined with fields to change."));
     fields.add(JsonField.of(NEW_CODE, TEXT, "The new short code."));
-    LinkAttribute.ALL.stream()
-        .filter(row -> row.access().allowsEdit() && row != LinkAttribute.SHORT_CODE)
-        .forEach(row -> fields.add(LinkField.input(row, Purpose.EDIT)));
+    LinkField.ALL.stream()
+        .filter(row -> row.access().allowsEdit() && row != LinkField.SHORT_CODE)
+        .forEach(row -> fields.add(LinkJson.input(row, Purpose.EDIT)));
     return JsonObject.request(AS_SENT, fields).named("LinkRow");
   }
 }

@@ -11,7 +11,7 @@ import gotourl.link.PasswordHash;
 import gotourl.link.Passwords;
 import gotourl.link.Shortener;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
@@ -88,8 +88,8 @@ record FieldValidation(
   }
 
   void checkCode(String code) throws InvalidValueException {
-    if (Key.parse(links.domain(), code) instanceof Key.Invalid(Key.Fault fault)) {
-      throw fault == Key.Fault.CHARACTER ? invalidCharacter(code) : refused(fault);
+    if (LinkKey.parse(links.domain(), code) instanceof LinkKey.Invalid(LinkKey.Fault fault)) {
+      throw fault == LinkKey.Fault.CHARACTER ? invalidCharacter(code) : refused(fault);
     }
   }
 
@@ -117,7 +117,7 @@ record FieldValidation(
     }
   }
 
-  static InvalidValueException refused(Key.Fault fault) {
+  static InvalidValueException refused(LinkKey.Fault fault) {
     String code =
         switch (fault) {
           case EMPTY -> "empty-code";
@@ -132,10 +132,10 @@ record FieldValidation(
 
   /** Returns an error that names the first character of {@code code} that is not allowed. */
   private InvalidValueException invalidCharacter(String code) {
-    Key.Invalid invalid = new Key.Invalid(Key.Fault.CHARACTER);
+    LinkKey.Invalid invalid = new LinkKey.Invalid(LinkKey.Fault.CHARACTER);
     return code.codePoints()
         .mapToObj(Character::toString)
-        .filter(character -> Key.parse(links.domain(), character).equals(invalid))
+        .filter(character -> LinkKey.parse(links.domain(), character).equals(invalid))
         .findFirst()
         .map(character ->
             InvalidValueException.value(

@@ -129,11 +129,11 @@ public final class LinkApi {
     public List<JsonType<?>> schemas() {
       JsonType<?> row = BulkChange.row();
       return List.of(
-          LinkField.LINK,
-          LinkField.NEW_LINK,
-          LinkField.CHANGE,
-          LinkField.PAGE,
-          LinkField.HISTORY,
+          LinkJson.LINK,
+          LinkJson.NEW_LINK,
+          LinkJson.CHANGE,
+          LinkJson.PAGE,
+          LinkJson.HISTORY,
           ExplainResource.Json.EXPLANATION,
           HostResource.Json.DISABLED,
           row,

@@ -4,7 +4,7 @@ import gotourl.access.CreationQuotas;
 import gotourl.access.Credential;
 import gotourl.access.Ownership;
 import gotourl.api.endpoint.AccessScope;
-import gotourl.api.link.LinkField.Purpose;
+import gotourl.api.link.LinkJson.Purpose;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
@@ -17,7 +17,7 @@ import gotourl.link.Passwords;
 import gotourl.link.Shortener;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.DomainKey;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
 import java.time.Duration;
@@ -58,12 +58,12 @@ final class LinkCreation {
       throws ApiException {
     FieldValidation rules = new FieldValidation(shortener, links, passwords, credential);
     LinkInput input =
-        LinkField.read(
+        LinkJson.read(
             body, Purpose.CREATE, rules, new OwnerText(owners, credential.ownership()), faults);
     if (input.domain == null && !credential.limits().allowsDomain(DomainKey.DEFAULT_NAME)) {
       faults.add(
           FieldError.value(
-              LinkAttribute.DOMAIN.label(), "must be a domain that this API key can access"));
+              LinkField.DOMAIN.label(), "must be a domain that this API key can access"));
     }
     AccessScope.requireOwnTag(credential, input.tags(), faults);
     boolean acceptsUnowned =
@@ -88,8 +88,7 @@ final class LinkCreation {
         .of(credential)
         .ownerRules()
         .checkNewLink(owner)
-        .ifPresent(
-            reason -> faults.add(OwnerText.error(LinkAttribute.OWNER.label(), owner, reason)));
+        .ifPresent(reason -> faults.add(OwnerText.error(LinkField.OWNER.label(), owner, reason)));
   }
 
   private CompletionStage<Shortened> create(

@@ -12,7 +12,7 @@ import gotourl.link.LinkChangeService;
 import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.PendingPage;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.memory.Footprint;
 import gotourl.memory.MemoryBudget;
 import java.time.Duration;
@@ -37,7 +37,7 @@ final class LinkHistoryResource {
   }
 
   ApiResponse list(RoutedCall call) throws ApiException {
-    Key key = access.key(call.credential(), call.link());
+    LinkKey key = access.key(call.credential(), call.link());
     if (call.credential().ownership().seesOnlyOwnLinks()) {
       var _ = access.link(call.credential(), call.link()); // An alias may have an outdated owner.
     }
@@ -55,7 +55,7 @@ final class LinkHistoryResource {
 
   ApiResponse restore(RoutedCall call) throws ApiException {
     Credential credential = call.credential();
-    Key key = access.key(credential, call.link());
+    LinkKey key = access.key(credential, call.link());
     OptionalInt number = PositiveInteger.parse(call.variable("version"));
     if (number.isEmpty()) {
       throw AccessDenied.notFound();

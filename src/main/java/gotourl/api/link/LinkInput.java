@@ -16,7 +16,7 @@ import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a link in a request body, as {@link LinkField} parses them. */
+/** The fields of a link in a request body, as {@link LinkJson} parses them. */
 final class LinkInput {
 
   @Nullable String target;

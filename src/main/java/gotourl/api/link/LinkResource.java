@@ -4,7 +4,7 @@ import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.api.endpoint.AccessScope;
 import gotourl.api.endpoint.RoutedCall;
-import gotourl.api.link.LinkField.Purpose;
+import gotourl.api.link.LinkJson.Purpose;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ClickDays;
@@ -17,7 +17,7 @@ import gotourl.link.LinkSettings;
 import gotourl.link.Passwords;
 import gotourl.link.Shortener;
 import gotourl.link.VersionMatch;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.owner.OwnerDirectory;
 import java.util.Map;
 import java.util.Optional;
@@ -81,12 +81,12 @@ final class LinkResource {
 
   ApiResponse edit(RoutedCall call) throws ApiException {
     Credential credential = call.credential();
-    Key key = access.key(credential, call.link());
+    LinkKey key = access.key(credential, call.link());
     VersionMatch versions = EntityTags.ifMatch(call);
     FieldErrors faults = new FieldErrors();
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.MERGE_PATCH, faults);
     LinkInput input =
-        LinkField.read(
+        LinkJson.read(
             body,
             Purpose.EDIT,
             new FieldValidation(shortener, links, passwords, credential),
@@ -106,7 +106,7 @@ final class LinkResource {
   /** Moves a link to the trash, or permanently deletes it if requested. */
   ApiResponse remove(RoutedCall call) throws ApiException {
     Credential credential = call.credential();
-    Key key = access.key(credential, call.link());
+    LinkKey key = access.key(credential, call.link());
     Set<RemoveParameter> wanted = RemoveParameter.read(call);
     VersionMatch versions = EntityTags.ifMatch(call);
     boolean mayRead = credential.allows(Scope.READ);
@@ -132,7 +132,7 @@ final class LinkResource {
 
   ApiResponse restoreFromTrash(RoutedCall call) throws ApiException {
     Credential credential = call.credential();
-    Key key = access.key(credential, call.link());
+    LinkKey key = access.key(credential, call.link());
     LinkChangeService.Edited restored =
         access
             .of(credential)

@@ -12,7 +12,7 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.TextFilter;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.ranking.RankCursor.Measure;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -51,7 +51,7 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       "codePrefix",
       (text, query) -> query.codePrefix = codePrefix(text),
       "Filters by the start of the short code, ignoring case.",
-      JsonType.text(1, Key.MAX_CODE_BYTES)),
+      JsonType.text(1, LinkKey.MAX_CODE_BYTES)),
   DOMAIN(
       "domain",
       (text, query) -> query.domain = text,
@@ -200,8 +200,9 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
   }
 
   private static String codePrefix(String text) throws InvalidValueException {
-    if (text.isEmpty() || text.length() > Key.MAX_CODE_BYTES) {
-      throw InvalidValueException.shape("must be 1 to " + Key.MAX_CODE_BYTES + " characters long");
+    if (text.isEmpty() || text.length() > LinkKey.MAX_CODE_BYTES) {
+      throw InvalidValueException.shape(
+          "must be 1 to " + LinkKey.MAX_CODE_BYTES + " characters long");
     }
     return text;
   }

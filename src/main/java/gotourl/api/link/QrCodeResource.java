@@ -23,7 +23,7 @@ import gotourl.link.Passwords;
 import gotourl.link.ShortUrls;
 import gotourl.link.Shortener;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.memory.MemoryBudget;
 import gotourl.qr.ImageStyle;
 import gotourl.qr.InvalidLogoException;
@@ -101,13 +101,13 @@ final class QrCodeResource {
   ApiResponse preview(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<RequestField, String> texts = RequestField.texts(call, PREVIEW_PARAMETERS, faults);
-    Optional<Key> key = newKey(call.credential(), texts, faults);
+    Optional<LinkKey> key = newKey(call.credential(), texts, faults);
     Options options = QrParameter.parse(texts, faults);
     return showPlain(call, key.orElseThrow(), options, Picture.SVG);
   }
 
   /** Validates a code and a domain as link creation does. Returns empty after adding an error. */
-  private Optional<Key> newKey(
+  private Optional<LinkKey> newKey(
       Credential credential, Map<RequestField, String> texts, FieldErrors faults) {
     String code = texts.get(CODE);
     if (code == null) {
@@ -133,9 +133,9 @@ final class QrCodeResource {
         return Optional.empty();
       }
       DomainKey target = requireNonNullElse(input.domain, links.domain());
-      return switch (Key.parse(target, requireNonNull(input.code))) {
-        case Key.Valid(Key key) -> Optional.of(key);
-        case Key.Invalid(Key.Fault fault) -> throw FieldValidation.refused(fault);
+      return switch (LinkKey.parse(target, requireNonNull(input.code))) {
+        case LinkKey.Valid(LinkKey key) -> Optional.of(key);
+        case LinkKey.Invalid(LinkKey.Fault fault) -> throw FieldValidation.refused(fault);
       };
     } catch (InvalidValueException e) {
       e.addTo(CODE.name(), faults);
@@ -143,15 +143,15 @@ final class QrCodeResource {
     }
   }
 
-  private Key existingKey(RoutedCall call) throws ApiException {
+  private LinkKey existingKey(RoutedCall call) throws ApiException {
     return new AccessScope(links).link(call.credential(), call.link()).key();
   }
 
-  private String url(Key key, Options options) {
+  private String url(LinkKey key, Options options) {
     return options.isTracked() ? ShortUrls.tracked(urls.shortUrl(key)) : urls.shortUrl(key);
   }
 
-  private ApiResponse showPlain(RoutedCall call, Key key, Options options, Picture picture)
+  private ApiResponse showPlain(RoutedCall call, LinkKey key, Options options, Picture picture)
       throws ApiException {
     QrCode code =
         QrCode.of(url(key, options), options.image().errorCorrection())

@@ -39,8 +39,8 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.Shortener;
-import gotourl.link.code.Key;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.code.LinkKey;
+import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
 import gotourl.link.ranking.LinkClicks;
 import gotourl.link.ranking.LinkRanking;
@@ -98,14 +98,13 @@ final class ResultMapper {
     return switch (shortened) {
       case Saved(Link link) -> created(link);
       case Existing(Link link) -> shown(200, link).with("Location", location(link));
-      case LinkChangeService.TargetRefused(String reason) ->
-          refused(LinkAttribute.LONG_URL, reason);
-      case Shortener.CodeRefused(Key.Fault fault) ->
-          refused(LinkAttribute.SHORT_CODE, fault.message());
+      case LinkChangeService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
+      case Shortener.CodeRefused(LinkKey.Fault fault) ->
+          refused(LinkField.SHORT_CODE, fault.message());
       case Taken(Link holder) -> taken(holder, mayRead);
-      case Reserved(Key key) -> reserved(key);
-      case Aliases.Refused(String reason) -> faulty(LinkAttribute.ALIASES, reason);
-      case Aliases.Taken(Key alias) -> aliasTaken(alias);
+      case Reserved(LinkKey key) -> reserved(key);
+      case Aliases.Refused(String reason) -> faulty(LinkField.ALIASES, reason);
+      case Aliases.Taken(LinkKey alias) -> aliasTaken(alias);
       case Shortener.NoFreeCode _ ->
           Problem.later(
               Problem.NO_FREE_CODE,
@@ -127,23 +126,22 @@ final class ResultMapper {
             : "is already used by another link.");
   }
 
-  private static ApiResponse reserved(Key key) {
+  private static ApiResponse reserved(LinkKey key) {
     return taken(key, "is used by a link that cannot be read right now.");
   }
 
-  private static ApiResponse taken(Key key, String reason) {
+  private static ApiResponse taken(LinkKey key, String reason) {
     return Problem.of(
         Problem.CODE_TAKEN,
         "The code " + key.code() + " " + reason,
-        List.of(
-            FieldError.value(LinkAttribute.SHORT_CODE.label(), "is already used by another link")));
+        List.of(FieldError.value(LinkField.SHORT_CODE.label(), "is already used by another link")));
   }
 
-  private static ApiResponse aliasTaken(Key alias) {
+  private static ApiResponse aliasTaken(LinkKey alias) {
     String code = alias.code();
     FieldError error =
         FieldError.of(
-            LinkAttribute.ALIASES.label(),
+            LinkField.ALIASES.label(),
             InvalidValueException.value(
                 "must not include \"" + code + "\": it is already used by another link",
                 "alias-taken",
@@ -159,7 +157,7 @@ final class ResultMapper {
   }
 
   private String location(Link link) {
-    Key key = link.key();
+    LinkKey key = link.key();
     String path = "/" + ApiRequest.ROOT + "/links/" + segment(key);
     return urls.isInDefaultDomain(key)
         ? path
@@ -194,17 +192,16 @@ final class ResultMapper {
     boolean mayRead = credential.allows(Scope.READ);
     return switch (edited) {
       case Saved(Link link) -> mayRead ? shown(200, link) : ApiResponse.empty(204).uncached();
-      case LinkChangeService.TargetRefused(String reason) ->
-          refused(LinkAttribute.LONG_URL, reason);
-      case Shortener.CodeRefused(Key.Fault fault) ->
-          refused(LinkAttribute.SHORT_CODE, fault.message());
+      case LinkChangeService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
+      case Shortener.CodeRefused(LinkKey.Fault fault) ->
+          refused(LinkField.SHORT_CODE, fault.message());
       case Taken(Link holder) -> taken(holder, seesOtherLinks(credential));
-      case Reserved(Key key) -> reserved(key);
-      case Aliases.Refused(String reason) -> faulty(LinkAttribute.ALIASES, reason);
-      case Aliases.Taken(Key alias) -> aliasTaken(alias);
+      case Reserved(LinkKey key) -> reserved(key);
+      case Aliases.Refused(String reason) -> faulty(LinkField.ALIASES, reason);
+      case Aliases.Taken(LinkKey alias) -> aliasTaken(alias);
       case TooManyCodes _ ->
           faulty(
-              LinkAttribute.SHORT_CODE,
+              LinkField.SHORT_CODE,
               "cannot be changed, because the link has "
                   + LinkMetadata.MAX_PREVIOUS_CODES
                   + " previous codes and aliases; permanently delete one of them first");
@@ -223,18 +220,16 @@ final class ResultMapper {
       case LinkChangeService.InTrash _ ->
           Problem.of(Problem.IN_BIN, "The link is in the trash. Restore it before you edit it.");
       case LinkChangeService.WouldLoseAccess _ ->
-          faulty(LinkAttribute.TAGS, AccessScope.mustHaveOneOf(credential));
+          faulty(LinkField.TAGS, AccessScope.mustHaveOneOf(credential));
       case LinkChangeService.NotOwner _ -> AccessDenied.notOwner(mayRead);
       case LinkChangeService.OwnerRefused refused ->
-          OwnerText.error(LinkAttribute.OWNER.label(), refused.owner(), refused.reason())
-              .response();
+          OwnerText.error(LinkField.OWNER.label(), refused.owner(), refused.reason()).response();
       case LinkChangeService.NeverValid _ -> {
         FieldErrors faults = new FieldErrors();
-        LinkField.addTimeFaults(faults);
+        LinkJson.addTimeFaults(faults);
         yield faults.response();
       }
-      case LinkChangeService.TooDeepForPaths _ ->
-          faulty(LinkAttribute.SHORT_CODE, LinkField.TOO_DEEP);
+      case LinkChangeService.TooDeepForPaths _ -> faulty(LinkField.SHORT_CODE, LinkJson.TOO_DEEP);
       case LinkChangeService.TooManyConflicts _ -> outrun();
       case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
@@ -294,8 +289,8 @@ final class ResultMapper {
       case Page page ->
           ApiResponse.json(
               200,
-              LinkField.HISTORY,
-              new LinkField.History(
+              LinkJson.HISTORY,
+              new LinkJson.History(
                   views(page.links(), Optional.empty()),
                   page.hasReached(LinkStore.MAX_VERSIONS_BYTES)));
       case Unlisted unlisted -> StoreFailures.of(unlisted);
@@ -310,8 +305,8 @@ final class ResultMapper {
       PageExtras extras) {
     return ApiResponse.json(
         200,
-        LinkField.PAGE,
-        new LinkField.Listing(
+        LinkJson.PAGE,
+        new LinkJson.Listing(
             views(page, extras.days()),
             next.orElse(null),
             isSearchExact,
@@ -335,7 +330,7 @@ final class ResultMapper {
 
   private ApiResponse shown(int status, Link link, Optional<ClickDays> days) {
     LinkView view = views(List.of(link), days).getFirst();
-    ApiResponse response = ApiResponse.json(status, LinkField.LINK.toBytes(view));
+    ApiResponse response = ApiResponse.json(status, LinkJson.LINK.toBytes(view));
     // Click counts change while the link's version stays the same, so a cached response would be
     // stale.
     return isClicked(link)
@@ -367,11 +362,11 @@ final class ResultMapper {
             : "The link's version does not match the If-Match header.");
   }
 
-  private static ApiResponse refused(LinkAttribute field, String reason) {
+  private static ApiResponse refused(LinkField field, String reason) {
     return faulty(field, "is not allowed: " + reason);
   }
 
-  private static ApiResponse faulty(LinkAttribute field, String reason) {
+  private static ApiResponse faulty(LinkField field, String reason) {
     return FieldError.value(field.label(), reason).response();
   }
 
@@ -386,7 +381,7 @@ final class ResultMapper {
    * Percent-encodes a short code as a path segment. {@link URLEncoder} would turn spaces into plus
    * signs, but short codes never contain spaces.
    */
-  private static String segment(Key key) {
+  private static String segment(LinkKey key) {
     return URLEncoder.encode(key.code(), UTF_8);
   }
 }

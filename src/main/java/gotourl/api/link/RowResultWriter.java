@@ -12,7 +12,7 @@ import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.json.JsonWriter;
 import gotourl.link.ShortUrls;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.io.IOException;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,7 @@ final class RowResultWriter {
     }
   }
 
-  void link(long row, int status, Key key, ShortUrls urls) throws IOException {
+  void link(long row, int status, LinkKey key, ShortUrls urls) throws IOException {
     write(new Row(row, status, key.code(), urls.shortUrl(key), null));
   }
 

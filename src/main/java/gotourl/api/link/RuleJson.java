@@ -8,7 +8,7 @@ import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.rule.Condition;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule;
@@ -128,7 +128,7 @@ final class RuleJson {
   private static InvalidValueException refused(List<RuleFault> faults) {
     InvalidValueException.Nested errors = new InvalidValueException.Nested();
     for (RuleFault fault : faults) {
-      String path = fault.place().substring(LinkAttribute.RULES.label().length());
+      String path = fault.place().substring(LinkField.RULES.label().length());
       errors.add(
           path.endsWith("." + TARGET)
               ? path.substring(0, path.length() - TARGET.length()) + LONG_URL.name()

@@ -6,7 +6,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.UnreachableException;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import java.time.Duration;
 
 /**
@@ -81,7 +81,7 @@ public final class StoreFailures {
   public static ApiResponse of(Unsaved unsaved, String advice) {
     if (unsaved.cause() == Unsaved.Cause.TOO_MANY_TAGS) {
       return FieldError.value(
-              LinkAttribute.TAGS.label(), "is not allowed: " + unsaved.cause().message())
+              LinkField.TAGS.label(), "is not allowed: " + unsaved.cause().message())
           .response();
     }
     return unsaved.mayBeSaved()

@@ -1,6 +1,6 @@
 package gotourl.cli.client;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import gotourl.link.url.BasePath;
@@ -68,9 +68,9 @@ public final class ApiClient {
   private static final Duration BULK_TIMEOUT = Duration.ofMinutes(10);
 
   private final ServerClient server;
-  private final Secret secret;
+  private final ApiKey secret;
 
-  private ApiClient(ServerClient server, Secret secret) {
+  private ApiClient(ServerClient server, ApiKey secret) {
     this.server = server;
     this.secret = secret;
   }
@@ -83,7 +83,7 @@ public final class ApiClient {
     return of(server, server.access().requireSecret());
   }
 
-  static ApiClient of(ServerClient server, Secret secret) {
+  static ApiClient of(ServerClient server, ApiKey secret) {
     return new ApiClient(server, secret);
   }
 

@@ -5,7 +5,7 @@ import gotourl.cli.command.CommandOption;
 import gotourl.console.CommandException;
 import gotourl.console.JsonInput;
 import gotourl.console.Terminal;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.field.ValueType;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LinkOption {
 
-  public static final LinkOption LONG_URL = new LinkOption(LinkAttribute.LONG_URL);
-  public static final LinkOption SHORT_CODE = new LinkOption(LinkAttribute.SHORT_CODE);
+  public static final LinkOption LONG_URL = new LinkOption(LinkField.LONG_URL);
+  public static final LinkOption SHORT_CODE = new LinkOption(LinkField.SHORT_CODE);
 
   public enum When {
     ADD,
@@ -41,10 +41,10 @@ public final class LinkOption {
   /** The maximum length of an invalid value that an error message quotes. */
   private static final int MAX_SHOWN_CHARS = 80;
 
-  private final LinkAttribute attribute;
+  private final LinkField attribute;
   private final String flag;
 
-  private LinkOption(LinkAttribute attribute) {
+  private LinkOption(LinkField attribute) {
     this.attribute = attribute;
     this.flag =
         switch (attribute) {
@@ -56,7 +56,7 @@ public final class LinkOption {
 
   public static LinkOption[] values() {
     List<LinkOption> options = new ArrayList<>();
-    for (LinkAttribute attribute : LinkAttribute.ALL) {
+    for (LinkField attribute : LinkField.ALL) {
       if (!attribute.access().isReadOnly()) {
         options.add(new LinkOption(attribute));
       }
@@ -88,7 +88,7 @@ public final class LinkOption {
     // field.
     return command == When.EDIT
         ? attribute.access().allowsEdit()
-        : attribute.access().allowsCreate() && attribute != LinkAttribute.LONG_URL;
+        : attribute.access().allowsCreate() && attribute != LinkField.LONG_URL;
   }
 
   private CommandOption option() {
@@ -158,7 +158,7 @@ public final class LinkOption {
     if (last.equals(NULL)) {
       return null;
     }
-    if (attribute.access() == LinkAttribute.Access.SECRET) {
+    if (attribute.access() == LinkField.Access.SECRET) {
       return hidden(last, terminal);
     }
     return switch (attribute.type().kind()) {
@@ -171,7 +171,7 @@ public final class LinkOption {
 
   private String time(String text, Terminal terminal) throws CommandException {
     TimeParser.Meaning meaning =
-        attribute == LinkAttribute.VALID_UNTIL ? TimeParser.Meaning.END : TimeParser.Meaning.START;
+        attribute == LinkField.VALID_UNTIL ? TimeParser.Meaning.END : TimeParser.Meaning.START;
     return TimeParser.ofSystem().read("-" + flag, text, meaning, terminal);
   }
 

@@ -1,6 +1,6 @@
 package gotourl.cli.client;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.console.CommandException;
 import gotourl.console.JsonInput;
 import gotourl.json.JsonTree;
@@ -27,7 +27,7 @@ public record LoginStore(Path directory) {
     return directory.resolve(FILE);
   }
 
-  Optional<Secret> find(BaseUrl server) throws CommandException {
+  Optional<ApiKey> find(BaseUrl server) throws CommandException {
     return Optional.ofNullable(read().get(key(server)));
   }
 
@@ -37,8 +37,8 @@ public record LoginStore(Path directory) {
   }
 
   /** Stores an API key, replacing any previous one, and makes its server the default. */
-  public void put(BaseUrl server, Secret secret) throws CommandException {
-    Map<String, Secret> logins = read();
+  public void put(BaseUrl server, ApiKey secret) throws CommandException {
+    Map<String, ApiKey> logins = read();
     logins.remove(key(server));
     logins.put(key(server), secret);
     write(logins);
@@ -46,7 +46,7 @@ public record LoginStore(Path directory) {
 
   /** Deletes the API key for this server. Returns false if there is none. */
   public boolean remove(BaseUrl server) throws CommandException {
-    Map<String, Secret> logins = read();
+    Map<String, ApiKey> logins = read();
     if (logins.remove(key(server)) == null) {
       return false;
     }
@@ -62,14 +62,14 @@ public record LoginStore(Path directory) {
     return origin.substring(0, end) + server.path();
   }
 
-  private Map<String, Secret> read() throws CommandException {
+  private Map<String, ApiKey> read() throws CommandException {
     try {
-      Map<String, Secret> logins = new LinkedHashMap<>();
+      Map<String, ApiKey> logins = new LinkedHashMap<>();
       if (JsonInput.parse(Files.readString(file())) instanceof Map<?, ?> members) {
         for (Map.Entry<String, ?> login : JsonTree.members(members).entrySet()) {
           BaseUrl server = BaseUrl.parse(login.getKey());
-          Secret secret =
-              Secret.parse(JsonTree.display(login.getValue()))
+          ApiKey secret =
+              ApiKey.parse(JsonTree.display(login.getValue()))
                   .orElseThrow(() ->
                       new CommandException(
                           "the entry for " + login.getKey() + " is not a valid API key"));
@@ -86,7 +86,7 @@ public record LoginStore(Path directory) {
     }
   }
 
-  private void write(Map<String, Secret> logins) throws CommandException {
+  private void write(Map<String, ApiKey> logins) throws CommandException {
     Map<String, String> members = new LinkedHashMap<>();
     logins.forEach((server, secret) -> members.put(server, secret.reveal()));
     try {

@@ -1,6 +1,6 @@
 package gotourl.cli.client;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.config.ClientSettings;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
@@ -30,7 +30,7 @@ public record ServerAccess(
    *     command finding it in a file
    * @param remedy a sentence that explains what to do if the server rejects the key
    */
-  public record KnownSecret(Secret value, boolean isGiven, String remedy) {}
+  public record KnownSecret(ApiKey value, boolean isGiven, String remedy) {}
 
   String root() {
     return endpoint.text();
@@ -47,7 +47,7 @@ public record ServerAccess(
         : " (via the running server at " + root() + ")";
   }
 
-  Secret requireSecret() throws CommandException {
+  ApiKey requireSecret() throws CommandException {
     return secret.map(KnownSecret::value).orElseThrow(this::secretMissing);
   }
 

@@ -1,13 +1,13 @@
 package gotourl.cli.client;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.cli.client.ServerAccess.KnownSecret;
 import gotourl.config.ClientSettings;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.console.OperatingSystemUser;
 import gotourl.link.url.BaseUrl;
-import gotourl.server.AdminSecret;
+import gotourl.server.AdminApiKey;
 import gotourl.server.ServerEndpoint;
 import gotourl.server.ServerFile;
 import java.io.IOException;
@@ -40,7 +40,7 @@ public final class ServerLocator {
   private static final String API_KEY_HINT = "set GOTO_SECRET_FILE or GOTO_SECRET";
 
   private final ClientSettings client;
-  private final Optional<Secret> adminSecret;
+  private final Optional<ApiKey> adminSecret;
   private final Path directory;
 
   public ServerLocator(Configuration configuration) {
@@ -102,7 +102,7 @@ public final class ServerLocator {
     return client.userDirectory().map(LoginStore::new);
   }
 
-  private Optional<Secret> savedLogin(BaseUrl server) throws CommandException {
+  private Optional<ApiKey> savedLogin(BaseUrl server) throws CommandException {
     return logins().isEmpty() ? Optional.empty() : logins().get().find(server);
   }
 
@@ -128,7 +128,7 @@ public final class ServerLocator {
                     + "admin secret"));
   }
 
-  private static KnownSecret ofLogin(Secret value, ServerEndpoint endpoint) {
+  private static KnownSecret ofLogin(ApiKey value, ServerEndpoint endpoint) {
     return new KnownSecret(
         value,
         true,
@@ -280,7 +280,7 @@ public final class ServerLocator {
         (isForAnother ? Optional.<KnownSecret>empty() : given(endpoint)).or(this::ofSetting);
     String advice = "";
     if (secret.isEmpty()) {
-      Path file = running.directory().resolve(AdminSecret.FILE);
+      Path file = running.directory().resolve(AdminApiKey.FILE);
       try {
         secret = Optional.of(ofFile(file));
       } catch (NoSuchFileException e) {
@@ -324,8 +324,8 @@ public final class ServerLocator {
   }
 
   private static KnownSecret ofFile(Path file) throws IOException {
-    Secret value =
-        Secret.parse(Files.readString(file).strip())
+    ApiKey value =
+        ApiKey.parse(Files.readString(file).strip())
             .orElseThrow(() -> new IOException("it does not contain a valid admin secret"));
     return new KnownSecret(
         value,
@@ -339,8 +339,8 @@ public final class ServerLocator {
   /**
    * Finds the saved login for a loopback URL, also trying {@code localhost} in place of 127.0.0.1.
    */
-  private Optional<Secret> savedLoopbackLogin(BaseUrl url) throws CommandException {
-    Optional<Secret> secret = savedLogin(url);
+  private Optional<ApiKey> savedLoopbackLogin(BaseUrl url) throws CommandException {
+    Optional<ApiKey> secret = savedLogin(url);
     String byName = url.authority().replaceFirst("^127\\.0\\.0\\.1:", "localhost:");
     return secret.isPresent() ? secret : savedLogin(new BaseUrl(url.scheme(), byName, url.path()));
   }

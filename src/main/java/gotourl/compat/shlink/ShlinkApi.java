@@ -10,8 +10,8 @@ import gotourl.api.message.ApiResponse;
 import gotourl.api.message.StreamingApiRequest;
 import gotourl.api.route.RouteTable;
 import gotourl.api.route.RouteTable.Match;
+import gotourl.compat.ApiKeyAuthentication;
 import gotourl.compat.CompatibleApi;
-import gotourl.compat.KeyAuthentication;
 import gotourl.compat.NativeClient;
 import gotourl.compat.NativeReply;
 import java.io.IOException;
@@ -33,11 +33,11 @@ public final class ShlinkApi implements CompatibleApi {
   /** The form of the requested headers that a preflight response can safely repeat. */
   private static final Pattern HEADER_NAMES = Pattern.compile("[\\w .,-]{1,1024}");
 
-  private final KeyAuthentication authentication;
+  private final ApiKeyAuthentication authentication;
   private final RouteTable<ShlinkRoute> routes;
 
   public ShlinkApi(Api api) {
-    this.authentication = new KeyAuthentication(api);
+    this.authentication = new ApiKeyAuthentication(api);
     this.routes = ShlinkRoutes.table(api.base());
   }
 

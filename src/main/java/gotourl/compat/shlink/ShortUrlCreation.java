@@ -12,8 +12,8 @@ import gotourl.api.message.Problem;
 import gotourl.compat.NativeReply;
 import gotourl.json.JsonTree;
 import gotourl.link.Link;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator;
+import gotourl.link.code.CodeGenerator;
+import gotourl.link.code.LinkKey;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -98,11 +98,11 @@ final class ShortUrlCreation {
     }
     Optional<Integer> length = body.integer("shortCodeLength");
     if (length.isPresent()) {
-      if (length.get() < MIN_CODE_LENGTH || length.get() > Key.MAX_CODE_BYTES) {
+      if (length.get() < MIN_CODE_LENGTH || length.get() > LinkKey.MAX_CODE_BYTES) {
         throw ShlinkProblem.invalid(
-            "shortCodeLength", "must be from " + MIN_CODE_LENGTH + " to " + Key.MAX_CODE_BYTES);
+            "shortCodeLength", "must be from " + MIN_CODE_LENGTH + " to " + LinkKey.MAX_CODE_BYTES);
       }
-      int generated = Math.min(length.get(), KeyGenerator.MAX_LENGTH);
+      int generated = Math.min(length.get(), CodeGenerator.MAX_LENGTH);
       fields.put("codeLength", generated);
       prefix += padding(length.get() - generated);
     }

@@ -6,7 +6,7 @@ import gotourl.api.Api.Services;
 import gotourl.click.ClickStore.Count;
 import gotourl.json.JsonTree;
 import gotourl.link.Link;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
 import gotourl.link.ranking.LinkClicks;
 import java.time.Instant;
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts links to Shlink's short URL objects. */
 final class ShortUrlJson {
-  private static final Map<String, LinkAttribute> ATTRIBUTES =
-      LinkAttribute.ALL.stream().collect(Collectors.toMap(LinkAttribute::label, each -> each));
+  private static final Map<String, LinkField> ATTRIBUTES =
+      LinkField.ALL.stream().collect(Collectors.toMap(LinkField::label, each -> each));
 
   private ShortUrlJson() {}
 

@@ -10,7 +10,7 @@ import gotourl.compat.NativeReply;
 import gotourl.link.Link;
 import gotourl.link.LinkState;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,7 @@ record ShortUrlName(String code, Optional<String> domain) {
 
   /** Finds the accessible record with this code, in any state. */
   Optional<Link> find(ShlinkCall call, NamedDomain in) throws ApiException {
-    return Key.parse(in.domain(), code) instanceof Key.Valid(Key key)
+    return LinkKey.parse(in.domain(), code) instanceof LinkKey.Valid(LinkKey key)
         ? call.services().links().findUncached(key).toCompletableFuture().join()
         : Optional.empty();
   }

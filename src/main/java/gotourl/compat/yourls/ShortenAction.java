@@ -12,7 +12,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkService;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.Owner;
@@ -65,7 +65,7 @@ record ShortenAction(YourlsRequest request, NativeClient client, NamedDomain dom
     }
     String keyword = request.get("keyword");
     if (!keyword.isEmpty()) {
-      return Key.parse(domain.domain(), keyword) instanceof Key.Valid(Key key)
+      return LinkKey.parse(domain.domain(), keyword) instanceof LinkKey.Valid(LinkKey key)
           ? links.findUncached(key).toCompletableFuture().join().filter(link -> fits(link, target))
           : Optional.empty();
     }

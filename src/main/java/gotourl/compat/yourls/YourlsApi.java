@@ -6,8 +6,8 @@ import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StreamingApiRequest;
+import gotourl.compat.ApiKeyAuthentication;
 import gotourl.compat.CompatibleApi;
-import gotourl.compat.KeyAuthentication;
 import gotourl.compat.NativeClient;
 import gotourl.compat.NativeReply;
 import gotourl.link.domain.DomainList;
@@ -23,12 +23,12 @@ public final class YourlsApi implements CompatibleApi {
 
   private static final String DATABASE_VERSION = "507";
 
-  private final KeyAuthentication authentication;
+  private final ApiKeyAuthentication authentication;
   private final Api api;
   private final StatsActions stats = new StatsActions(System::nanoTime);
 
   public YourlsApi(Api api) {
-    this.authentication = new KeyAuthentication(api);
+    this.authentication = new ApiKeyAuthentication(api);
     this.api = api;
   }
 

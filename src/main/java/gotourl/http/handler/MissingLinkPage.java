@@ -13,7 +13,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkSuggestions.Suggested;
 import gotourl.link.ShortUrls;
 import gotourl.link.SingleLabelHosts;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.PathSuffix;
@@ -162,7 +162,7 @@ public final class MissingLinkPage {
   /** Returns whether the user may create a link with this code, as far as the user may know. */
   private static boolean mayCreate(User user, NamedDomain domain, String code) {
     return user.mayCreate()
-        && Key.parse(domain.domain(), code) instanceof Key.Valid
+        && LinkKey.parse(domain.domain(), code) instanceof LinkKey.Valid
         && user.links().flatMap(links -> links.find(code)).isEmpty();
   }
 

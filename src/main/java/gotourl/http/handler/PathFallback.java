@@ -2,7 +2,7 @@ package gotourl.http.handler;
 
 import gotourl.click.QrMarker;
 import gotourl.http.message.Request;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.ForwardedQuery;
 import gotourl.link.url.PathSuffix;
 import gotourl.link.url.UrlPolicy;
@@ -22,7 +22,7 @@ final class PathFallback {
   static @Nullable String target(UrlTemplate template, Request request) {
     String path = request.path();
     PathSuffix suffix =
-        path == null || Key.isReserved(path) ? null : PathSuffix.of(request.segments());
+        path == null || LinkKey.isReserved(path) ? null : PathSuffix.of(request.segments());
     String target = suffix == null ? null : template.expand(suffix);
     return target == null || target.length() > UrlPolicy.MAX_TARGET_LENGTH
         ? null

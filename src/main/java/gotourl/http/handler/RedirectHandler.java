@@ -21,7 +21,7 @@ import gotourl.link.LinkStore.UsedUp;
 import gotourl.link.LinkStore.VisitCounted;
 import gotourl.link.code.CodeBatch;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.redirect.CodeResolver;
 import gotourl.link.redirect.CodeResolver.Match;
@@ -226,7 +226,7 @@ public final class RedirectHandler {
     boolean isGuess =
         response.isEmpty()
             && result != Miss.NOT_A_CODE
-            && !(result == Miss.UNKNOWN_CODE && Key.isSiteFile(path));
+            && !(result == Miss.UNKNOWN_CODE && LinkKey.isSiteFile(path));
     if (isCounted && !isGuess) {
       unknownCodes.refund(request);
     }
@@ -252,11 +252,11 @@ public final class RedirectHandler {
     if (result == Miss.UNKNOWN_CODE) {
       UnknownCodeHandler.Fallback fallback = fallback(domain, Optional.empty());
       return unknownCodes.answerUncounted(
-          request, isPreview, Key.isSiteFile(path) ? fallback.unclicked() : fallback);
+          request, isPreview, LinkKey.isSiteFile(path) ? fallback.unclicked() : fallback);
     }
     // Reserved paths do not count as visits.
     Response response = unknownCodes.answerInvalid(request, fallback(domain, Optional.empty()));
-    return Key.isReserved(path) || isPreview
+    return LinkKey.isReserved(path) || isPreview
         ? response
         : response.clicked(orphan(Orphan.UNKNOWN, domain));
   }
@@ -277,7 +277,7 @@ public final class RedirectHandler {
     if (domainResolver.domains().isPrivate(domain.number())) {
       return null;
     }
-    if (Key.parse(domain, code) instanceof Key.Valid(Key key)
+    if (LinkKey.parse(domain, code) instanceof LinkKey.Valid(LinkKey key)
         && store.peekToRedirect(key) instanceof Peek.Found(Link link)) {
       if (redirector.isPlainRedirect(link)) {
         return plain(link, link.target());

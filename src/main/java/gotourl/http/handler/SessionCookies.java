@@ -1,7 +1,7 @@
 package gotourl.http.handler;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.RemoteUser;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.SessionStore;
 import gotourl.access.User;
 import gotourl.access.UserSessions;

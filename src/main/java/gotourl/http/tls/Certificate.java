@@ -1,7 +1,7 @@
 package gotourl.http.tls;
 
+import gotourl.concurrent.CriticalThread;
 import gotourl.concurrent.StopSignal;
-import gotourl.concurrent.Vital;
 import gotourl.io.FileStamp;
 import gotourl.json.Timestamp;
 import gotourl.link.SingleLabelHosts;
@@ -280,7 +280,8 @@ public final class Certificate implements ServerCertificates {
 
     public static Renewal of(ServerCertificates certificates) {
       Renewal renewal = new Renewal(certificates);
-      Vital.mark(Thread.ofVirtual().name("goto-certificate").unstarted(renewal::run)).start();
+      CriticalThread.mark(Thread.ofVirtual().name("goto-certificate").unstarted(renewal::run))
+          .start();
       return renewal;
     }
 

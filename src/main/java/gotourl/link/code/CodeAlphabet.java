@@ -18,8 +18,8 @@ public enum CodeAlphabet {
 
   /** The highest average count of numbers that each character of a code uses up. */
   private static final double MAX_NUMBERS_PER_CHARACTER =
-      (double) KeyGenerator.ALPHABET.length()
-          / (KeyGenerator.ALPHABET.length() - FOLDED_LOOK_ALIKES.length());
+      (double) CodeGenerator.ALPHABET.length()
+          / (CodeGenerator.ALPHABET.length() - FOLDED_LOOK_ALIKES.length());
 
   /**
    * Returns the generated code with each character that is not allowed replaced by the next one
@@ -54,7 +54,7 @@ public enum CodeAlphabet {
     long sameLength = 0;
     boolean isSkipped = false;
     for (int i = 0; i < code.length(); i++) {
-      int digit = KeyGenerator.ALPHABET.indexOf(code.charAt(i));
+      int digit = CodeGenerator.ALPHABET.indexOf(code.charAt(i));
       shorter = i == 0 ? 0 : (shorter + 1) * base;
       sameLength = sameLength * base + (isSkipped ? 0 : neverSkippedDigitsBelow(digit));
       isSkipped |= FOLDED_LOOK_ALIKES.indexOf(code.charAt(i)) >= 0;
@@ -65,7 +65,7 @@ public enum CodeAlphabet {
   private static int neverSkippedDigitsBelow(int digit) {
     int count = digit;
     for (int i = 0; i < FOLDED_LOOK_ALIKES.length(); i++) {
-      if (KeyGenerator.ALPHABET.indexOf(FOLDED_LOOK_ALIKES.charAt(i)) < digit) {
+      if (CodeGenerator.ALPHABET.indexOf(FOLDED_LOOK_ALIKES.charAt(i)) < digit) {
         count--;
       }
     }

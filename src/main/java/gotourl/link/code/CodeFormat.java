@@ -22,6 +22,6 @@ public record CodeFormat(OptionalInt length, String prefix) {
   }
 
   public static boolean isLength(int length) {
-    return length >= KeyGenerator.MIN_LENGTH && length <= KeyGenerator.MAX_LENGTH;
+    return length >= CodeGenerator.MIN_LENGTH && length <= CodeGenerator.MAX_LENGTH;
   }
 }

@@ -1,6 +1,6 @@
 package gotourl.link.code;
 
-import gotourl.link.code.Key.Fault;
+import gotourl.link.code.LinkKey.Fault;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +65,7 @@ final class CodeRules {
   /**
    * Codes up to this length cannot exceed the byte limit, as a char takes at most 3 bytes in UTF-8.
    */
-  private static final int ALWAYS_SHORT_CHARS = Key.MAX_CODE_BYTES / 3;
+  private static final int ALWAYS_SHORT_CHARS = LinkKey.MAX_CODE_BYTES / 3;
 
   private CodeRules() {}
 
@@ -75,7 +75,7 @@ final class CodeRules {
     if (length == 0) {
       return Fault.EMPTY;
     }
-    if (length > ALWAYS_SHORT_CHARS && bytes(code) > Key.MAX_CODE_BYTES) {
+    if (length > ALWAYS_SHORT_CHARS && bytes(code) > LinkKey.MAX_CODE_BYTES) {
       return Fault.TOO_LONG;
     }
     int segment = 0;

@@ -1,6 +1,6 @@
 package gotourl.link.code;
 
-import gotourl.link.code.Key.Fault;
+import gotourl.link.code.LinkKey.Fault;
 import org.jspecify.annotations.Nullable;
 
 /**

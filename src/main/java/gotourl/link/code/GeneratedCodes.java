@@ -24,7 +24,7 @@ public final class GeneratedCodes {
 
   private static final int SKIPPED_PARTS = 8;
 
-  private final KeyGenerator generator;
+  private final CodeGenerator generator;
   private final IntToLongFunction claimed;
   private final LongSupplier links;
 
@@ -34,7 +34,7 @@ public final class GeneratedCodes {
    * @param claimed returns the first unreserved number of a sequence
    * @param links returns an upper bound on the number of links ever created
    */
-  public GeneratedCodes(KeyGenerator generator, IntToLongFunction claimed, LongSupplier links) {
+  public GeneratedCodes(CodeGenerator generator, IntToLongFunction claimed, LongSupplier links) {
     this.generator = generator;
     this.claimed = claimed;
     this.links = links;
@@ -45,8 +45,8 @@ public final class GeneratedCodes {
     if (isUsed(SEQUENTIAL, generator.sequentialNumber(code))) {
       return true;
     }
-    int length = Math.min(code.length(), KeyGenerator.MAX_LENGTH);
-    for (int i = KeyGenerator.MIN_LENGTH; i <= length; i++) {
+    int length = Math.min(code.length(), CodeGenerator.MAX_LENGTH);
+    for (int i = CodeGenerator.MIN_LENGTH; i <= length; i++) {
       // A copied store claims all very short codes without using them, and nearly every custom code
       // ends with one. They are easy to guess anyway.
       long end = claimed.applyAsLong(i);
@@ -67,7 +67,7 @@ public final class GeneratedCodes {
    */
   private boolean isUsed(int sequence, long number) {
     long end = claimed.applyAsLong(sequence);
-    if (number == KeyGenerator.NOT_GENERATED || number >= end) {
+    if (number == CodeGenerator.NOT_GENERATED || number >= end) {
       return false;
     }
     long made = links.getAsLong();

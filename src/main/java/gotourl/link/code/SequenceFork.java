@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
  * continue at a different position to avoid generating the same codes.
  *
  * <p>The position is random and far from the original's. Two copies that each generate n codes
- * overlap with a probability of about 2n / {@linkplain KeyGenerator#capacity(int) capacity}, which
+ * overlap with a probability of about 2n / {@linkplain CodeGenerator#capacity(int) capacity}, which
  * is one in 16 million for 100,000 seven-character codes.
  */
 public final class SequenceFork {
@@ -38,14 +38,14 @@ public final class SequenceFork {
   /**
    * Returns the position at which the copy continues a sequence.
    *
-   * @param sequence 0 to {@link KeyGenerator#MAX_LENGTH}
+   * @param sequence 0 to {@link CodeGenerator#MAX_LENGTH}
    * @param next the first number that was unclaimed when the copy was taken
    */
   public static long next(int sequence, boolean foldsCase, long next, RandomGenerator random) {
     if (sequence == 0) {
       return next + SEQUENTIAL_CLEARANCE + random.nextLong(SEQUENTIAL_SPREAD);
     }
-    long capacity = KeyGenerator.capacity(sequence, foldsCase);
+    long capacity = CodeGenerator.capacity(sequence, foldsCase);
     if (next >= capacity || capacity < MIN_CAPACITY) {
       return Math.max(next, capacity);
     }
@@ -68,7 +68,7 @@ public final class SequenceFork {
     long clearance =
         sequence == 0
             ? SEQUENTIAL_CLEARANCE
-            : KeyGenerator.capacity(sequence, foldsCase) / CLEARANCE_PARTS;
+            : CodeGenerator.capacity(sequence, foldsCase) / CLEARANCE_PARTS;
     return theirs > ours && theirs - ours <= clearance;
   }
 }

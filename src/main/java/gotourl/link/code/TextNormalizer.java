@@ -14,7 +14,7 @@ public final class TextNormalizer {
    * limit also keeps the time for reordering combining marks, which is quadratic, below half a
    * millisecond.
    */
-  public static final int MAX_CHARS = Key.MAX_CODE_BYTES * 3 / 2;
+  public static final int MAX_CHARS = LinkKey.MAX_CODE_BYTES * 3 / 2;
 
   /**
    * The maximum number of consecutive combining marks that searches consider. No language needs

@@ -6,7 +6,7 @@ import gotourl.link.DomainRules;
 import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.TagName;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public record Shares(LinkService links) {
         .filter(domain -> domain.name().equals(shared.domain()))
         .findFirst()
         .flatMap(domain ->
-            Key.parse(domain.domain(), shared.code()) instanceof Key.Valid(Key key)
+            LinkKey.parse(domain.domain(), shared.code()) instanceof LinkKey.Valid(LinkKey key)
                 ? join(links.find(key))
                 : Optional.empty())
         .flatMap(this::current)

@@ -16,7 +16,7 @@ public record LinkValues(ShortUrls urls, LinkStates states) {
    * Returns the value of a field, or null if it is unset. Write-only fields and fields of the kind
    * {@link ValueType.Kind#JSON} are not supported.
    */
-  public @Nullable Object get(LinkAttribute field, Link link) {
+  public @Nullable Object get(LinkField field, Link link) {
     return switch (field) {
       case SHORT_CODE -> link.key().code();
       case SHORT_URL -> urls.shortUrl(link.key());

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The type of a {@link LinkAttribute}, with the limits on its values.
+ * The type of a {@link LinkField}, with the limits on its values.
  *
  * @param min the smallest integer, or the minimum length of a string
  * @param max the largest integer, or the maximum length of a string or list

@@ -5,7 +5,7 @@ import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.PathSuffix;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class CodeResolver {
   public record Pending(List<Candidate> remaining, Miss otherwise) implements Resolution {}
 
   /** A code to try. If {@code isSimilar} is true, case and emoji selectors are ignored. */
-  record Candidate(Key key, boolean isPreview, boolean isSimilar, PathSuffix suffix) {
+  record Candidate(LinkKey key, boolean isPreview, boolean isSimilar, PathSuffix suffix) {
 
     Candidate similar() {
       return new Candidate(key, isPreview, true, suffix);
@@ -99,7 +99,7 @@ public final class CodeResolver {
    */
   public Resolution resolve(DomainKey domain, String path, Supplier<List<String>> segments) {
     // An exact match is the usual case, so check for it before building the list of candidates.
-    Key exact = parse(domain, path);
+    LinkKey exact = parse(domain, path);
     Peek peeked = exact == null ? Peek.Absent.ABSENT : store.peekCurrent(exact);
     if (peeked instanceof Peek.Found(Link link)) {
       return new Match(link, isPreview(path));
@@ -150,7 +150,7 @@ public final class CodeResolver {
   }
 
   private static List<Candidate> candidates(
-      DomainKey domain, String path, @Nullable Key exact, Supplier<List<String>> segments) {
+      DomainKey domain, String path, @Nullable LinkKey exact, Supplier<List<String>> segments) {
     List<Candidate> candidates = new ArrayList<>();
     if (exact != null) {
       candidates.add(new Candidate(exact, isPreview(path), false, PathSuffix.NONE));
@@ -179,7 +179,7 @@ public final class CodeResolver {
   private static void addSpellings(
       DomainKey domain, List<String> spellings, int first, List<Candidate> candidates) {
     for (String spelling : spellings) {
-      Key key = parse(domain, spelling);
+      LinkKey key = parse(domain, spelling);
       if (key != null) {
         candidates.add(new Candidate(key, isPreview(spelling), false, PathSuffix.NONE));
       }
@@ -196,7 +196,7 @@ public final class CodeResolver {
         depth--) {
       String code = depth == 1 ? segments.getFirst() : String.join("/", segments.subList(0, depth));
       PathSuffix suffix = PathSuffix.of(segments.subList(depth, segments.size()));
-      if (suffix != null && Key.parse(domain, code) instanceof Key.Valid(Key key)) {
+      if (suffix != null && LinkKey.parse(domain, code) instanceof LinkKey.Valid(LinkKey key)) {
         candidates.add(new Candidate(key, false, false, suffix));
         if (depth == 1) {
           candidates.add(candidates.getLast().similar());
@@ -214,9 +214,9 @@ public final class CodeResolver {
     return slashes > 0 && slashes <= LinkSettings.MAX_PREFIX_SEGMENTS;
   }
 
-  private static @Nullable Key parse(DomainKey domain, String path) {
+  private static @Nullable LinkKey parse(DomainKey domain, String path) {
     String code = isPreview(path) ? path.substring(0, path.length() - 1) : path;
-    return Key.parse(domain, code) instanceof Key.Valid(Key key) ? key : null;
+    return LinkKey.parse(domain, code) instanceof LinkKey.Valid(LinkKey key) ? key : null;
   }
 
   private Peek peek(Candidate candidate) {

@@ -3,7 +3,7 @@ package gotourl.link.redirect;
 import gotourl.link.Link;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.BasePath;
 import gotourl.link.url.PercentEncoding;
 import java.util.Iterator;
@@ -125,7 +125,7 @@ public final class RobotsTxt {
   }
 
   /** Returns the percent-encoded path of a link, with robots.txt wildcards escaped. */
-  private static String path(Key key) {
+  private static String path(LinkKey key) {
     return PercentEncoding.CONTROLS.encode(key.code()).replace("*", "%2A").replace("$", "%24");
   }
 }

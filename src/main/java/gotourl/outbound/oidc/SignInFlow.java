@@ -2,7 +2,7 @@ package gotourl.outbound.oidc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.access.Secret.SecretHash;
+import gotourl.access.ApiKey.SecretHash;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;

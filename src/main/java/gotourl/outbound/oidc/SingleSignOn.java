@@ -1,9 +1,9 @@
 package gotourl.outbound.oidc;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.ProviderProfile;
 import gotourl.access.ProviderUsers;
 import gotourl.access.RefusedUserLog;
-import gotourl.access.SecretService;
 import gotourl.access.SignOnException;
 import gotourl.access.SignOnException.Reason;
 import gotourl.access.User;
@@ -53,7 +53,7 @@ public final class SingleSignOn implements AutoCloseable {
       BaseUrl base,
       OutboundClient http,
       Duration timeout,
-      SecretService secrets,
+      ApiKeyService secrets,
       InstantSource clock) {
     this.options = options;
     this.http = http;

@@ -56,7 +56,7 @@ final class CandidateSelector {
 
   private final LinkDirectory directory;
   private final NumberBlocks numbers;
-  private final SharedTags tags;
+  private final CassandraTags tags;
   private final IndexedSearch search;
   private final BooleanSupplier areWordsIndexed;
   private final int window;
@@ -77,7 +77,7 @@ final class CandidateSelector {
   CandidateSelector(
       LinkDirectory directory,
       NumberBlocks numbers,
-      SharedTags tags,
+      CassandraTags tags,
       IndexedSearch search,
       BooleanSupplier areWordsIndexed,
       int window) {

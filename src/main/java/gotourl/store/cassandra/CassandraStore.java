@@ -16,15 +16,15 @@ import gotourl.link.PendingPage;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.UnreachableException;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.LinkKey;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
 import gotourl.store.cassandra.ClusterJoin.Step;
 import gotourl.store.cassandra.Refresher.Part;
-import gotourl.store.cassandra.access.SharedAccess;
-import gotourl.store.cassandra.click.SharedClicks;
+import gotourl.store.cassandra.access.CassandraAccess;
+import gotourl.store.cassandra.click.CassandraClicks;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
@@ -78,15 +78,15 @@ public final class CassandraStore implements LinkStore {
 
   private final CassandraSession session;
   private final ClusterExecutor calls = new ClusterExecutor();
-  private final KeyLocks locks = new KeyLocks();
-  private final SharedSequences sequences;
-  private final SharedTags tags;
-  private final SharedDocuments documents;
-  private final SharedDomains domains;
+  private final LinkKeyLocks locks = new LinkKeyLocks();
+  private final CassandraSequences sequences;
+  private final CassandraTags tags;
+  private final CassandraDocuments documents;
+  private final CassandraDomains domains;
   private final LinkPartition links;
   private final NumberBlocks numbers;
   private final LinkCounters counters;
-  private final SharedAccess access;
+  private final CassandraAccess access;
   private final LinkCache cache;
   private final LinkReader reader;
   private final LinkDirectory directory;
@@ -96,7 +96,7 @@ public final class CassandraStore implements LinkStore {
   private final CreatedLists createdLists;
   private final LinkTotals totals;
   private final VisitCounter visits;
-  private final RetryKeys retries;
+  private final IdempotencyKeys retries;
   private final SpellingIndex spellings;
   private final ReuseTable reusable;
   private final LinkReuse reuse;
@@ -115,10 +115,10 @@ public final class CassandraStore implements LinkStore {
     this.session = session;
     this.isRedirectOnly = isRedirectOnly;
     identity = new KeyspaceIdentity(session);
-    sequences = new SharedSequences(session, new byte[0], false);
-    tags = new SharedTags(session, calls);
-    documents = new SharedDocuments(session, calls);
-    domains = new SharedDomains(session, calls, identity::foldsCase);
+    sequences = new CassandraSequences(session, new byte[0], false);
+    tags = new CassandraTags(session, calls);
+    documents = new CassandraDocuments(session, calls);
+    domains = new CassandraDomains(session, calls, identity::foldsCase);
     links = new LinkPartition(session, options.history, options.historyVersions, tags);
     counters =
         new LinkCounters(
@@ -128,13 +128,13 @@ public final class CassandraStore implements LinkStore {
             label -> Labels.tagOf(label).stream().anyMatch(tags::wasDeleted),
             InstantSource.system());
     numbers = new NumberBlocks(sequences, counters::servers, System::nanoTime);
-    access = new SharedAccess(session, calls);
+    access = new CassandraAccess(session, calls);
     tags.countBy(tag -> counters.count(Labels.tag(tag)));
     visits = new VisitCounter(links, calls, new VisitLeases(options.visitLease, System::nanoTime));
     cache = new LinkCache(options.cacheTtl, options.cacheBytes, System::nanoTime, this::renew);
     reader = new LinkReader(links, cache, visits, calls, this::readsLocally);
     spellings = new SpellingIndex(session, links, sequences, numbers, this::ignoresSeparators);
-    retries = new RetryKeys(session, links);
+    retries = new IdempotencyKeys(session, links);
     reusable = new ReuseTable(session);
     LinkHints hints = new LinkHints(session, InstantSource.system());
     directory = new LinkDirectory(session, sequences, hints);
@@ -261,7 +261,7 @@ public final class CassandraStore implements LinkStore {
   }
 
   /** Returns the API keys, sessions and certificates that all servers share. */
-  public SharedAccess access() {
+  public CassandraAccess access() {
     return access;
   }
 
@@ -279,8 +279,8 @@ public final class CassandraStore implements LinkStore {
   }
 
   /** Returns the shared click tables, which retain detailed clicks for {@code fullDays} days. */
-  public SharedClicks clicks(int fullDays) {
-    return SharedClicks.of(session, fullDays, InstantSource.system(), sequences::isUpgraded);
+  public CassandraClicks clicks(int fullDays) {
+    return CassandraClicks.of(session, fullDays, InstantSource.system(), sequences::isUpgraded);
   }
 
   /** Returns the name of a tag number, or empty if the tag was deleted. This method may block. */
@@ -358,7 +358,7 @@ public final class CassandraStore implements LinkStore {
     });
   }
 
-  private void renew(Key key) {
+  private void renew(LinkKey key) {
     var _ = reader.find(key);
   }
 
@@ -394,17 +394,17 @@ public final class CassandraStore implements LinkStore {
   }
 
   @Override
-  public Peek peek(Key key) {
+  public Peek peek(LinkKey key) {
     return cache.peek(key);
   }
 
   @Override
-  public CompletionStage<Optional<Link>> find(Key key) {
+  public CompletionStage<Optional<Link>> find(LinkKey key) {
     return reader.find(key);
   }
 
   @Override
-  public CompletionStage<Optional<Link>> findLatest(Key key) {
+  public CompletionStage<Optional<Link>> findLatest(LinkKey key) {
     return reader.findLatest(key);
   }
 
@@ -414,17 +414,17 @@ public final class CassandraStore implements LinkStore {
   }
 
   @Override
-  public Peek peekSimilar(Key key) {
+  public Peek peekSimilar(LinkKey key) {
     return spellings.peek(key);
   }
 
   @Override
-  public CompletionStage<Optional<Link>> findSimilar(Key key) {
+  public CompletionStage<Optional<Link>> findSimilar(LinkKey key) {
     return readIfLoaded(() -> spellings.find(key));
   }
 
   @Override
-  public CompletionStage<List<Link>> findSpellings(Key key) {
+  public CompletionStage<List<Link>> findSpellings(LinkKey key) {
     return readIfLoaded(() -> spellings.spellings(key));
   }
 
@@ -433,7 +433,7 @@ public final class CassandraStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
+  public CompletionStage<Added> add(LinkKey key, LinkContent content, AddOptions options) {
     return calls.saveAtomically(
         () -> locks.withLock(key, () -> editor.add(key, toSave(key, content), options)),
         unsaved -> unsaved);
@@ -455,19 +455,19 @@ public final class CassandraStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Replaced> replace(Key key, int version, LinkContent content) {
+  public CompletionStage<Replaced> replace(LinkKey key, int version, LinkContent content) {
     return calls.saveAtomically(
         () -> locks.withLock(key, () -> editor.replace(key, version, toSave(key, content))),
         unsaved -> unsaved);
   }
 
-  private LinkContent toSave(Key key, LinkContent content) {
+  private LinkContent toSave(LinkKey key, LinkContent content) {
     return DomainRules.toSave(domains.current(), key, content);
   }
 
   @Override
   public CompletionStage<Moved> move(
-      Key key, int version, Key to, LinkContent content, boolean redirectsOldCode) {
+      LinkKey key, int version, LinkKey to, LinkContent content, boolean redirectsOldCode) {
     return calls.save(
         () ->
             locks.withLock(
@@ -476,14 +476,14 @@ public final class CassandraStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Removed> remove(Key key, int version) {
+  public CompletionStage<Removed> remove(LinkKey key, int version) {
     return calls.saveAtomically(
         () -> locks.withLock(key, () -> editor.remove(key, version, purges)), unsaved -> unsaved);
   }
 
   /** Removes the link, which deletes all its versions, and also deletes its clicks. */
   @Override
-  public CompletionStage<Removed> purge(Key key, int version) {
+  public CompletionStage<Removed> purge(LinkKey key, int version) {
     Purges now = purges;
     return now == null
         ? remove(key, version)
@@ -492,7 +492,7 @@ public final class CassandraStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Charged> countVisit(Key key, long number) {
+  public CompletionStage<Charged> countVisit(LinkKey key, long number) {
     return visits.count(key, number);
   }
 
@@ -531,12 +531,12 @@ public final class CassandraStore implements LinkStore {
   }
 
   @Override
-  public PendingPage history(Key key) {
+  public PendingPage history(LinkKey key) {
     return lists.history(key);
   }
 
   @Override
-  public PendingPage earlier(Map<Key, Integer> versions) {
+  public PendingPage earlier(Map<LinkKey, Integer> versions) {
     return lists.earlier(versions);
   }
 

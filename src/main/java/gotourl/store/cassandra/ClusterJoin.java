@@ -6,7 +6,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import gotourl.link.UnreachableException;
-import gotourl.store.cassandra.access.SharedAccess;
+import gotourl.store.cassandra.access.CassandraAccess;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
@@ -37,8 +37,8 @@ public final class ClusterJoin {
   private final ClusterAddress address;
   private final boolean isRedirectOnly;
   private final KeyspaceIdentity identity;
-  private final SharedDomains domains;
-  private final SharedAccess access;
+  private final CassandraDomains domains;
+  private final CassandraAccess access;
   private final Refresher refresher;
   private boolean isLoaded;
   private volatile boolean hasFoundMistake;
@@ -48,8 +48,8 @@ public final class ClusterJoin {
       ClusterAddress address,
       boolean isRedirectOnly,
       KeyspaceIdentity identity,
-      SharedDomains domains,
-      SharedAccess access,
+      CassandraDomains domains,
+      CassandraAccess access,
       Refresher refresher) {
     this.session = session;
     this.gate = session.gate();

@@ -11,7 +11,7 @@ import gotourl.link.LinkStore.Moved;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.session.UnconfirmedWriteException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes short code changes (see {@link CodeChangeRules}). All methods make blocking queries. */
 record CodeChangeWriter(
-    LinkPartition links, NumberBlocks numbers, SharedTags tags, VersionWriter writer) {
+    LinkPartition links, NumberBlocks numbers, CassandraTags tags, VersionWriter writer) {
 
   private static final Logger LOG = System.getLogger(CassandraStore.class.getName());
 
@@ -58,7 +58,7 @@ record CodeChangeWriter(
         .ifPresent(successor -> afterDeletion(removed, () -> unlink(successor, removed)));
   }
 
-  private void unlink(Key successor, Link removed) {
+  private void unlink(LinkKey successor, Link removed) {
     writer.decide(
         successor,
         null,
@@ -76,7 +76,7 @@ record CodeChangeWriter(
 
   /** Changes the code of a link. Returns {@code null} if a concurrent write came first. */
   @Nullable Moved move(
-      KeyState state, Link link, Key to, LinkContent content, boolean redirectsOldCode) {
+      LinkKeyState state, Link link, LinkKey to, LinkContent content, boolean redirectsOldCode) {
     Reads reads = new Reads();
     return switch (CodeChangeRules.decide(link, to, reads::find)) {
       case Rejected(Moved outcome) -> outcome;
@@ -101,12 +101,12 @@ record CodeChangeWriter(
   private @Nullable Moved write(
       Plan plan,
       Reads reads,
-      KeyState state,
+      LinkKeyState state,
       Link link,
       LinkContent content,
       boolean redirectsOldCode) {
-    Key to = plan.to();
-    KeyState there = reads.state(to);
+    LinkKey to = plan.to();
+    LinkKeyState there = reads.state(to);
     Link holder = there.link();
     LinkContent moved = plan.atNewCode(content);
     Link created;
@@ -138,7 +138,7 @@ record CodeChangeWriter(
 
   /** Rolls back the first step of a code change that lost a race with another write. */
   private void undo(Link created, @Nullable Link holder) {
-    KeyState now = links.readSerial(created.key());
+    LinkKeyState now = links.readSerial(created.key());
     if (now.link() != null && now.link().equals(created)) {
       boolean _ =
           holder == null
@@ -153,13 +153,13 @@ record CodeChangeWriter(
    */
   private final class Reads {
 
-    private final Map<Key, KeyState> states = new HashMap<>();
+    private final Map<LinkKey, LinkKeyState> states = new HashMap<>();
 
-    KeyState state(Key key) {
+    LinkKeyState state(LinkKey key) {
       return states.computeIfAbsent(key, links::readSerial);
     }
 
-    Optional<Link> find(Key key) {
+    Optional<Link> find(LinkKey key) {
       return state(key).found();
     }
   }

@@ -1,7 +1,7 @@
 package gotourl.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.CounterTables.Head;
 import gotourl.store.cassandra.CounterTables.Intent;
 import gotourl.store.cassandra.CounterTables.Sums;
@@ -85,7 +85,8 @@ final class CounterSlot {
     }
   }
 
-  synchronized Write begin(Key key, UUID claim, @Nullable UUID seen, Map<String, Integer> changes) {
+  synchronized Write begin(
+      LinkKey key, UUID claim, @Nullable UUID seen, Map<String, Integer> changes) {
     Write write = new Write(new Intent(run, nextEntry++, key, claim, seen, changes));
     writes.add(write);
     return write;

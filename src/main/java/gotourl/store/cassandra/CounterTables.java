@@ -6,7 +6,7 @@ import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
 import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.CassandraSession.Refusal;
 import gotourl.store.cassandra.session.PreparedQuery;
@@ -73,7 +73,7 @@ final class CounterTables {
   record Intent(
       UUID run,
       long entry,
-      Key key,
+      LinkKey key,
       UUID claim,
       @Nullable UUID seen,
       Map<String, Integer> changes) {}
@@ -247,7 +247,7 @@ final class CounterTables {
     return new Intent(
         Objects.requireNonNull(row.getUuid("run")),
         row.getLong("entry"),
-        Key.ofStored(
+        LinkKey.ofStored(
             new DomainKey(row.getInt("domain"), false), String.valueOf(row.getString("code"))),
         Objects.requireNonNull(row.getUuid("claim")),
         row.getUuid("seen"),

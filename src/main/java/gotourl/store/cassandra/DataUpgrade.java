@@ -45,7 +45,7 @@ public final class DataUpgrade {
   public record Completed(long links) implements Outcome {}
 
   private final CassandraSession session;
-  private final SharedSequences sequences;
+  private final CassandraSequences sequences;
   private final CounterTables counters;
   private final LinkLists lists;
   private final Function<Link, List<CompletionStage<AsyncResultSet>>> index;
@@ -61,7 +61,7 @@ public final class DataUpgrade {
    */
   DataUpgrade(
       CassandraSession session,
-      SharedSequences sequences,
+      CassandraSequences sequences,
       LinkLists lists,
       Function<Link, List<CompletionStage<AsyncResultSet>>> index,
       Runnable convertTables) {

@@ -5,7 +5,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.SearchTerm;
 import gotourl.link.TextFilter;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.LinkDirectory.Entry;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * word of its title, code or host (see {@link Labels#of}).
  */
 record IndexedSearch(
-    LinkPartition links, SpellingIndex spellings, SharedTags tags, Domains domains) {
+    LinkPartition links, SpellingIndex spellings, CassandraTags tags, Domains domains) {
 
   /** The number of words that are looked for in labels. The filter checks the remaining ones. */
   private static final int MAX_WORDS = 8;
@@ -114,7 +114,7 @@ record IndexedSearch(
 
   /** Reads the links whose short URL or code, in any domain, is one of the terms. */
   private List<Entry> lookUp(List<SearchTerm> terms, LinkFilter filter) {
-    List<Key> keys =
+    List<LinkKey> keys =
         Stream.concat(
                 terms.stream().flatMap(term -> term.shortUrl().stream()).flatMap(this::inAnyCase),
                 terms.stream().map(SearchTerm::code).flatMap(this::inAllDomains))
@@ -123,7 +123,7 @@ record IndexedSearch(
             .limit(MAX_LOOKUPS)
             .toList();
     List<Entry> found = new ArrayList<>();
-    for (List<Key> batch : LinkLists.batches(keys)) {
+    for (List<LinkKey> batch : LinkLists.batches(keys)) {
       for (var read : batch.stream().map(links::start).toList()) {
         Link link = links.await(read).link();
         if (link != null) {
@@ -134,13 +134,14 @@ record IndexedSearch(
     return found;
   }
 
-  private Stream<Key> inAnyCase(Key key) {
+  private Stream<LinkKey> inAnyCase(LinkKey key) {
     return Stream.concat(Stream.of(key), spellings.otherSpellings(key).stream());
   }
 
-  private Stream<Key> inAllDomains(String code) {
+  private Stream<LinkKey> inAllDomains(String code) {
     return domains.current().all().stream()
-        .map(domain -> Key.parse(domain.domain(), code))
-        .flatMap(parsed -> parsed instanceof Key.Valid(Key key) ? Stream.of(key) : Stream.empty());
+        .map(domain -> LinkKey.parse(domain.domain(), code))
+        .flatMap(parsed ->
+            parsed instanceof LinkKey.Valid(LinkKey key) ? Stream.of(key) : Stream.empty());
   }
 }

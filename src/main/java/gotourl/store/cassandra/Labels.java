@@ -5,9 +5,9 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter.WithImportedVisits;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkState;
+import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.HostSet;
 import gotourl.link.url.TargetHost;
 import gotourl.owner.Owner;
@@ -50,7 +50,7 @@ final class Labels {
   private static final String INVALID_HOST = "host:invalid";
 
   private static final Pattern PLAIN_CODE =
-      Pattern.compile("[0-9A-Za-z]{1," + KeyGenerator.MAX_LENGTH + "}");
+      Pattern.compile("[0-9A-Za-z]{1," + CodeGenerator.MAX_LENGTH + "}");
 
   private Labels() {}
 
@@ -145,7 +145,7 @@ final class Labels {
 
   static Set<String> of(Link link) {
     Set<String> labels = new HashSet<>();
-    Key key = link.key();
+    LinkKey key = link.key();
     if (key.domain() != DomainKey.DEFAULT_NUMBER) {
       labels.add(domain(key.domain()));
     }

@@ -5,7 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import gotourl.link.Link;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkStore.Peek;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import java.time.Duration;
@@ -40,21 +40,21 @@ final class LinkCache {
   /** The head of entries from a snapshot. No partition has it, so no write can build on them. */
   private static final UUID RESTORED = UUID.randomUUID();
 
-  private final Cache<Key, Entry> entries;
+  private final Cache<LinkKey, Entry> entries;
   private final long ttl;
   private final long absentTtl;
   private final long renewedFrom;
   private final LongSupplier nanos;
-  private final Consumer<Key> renewer;
+  private final Consumer<LinkKey> renewer;
 
   private static final class Entry {
 
     private final Peek peeked;
-    private final KeyState state;
+    private final LinkKeyState state;
     private final long at;
     private volatile boolean isRenewing;
 
-    Entry(KeyState state, long at) {
+    Entry(LinkKeyState state, long at) {
       this.peeked = state.link() == null ? Peek.Absent.ABSENT : new Peek.Found(state.link());
       this.state = state;
       this.at = at;
@@ -65,7 +65,7 @@ final class LinkCache {
    * Creates a cache. {@code nanos} is a monotonic clock. {@code renewer} starts reloading an entry
    * and must not block.
    */
-  LinkCache(Duration ttl, long maxBytes, LongSupplier nanos, Consumer<Key> renewer) {
+  LinkCache(Duration ttl, long maxBytes, LongSupplier nanos, Consumer<LinkKey> renewer) {
     this.ttl = ttl.toNanos();
     this.absentTtl = Math.min(this.ttl, MAX_ABSENT_TTL.toNanos());
     this.renewedFrom = (long) (this.ttl * RENEWED_FROM);
@@ -74,7 +74,7 @@ final class LinkCache {
     this.entries = Caffeine.newBuilder().maximumWeight(maxBytes).weigher(LinkCache::weight).build();
   }
 
-  private static int weight(Key key, Entry entry) {
+  private static int weight(LinkKey key, Entry entry) {
     Link link = entry.state.link();
     return ENTRY_BYTES + key.code().length() + (link == null ? 0 : bytes(link));
   }
@@ -100,7 +100,7 @@ final class LinkCache {
   }
 
   /** Returns the cached result, and starts a refresh if the entry is about to expire. */
-  Peek peek(Key key) {
+  Peek peek(LinkKey key) {
     Entry entry = entries.getIfPresent(key);
     if (entry == null) {
       return Peek.Elsewhere.ELSEWHERE;
@@ -118,13 +118,13 @@ final class LinkCache {
   }
 
   /** Returns the cached state, or {@code null} if it is missing or expired. */
-  @Nullable KeyState state(Key key) {
+  @Nullable LinkKeyState state(LinkKey key) {
     Entry entry = entries.getIfPresent(key);
     return entry == null || nanos.getAsLong() - entry.at >= ttl ? null : entry.state;
   }
 
   /** Returns the last known link for a key, even if the entry has expired. */
-  Optional<Link> lastKnown(Key key) {
+  Optional<Link> lastKnown(LinkKey key) {
     Entry entry = entries.getIfPresent(key);
     return entry == null ? Optional.empty() : entry.state.found();
   }
@@ -139,7 +139,7 @@ final class LinkCache {
    *
    * @param at the time when the read started or the write finished
    */
-  void put(Key key, KeyState state, long at) {
+  void put(LinkKey key, LinkKeyState state, long at) {
     entries
         .asMap()
         .merge(key, new Entry(state, at), (old, next) -> next.at - old.at >= 0 ? next : old);
@@ -151,7 +151,7 @@ final class LinkCache {
   }
 
   /** Extends the life of an expired entry while the cluster is unavailable. */
-  void extend(Key key, Duration longer) {
+  void extend(LinkKey key, Duration longer) {
     long at = timeFor(longer);
     entries
         .asMap()
@@ -160,15 +160,15 @@ final class LinkCache {
 
   /** Adds a link from a snapshot. The entry is already expired, so it serves only as a fallback. */
   void restore(Link link) {
-    put(link.key(), new KeyState(link, null, RESTORED, 0), nanos.getAsLong() - ttl);
+    put(link.key(), new LinkKeyState(link, null, RESTORED, 0), nanos.getAsLong() - ttl);
   }
 
-  boolean isRestored(Key key) {
+  boolean isRestored(LinkKey key) {
     Entry entry = entries.getIfPresent(key);
     return entry != null && RESTORED.equals(entry.state.head());
   }
 
-  void forget(Key key) {
+  void forget(LinkKey key) {
     entries.invalidate(key);
   }
 

@@ -5,13 +5,13 @@ import static java.util.Map.entry;
 import com.datastax.oss.driver.api.core.data.GettableByName;
 import com.datastax.oss.driver.api.core.data.SettableByName;
 import gotourl.link.LinkContent;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The columns of the table {@code links} that store the simple rows of {@link LinkAttribute}. A
+ * The columns of the table {@code links} that store the simple rows of {@link LinkField}. A
  * column's type follows from the field's type. {@link LinkRowCodec} handles the other columns.
  */
 final class LinkColumns {
@@ -32,26 +32,26 @@ final class LinkColumns {
       """;
 
   /** The column of each simple field, except for {@code enabled}, which needs two. */
-  static final Map<LinkAttribute, String> NAMES =
+  static final Map<LinkField, String> NAMES =
       Map.ofEntries(
-          entry(LinkAttribute.TITLE, "title"),
-          entry(LinkAttribute.NOTE, "note"),
-          entry(LinkAttribute.VALID_SINCE, "valid_since"),
-          entry(LinkAttribute.VALID_UNTIL, "valid_until"),
-          entry(LinkAttribute.FORWARD_QUERY, "forwards_query"),
-          entry(LinkAttribute.REDIRECT_STATUS, "redirect_status"),
-          entry(LinkAttribute.CACHE_SECONDS, "cache_seconds"),
-          entry(LinkAttribute.CRAWLABLE, "crawlable"),
-          entry(LinkAttribute.MAX_VISITS, "max_visits"),
-          entry(LinkAttribute.IMPORTED_VISITS, "imported_visits"),
-          entry(LinkAttribute.OG_TITLE, "web_title"),
-          entry(LinkAttribute.OG_DESCRIPTION, "web_description"),
-          entry(LinkAttribute.OG_IMAGE, "web_image"),
-          entry(LinkAttribute.EXTRA_PATH, "with_extra_path"),
-          entry(LinkAttribute.TEMPLATE, "with_template"),
-          entry(LinkAttribute.ALIASES, "with_aliases"),
-          entry(LinkAttribute.OWNER, "with_owner"),
-          entry(LinkAttribute.PRIVATE, "withheld_private"));
+          entry(LinkField.TITLE, "title"),
+          entry(LinkField.NOTE, "note"),
+          entry(LinkField.VALID_SINCE, "valid_since"),
+          entry(LinkField.VALID_UNTIL, "valid_until"),
+          entry(LinkField.FORWARD_QUERY, "forwards_query"),
+          entry(LinkField.REDIRECT_STATUS, "redirect_status"),
+          entry(LinkField.CACHE_SECONDS, "cache_seconds"),
+          entry(LinkField.CRAWLABLE, "crawlable"),
+          entry(LinkField.MAX_VISITS, "max_visits"),
+          entry(LinkField.IMPORTED_VISITS, "imported_visits"),
+          entry(LinkField.OG_TITLE, "web_title"),
+          entry(LinkField.OG_DESCRIPTION, "web_description"),
+          entry(LinkField.OG_IMAGE, "web_image"),
+          entry(LinkField.EXTRA_PATH, "with_extra_path"),
+          entry(LinkField.TEMPLATE, "with_template"),
+          entry(LinkField.ALIASES, "with_aliases"),
+          entry(LinkField.OWNER, "with_owner"),
+          entry(LinkField.PRIVATE, "withheld_private"));
 
   private LinkColumns() {}
 
@@ -60,8 +60,8 @@ final class LinkColumns {
    */
   static <S extends SettableByName<S>> S bind(S insert, LinkContent content) {
     S bound = insert;
-    for (Map.Entry<LinkAttribute, String> column : NAMES.entrySet()) {
-      LinkAttribute field = column.getKey();
+    for (Map.Entry<LinkField, String> column : NAMES.entrySet()) {
+      LinkField field = column.getKey();
       String name = column.getValue();
       bound =
           switch (field.getUnlessDefault(content.settings(), content.metadata())) {
@@ -81,7 +81,7 @@ final class LinkColumns {
   /** Returns the content with the fields that are set in the row. */
   static LinkContent read(GettableByName row, LinkContent base) {
     LinkContent content = base;
-    for (Map.Entry<LinkAttribute, String> column : NAMES.entrySet()) {
+    for (Map.Entry<LinkField, String> column : NAMES.entrySet()) {
       // The driver would return an empty list for a list that is not set.
       Object value = row.isNull(column.getValue()) ? null : row.getObject(column.getValue());
       if (value != null) {

@@ -1,7 +1,7 @@
 package gotourl.store.cassandra;
 
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.CounterSlot.Write;
 import gotourl.store.cassandra.CounterTables.Head;
 import gotourl.store.cassandra.CounterTables.Intent;
@@ -107,7 +107,7 @@ final class LinkCounters {
    * @param write performs the write and returns whether it was applied
    */
   boolean count(
-      Key key,
+      LinkKey key,
       UUID claim,
       @Nullable UUID seen,
       Set<String> before,

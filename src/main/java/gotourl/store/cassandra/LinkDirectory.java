@@ -6,7 +6,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.link.Link;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.LinkHints.Hint;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
@@ -29,7 +29,7 @@ import java.util.concurrent.CompletionStage;
 final class LinkDirectory {
 
   private final CassandraSession session;
-  private final SharedSequences sequences;
+  private final CassandraSequences sequences;
   private final LinkHints hints;
   private final PreparedQuery insert;
   private final PreparedQuery addLabels;
@@ -43,7 +43,7 @@ final class LinkDirectory {
   private final PreparedQuery anywhereWithLabel;
 
   /** An index row. The code in {@code key} is empty if only a deleted link's labels remain. */
-  record Entry(long number, Key key, Set<String> labels) {
+  record Entry(long number, LinkKey key, Set<String> labels) {
 
     boolean hasKey() {
       return !key.code().isEmpty();
@@ -54,7 +54,7 @@ final class LinkDirectory {
     }
   }
 
-  LinkDirectory(CassandraSession session, SharedSequences sequences, LinkHints hints) {
+  LinkDirectory(CassandraSession session, CassandraSequences sequences, LinkHints hints) {
     this.session = session;
     this.sequences = sequences;
     this.hints = hints;
@@ -179,7 +179,7 @@ final class LinkDirectory {
     session.run(bind(delete, number).setLong("time", time(Integer.MAX_VALUE, true)));
   }
 
-  Optional<Key> find(long number) {
+  Optional<LinkKey> find(long number) {
     return number < 0
         ? Optional.empty()
         : findAll(List.of(number)).stream().findAny().map(Entry::key);
@@ -245,7 +245,7 @@ final class LinkDirectory {
     Set<String> labels = row.getSet("labels", String.class);
     return new Entry(
         row.getLong("number"),
-        Key.ofStored(domain, code == null ? "" : code),
+        LinkKey.ofStored(domain, code == null ? "" : code),
         labels == null ? Set.of() : labels);
   }
 }

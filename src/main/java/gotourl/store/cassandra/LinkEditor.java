@@ -20,7 +20,7 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Taken;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.VersionWriter.Precondition;
 import gotourl.store.cassandra.session.CassandraSession;
 import java.time.Instant;
@@ -38,10 +38,10 @@ final class LinkEditor {
 
   private final LinkPartition links;
   private final LinkDirectory directory;
-  private final RetryKeys retries;
+  private final IdempotencyKeys retries;
   private final NumberBlocks numbers;
-  private final SharedTags tags;
-  private final SharedDomains domains;
+  private final CassandraTags tags;
+  private final CassandraDomains domains;
   private final LinkCache cache;
   private final VersionWriter writer;
   private final LinkReuse reuse;
@@ -50,10 +50,10 @@ final class LinkEditor {
   LinkEditor(
       LinkPartition links,
       LinkDirectory directory,
-      RetryKeys retries,
+      IdempotencyKeys retries,
       NumberBlocks numbers,
-      SharedTags tags,
-      SharedDomains domains,
+      CassandraTags tags,
+      CassandraDomains domains,
       LinkCache cache,
       VersionWriter writer,
       LinkReuse reuse) {
@@ -69,12 +69,12 @@ final class LinkEditor {
     this.codeChanges = new CodeChangeWriter(links, numbers, tags, writer);
   }
 
-  Added add(Key key, LinkContent content, AddOptions options) {
+  Added add(LinkKey key, LinkContent content, AddOptions options) {
     if (!domains.acceptsLinks(key.domain())) {
       return NO_DOMAIN;
     }
     if (!options.reuses() && (!tags.hasAll(content) || isProbablyTaken(key, options))) {
-      KeyState now = links.readSerial(key);
+      LinkKeyState now = links.readSerial(key);
       if (now.link() != null) {
         return new Taken(now.link());
       }
@@ -131,12 +131,12 @@ final class LinkEditor {
    * request has an idempotency key, because an earlier attempt of the same request may have taken
    * the code.
    */
-  private boolean isProbablyTaken(Key key, AddOptions options) {
-    KeyState cached = cache.state(key);
+  private boolean isProbablyTaken(LinkKey key, AddOptions options) {
+    LinkKeyState cached = cache.state(key);
     return cached != null && cached.link() != null && options.idempotencyKey().isEmpty();
   }
 
-  private Link newLink(Key key, LinkContent content, ImportOrigin origin) {
+  private Link newLink(LinkKey key, LinkContent content, ImportOrigin origin) {
     Instant created = origin.created().orElseGet(writer::now);
     Instant changed = origin.changed().orElse(created);
     return new Link(number(origin.number()), origin.version(), key, content, created, changed);
@@ -158,7 +158,7 @@ final class LinkEditor {
       return TOO_MANY_TAGS;
     }
     Link wanted = link.withContent(interned.get());
-    KeyState state = links.read(link.key());
+    LinkKeyState state = links.read(link.key());
     while (true) {
       Link holder = state.link();
       if (holder == null) {
@@ -185,7 +185,8 @@ final class LinkEditor {
   /** Deletes the link with this number, but not its previous codes. */
   Removed removeByNumber(long number) {
     while (true) {
-      KeyState state = directory.find(number).map(links::readSerial).orElse(KeyState.UNUSED);
+      LinkKeyState state =
+          directory.find(number).map(links::readSerial).orElse(LinkKeyState.UNUSED);
       Link link = state.link();
       if (link == null || link.number() != number) {
         return new Missing();
@@ -196,7 +197,7 @@ final class LinkEditor {
     }
   }
 
-  Replaced replace(Key key, int version, LinkContent content) {
+  Replaced replace(LinkKey key, int version, LinkContent content) {
     return writer.decide(
         key,
         cache.state(key),
@@ -223,7 +224,7 @@ final class LinkEditor {
    * @param purges records the deletion of a renamed link, so that its previous codes are deleted
    *     even after a failure. A command that runs without a server has none.
    */
-  Removed remove(Key key, int version, @Nullable Purges purges) {
+  Removed remove(LinkKey key, int version, @Nullable Purges purges) {
     return writer.decide(
         key,
         cache.state(key),
@@ -236,7 +237,7 @@ final class LinkEditor {
                 : purges.tryRemove(state, link, true));
   }
 
-  private @Nullable Removed tryRemove(KeyState state, Link link) {
+  private @Nullable Removed tryRemove(LinkKeyState state, Link link) {
     boolean isRemoved =
         VersionWriter.followedBy(
             () -> writer.tryRemove(state, link),
@@ -247,7 +248,7 @@ final class LinkEditor {
     return isRemoved ? new Deleted(link) : null;
   }
 
-  Moved move(Key from, int version, Key to, LinkContent content, boolean redirectsOldCode) {
+  Moved move(LinkKey from, int version, LinkKey to, LinkContent content, boolean redirectsOldCode) {
     return writer.decide(
         from,
         null,

@@ -12,7 +12,7 @@ import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.CandidateSelector.Slice;
 import gotourl.store.cassandra.LinkDirectory.Entry;
 import gotourl.store.cassandra.session.CassandraSession;
@@ -85,7 +85,7 @@ record LinkLists(
         entries.stream().map(entry -> links.start(entry.key())).toList();
     List<Link> found = new ArrayList<>();
     for (int i = 0; i < reads.size(); i++) {
-      KeyState state = links.await(reads.get(i));
+      LinkKeyState state = links.await(reads.get(i));
       visits.updateCache(state);
       Link link = state.link();
       if (link != null && link.number() == entries.get(i).number()) {
@@ -217,21 +217,21 @@ record LinkLists(
   }
 
   Optional<Link> find(long number) {
-    Optional<Key> key = directory.find(number);
+    Optional<LinkKey> key = directory.find(number);
     return key.flatMap(each -> links.read(each).found()).filter(link -> link.number() == number);
   }
 
-  PendingPage history(Key key) {
+  PendingPage history(LinkKey key) {
     return page(_ ->
         new Page(
             links.read(key).found().map(links::versions).orElseGet(List::of), Optional.empty()));
   }
 
-  PendingPage earlier(Map<Key, Integer> versions) {
+  PendingPage earlier(Map<LinkKey, Integer> versions) {
     return page(pending -> {
       List<Link> found = new ArrayList<>();
       int bytes = 0;
-      for (Map.Entry<Key, Integer> each : versions.entrySet()) {
+      for (Map.Entry<LinkKey, Integer> each : versions.entrySet()) {
         if (pending.isDone() || bytes >= LinkStore.MAX_VERSIONS_BYTES) {
           break;
         }

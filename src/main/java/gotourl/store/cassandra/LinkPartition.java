@@ -10,7 +10,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.CassandraSession.Refusal;
 import gotourl.store.cassandra.session.PreparedQuery;
@@ -113,49 +113,49 @@ final class LinkPartition {
                 + " IF head = :head AND visits = :visits");
   }
 
-  private static BoundStatement bind(PreparedQuery statement, Key key) {
+  private static BoundStatement bind(PreparedQuery statement, LinkKey key) {
     return statement.bind().setInt("domain", key.domain()).setString("code", key.code());
   }
 
-  CompletionStage<AsyncResultSet> start(Key key) {
+  CompletionStage<AsyncResultSet> start(LinkKey key) {
     return session.start(bind(read, key).setExecutionProfileName(CassandraSession.LOOKUP));
   }
 
   /** Like {@link #start}, but never waits for another datacenter. */
-  CompletionStage<AsyncResultSet> startLocal(Key key) {
+  CompletionStage<AsyncResultSet> startLocal(LinkKey key) {
     return session.start(
         bind(read, key)
             .setExecutionProfileName(CassandraSession.LOOKUP)
             .setConsistencyLevel(DefaultConsistencyLevel.LOCAL_QUORUM));
   }
 
-  KeyState await(CompletionStage<AsyncResultSet> started) {
+  LinkKeyState await(CompletionStage<AsyncResultSet> started) {
     return state(CassandraSession.await(started).one());
   }
 
   /** Reads the latest version from a single node, which may be out of date. */
-  KeyState readFromOneNode(Key key) {
+  LinkKeyState readFromOneNode(LinkKey key) {
     return state(
         session.run(bind(read, key).setConsistencyLevel(DefaultConsistencyLevel.LOCAL_ONE)).one());
   }
 
-  KeyState read(Key key) {
+  LinkKeyState read(LinkKey key) {
     return await(start(key));
   }
 
   /** Reads the latest version at serial consistency, which includes writes in progress. */
-  KeyState readSerial(Key key) {
+  LinkKeyState readSerial(LinkKey key) {
     return state(session.readSerial(bind(read, key)).one());
   }
 
-  private KeyState state(@Nullable Row row) {
+  private LinkKeyState state(@Nullable Row row) {
     if (row == null) {
-      return KeyState.UNUSED;
+      return LinkKeyState.UNUSED;
     }
     UUID head = row.getUuid("head");
     return row.isNull("number") || row.getBoolean("removed")
-        ? new KeyState(null, null, head, 0)
-        : new KeyState(rows.read(row), row.getUuid("claim"), head, row.getInt("visits"));
+        ? new LinkKeyState(null, null, head, 0)
+        : new LinkKeyState(rows.read(row), row.getUuid("claim"), head, row.getInt("visits"));
   }
 
   /** Returns as many of a link's retained versions as fit on one page, newest first. */
@@ -199,7 +199,7 @@ final class LinkPartition {
   }
 
   /** Adds a link under an unused short code. Returns false if {@code seen} is out of date. */
-  boolean add(KeyState seen, Link link, int visits, UUID claim) {
+  boolean add(LinkKeyState seen, Link link, int visits, UUID claim) {
     BatchStatementBuilder batch =
         batch(head(seen, link.key(), visits, claim)).addStatement(rows.insert(link, claim, 0));
     if (seen.head() != null) {
@@ -230,7 +230,7 @@ final class LinkPartition {
    *
    * @param visits the new visit count, or 0 to leave it unchanged
    */
-  boolean replace(KeyState seen, Link before, Link next, int visits, UUID claim) {
+  boolean replace(LinkKeyState seen, Link before, Link next, int visits, UUID claim) {
     BatchStatementBuilder batch =
         batch(head(seen, next.key(), visits, claim)).addStatement(rows.insert(next, claim, 0));
     if (next.version() > before.version()) {
@@ -247,7 +247,7 @@ final class LinkPartition {
   }
 
   /** Deletes a link and all its versions. Returns false if {@code seen} is out of date. */
-  boolean remove(KeyState seen, Link link, UUID claim) {
+  boolean remove(LinkKeyState seen, Link link, UUID claim) {
     BoundStatement head =
         bind(releaseHead, link.key()).setUuid("head", claim).setUuid("seen", seen.head());
     return write(
@@ -268,7 +268,7 @@ final class LinkPartition {
         .setList("claims", claims.stream().limit(MAX_CLAIMS).toList(), UUID.class);
   }
 
-  private BoundStatement head(KeyState seen, Key key, int visits, UUID claim) {
+  private BoundStatement head(LinkKeyState seen, LinkKey key, int visits, UUID claim) {
     BoundStatement head =
         visits == 0
             ? bind(replaceHead, key)
@@ -284,7 +284,7 @@ final class LinkPartition {
     return BatchStatement.builder(DefaultBatchType.UNLOGGED).addStatement(head);
   }
 
-  private boolean write(KeyState seen, Link link, UUID claim, BatchStatement batch) {
+  private boolean write(LinkKeyState seen, Link link, UUID claim, BatchStatement batch) {
     try {
       Refusal refusal = session.compareAndSet(batch);
       return refusal == null || (refusal.isRepeated() && wasApplied(link.key(), claim));
@@ -294,12 +294,12 @@ final class LinkPartition {
   }
 
   /** Returns whether the write with the ID {@code claim} was applied. */
-  boolean wasApplied(Key key, UUID claim) {
+  boolean wasApplied(LinkKey key, UUID claim) {
     return claims(bind(readClaims, key)).contains(claim);
   }
 
   /** Returns whether the partition has this link, or still remembers its removal. */
-  boolean hasTrace(Key key, long number) {
+  boolean hasTrace(LinkKey key, long number) {
     return !claims(bind(readClaimsOf, key).setLong("number", number)).isEmpty();
   }
 
@@ -325,7 +325,7 @@ final class LinkPartition {
    *
    * @param seen the value that the write expected in the {@code head} column, or {@code null}
    */
-  boolean settle(Key key, @Nullable UUID seen, UUID claim) {
+  boolean settle(LinkKey key, @Nullable UUID seen, UUID claim) {
     PreparedQuery fence = seen == null ? releaseHead : replaceHead;
     BoundStatement fencing =
         bind(fence, key).setUuid("head", UUID.randomUUID()).setUuid("seen", seen);
@@ -338,7 +338,7 @@ final class LinkPartition {
    * @param visit a unique ID for this write
    * @return {@code null} on success, or else the current state
    */
-  @Nullable KeyState countVisits(KeyState seen, Key key, int next, UUID visit) {
+  @Nullable LinkKeyState countVisits(LinkKeyState seen, LinkKey key, int next, UUID visit) {
     if (session.compareAndSet(visits(seen, key, next, visit)) == null) {
       return null;
     }
@@ -351,13 +351,13 @@ final class LinkPartition {
    * read. The write is never retried, because a retry after a lost response could undo other
    * servers' increments.
    */
-  boolean tryLowerVisits(KeyState seen, Key key, int next) {
+  boolean tryLowerVisits(LinkKeyState seen, LinkKey key, int next) {
     return session
         .run(visits(seen, key, next, UUID.randomUUID()).setIdempotent(false))
         .wasApplied();
   }
 
-  private BoundStatement visits(KeyState seen, Key key, int next, UUID visit) {
+  private BoundStatement visits(LinkKeyState seen, LinkKey key, int next, UUID visit) {
     BoundStatement count =
         bind(countVisits, key).setUuid("visit", visit).setUuid("head", seen.head());
     count = next == 0 ? count.setToNull("next") : count.setInt("next", next);

@@ -3,7 +3,7 @@ package gotourl.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import gotourl.link.Link;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterExecutor;
 import java.time.Duration;
@@ -43,7 +43,7 @@ final class LinkReader {
   private final BooleanSupplier readsLocally;
 
   /** The reads in progress. {@link ClusterExecutor} limits their number. */
-  private final ConcurrentHashMap<Key, CompletableFuture<Optional<Link>>> reading =
+  private final ConcurrentHashMap<LinkKey, CompletableFuture<Optional<Link>>> reading =
       new ConcurrentHashMap<>();
 
   private final LongAdder reads = new LongAdder();
@@ -69,7 +69,7 @@ final class LinkReader {
   }
 
   /** Finds a link. Fails with {@link UnreachableException} if the quorum and all fallbacks fail. */
-  CompletionStage<Optional<Link>> find(Key key) {
+  CompletionStage<Optional<Link>> find(LinkKey key) {
     CompletableFuture<Optional<Link>> result = new CompletableFuture<>();
     CompletableFuture<Optional<Link>> other = reading.putIfAbsent(key, result);
     if (other != null) {
@@ -93,18 +93,18 @@ final class LinkReader {
   }
 
   /** Finds a link with a quorum read of its own, without any fallback. */
-  CompletionStage<Optional<Link>> findLatest(Key key) {
+  CompletionStage<Optional<Link>> findLatest(LinkKey key) {
     return calls.read(() -> {
       reads.increment();
       long begin = cache.now();
-      KeyState state = links.read(key);
+      LinkKeyState state = links.read(key);
       cache.put(key, state, begin);
       visits.updateCache(state);
       return state.found();
     });
   }
 
-  private Optional<Link> read(Key key) {
+  private Optional<Link> read(LinkKey key) {
     reads.increment();
     try {
       return readFromQuorum(key).found();
@@ -113,17 +113,18 @@ final class LinkReader {
     }
   }
 
-  private KeyState readFromQuorum(Key key) {
+  private LinkKeyState readFromQuorum(LinkKey key) {
     long begin = cache.now();
-    KeyState state = readsLocally.getAsBoolean() ? readLocally(key) : await(key, links.start(key));
+    LinkKeyState state =
+        readsLocally.getAsBoolean() ? readLocally(key) : await(key, links.start(key));
     cache.put(key, state, begin);
     visits.updateCache(state);
     return state;
   }
 
   /** Reads in this datacenter. A link that is missing here may not have been replicated yet. */
-  private KeyState readLocally(Key key) {
-    KeyState local = await(key, links.startLocal(key));
+  private LinkKeyState readLocally(LinkKey key) {
+    LinkKeyState local = await(key, links.startLocal(key));
     if (local.link() != null) {
       return local;
     }
@@ -133,7 +134,7 @@ final class LinkReader {
   }
 
   /** Waits for a read, but only briefly if the cache has a fallback. */
-  private KeyState await(Key key, CompletionStage<AsyncResultSet> started) {
+  private LinkKeyState await(LinkKey key, CompletionStage<AsyncResultSet> started) {
     if (cache.lastKnown(key).isPresent()) {
       boolean isDone =
           started
@@ -148,11 +149,11 @@ final class LinkReader {
     return links.await(started);
   }
 
-  private Optional<Link> fallBack(Key key) {
+  private Optional<Link> fallBack(LinkKey key) {
     Optional<Link> last = cache.lastKnown(key);
     // A link from the snapshot can be days old, so a single node probably knows better.
     if (last.isEmpty() || cache.isRestored(key)) {
-      KeyState state = readFromOneNode(key);
+      LinkKeyState state = readFromOneNode(key);
       Link link = state.link();
       if (link != null && last.filter(known -> isNewer(known, link)).isEmpty()) {
         fromOneNode.increment();
@@ -171,12 +172,12 @@ final class LinkReader {
     return last;
   }
 
-  private KeyState readFromOneNode(Key key) {
+  private LinkKeyState readFromOneNode(LinkKey key) {
     try {
       return links.readFromOneNode(key);
     } catch (UnreachableException e) {
       // The caller reports the failure of the quorum instead.
-      return KeyState.UNUSED;
+      return LinkKeyState.UNUSED;
     }
   }
 
@@ -188,14 +189,14 @@ final class LinkReader {
    * Reads cached links again, so that the cache notices changes to links that nobody requests. It
    * stops at the {@code timeout}, and throws at the first failure.
    */
-  void recheck(List<Key> keys, Duration timeout) {
+  void recheck(List<LinkKey> keys, Duration timeout) {
     long begin = cache.now();
     for (int from = 0;
         from < keys.size() && cache.now() - begin < timeout.toNanos();
         from += RECHECKS_AT_ONCE) {
       long at = cache.now();
-      Map<Key, CompletionStage<AsyncResultSet>> started = new HashMap<>();
-      for (Key key : keys.subList(from, Math.min(keys.size(), from + RECHECKS_AT_ONCE))) {
+      Map<LinkKey, CompletionStage<AsyncResultSet>> started = new HashMap<>();
+      for (LinkKey key : keys.subList(from, Math.min(keys.size(), from + RECHECKS_AT_ONCE))) {
         started.put(key, links.start(key));
       }
       started.forEach((key, read) -> cache.put(key, await(key, read), at));

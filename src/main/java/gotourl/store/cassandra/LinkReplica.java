@@ -5,7 +5,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Adopted;
 import gotourl.link.LinkStore.Removed;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.store.cassandra.session.ClusterExecutor;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.LongStream;
@@ -20,12 +20,12 @@ import java.util.stream.LongStream;
 public final class LinkReplica {
 
   private final ClusterExecutor calls;
-  private final SharedSequences sequences;
+  private final CassandraSequences sequences;
   private final LinkEditor editor;
   private final LinkLists lists;
 
   LinkReplica(
-      ClusterExecutor calls, SharedSequences sequences, LinkEditor editor, LinkLists lists) {
+      ClusterExecutor calls, CassandraSequences sequences, LinkEditor editor, LinkLists lists) {
     this.calls = calls;
     this.sequences = sequences;
     this.editor = editor;

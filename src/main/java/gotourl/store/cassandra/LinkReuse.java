@@ -7,7 +7,7 @@ import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.ReuseClaims.Holder;
 import gotourl.store.cassandra.VersionWriter.Precondition;
 import gotourl.store.cassandra.session.CassandraSession;
@@ -46,7 +46,7 @@ final class LinkReuse {
   private final ReuseClaims claims;
   private final LinkPartition links;
   private final LongFunction<Optional<Link>> byNumber;
-  private final KeyLocks locks = new KeyLocks();
+  private final LinkKeyLocks locks = new LinkKeyLocks();
 
   LinkReuse(
       CassandraSession session,
@@ -68,7 +68,7 @@ final class LinkReuse {
   }
 
   /** Returns an identical link in the key's domain, or else the outcome of {@code creation}. */
-  Added add(Key key, LinkContent content, AddOptions options, Creation creation) {
+  Added add(LinkKey key, LinkContent content, AddOptions options, Creation creation) {
     Request request = new Request(key, content, creation);
     // Identical requests on this server queue here instead of contending for the claim.
     return options.reusable(content).stream()
@@ -79,14 +79,14 @@ final class LinkReuse {
 
   private final class Request {
 
-    private final Key key;
+    private final LinkKey key;
     private final LinkContent content;
     private final Creation creation;
     private final UUID hash;
     private final UUID id = UUID.randomUUID();
     private final long begin = System.nanoTime();
 
-    Request(Key key, LinkContent content, Creation creation) {
+    Request(LinkKey key, LinkContent content, Creation creation) {
       this.key = key;
       this.content = content;
       this.creation = creation;

@@ -13,7 +13,7 @@ import gotourl.link.LinkSettings;
 import gotourl.link.PasswordHash;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
@@ -113,7 +113,7 @@ record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
   }
 
   Link read(Row row) {
-    Key key = Key.ofStored(new DomainKey(row.getInt("domain"), false), text(row, "code"));
+    LinkKey key = LinkKey.ofStored(new DomainKey(row.getInt("domain"), false), text(row, "code"));
     Instant created = time(row, "created");
     LinkContent content =
         LinkColumns.read(
@@ -130,7 +130,7 @@ record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
   }
 
   /** Reads the settings that {@link LinkColumns} does not cover. */
-  private static LinkSettings settings(Row row, Key key) {
+  private static LinkSettings settings(Row row, LinkKey key) {
     return LinkSettings.NONE
         .withEnabled(!row.getBoolean("disabled") || row.getBoolean("withheld_enabled"))
         .withTrashed(row.getBoolean("binned"))
@@ -150,7 +150,7 @@ record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
     return numbers.isEmpty() && metadata.equals(LinkMetadata.EMPTY) ? LinkMetadata.EMPTY : metadata;
   }
 
-  private static Rules rules(Row row, Key key) {
+  private static Rules rules(Row row, LinkKey key) {
     String column = row.isNull("withheld_rules") ? "rules" : "withheld_rules";
     List<UdtValue> stored = orEmpty(row.getList(column, UdtValue.class));
     if (stored.isEmpty()) {

@@ -17,7 +17,7 @@ import java.util.Set;
  * Counts the links that pass a filter. It uses the {@link LinkCounters} if they have the answer,
  * and otherwise reads links until its time is up.
  */
-record LinkTotals(LinkLists lists, LinkCounters counters, SharedTags tags) {
+record LinkTotals(LinkLists lists, LinkCounters counters, CassandraTags tags) {
 
   /** The time limit of a scan, which is enough to read several thousand links. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(2);

@@ -44,7 +44,7 @@ final class NumberBlocks {
   /** The limit on link numbers tracked as taken, far above the number of imports in progress. */
   private static final int MAX_TAKEN = 1 << 20;
 
-  private final SharedSequences sequences;
+  private final CassandraSequences sequences;
   private final IntSupplier servers;
   private final LongSupplier nanos;
 
@@ -68,7 +68,7 @@ final class NumberBlocks {
    *
    * @param servers returns the number of running servers without blocking
    */
-  NumberBlocks(SharedSequences sequences, IntSupplier servers, LongSupplier nanos) {
+  NumberBlocks(CassandraSequences sequences, IntSupplier servers, LongSupplier nanos) {
     this.sequences = sequences;
     this.servers = servers;
     this.nanos = nanos;

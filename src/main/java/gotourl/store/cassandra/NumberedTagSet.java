@@ -27,7 +27,7 @@ final class NumberedTagSet extends Tags {
     return numbers.isEmpty() ? NONE : new NumberedTagSet(numbers, tags);
   }
 
-  /** Returns the tag numbers. The tags must come from storage or {@link SharedTags#intern}. */
+  /** Returns the tag numbers. The tags must come from storage or {@link CassandraTags#intern}. */
   static Set<Integer> numbers(Tags tags) {
     if (tags instanceof NumberedTagSet numbered) {
       return numbered.numbers;

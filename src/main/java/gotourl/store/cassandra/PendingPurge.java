@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.journal.Disk;
 import gotourl.link.Link;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 record PendingPurge(
     UUID claim,
     UUID head,
-    Key key,
+    LinkKey key,
     long number,
     List<Long> previousCodes,
     List<IndexKeys> indexed,
@@ -94,7 +94,7 @@ record PendingPurge(
       return new PendingPurge(
           UUID.fromString(name.replace(KEEPS_CLICKS, "")),
           UUID.fromString(lines.get(0)),
-          Key.ofStored(new DomainKey(Integer.parseInt(lines.get(1)), false), lines.get(2)),
+          LinkKey.ofStored(new DomainKey(Integer.parseInt(lines.get(1)), false), lines.get(2)),
           Long.parseLong(lines.get(3)),
           Arrays.stream(lines.get(4).split(" "))
               .filter(word -> !word.isEmpty())

@@ -12,7 +12,7 @@ import gotourl.link.LinkStore.Removed;
 import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.PendingPurge.IndexKeys;
 import gotourl.store.cassandra.session.CassandraSession;
 import java.io.IOException;
@@ -78,7 +78,7 @@ final class Purges {
     this.disk = disk;
   }
 
-  Removed purge(Key key, int version) {
+  Removed purge(LinkKey key, int version) {
     return writer.decide(
         key,
         null,
@@ -89,7 +89,7 @@ final class Purges {
   }
 
   /** Permanently deletes a link. Returns {@code null} if a concurrent write came first. */
-  @Nullable Removed tryRemove(KeyState state, Link link, boolean keepsClicks) {
+  @Nullable Removed tryRemove(LinkKeyState state, Link link, boolean keepsClicks) {
     PendingPurge purge =
         PendingPurge.of(
             Objects.requireNonNull(state.head()),
@@ -154,9 +154,9 @@ final class Purges {
   }
 
   /** Deletes a previous code. Returns false if the code has since been reused. */
-  private boolean removePreviousCode(long number, Key successor) {
+  private boolean removePreviousCode(long number, LinkKey successor) {
     while (true) {
-      KeyState state = current(number);
+      LinkKeyState state = current(number);
       Link code = state.link();
       if (code == null) {
         return true;
@@ -170,12 +170,12 @@ final class Purges {
     }
   }
 
-  private KeyState current(long number) {
+  private LinkKeyState current(long number) {
     return directory
         .find(number)
         .map(links::readSerial)
         .filter(state -> state.found().filter(link -> link.number() == number).isPresent())
-        .orElse(KeyState.UNUSED);
+        .orElse(LinkKeyState.UNUSED);
   }
 
   /**

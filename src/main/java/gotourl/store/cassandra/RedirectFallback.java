@@ -3,10 +3,10 @@ package gotourl.store.cassandra;
 import gotourl.link.Link;
 import gotourl.link.LinkSettings;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.LinkCache.AgedLink;
 import gotourl.store.cassandra.RedirectSnapshot.SavedLink;
-import gotourl.store.cassandra.access.SharedAccess;
+import gotourl.store.cassandra.access.CassandraAccess;
 import gotourl.visitor.ShareSalt;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -42,9 +42,9 @@ public final class RedirectFallback {
   private final Path directory;
   private final RedirectSnapshotFile file;
   private final KeyspaceIdentity identity;
-  private final SharedDomains domains;
-  private final SharedTags tags;
-  private final SharedAccess access;
+  private final CassandraDomains domains;
+  private final CassandraTags tags;
+  private final CassandraAccess access;
   private final LinkCache cache;
   private final LinkReader reader;
   private boolean isFailing;
@@ -52,9 +52,9 @@ public final class RedirectFallback {
   RedirectFallback(
       Path directory,
       KeyspaceIdentity identity,
-      SharedDomains domains,
-      SharedTags tags,
-      SharedAccess access,
+      CassandraDomains domains,
+      CassandraTags tags,
+      CassandraAccess access,
       LinkCache cache,
       LinkReader reader) {
     this.directory = directory;
@@ -111,7 +111,7 @@ public final class RedirectFallback {
   }
 
   private void recheck() {
-    List<Key> oldest =
+    List<LinkKey> oldest =
         cache.hottest(MAX_LINKS).stream()
             .filter(each -> each.expiredNanos() >= 0)
             .sorted(Comparator.comparingLong(AgedLink::expiredNanos).reversed())

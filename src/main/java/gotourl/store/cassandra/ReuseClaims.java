@@ -3,7 +3,7 @@ package gotourl.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.CassandraSession.Refusal;
 import gotourl.store.cassandra.session.PreparedQuery;
@@ -29,7 +29,7 @@ public final class ReuseClaims {
    * @param id the ID of its write, or {@code null} if the claim has partly expired
    * @param seen the value that its write expects in the column {@code head} of {@code key}
    */
-  public record Holder(@Nullable UUID id, Key key, @Nullable UUID seen) {}
+  public record Holder(@Nullable UUID id, LinkKey key, @Nullable UUID seen) {}
 
   private final CassandraSession session;
   private final PreparedQuery claim;
@@ -60,7 +60,7 @@ public final class ReuseClaims {
   }
 
   /** Claims a hash for a write to {@code key}. Returns the holder if another request has it. */
-  public Optional<Holder> tryClaim(UUID hash, UUID id, Key key) {
+  public Optional<Holder> tryClaim(UUID hash, UUID id, LinkKey key) {
     Refusal refusal =
         session.compareAndSet(
             bind(claim, hash, id).setInt("domain", key.domain()).setString("code", key.code()));
@@ -69,7 +69,7 @@ public final class ReuseClaims {
     }
     Row row = Objects.requireNonNull(refusal.now());
     DomainKey domain = new DomainKey(row.getInt("domain"), false);
-    Key theirs = Key.ofStored(domain, String.valueOf(row.getString("code")));
+    LinkKey theirs = LinkKey.ofStored(domain, String.valueOf(row.getString("code")));
     return Optional.of(new Holder(row.getUuid("claim"), theirs, row.getUuid("seen")));
   }
 

@@ -8,7 +8,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.rule.Rule;
 import gotourl.link.url.UrlTemplate;
 import gotourl.owner.Owner;
@@ -49,7 +49,7 @@ public final class ReuseTable {
   private static final long LAST_STEP = (1L << VERSION_BITS) - 1;
 
   /** The fields that {@link #hash} does not list. A setting among them counts only if it is set. */
-  private static final List<LinkAttribute> LATER_FIELDS = LinkAttribute.PRIVATE.laterFields();
+  private static final List<LinkField> LATER_FIELDS = LinkField.PRIVATE.laterFields();
 
   private final CassandraSession session;
   private final PreparedQuery insert;
@@ -110,7 +110,7 @@ public final class ReuseTable {
       // All other links keep the hash that they had before these fields existed.
       fields += "\0" + owner.text() + "\0" + settings.isPrivate();
     }
-    for (LinkAttribute field : LATER_FIELDS) {
+    for (LinkField field : LATER_FIELDS) {
       Object value = field.getUnlessDefault(settings, LinkMetadata.EMPTY);
       fields += value == null ? "" : "\0" + field.label() + "=" + value;
     }

@@ -3,7 +3,7 @@ package gotourl.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
-import gotourl.link.code.KeyGenerator;
+import gotourl.link.code.CodeGenerator;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
 import gotourl.store.cassandra.session.ClusterException;
@@ -108,7 +108,7 @@ public final class Schema {
     try (CassandraSession session =
         CassandraSession.openForSchemaChanges(address, address.keyspace())) {
       check(session, address);
-      new SharedSequences(session).forkAtNextClaim();
+      new CassandraSequences(session).forkAtNextClaim();
       InstallationId.replace(session);
     }
   }
@@ -196,7 +196,7 @@ public final class Schema {
 
   /** Creates the code generator's secret unless it already exists. */
   private static void identify(CassandraSession session, boolean foldsCase) {
-    byte[] secret = new byte[KeyGenerator.SECRET_BYTES];
+    byte[] secret = new byte[CodeGenerator.SECRET_BYTES];
     new SecureRandom().nextBytes(secret);
     var _ =
         session.compareAndSet(

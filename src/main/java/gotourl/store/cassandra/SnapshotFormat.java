@@ -11,11 +11,11 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkSettings;
 import gotourl.link.PasswordHash;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /** The encoding of a {@link RedirectSnapshot}. New link fields and domain options are appended. */
 final class SnapshotFormat {
 
-  private static final List<LinkAttribute> LATER_FIELDS = LinkAttribute.PRIVATE.laterFields();
+  private static final List<LinkField> LATER_FIELDS = LinkField.PRIVATE.laterFields();
   private static final int LATER_OPTIONS =
       DomainOption.ALL.getLast().compareTo(DomainOption.ASSET_LINKS);
 
@@ -78,39 +78,39 @@ final class SnapshotFormat {
   /** The parts of a link's content that follow its target, in stored order. */
   private static final List<Field<?>> FIELDS =
       Stream.<Stream<Field<?>>>of(
-              simple(LinkAttribute.ENABLED),
+              simple(LinkField.ENABLED),
               setting(BOOLEAN, LinkSettings::trashed, LinkSettings::withTrashed),
               simple(
-                  LinkAttribute.VALID_SINCE,
-                  LinkAttribute.VALID_UNTIL,
-                  LinkAttribute.FORWARD_QUERY,
-                  LinkAttribute.REDIRECT_STATUS,
-                  LinkAttribute.CACHE_SECONDS,
-                  LinkAttribute.CRAWLABLE,
-                  LinkAttribute.MAX_VISITS),
+                  LinkField.VALID_SINCE,
+                  LinkField.VALID_UNTIL,
+                  LinkField.FORWARD_QUERY,
+                  LinkField.REDIRECT_STATUS,
+                  LinkField.CACHE_SECONDS,
+                  LinkField.CRAWLABLE,
+                  LinkField.MAX_VISITS),
               setting(
                   TEXT.map(PasswordHash::new, PasswordHash::text).optional(),
                   LinkSettings::password,
                   LinkSettings::withPassword),
               setting(RULES, LinkSettings::rules, LinkSettings::withRules),
               simple(
-                  LinkAttribute.OG_TITLE,
-                  LinkAttribute.OG_DESCRIPTION,
-                  LinkAttribute.OG_IMAGE,
-                  LinkAttribute.EXTRA_PATH),
-              Stream.of(optional(LinkAttribute.TEMPLATE, TEXT)),
-              simple(LinkAttribute.PRIVATE),
+                  LinkField.OG_TITLE,
+                  LinkField.OG_DESCRIPTION,
+                  LinkField.OG_IMAGE,
+                  LinkField.EXTRA_PATH),
+              Stream.of(optional(LinkField.TEMPLATE, TEXT)),
+              simple(LinkField.PRIVATE),
               setting(
                   BOOLEAN, LinkSettings::isWithheldForDomain, LinkSettings::withWithheldForDomain),
               setting(OPTIONAL_TEXT, LinkSettings::movedTo, LinkSettings::withMovedTo),
-              simple(LinkAttribute.TITLE, LinkAttribute.NOTE, LinkAttribute.IMPORTED_VISITS),
+              simple(LinkField.TITLE, LinkField.NOTE, LinkField.IMPORTED_VISITS),
               Stream.of(
                   new Field<>(
                       TEXT.list(),
                       content -> content.metadata().previousCodes(),
                       (content, codes) ->
                           content.withMetadata(content.metadata().withPreviousCodes(codes)))),
-              simple(LinkAttribute.ALIASES, LinkAttribute.OWNER),
+              simple(LinkField.ALIASES, LinkField.OWNER),
               LATER_FIELDS.stream().map(SnapshotFormat::field),
               Stream.of(new Field<>(INT, LinkContent::author, LinkContent::withAuthor)))
           .flatMap(fields -> fields)
@@ -160,11 +160,11 @@ final class SnapshotFormat {
             (content, value) -> content.withSettings(setter.apply(content.settings(), value))));
   }
 
-  private static Stream<Field<?>> simple(LinkAttribute... attributes) {
+  private static Stream<Field<?>> simple(LinkField... attributes) {
     return Stream.of(attributes).map(SnapshotFormat::field);
   }
 
-  private static Field<?> field(LinkAttribute attribute) {
+  private static Field<?> field(LinkField attribute) {
     return switch (attribute.type().kind()) {
       case BOOLEAN -> field(attribute, BOOLEAN, false);
       case INTEGER ->
@@ -179,14 +179,14 @@ final class SnapshotFormat {
     };
   }
 
-  private static <V> Field<V> field(LinkAttribute attribute, SnapshotCodec<V> codec, V unset) {
+  private static <V> Field<V> field(LinkField attribute, SnapshotCodec<V> codec, V unset) {
     return new Field<>(
         codec,
         content -> SnapshotFormat.<V>value(attribute, content).orElse(unset),
         attribute::restore);
   }
 
-  private static <V> Field<Optional<V>> optional(LinkAttribute attribute, SnapshotCodec<V> codec) {
+  private static <V> Field<Optional<V>> optional(LinkField attribute, SnapshotCodec<V> codec) {
     return new Field<>(
         codec.optional(),
         content -> value(attribute, content),
@@ -194,7 +194,7 @@ final class SnapshotFormat {
   }
 
   @SuppressWarnings("unchecked") // The attribute's type has selected the codec.
-  private static <V> Optional<V> value(LinkAttribute attribute, LinkContent content) {
+  private static <V> Optional<V> value(LinkField attribute, LinkContent content) {
     return Optional.ofNullable((V) attribute.get(content.settings(), content.metadata()));
   }
 
@@ -259,7 +259,7 @@ final class SnapshotFormat {
   private static SavedLink readLink(DataInputStream in) throws IOException {
     long number = in.readLong();
     int version = in.readInt();
-    Key key = Key.ofStored(new DomainKey(in.readInt(), false), TEXT.read(in));
+    LinkKey key = LinkKey.ofStored(new DomainKey(in.readInt(), false), TEXT.read(in));
     LinkContent content = LinkContent.to(TEXT.read(in));
     for (Field<?> field : FIELDS) {
       content = field.read(in, content);

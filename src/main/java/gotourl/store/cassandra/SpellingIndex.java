@@ -8,10 +8,10 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.SeparatorRules;
+import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.GeneratedCodes;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.PreparedQuery;
 import java.time.Duration;
@@ -59,12 +59,12 @@ final class SpellingIndex {
   /** Starts the partition of a second row. No code starts like this, so other lookups miss it. */
   private static final String CANONICAL = "/";
 
-  private final Cache<Key, Peek> results =
+  private final Cache<LinkKey, Peek> results =
       Caffeine.newBuilder().expireAfterWrite(RESULT_TTL).maximumSize(MAX_ANSWERS).build();
 
   private final CassandraSession session;
   private final LinkPartition links;
-  private final SharedSequences sequences;
+  private final CassandraSequences sequences;
   private final NumberBlocks numbers;
   private final IntPredicate ignoresSeparators;
   private final PreparedQuery insert;
@@ -77,7 +77,7 @@ final class SpellingIndex {
   SpellingIndex(
       CassandraSession session,
       LinkPartition links,
-      SharedSequences sequences,
+      CassandraSequences sequences,
       NumberBlocks numbers,
       IntPredicate ignoresSeparators) {
     this.session = session;
@@ -101,18 +101,18 @@ final class SpellingIndex {
   }
 
   /** The primary key of a row. */
-  private record Entry(String folded, Key key) {
+  private record Entry(String folded, LinkKey key) {
 
-    static Entry first(Key key) {
+    static Entry first(LinkKey key) {
       return new Entry(key.similar().code(), key);
     }
 
-    static Entry second(Key key) {
+    static Entry second(LinkKey key) {
       return new Entry(CANONICAL + SeparatorRules.canonical(key).code(), key);
     }
 
     /** Returns every row that a code can have, whatever its domain's setting has been. */
-    static List<Entry> all(Key key) {
+    static List<Entry> all(LinkKey key) {
       return SeparatorRules.hasSeparators(key)
           ? List.of(first(key), second(key))
           : List.of(first(key));
@@ -122,11 +122,11 @@ final class SpellingIndex {
       DomainKey domain = new DomainKey(row.getInt("domain"), false);
       return new Entry(
           String.valueOf(row.getString("folded")),
-          Key.ofStored(domain, String.valueOf(row.getString("code"))));
+          LinkKey.ofStored(domain, String.valueOf(row.getString("code"))));
     }
   }
 
-  private List<Entry> entries(Key key) {
+  private List<Entry> entries(LinkKey key) {
     return ignoresSeparators.test(key.domain()) ? Entry.all(key) : List.of(Entry.first(key));
   }
 
@@ -152,7 +152,7 @@ final class SpellingIndex {
   }
 
   /** Adds the rows for a link that is about to be added where {@code seen} was found. */
-  CompletionStage<AsyncResultSet> insertAsync(Link link, KeyState seen) {
+  CompletionStage<AsyncResultSet> insertAsync(Link link, LinkKeyState seen) {
     return entries(link.key()).stream()
         .map(entry ->
             seen.head() == null
@@ -164,7 +164,7 @@ final class SpellingIndex {
   }
 
   /** Undoes {@link #insertAsync} after another link got the code. The rows now belong to that. */
-  void withdrawAsync(Link link, KeyState seen) {
+  void withdrawAsync(Link link, LinkKeyState seen) {
     if (seen.head() != null) {
       entries(link.key()).forEach(entry -> CleanUp.start(session, () -> withdrawal(entry, link)));
     }
@@ -186,12 +186,12 @@ final class SpellingIndex {
   }
 
   /** Deletes the rows of a purged link, however long ago it was deleted. */
-  void erase(Key key, long number) {
+  void erase(LinkKey key, long number) {
     List<Entry> entries = Entry.all(key);
     entries.forEach(
         entry -> session.run(bind(removeNumber, entry, number, 2L * Integer.MAX_VALUE + 1)));
     if (sequences.isUpgraded()) {
-      KeyState now = links.readSerial(key);
+      LinkKeyState now = links.readSerial(key);
       if (now.link() == null) {
         Duration offset = now.head() == null ? CLOCK_MARGIN.negated() : CLOCK_MARGIN;
         entries.forEach(entry -> session.run(deletion(entry, offset)));
@@ -245,13 +245,13 @@ final class SpellingIndex {
     }
   }
 
-  Peek peek(Key key) {
+  Peek peek(LinkKey key) {
     Peek result = results.getIfPresent(key);
     return result == null ? Peek.Elsewhere.ELSEWHERE : result;
   }
 
   /** Returns the link with a similar custom code, if there is exactly one. */
-  Optional<Link> find(Key key) {
+  Optional<Link> find(LinkKey key) {
     List<Link> found =
         ignoresSeparators.test(key.domain())
             ? spellings(key)
@@ -262,7 +262,7 @@ final class SpellingIndex {
   }
 
   /** Returns the links whose codes are equal to this one if separators are also ignored. */
-  List<Link> spellings(Key key) {
+  List<Link> spellings(LinkKey key) {
     // The key's own partition has its similar codes even before the domain is indexed.
     String canonical = SeparatorRules.canonical(key).code();
     return links(
@@ -270,18 +270,18 @@ final class SpellingIndex {
   }
 
   /** Returns the custom codes that are similar to this one. Their links may no longer exist. */
-  List<Key> otherSpellings(Key key) {
+  List<LinkKey> otherSpellings(LinkKey key) {
     return customCodes(key, Stream.of(key.similar().code()))
         .filter(other -> !other.equals(key))
         .toList();
   }
 
-  private List<Link> links(Stream<Key> keys) {
+  private List<Link> links(Stream<LinkKey> keys) {
     return keys.flatMap(key -> links.read(key).found().stream()).toList();
   }
 
   /** Returns the custom codes in these partitions of the key's domain. */
-  private Stream<Key> customCodes(Key key, Stream<String> partitions) {
+  private Stream<LinkKey> customCodes(LinkKey key, Stream<String> partitions) {
     GeneratedCodes generated = generatedCodes();
     return partitions
         .distinct()
@@ -299,7 +299,7 @@ final class SpellingIndex {
 
   private GeneratedCodes generatedCodes() {
     return new GeneratedCodes(
-        new KeyGenerator(sequences.secret(), sequences.foldsCase()),
+        new CodeGenerator(sequences.secret(), sequences.foldsCase()),
         sequences::next,
         numbers::first);
   }

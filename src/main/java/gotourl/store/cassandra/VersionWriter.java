@@ -9,7 +9,7 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Taken;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.UnconfirmedWriteException;
 import java.time.Instant;
@@ -48,7 +48,7 @@ record VersionWriter(
   interface Decision<O> {
 
     /** Returns the outcome, or {@code null} if a concurrent write came first. */
-    @Nullable O decide(KeyState state, Link link);
+    @Nullable O decide(LinkKeyState state, Link link);
   }
 
   interface StaleOutcome<O> {
@@ -62,14 +62,14 @@ record VersionWriter(
    * @param version the expected version, or {@link LinkStore#ANY_VERSION}
    */
   <O> O decide(
-      Key key,
-      @Nullable KeyState cached,
+      LinkKey key,
+      @Nullable LinkKeyState cached,
       int version,
       O missing,
       StaleOutcome<O> stale,
       Decision<O> decision) {
     boolean isNewest = cached == null;
-    KeyState state = cached == null ? links.readSerial(key) : cached;
+    LinkKeyState state = cached == null ? links.readSerial(key) : cached;
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       Link link = state.link();
       boolean isExpected =
@@ -120,9 +120,9 @@ record VersionWriter(
 
   private Added addOrThrow(
       Link link, int visits, boolean isGenerated, UUID claim, Precondition precondition) {
-    KeyState seen = KeyState.UNUSED;
+    LinkKeyState seen = LinkKeyState.UNUSED;
     for (int attempt = 1; !tryAdd(seen, link, visits, isGenerated, claim); attempt++) {
-      KeyState now = links.readSerial(link.key());
+      LinkKeyState now = links.readSerial(link.key());
       if (now.link() != null) {
         directory.deleteAsync(link);
         reusable.deleteAsync(link);
@@ -141,16 +141,17 @@ record VersionWriter(
       }
       seen = now;
     }
-    updateCache(link.key(), new KeyState(link, claim, claim, visits));
+    updateCache(link.key(), new LinkKeyState(link, claim, claim, visits));
     return new Saved(link);
   }
 
   /** Adds a link with a custom code. Returns false if {@code seen} is out of date. */
-  boolean tryAdd(KeyState seen, Link link, int visits) {
+  boolean tryAdd(LinkKeyState seen, Link link, int visits) {
     return tryAdd(seen, link, visits, false, UUID.randomUUID());
   }
 
-  private boolean tryAdd(KeyState seen, Link link, int visits, boolean isGenerated, UUID claim) {
+  private boolean tryAdd(
+      LinkKeyState seen, Link link, int visits, boolean isGenerated, UUID claim) {
     CompletionStage<AsyncResultSet> entered = directory.insertAsync(link);
     CompletionStage<AsyncResultSet> spelled =
         isGenerated ? entered : spellings.insertAsync(link, seen);
@@ -173,7 +174,7 @@ record VersionWriter(
    *
    * @param visits the new visit count, or 0 to leave it unchanged
    */
-  boolean tryReplace(KeyState seen, Link link, Link next, int visits) {
+  boolean tryReplace(LinkKeyState seen, Link link, Link next, int visits) {
     UUID claim = UUID.randomUUID();
     directory.prepare(link, next);
     reusable.prepare(link, next);
@@ -193,16 +194,16 @@ record VersionWriter(
                     }));
     if (replaced) {
       int counted = visits == 0 ? seen.visits() : visits;
-      updateCache(next.key(), new KeyState(next, claim, claim, counted));
+      updateCache(next.key(), new LinkKeyState(next, claim, claim, counted));
     }
     return replaced;
   }
 
-  boolean tryRemove(KeyState seen, Link link) {
+  boolean tryRemove(LinkKeyState seen, Link link) {
     return tryRemove(seen, link, UUID.randomUUID());
   }
 
-  boolean tryRemove(KeyState seen, Link link, UUID claim) {
+  boolean tryRemove(LinkKeyState seen, Link link, UUID claim) {
     boolean removed =
         write(
             link.key(),
@@ -212,7 +213,7 @@ record VersionWriter(
             Set.of(),
             () -> followedBy(() -> links.remove(seen, link, claim), () -> deleteIndexRows(link)));
     if (removed) {
-      updateCache(link.key(), new KeyState(null, null, claim, 0));
+      updateCache(link.key(), new LinkKeyState(null, null, claim, 0));
       visits.forget(link.number());
     }
     return removed;
@@ -243,7 +244,7 @@ record VersionWriter(
 
   /** Runs a write and updates the counts. If it is settled later, the cache is updated then. */
   private boolean write(
-      Key key,
+      LinkKey key,
       UUID claim,
       @Nullable UUID seen,
       Set<String> before,
@@ -264,7 +265,7 @@ record VersionWriter(
     }
   }
 
-  private void updateCache(Key key, KeyState now) {
+  private void updateCache(LinkKey key, LinkKeyState now) {
     cache.put(key, now, cache.now());
     visits.updateCache(now);
   }

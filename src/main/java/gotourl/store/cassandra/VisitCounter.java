@@ -8,7 +8,7 @@ import gotourl.link.LinkStore.Charged;
 import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.UsedUp;
 import gotourl.link.LinkStore.VisitCounted;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.VisitLeases.Lease;
 import gotourl.store.cassandra.session.ClusterExecutor;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ final class VisitCounter {
   private final LinkPartition links;
   private final ClusterExecutor calls;
   private final VisitLeases leases;
-  private final Map<Key, List<Visit>> waiting = new HashMap<>();
+  private final Map<LinkKey, List<Visit>> waiting = new HashMap<>();
   private final Cache<Long, Integer> counts = Caffeine.newBuilder().maximumSize(MAX_COUNTS).build();
 
   private record Visit(long number, CompletableFuture<Charged> result) {}
@@ -52,7 +52,7 @@ final class VisitCounter {
   }
 
   /** Caches the visit count of a link that was just read or written. */
-  void updateCache(KeyState state) {
+  void updateCache(LinkKeyState state) {
     Link link = state.link();
     if (link != null && (state.visits() > 0 || counts.getIfPresent(link.number()) != null)) {
       counts.put(link.number(), state.visits());
@@ -63,7 +63,7 @@ final class VisitCounter {
     counts.invalidate(number);
   }
 
-  CompletionStage<Charged> count(Key key, long number) {
+  CompletionStage<Charged> count(LinkKey key, long number) {
     if (leases.tryTake(number)) {
       return CompletableFuture.completedFuture(new VisitCounted(leases.left(number)));
     }
@@ -93,13 +93,13 @@ final class VisitCounter {
   }
 
   /** Counts waiting visitors in batches until none are left. */
-  private void countAll(Key key) {
+  private void countAll(LinkKey key) {
     for (List<Visit> some = take(key); !some.isEmpty(); some = take(key)) {
       count(key, some);
     }
   }
 
-  private List<Visit> take(Key key) {
+  private List<Visit> take(LinkKey key) {
     synchronized (waiting) {
       List<Visit> some = waiting.getOrDefault(key, List.of());
       if (some.isEmpty()) {
@@ -112,7 +112,7 @@ final class VisitCounter {
   }
 
   /** Fails the remaining waiting visits after a rejected write or an exception. */
-  private void end(Key key, @Nullable Charged refusal, @Nullable Throwable failure) {
+  private void end(LinkKey key, @Nullable Charged refusal, @Nullable Throwable failure) {
     List<Visit> left;
     synchronized (waiting) {
       left = refusal == null && failure == null ? List.of() : waiting.remove(key);
@@ -126,9 +126,9 @@ final class VisitCounter {
     }
   }
 
-  private void count(Key key, List<Visit> visits) {
+  private void count(LinkKey key, List<Visit> visits) {
     try {
-      KeyState state = links.readSerial(key);
+      LinkKeyState state = links.readSerial(key);
       while (state != null) {
         state = count(key, visits, state);
       }
@@ -145,7 +145,7 @@ final class VisitCounter {
    *
    * @return {@code null} when done, or the new state if a concurrent write came first
    */
-  private @Nullable KeyState count(Key key, List<Visit> visits, KeyState seen) {
+  private @Nullable LinkKeyState count(LinkKey key, List<Visit> visits, LinkKeyState seen) {
     Link link = seen.link();
     updateCache(seen);
     List<Visit> wanted = new ArrayList<>();
@@ -169,7 +169,7 @@ final class VisitCounter {
     if (granted > 0) {
       int ahead = leases.ahead(left - granted);
       int next = seen.visits() + granted + ahead;
-      KeyState other = links.countVisits(seen, key, next, UUID.randomUUID());
+      LinkKeyState other = links.countVisits(seen, key, next, UUID.randomUUID());
       if (other != null) {
         return other;
       }
@@ -194,7 +194,7 @@ final class VisitCounter {
   }
 
   private boolean tryRelease(Lease lease) {
-    KeyState state = links.readSerial(lease.key());
+    LinkKeyState state = links.readSerial(lease.key());
     while (state.link() != null && state.link().number() == lease.number()) {
       int next = Math.max(0, state.visits() - lease.visits());
       if (links.tryLowerVisits(state, lease.key(), next)) {

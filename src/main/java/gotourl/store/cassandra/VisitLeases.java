@@ -1,6 +1,6 @@
 package gotourl.store.cassandra;
 
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ final class VisitLeases {
   private final Map<Long, Lease> held = new HashMap<>();
 
   /** The remaining reserved visits of a link, and the time of the reservation. */
-  record Lease(Key key, long number, int visits, long at) {}
+  record Lease(LinkKey key, long number, int visits, long at) {}
 
   /**
    * Creates an instance with no reservations.
@@ -48,7 +48,7 @@ final class VisitLeases {
     return Math.min(maxLease - 1, left / SHARE);
   }
 
-  synchronized void add(Key key, long number, int visits) {
+  synchronized void add(LinkKey key, long number, int visits) {
     if (visits > 0) {
       held.merge(
           number,

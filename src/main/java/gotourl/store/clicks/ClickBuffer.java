@@ -46,7 +46,8 @@ public final class ClickBuffer implements AutoCloseable {
   }
 
   private void spill() throws IOException {
-    for (Map.Entry<Volume, SortedClicks> each : ClickSorter.sortOnce(recent.view()).entrySet()) {
+    for (Map.Entry<MonthFileId, SortedClicks> each :
+        ClickSorter.sortOnce(recent.view()).entrySet()) {
       MappedFile file = write(each.getKey(), each.getValue());
       file.retain();
       spilled.add(new Part(each.getKey(), false, 0, file, file.groups()));
@@ -54,13 +55,13 @@ public final class ClickBuffer implements AutoCloseable {
     recent = new RecentClicks(0);
   }
 
-  private MappedFile write(Volume volume, ClickBlock clicks) throws IOException {
+  private MappedFile write(MonthFileId fileId, ClickBlock clicks) throws IOException {
     String name = UUID.randomUUID() + ".parquet";
     Disk.Appender out = temporary.create(name);
     try (out) {
       ParquetWriter writer = new ParquetWriter(out::append, ClickColumn.SCHEMA);
-      VolumeWriter.writeDelta(
-          writer, volume, new MergeInput(clicks, false, new BitSet(), 0), new StopSignal());
+      MonthFileWriter.writeDelta(
+          writer, fileId, new MergeInput(clicks, false, new BitSet(), 0), new StopSignal());
       writer.finish(Map.of());
       return MappedFile.open(temporary, name);
     } finally {

@@ -34,8 +34,8 @@ public record ClickDirectories(Disk months, Disk orphans, Disk deltas) {
   /** Matches delta file names, whose positions are padded to the 19 digits of a {@code long}. */
   private static final Pattern DELTA = Pattern.compile("[0-9]{19}-[0-9]{19}\\.parquet");
 
-  Disk of(Volume volume) {
-    return volume.isOrphans() ? orphans : months;
+  Disk of(MonthFileId fileId) {
+    return fileId.isOrphans() ? orphans : months;
   }
 
   /** Returns the names of the monthly files in a directory, oldest first. */

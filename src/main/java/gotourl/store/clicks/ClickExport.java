@@ -21,7 +21,7 @@ public final class ClickExport {
 
   public static void forEach(ClickFilter filter, ClickSnapshot snapshot, Sink sink)
       throws IOException {
-    for (List<ClickBlock> blocks : volumes(snapshot).values()) {
+    for (List<ClickBlock> blocks : fileIds(snapshot).values()) {
       List<MergeInput> inputs = inputs(filter, blocks);
       List<BlockDictionaries> texts =
           inputs.stream().map(input -> new BlockDictionaries()).toList();
@@ -38,18 +38,18 @@ public final class ClickExport {
   }
 
   /** Groups the snapshot's blocks by the monthly file that they belong to. */
-  static Map<Volume, List<ClickBlock>> volumes(ClickSnapshot snapshot)
+  static Map<MonthFileId, List<ClickBlock>> fileIds(ClickSnapshot snapshot)
       throws InterruptedIOException {
-    Map<Volume, List<ClickBlock>> volumes = new TreeMap<>();
+    Map<MonthFileId, List<ClickBlock>> fileIds = new TreeMap<>();
     for (Part part : snapshot.parts()) {
-      volumes.computeIfAbsent(part.volume(), none -> new ArrayList<>()).addAll(part.blocks());
+      fileIds.computeIfAbsent(part.fileId(), none -> new ArrayList<>()).addAll(part.blocks());
     }
     for (RecentClicks.View recent : snapshot.recent()) {
       ClickSorter.sortOnce(recent)
-          .forEach((volume, clicks) ->
-              volumes.computeIfAbsent(volume, none -> new ArrayList<>()).add(clicks));
+          .forEach((fileId, clicks) ->
+              fileIds.computeIfAbsent(fileId, none -> new ArrayList<>()).add(clicks));
     }
-    return volumes;
+    return fileIds;
   }
 
   /** Returns the blocks that have selected clicks, with their other clicks marked as dropped. */

@@ -178,12 +178,12 @@ final class ClickFileMaintainer {
   }
 
   /** Returns whether all clicks in a monthly file are past the retention period for details. */
-  boolean isAged(Volume volume) {
-    return volume.lastDay().plusDays(fullDays).isBefore(today());
+  boolean isAged(MonthFileId fileId) {
+    return fileId.lastDay().plusDays(fullDays).isBefore(today());
   }
 
-  private boolean isReduced(Volume volume) {
-    return isAged(volume) && clockCheck.confirmDayIsOver(volume.lastDay().plusDays(fullDays));
+  private boolean isReduced(MonthFileId fileId) {
+    return isAged(fileId) && clockCheck.confirmDayIsOver(fileId.lastDay().plusDays(fullDays));
   }
 
   /** Aborts the writes and merges running on other threads, and rejects later ones. */

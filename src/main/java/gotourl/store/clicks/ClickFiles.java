@@ -51,7 +51,7 @@ public final class ClickFiles implements AutoCloseable {
   private final Consumer<String> problems;
 
   /** The months with unreadable files. This and the fields below are guarded by {@code this}. */
-  private final Set<Volume> unreadable = new HashSet<>();
+  private final Set<MonthFileId> unreadable = new HashSet<>();
 
   private final List<DeltaFile> deltas = new ArrayList<>();
 
@@ -92,24 +92,24 @@ public final class ClickFiles implements AutoCloseable {
 
   private void openMonths(Disk disk, boolean isOrphans, List<String> found) throws IOException {
     for (String name : ClickDirectories.monthsIn(disk)) {
-      Volume volume =
-          new Volume(YearMonth.parse(name.replace(ClickDirectories.SUFFIX, "")), isOrphans);
+      MonthFileId fileId =
+          new MonthFileId(YearMonth.parse(name.replace(ClickDirectories.SUFFIX, "")), isOrphans);
       try {
         MappedFile file = MappedFile.open(disk, name);
         long through = through(file);
-        add(new Part(volume, true, through, file, file.groups()));
+        add(new Part(fileId, true, through, file, file.groups()));
         sealed = Math.max(sealed, through);
       } catch (IOException e) {
-        unreadable.add(volume);
-        found.add(unreadable(volume) + ": " + e.getMessage());
+        unreadable.add(fileId);
+        found.add(unreadable(fileId) + ": " + e.getMessage());
       }
     }
     end = Math.max(end, sealed);
   }
 
-  static String unreadable(Volume volume) {
-    return (volume.isOrphans() ? "the orphan visits for " : "the clicks for ")
-        + volume.month()
+  static String unreadable(MonthFileId fileId) {
+    return (fileId.isOrphans() ? "the orphan visits for " : "the clicks for ")
+        + fileId.month()
         + " cannot be read";
   }
 
@@ -127,10 +127,10 @@ public final class ClickFiles implements AutoCloseable {
     for (String name : directories.deltaNames()) {
       DeltaFile delta = DeltaFile.of(name);
       end = Math.max(end, delta.to());
-      Set<Volume> merged =
+      Set<MonthFileId> merged =
           parts.stream()
               .filter(part -> part.isMerged() && part.through() >= delta.to())
-              .map(Part::volume)
+              .map(Part::fileId)
               .collect(toSet());
       try {
         add(delta, MappedFile.open(directories.deltas(), name), merged);
@@ -143,17 +143,17 @@ public final class ClickFiles implements AutoCloseable {
   }
 
   /** Registers a delta file's clicks, skipping the months that are already merged. */
-  private synchronized void add(DeltaFile delta, MappedFile file, Set<Volume> merged) {
-    Map<Volume, List<StoredClicks>> blocks = new LinkedHashMap<>();
+  private synchronized void add(DeltaFile delta, MappedFile file, Set<MonthFileId> merged) {
+    Map<MonthFileId, List<StoredClicks>> blocks = new LinkedHashMap<>();
     for (StoredClicks block : file.groups()) {
-      Volume volume = Volume.of(block.links().at(0), block.earliest());
-      if (!merged.contains(volume)) {
-        blocks.computeIfAbsent(volume, none -> new ArrayList<>()).add(block);
+      MonthFileId fileId = MonthFileId.of(block.links().at(0), block.earliest());
+      if (!merged.contains(fileId)) {
+        blocks.computeIfAbsent(fileId, none -> new ArrayList<>()).add(block);
       }
     }
     file.retain();
     deltas.add(delta);
-    blocks.forEach((volume, each) -> add(new Part(volume, false, delta.to(), file, each)));
+    blocks.forEach((fileId, each) -> add(new Part(fileId, false, delta.to(), file, each)));
     file.release();
     sealed = Math.max(sealed, delta.to());
   }
@@ -239,7 +239,7 @@ public final class ClickFiles implements AutoCloseable {
       if (part.file().groups().contains(clicks)) {
         dropped.add(part);
         if (part.isMerged()) {
-          unreadable.add(part.volume());
+          unreadable.add(part.fileId());
         } else {
           deltas.removeIf(delta -> delta.to() == part.through());
         }
@@ -261,27 +261,27 @@ public final class ClickFiles implements AutoCloseable {
   public synchronized Backlog backlog(YearMonth current) {
     List<Part> unmerged = parts.stream().filter(this::canBeMerged).toList();
     Set<YearMonth> months =
-        unmerged.stream().map(part -> part.volume().month()).collect(toCollection(HashSet::new));
+        unmerged.stream().map(part -> part.fileId().month()).collect(toCollection(HashSet::new));
     months.add(current);
     return new Backlog(
         (int) unmerged.stream().map(Part::file).distinct().count(),
         parts.stream()
-            .filter(part -> part.isMerged() && months.contains(part.volume().month()))
+            .filter(part -> part.isMerged() && months.contains(part.fileId().month()))
             .flatMap(part -> part.blocks().stream())
             .mapToLong(StoredClicks::rows)
             .sum());
   }
 
   /** Returns the undamaged monthly files that have clicks in delta files up to this position. */
-  synchronized Set<Volume> unmerged(long through) {
+  synchronized Set<MonthFileId> unmerged(long through) {
     return parts.stream()
         .filter(part -> canBeMerged(part) && part.through() <= through)
-        .map(Part::volume)
+        .map(Part::fileId)
         .collect(toCollection(TreeSet::new));
   }
 
   private boolean canBeMerged(Part part) {
-    return !part.isMerged() && !unreadable.contains(part.volume());
+    return !part.isMerged() && !unreadable.contains(part.fileId());
   }
 
   public ClickDirectories directories() {
@@ -321,12 +321,12 @@ public final class ClickFiles implements AutoCloseable {
 
   /** Reports the unreadable files, which a purge cannot rewrite. */
   void reportUnreadable() {
-    Set<Volume> volumes;
+    Set<MonthFileId> fileIds;
     synchronized (this) {
-      volumes = new TreeSet<>(unreadable);
+      fileIds = new TreeSet<>(unreadable);
     }
-    volumes.forEach(volume ->
-        problems.accept(unreadable(volume) + ", so that file may still contain deleted clicks"));
+    fileIds.forEach(fileId ->
+        problems.accept(unreadable(fileId) + ", so that file may still contain deleted clicks"));
   }
 
   /** Unmaps each file as soon as no query is using it. */

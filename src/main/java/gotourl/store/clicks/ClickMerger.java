@@ -56,16 +56,16 @@ public final class ClickMerger {
   public void seal(RecentClicks clicks) throws IOException {
     RecentClicks.View view = clicks.view();
     DeltaFile delta = new DeltaFile(clicks.position(), clicks.position() + view.rows());
-    Map<Volume, SortedClicks> volumes = sorter.sort(view);
+    Map<MonthFileId, SortedClicks> fileIds = sorter.sort(view);
     PacedOutput.writeFile(
         directories.deltas(),
         delta.name(),
         stop,
         out -> {
           ParquetWriter writer = new ParquetWriter(out::write, ClickColumn.SCHEMA);
-          for (Map.Entry<Volume, SortedClicks> each : volumes.entrySet()) {
+          for (Map.Entry<MonthFileId, SortedClicks> each : fileIds.entrySet()) {
             MergeInput input = new MergeInput(each.getValue(), false, NONE, 0);
-            VolumeWriter.writeDelta(writer, each.getKey(), input, stop);
+            MonthFileWriter.writeDelta(writer, each.getKey(), input, stop);
           }
           writer.finish(Map.of(ClickFiles.THROUGH, Long.toString(delta.to())));
         });
@@ -81,22 +81,22 @@ public final class ClickMerger {
    * Merges the delta files before a position into the monthly files. Click details are omitted from
    * the months that match {@code isAged}.
    */
-  public void merge(long end, Predicate<Volume> isAged) throws IOException {
+  public void merge(long end, Predicate<MonthFileId> isAged) throws IOException {
     List<DeltaFile> deltas = files.deltas().stream().filter(delta -> delta.to() <= end).toList();
     if (!deltas.isEmpty()) {
       long through = deltas.getLast().to();
-      for (Volume volume : files.unmerged(through)) {
-        rewrite(volume, through, isAged.test(volume), block -> NONE);
+      for (MonthFileId fileId : files.unmerged(through)) {
+        rewrite(fileId, through, isAged.test(fileId), block -> NONE);
       }
       deleteMerged(deltas);
     }
   }
 
   /** Removes the click details from the monthly files that match {@code isAged}. */
-  public void age(Predicate<Volume> isAged) throws IOException {
+  public void age(Predicate<MonthFileId> isAged) throws IOException {
     for (Part part : files.parts()) {
-      if (part.isMerged() && !isAged(part) && isAged.test(part.volume())) {
-        rewrite(part.volume(), part.through(), true, block -> NONE);
+      if (part.isMerged() && !isAged(part) && isAged.test(part.fileId())) {
+        rewrite(part.fileId(), part.through(), true, block -> NONE);
       }
     }
   }
@@ -123,12 +123,12 @@ public final class ClickMerger {
       if (rows.values().stream().anyMatch(each -> !each.isEmpty())) {
         if (!part.isMerged()) {
           throw new IOException(
-              ClickFiles.unreadable(part.volume())
+              ClickFiles.unreadable(part.fileId())
                   + "; restore the file from a backup or delete it");
         }
         List<Loss> losses = new ArrayList<>();
         rows.forEach((block, each) -> addLosses(block, each, losses));
-        rewrite(part.volume(), part.through(), isAged(part), rows::get);
+        rewrite(part.fileId(), part.through(), isAged(part), rows::get);
         losses.forEach(loss -> deleted.visit(loss.link, loss.clicks, loss.bots));
       }
     }
@@ -158,13 +158,13 @@ public final class ClickMerger {
    *     with empty values for clicks whose details were removed earlier.
    */
   private void rewrite(
-      Volume volume, long through, boolean isAged, Function<ClickBlock, BitSet> dropped)
+      MonthFileId fileId, long through, boolean isAged, Function<ClickBlock, BitSet> dropped)
       throws IOException {
     List<Part> old = new ArrayList<>();
     List<MergeInput> inputs = new ArrayList<>();
     long before = 0;
     for (Part part : files.parts()) {
-      if (part.volume().equals(volume) && part.through() <= through) {
+      if (part.fileId().equals(fileId) && part.through() <= through) {
         old.add(part);
         for (StoredClicks block : part.blocks()) {
           inputs.add(new MergeInput(block, part.isMerged(), dropped.apply(block), before));
@@ -172,9 +172,9 @@ public final class ClickMerger {
         }
       }
     }
-    summaries.delete(volume);
-    Disk disk = directories.of(volume);
-    String name = volume.month() + ClickDirectories.SUFFIX;
+    summaries.delete(fileId);
+    Disk disk = directories.of(fileId);
+    String name = fileId.month() + ClickDirectories.SUFFIX;
     PacedOutput.writeFile(
         disk,
         name,
@@ -182,12 +182,12 @@ public final class ClickMerger {
         out -> {
           ParquetWriter writer = new ParquetWriter(out::write, ClickColumn.SCHEMA);
           Map<String, String> properties =
-              new TreeMap<>(VolumeWriter.write(writer, volume, isAged, inputs, stop));
+              new TreeMap<>(MonthFileWriter.write(writer, fileId, isAged, inputs, stop));
           properties.put(ClickFiles.THROUGH, Long.toString(through));
           writer.finish(properties);
         });
     MappedFile file = MappedFile.open(disk, name);
-    files.replace(old, new Part(volume, true, through, file, file.groups()));
+    files.replace(old, new Part(fileId, true, through, file, file.groups()));
   }
 
   /** Deletes the delta files whose clicks have all been merged into monthly files. */

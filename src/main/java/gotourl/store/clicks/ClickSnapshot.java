@@ -15,13 +15,17 @@ import java.util.Map;
 public final class ClickSnapshot implements AutoCloseable {
 
   /**
-   * The clicks that one file holds for one month ({@link Volume}).
+   * The clicks that one file holds for one month ({@link MonthFileId}).
    *
    * @param isMerged true for a monthly file, false for a delta file
    * @param through the click position up to which the file covers that month
    */
   record Part(
-      Volume volume, boolean isMerged, long through, MappedFile file, List<StoredClicks> blocks) {}
+      MonthFileId fileId,
+      boolean isMerged,
+      long through,
+      MappedFile file,
+      List<StoredClicks> blocks) {}
 
   private final List<Part> parts;
   private final List<RecentClicks.View> recent;
@@ -53,7 +57,7 @@ public final class ClickSnapshot implements AutoCloseable {
     Map<MonthSummary, List<StoredClicks>> summaries = new LinkedHashMap<>();
     for (Part part : parts) {
       MonthSummary summary = part.file.summary();
-      if (summary != null && part.volume.isOrphans() == ofOrphans) {
+      if (summary != null && part.fileId.isOrphans() == ofOrphans) {
         summaries.put(summary, part.blocks);
       }
     }
@@ -69,7 +73,7 @@ public final class ClickSnapshot implements AutoCloseable {
   public List<ClickBlock> blocks(Links links) {
     List<ClickBlock> blocks = new ArrayList<>();
     for (Part part : parts) {
-      if (part.volume.isOrphans() ? hasOrphans(links) : hasLinks(links)) {
+      if (part.fileId.isOrphans() ? hasOrphans(links) : hasLinks(links)) {
         blocks.addAll(part.blocks);
       }
     }

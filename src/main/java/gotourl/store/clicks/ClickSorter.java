@@ -34,13 +34,14 @@ public final class ClickSorter {
   }
 
   /** Like {@link #sort}, but the result stays valid. */
-  public static Map<Volume, SortedClicks> sortOnce(RecentClicks.View clicks)
+  public static Map<MonthFileId, SortedClicks> sortOnce(RecentClicks.View clicks)
       throws InterruptedIOException {
     return new ClickSorter(() -> {}).sort(clicks);
   }
 
   /** Returns the sorted clicks of each monthly file. They are valid until the next call. */
-  public Map<Volume, SortedClicks> sort(RecentClicks.View clicks) throws InterruptedIOException {
+  public Map<MonthFileId, SortedClicks> sort(RecentClicks.View clicks)
+      throws InterruptedIOException {
     rows = clicks.rows();
     if (order.length < rows) {
       digits = new char[rows];
@@ -60,7 +61,7 @@ public final class ClickSorter {
       }
       var _ = sortByDigit(RADIX);
     }
-    return splitByVolume(clicks);
+    return splitByMonthFile(clicks);
   }
 
   private int batchEnd(int from) {
@@ -83,22 +84,22 @@ public final class ClickSorter {
     }
   }
 
-  private Map<Volume, SortedClicks> splitByVolume(RecentClicks.View clicks)
+  private Map<MonthFileId, SortedClicks> splitByMonthFile(RecentClicks.View clicks)
       throws InterruptedIOException {
-    Map<Volume, Integer> numbers = new TreeMap<>();
+    Map<MonthFileId, Integer> numbers = new TreeMap<>();
     for (int row = 0; row < rows; ) {
-      Volume volume = Volume.of(clicks.link(row), clicks.time(row));
-      numbers.putIfAbsent(volume, numbers.size());
-      int links = numbers.getOrDefault(new Volume(volume.month(), false), -1);
-      int orphans = numbers.getOrDefault(new Volume(volume.month(), true), -1);
+      MonthFileId fileId = MonthFileId.of(clicks.link(row), clicks.time(row));
+      numbers.putIfAbsent(fileId, numbers.size());
+      int links = numbers.getOrDefault(new MonthFileId(fileId.month(), false), -1);
+      int orphans = numbers.getOrDefault(new MonthFileId(fileId.month(), true), -1);
       progress.check();
-      row = readVolumeDigits(clicks, row, volume.start(), volume.end(), links, orphans);
+      row = readFileIdDigits(clicks, row, fileId.start(), fileId.end(), links, orphans);
     }
     int[] ends = numbers.size() == 1 ? new int[] {rows} : sortByDigit(numbers.size());
-    Map<Volume, SortedClicks> sorted = new TreeMap<>();
-    numbers.forEach((volume, number) -> {
+    Map<MonthFileId, SortedClicks> sorted = new TreeMap<>();
+    numbers.forEach((fileId, number) -> {
       int start = number == 0 ? 0 : ends[number - 1];
-      sorted.put(volume, new SortedClicks(clicks, order, start, ends[number] - start));
+      sorted.put(fileId, new SortedClicks(clicks, order, start, ends[number] - start));
     });
     return sorted;
   }
@@ -107,7 +108,7 @@ public final class ClickSorter {
    * Assigns the numbers of one month's two files to at most a batch of rows. Returns the first row
    * that is left, such as one that is in another month or whose file has the number -1.
    */
-  private int readVolumeDigits(
+  private int readFileIdDigits(
       RecentClicks.View clicks, int from, long start, long end, int links, int orphans) {
     int until = batchEnd(from);
     for (int row = from; row < until; row++) {

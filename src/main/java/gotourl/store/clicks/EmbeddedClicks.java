@@ -410,7 +410,7 @@ public final class EmbeddedClicks implements ServerClicks {
 
   @Override
   public boolean areDetailsExpired(Instant time) {
-    return maintainer.isAged(new Volume(YearMonth.from(time.atOffset(ZoneOffset.UTC)), false));
+    return maintainer.isAged(new MonthFileId(YearMonth.from(time.atOffset(ZoneOffset.UTC)), false));
   }
 
   public void merge() throws IOException {

@@ -70,10 +70,10 @@ final class FirstClicks {
   private final long[] keys = new long[BATCH_ROWS];
   private final long[] values = new long[BATCH_ROWS];
 
-  private FirstClicks(List<MergeInput> inputs, Volume volume, Arena arena, StopSignal stop) {
+  private FirstClicks(List<MergeInput> inputs, MonthFileId fileId, Arena arena, StopSignal stop) {
     this.inputs = inputs;
     this.links = inputs.stream().map(input -> input.block().links()).toList();
-    this.monthStart = volume.start();
+    this.monthStart = fileId.start();
     this.stop = stop;
     long rows = MergeInput.rows(inputs);
     this.ofDay = new Marks(new RowMarks(rows, arena), new RowMarks(rows, arena));
@@ -81,9 +81,9 @@ final class FirstClicks {
   }
 
   /** Computes the first-click marks for one month. They are allocated in {@code arena}. */
-  static FirstClicks find(List<MergeInput> inputs, Volume volume, Arena arena, StopSignal stop)
+  static FirstClicks find(List<MergeInput> inputs, MonthFileId fileId, Arena arena, StopSignal stop)
       throws InterruptedIOException {
-    FirstClicks first = new FirstClicks(inputs, volume, arena, stop);
+    FirstClicks first = new FirstClicks(inputs, fileId, arena, stop);
     for (MergeInput input : inputs) {
       first.findChangedDays(input);
     }

@@ -125,10 +125,11 @@ public final class MappedFile {
    * Maps a summary for as long as this file, and returns whether it is valid. The caller must have
    * retained this file.
    */
-  boolean tryOpenSummary(Volume volume, Disk.Reader reader, StopSignal stop) throws IOException {
+  boolean tryOpenSummary(MonthFileId fileId, Disk.Reader reader, StopSignal stop)
+      throws IOException {
     if (reader.size() <= Integer.MAX_VALUE) {
       ByteBuffer mapped = reader.map(reader.size(), arena).asByteBuffer();
-      summary = MonthSummary.read(volume, checksum(), mapped, stop::check).orElse(null);
+      summary = MonthSummary.read(fileId, checksum(), mapped, stop::check).orElse(null);
     }
     return summary != null;
   }

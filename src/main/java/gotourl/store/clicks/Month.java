@@ -12,7 +12,7 @@ import java.util.function.Function;
  *
  * @param blocks the row groups of the monthly file
  */
-public record Month(Volume volume, List<StoredClicks> blocks, ProgressCheck progress) {
+public record Month(MonthFileId fileId, List<StoredClicks> blocks, ProgressCheck progress) {
 
   static final int DAY_QUARTERS = 96;
   static final int DAY_SLOTS = 2 * DAY_QUARTERS;
@@ -36,8 +36,8 @@ public record Month(Volume volume, List<StoredClicks> blocks, ProgressCheck prog
     void visit(int[] slots, int[] numbers, int count) throws InterruptedIOException;
   }
 
-  static int quarters(Volume volume) {
-    return (int) ((volume.end() - volume.start()) / Click.QUARTER_HOUR);
+  static int quarters(MonthFileId fileId) {
+    return (int) ((fileId.end() - fileId.start()) / Click.QUARTER_HOUR);
   }
 
   /** Returns the 15-minute interval of a minute of the month. */
@@ -69,7 +69,7 @@ public record Month(Volume volume, List<StoredClicks> blocks, ProgressCheck prog
 
   boolean tryScan(StoredClicks block, Reader reader, BatchVisitor visitor)
       throws InterruptedIOException {
-    long start = volume.start();
+    long start = fileId.start();
     Batch slots = new Batch();
     Batch batch = new Batch();
     for (int from = 0; from < block.rows(); from += ClickBlock.BATCH_ROWS) {

@@ -63,10 +63,10 @@ public final class MonthSummary {
   private final List<ByteBuffer> lastClicks = new ArrayList<>();
   private final Map<Dimension, Lists> dimensions = new EnumMap<>(Dimension.class);
 
-  private MonthSummary(Volume volume, ByteBuffer in, int bytes) {
-    this.start = volume.start();
-    this.end = volume.end();
-    this.quarters = Month.quarters(volume);
+  private MonthSummary(MonthFileId fileId, ByteBuffer in, int bytes) {
+    this.start = fileId.start();
+    this.end = fileId.end();
+    this.quarters = Month.quarters(fileId);
     this.bytes = bytes;
     this.counters = take(in, Counter.SERIES * quarters * Integer.BYTES).asIntBuffer();
     this.lastDay = start + in.get() * DAY;
@@ -93,7 +93,7 @@ public final class MonthSummary {
    * file's checksum.
    */
   public static Optional<MonthSummary> read(
-      Volume volume, long checksum, ByteBuffer file, ProgressCheck progress)
+      MonthFileId fileId, long checksum, ByteBuffer file, ProgressCheck progress)
       throws InterruptedIOException {
     ByteBuffer head = head(checksum);
     int end = file.limit() - Integer.BYTES;
@@ -107,7 +107,7 @@ public final class MonthSummary {
     }
     return (int) crc.getValue() == file.getInt(end)
         ? Optional.of(
-            new MonthSummary(volume, file.slice(head.limit(), end - head.limit()), file.limit()))
+            new MonthSummary(fileId, file.slice(head.limit(), end - head.limit()), file.limit()))
         : Optional.empty();
   }
 

@@ -56,12 +56,13 @@ public final class ParquetExport {
 
   /** Writes the selected clicks month by month. The snapshot must contain whole UTC days. */
   public void write(ClickSnapshot snapshot) throws IOException {
-    for (Map.Entry<Volume, List<ClickBlock>> volume : ClickExport.volumes(snapshot).entrySet()) {
+    for (Map.Entry<MonthFileId, List<ClickBlock>> fileId :
+        ClickExport.fileIds(snapshot).entrySet()) {
       budget.checkCancelled();
-      List<MergeInput> inputs = ClickExport.inputs(filter, volume.getValue());
+      List<MergeInput> inputs = ClickExport.inputs(filter, fileId.getValue());
       if (!inputs.isEmpty()) {
-        VolumeWriter.export(
-            writer, volume.getKey(), inputs, names, new StopSignal(budget.isCancelled()));
+        MonthFileWriter.export(
+            writer, fileId.getKey(), inputs, names, new StopSignal(budget.isCancelled()));
       }
     }
   }

@@ -34,7 +34,7 @@ final class QuarterCounts {
 
   private QuarterCounts(Month month) {
     this.month = month;
-    this.quarters = Month.quarters(month.volume());
+    this.quarters = Month.quarters(month.fileId());
     this.counts = new int[Counter.SERIES * quarters];
     this.clicksBySlot = new int[2 * quarters];
   }

@@ -26,7 +26,7 @@ record SummaryFiles(ClickFiles files, StopSignal stop) {
                 && budget.applyAsLong(StoredClicks.totalRows(part.blocks())) > 0;
         if (isMissing
             && !tryOpen(part)
-            && (newest == null || part.volume().compareTo(newest.volume()) > 0)) {
+            && (newest == null || part.fileId().compareTo(newest.fileId()) > 0)) {
           newest = part;
         }
       }
@@ -37,33 +37,33 @@ record SummaryFiles(ClickFiles files, StopSignal stop) {
     }
   }
 
-  private static String name(Volume volume) {
-    return volume.month() + ClickDirectories.SUMMARY_SUFFIX;
+  private static String name(MonthFileId fileId) {
+    return fileId.month() + ClickDirectories.SUMMARY_SUFFIX;
   }
 
   /** Opens a month's summary. A stale or damaged one is deleted. */
   private boolean tryOpen(Part part) throws IOException {
-    Disk disk = files.directories().of(part.volume());
-    if (disk.list().contains(name(part.volume()))) {
-      try (Disk.Reader reader = disk.open(name(part.volume()))) {
-        if (part.file().tryOpenSummary(part.volume(), reader, stop)) {
+    Disk disk = files.directories().of(part.fileId());
+    if (disk.list().contains(name(part.fileId()))) {
+      try (Disk.Reader reader = disk.open(name(part.fileId()))) {
+        if (part.file().tryOpenSummary(part.fileId(), reader, stop)) {
           return true;
         }
       }
-      delete(part.volume());
+      delete(part.fileId());
     }
     return false;
   }
 
   private void build(Part part, long budget) throws IOException {
-    Month month = new Month(part.volume(), part.blocks(), stop::check);
+    Month month = new Month(part.fileId(), part.blocks(), stop::check);
     PacedOutput.writeFile(
-        files.directories().of(part.volume()),
-        name(part.volume()),
+        files.directories().of(part.fileId()),
+        name(part.fileId()),
         stop,
         out -> SummaryWriter.write(month, part.file().checksum(), budget, out::write));
     if (!tryOpen(part)) {
-      throw new IOException("cannot read " + name(part.volume()) + " after writing it");
+      throw new IOException("cannot read " + name(part.fileId()) + " after writing it");
     }
   }
 
@@ -71,10 +71,10 @@ record SummaryFiles(ClickFiles files, StopSignal stop) {
    * Deletes a month's summary. It has visitor IDs and referrers, so it must not outlive the month's
    * file.
    */
-  void delete(Volume volume) throws IOException {
-    Disk disk = files.directories().of(volume);
-    if (disk.list().contains(name(volume))) {
-      disk.delete(name(volume));
+  void delete(MonthFileId fileId) throws IOException {
+    Disk disk = files.directories().of(fileId);
+    if (disk.list().contains(name(fileId))) {
+      disk.delete(name(fileId));
     }
   }
 }

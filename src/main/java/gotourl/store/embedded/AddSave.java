@@ -4,7 +4,7 @@ import gotourl.journal.Batch;
 import gotourl.link.AddOptions;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 
 /**
  * Adds a link, doing as much work as possible on the caller's thread. The save loop then reads only
@@ -16,46 +16,47 @@ public final class AddSave extends NewLinkSave {
   private final byte[] codeAndRest;
 
   private AddSave(
-      LinkDecisions decisions,
+      LinkRecordWriter recordWriter,
       StoreTables tables,
       int maxBytes,
       long hash,
-      Key key,
+      LinkKey key,
       LinkContent content,
       int kind,
       byte[] codeAndRest,
       AddOptions options) {
-    super(decisions, tables, maxBytes, hash, key, content, options);
+    super(recordWriter, tables, maxBytes, hash, key, content, options);
     this.kind = kind;
     this.codeAndRest = codeAndRest;
   }
 
   /** Prepares a save for a link, which must not have tags. */
   public static AddSave of(
-      LinkDecisions decisions,
+      LinkRecordWriter recordWriter,
       StoreTables tables,
-      Key key,
+      LinkKey key,
       LinkContent content,
       AddOptions options) {
-    byte[] retry = options.idempotencyKey().map(RetryField::write).orElse(LinkFields.NO_BYTES);
+    byte[] retry = options.idempotencyKey().map(RetryField::write).orElse(LinkFrameCodec.NO_BYTES);
     byte[] fields = DomainField.before(key.domain(), fieldsWithoutTags(content, retry).write());
     int kind = fields.length == 0 ? RecordCodec.ADD : RecordCodec.ADD | RecordCodec.HAS_FIELDS;
     byte[] codeAndRest = RecordCodec.codeAndRest(key, fields, content.target());
     long hash = tables.links().keyHash().of(key.domain(), codeAndRest, 1, codeAndRest[0] & 0xff);
     int maxBytes =
         maxBytes(key, content.target()) + fields.length + content.settings().rules().footprint();
-    return new AddSave(decisions, tables, maxBytes, hash, key, content, kind, codeAndRest, options);
+    return new AddSave(
+        recordWriter, tables, maxBytes, hash, key, content, kind, codeAndRest, options);
   }
 
   @Override
   protected void prepareToDecide() {
     super.prepareToDecide();
-    decisions.touch(codeAndRest);
+    recordWriter.touch(codeAndRest);
   }
 
   @Override
   void add(Batch batch) {
-    Link link = decisions.newLink(key, content);
-    added(link, decisions.add(batch, hash(), link, kind, codeAndRest));
+    Link link = recordWriter.newLink(key, content);
+    added(link, recordWriter.add(batch, hash(), link, kind, codeAndRest));
   }
 }

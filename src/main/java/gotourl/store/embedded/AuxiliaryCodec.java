@@ -39,15 +39,15 @@ public final class AuxiliaryCodec {
   }
 
   /** Writes a payload with times relative to {@code epochMillis}, and returns the frame's kind. */
-  public static int encode(ByteBuffer out, long epochMillis, LinkRecord.Auxiliary record) {
+  public static int encode(ByteBuffer out, long epochMillis, JournalRecord.Auxiliary record) {
     return switch (record) {
-      case LinkRecord.OfCredential credential ->
+      case JournalRecord.OfCredential credential ->
           CredentialCodec.encode(out, epochMillis, credential);
-      case LinkRecord.OfVisits visits -> VisitCodec.encode(out, epochMillis, visits);
-      case LinkRecord.OfDomain domain -> DomainCodec.encode(out, epochMillis, domain);
-      case LinkRecord.OfTag tag -> TagCodec.encode(out, epochMillis, tag);
-      case LinkRecord.Document document -> DocumentCodec.encode(out, epochMillis, document);
-      case LinkRecord.OfUser user -> UserCodec.encode(out, epochMillis, user);
+      case JournalRecord.OfVisits visits -> VisitCodec.encode(out, epochMillis, visits);
+      case JournalRecord.OfDomain domain -> DomainCodec.encode(out, epochMillis, domain);
+      case JournalRecord.OfTag tag -> TagCodec.encode(out, epochMillis, tag);
+      case JournalRecord.Document document -> DocumentCodec.encode(out, epochMillis, document);
+      case JournalRecord.OfUser user -> UserCodec.encode(out, epochMillis, user);
     };
   }
 
@@ -56,7 +56,7 @@ public final class AuxiliaryCodec {
    *
    * @throws MalformedRecordException if this version of Goto could not have written it
    */
-  public static LinkRecord.Auxiliary decode(long epochMillis, int kind, ByteBuffer in) {
+  public static JournalRecord.Auxiliary decode(long epochMillis, int kind, ByteBuffer in) {
     try {
       return decode(Instant.ofEpochMilli(epochMillis + Varint.readZigzag(in)), kind, in);
     } catch (BufferUnderflowException e) {
@@ -64,7 +64,7 @@ public final class AuxiliaryCodec {
     }
   }
 
-  private static LinkRecord.Auxiliary decode(Instant time, int kind, ByteBuffer in) {
+  private static JournalRecord.Auxiliary decode(Instant time, int kind, ByteBuffer in) {
     if (VisitCodec.isVisits(kind)) {
       return VisitCodec.decode(time, in);
     }

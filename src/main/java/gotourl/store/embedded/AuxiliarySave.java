@@ -56,7 +56,7 @@ public final class AuxiliarySave<O> extends StoreSave<O> {
       records.clear();
     }
 
-    void append(Batch batch, LinkRecord.Auxiliary record) {
+    void append(Batch batch, JournalRecord.Auxiliary record) {
       payload.clear();
       int kind = AuxiliaryCodec.encode(payload, batch.segment().epochMillis(), record);
       long position = batch.append(kind, payload.array(), payload.position());

@@ -67,14 +67,14 @@ public final class AuxiliaryTables {
     return users;
   }
 
-  public void apply(LinkRecord.Auxiliary record) {
+  public void apply(JournalRecord.Auxiliary record) {
     switch (record) {
-      case LinkRecord.OfCredential credential -> credentials.apply(credential);
-      case LinkRecord.OfDomain domain -> domains.apply(domain);
-      case LinkRecord.OfTag tag -> tags.apply(tag);
-      case LinkRecord.OfVisits visited -> visits.apply(visited);
-      case LinkRecord.Document document -> documents.apply(document);
-      case LinkRecord.OfUser user -> users.apply(user);
+      case JournalRecord.OfCredential credential -> credentials.apply(credential);
+      case JournalRecord.OfDomain domain -> domains.apply(domain);
+      case JournalRecord.OfTag tag -> tags.apply(tag);
+      case JournalRecord.OfVisits visited -> visits.apply(visited);
+      case JournalRecord.Document document -> documents.apply(document);
+      case JournalRecord.OfUser user -> users.apply(user);
     }
   }
 
@@ -90,8 +90,8 @@ public final class AuxiliaryTables {
   }
 
   /** Returns records that rebuild these tables. The caller must prevent concurrent writes. */
-  public List<LinkRecord.Auxiliary> records() {
-    List<LinkRecord.Auxiliary> records = new ArrayList<>(credentials.records());
+  public List<JournalRecord.Auxiliary> records() {
+    List<JournalRecord.Auxiliary> records = new ArrayList<>(credentials.records());
     records.addAll(domains.records());
     records.addAll(tags.records());
     records.addAll(visits.records());
@@ -104,29 +104,29 @@ public final class AuxiliaryTables {
    * Returns whether a frame with this record is still needed. A record that is no longer needed
    * never becomes needed again. The result is only valid if the journal is undamaged. Thread-safe.
    */
-  public boolean isNeeded(LinkRecord.Auxiliary record) {
+  public boolean isNeeded(JournalRecord.Auxiliary record) {
     return switch (record) {
-      case LinkRecord.OfCredential credential -> credentials.isNeeded(credential);
-      case LinkRecord.OfDomain domain -> domains.isNeeded(domain);
-      case LinkRecord.OfTag tag -> tags.isNeeded(tag);
-      case LinkRecord.OfVisits visited -> visits.isNeeded(visited);
-      case LinkRecord.Document document -> documents.isNeeded(document);
-      case LinkRecord.OfUser user -> users.isNeeded(user);
+      case JournalRecord.OfCredential credential -> credentials.isNeeded(credential);
+      case JournalRecord.OfDomain domain -> domains.isNeeded(domain);
+      case JournalRecord.OfTag tag -> tags.isNeeded(tag);
+      case JournalRecord.OfVisits visited -> visits.isNeeded(visited);
+      case JournalRecord.Document document -> documents.isNeeded(document);
+      case JournalRecord.OfUser user -> users.isNeeded(user);
     };
   }
 
   /** Returns the part of a record to keep, provided that {@link #isNeeded} is true. Thread-safe. */
-  public LinkRecord.Auxiliary reduced(LinkRecord.Auxiliary record) {
-    return record instanceof LinkRecord.OfCredential credential
+  public JournalRecord.Auxiliary reduced(JournalRecord.Auxiliary record) {
+    return record instanceof JournalRecord.OfCredential credential
         ? credentials.reduced(credential)
         : record;
   }
 
   /** Returns whether the record is of a kind that is superseded frequently. */
-  public static boolean isShortLived(LinkRecord.Auxiliary record) {
-    return record instanceof LinkRecord.Used
-        || record instanceof LinkRecord.Visited
-        || record instanceof LinkRecord.OfUser;
+  public static boolean isShortLived(JournalRecord.Auxiliary record) {
+    return record instanceof JournalRecord.Used
+        || record instanceof JournalRecord.Visited
+        || record instanceof JournalRecord.OfUser;
   }
 
   /**
@@ -149,8 +149,8 @@ public final class AuxiliaryTables {
   }
 
   /** Returns the records that make {@code others} skip every number that these tables have used. */
-  public List<LinkRecord.Auxiliary> usedUpBeyond(AuxiliaryTables others, Instant now) {
-    List<LinkRecord.Auxiliary> records =
+  public List<JournalRecord.Auxiliary> usedUpBeyond(AuxiliaryTables others, Instant now) {
+    List<JournalRecord.Auxiliary> records =
         new ArrayList<>(credentials.usedUpBeyond(others.credentials, now));
     records.addAll(domains.usedUpBeyond(others.domains, now));
     records.addAll(tags.usedUpBeyond(others.tags, now));

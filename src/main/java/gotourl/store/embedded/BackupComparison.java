@@ -2,7 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.journal.FileDisk;
 import gotourl.link.Link;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.store.embedded.LinkTable.Holder.Unreadable;
 import gotourl.store.embedded.index.NumberEntry;
@@ -39,8 +39,8 @@ public record BackupComparison(long lost, long differing) {
 
   public static BackupComparison compare(
       StoreTables now, StoreTables then, Consumer<String> findings) throws IOException {
-    LinkRecord.StoreIdentity identity = now.identityIfAny();
-    LinkRecord.StoreIdentity other = then.identityIfAny();
+    JournalRecord.StoreIdentity identity = now.identityIfAny();
+    JournalRecord.StoreIdentity other = then.identityIfAny();
     if (identity != null && other != null && !Arrays.equals(identity.secret(), other.secret())) {
       throw new IOException("the backup belongs to a different data directory");
     }
@@ -80,7 +80,7 @@ public record BackupComparison(long lost, long differing) {
             || (entry == NumberEntry.NONE && now.links().damage().isDamaged()));
   }
 
-  private static String name(StoreTables tables, Key key) {
+  private static String name(StoreTables tables, LinkKey key) {
     return tables
         .auxiliary()
         .domains()

@@ -1,7 +1,7 @@
 package gotourl.store.embedded;
 
 import gotourl.io.MalformedRecordException;
-import gotourl.store.embedded.index.KeyIndex;
+import gotourl.store.embedded.index.LinkKeyIndex;
 import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.index.NumberIndex;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class CheckpointLoad {
   private static final ValueLayout.OfLong WORD = ValueLayout.JAVA_LONG_UNALIGNED;
 
   private final CheckpointFile file;
-  private final KeyIndex index;
+  private final LinkKeyIndex index;
   private final NumberIndex numbers;
   private final LongPredicate segmentExists;
   private final boolean allSegmentsExist;
@@ -33,7 +33,7 @@ final class CheckpointLoad {
   /** Creates the loader. {@code segmentExists} tests whether a position's segment still exists. */
   CheckpointLoad(
       CheckpointFile file,
-      KeyIndex index,
+      LinkKeyIndex index,
       NumberIndex numbers,
       LongPredicate segmentExists,
       boolean allSegmentsExist) {

@@ -4,7 +4,7 @@ import gotourl.io.MalformedRecordException;
 import gotourl.journal.ReplayStart;
 import gotourl.journal.ReplayStart.Mark;
 import gotourl.link.IdempotencyKey;
-import gotourl.link.code.KeyGenerator;
+import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.SipHash;
 import gotourl.store.embedded.index.NumberSet;
 import java.nio.ByteBuffer;
@@ -33,11 +33,11 @@ public record CheckpointMap(
     Mark mark,
     List<Segment> segments,
     byte[] hashSeed,
-    LinkRecord.StoreIdentity identity,
+    JournalRecord.StoreIdentity identity,
     long nextNumber,
     long[] claimed,
     Collection<Long> purging,
-    List<LinkRecord.Auxiliary> auxiliary,
+    List<JournalRecord.Auxiliary> auxiliary,
     List<RetryTable.Entry> retries,
     List<CrawlableNumbers.Page> crawlable,
     long numbersEnd,
@@ -148,7 +148,7 @@ public record CheckpointMap(
   private int auxiliaryBytes() {
     ByteBuffer payload = ByteBuffer.allocate(AuxiliaryCodec.maxBytes());
     int bytes = 0;
-    for (LinkRecord.Auxiliary record : auxiliary) {
+    for (JournalRecord.Auxiliary record : auxiliary) {
       var _ = AuxiliaryCodec.encode(payload.clear(), AUXILIARY_EPOCH_MILLIS, record);
       bytes += AUXILIARY_HEAD_BYTES + payload.position();
     }
@@ -157,15 +157,15 @@ public record CheckpointMap(
 
   private void encodeAuxiliary(ByteBuffer out) {
     ByteBuffer payload = ByteBuffer.allocate(AuxiliaryCodec.maxBytes());
-    for (LinkRecord.Auxiliary record : auxiliary) {
+    for (JournalRecord.Auxiliary record : auxiliary) {
       int kind = AuxiliaryCodec.encode(payload.clear(), AUXILIARY_EPOCH_MILLIS, record);
       out.putInt(kind).putInt(payload.position()).put(payload.flip());
     }
   }
 
-  private static List<LinkRecord.Auxiliary> decodeAuxiliary(ByteBuffer in) {
+  private static List<JournalRecord.Auxiliary> decodeAuxiliary(ByteBuffer in) {
     int end = in.getInt() + in.position();
-    List<LinkRecord.Auxiliary> records = new ArrayList<>();
+    List<JournalRecord.Auxiliary> records = new ArrayList<>();
     while (in.position() < end) {
       int kind = in.getInt();
       int bytes = in.getInt();
@@ -194,7 +194,7 @@ public record CheckpointMap(
     byte[] seed = new byte[SipHash.KEY_BYTES];
     in.get(seed);
     boolean foldsCase = (in.get() & FOLDS_CASE) != 0;
-    byte[] secret = new byte[KeyGenerator.SECRET_BYTES];
+    byte[] secret = new byte[CodeGenerator.SECRET_BYTES];
     in.get(secret);
     long nextNumber = in.getLong();
     long[] claimed = new long[in.getInt()];
@@ -205,7 +205,7 @@ public record CheckpointMap(
     for (int left = in.getInt(); left > 0; left--) {
       purging.add(in.getLong());
     }
-    List<LinkRecord.Auxiliary> auxiliary = decodeAuxiliary(in);
+    List<JournalRecord.Auxiliary> auxiliary = decodeAuxiliary(in);
     List<RetryTable.Entry> retries = new ArrayList<>();
     for (int left = in.getInt(); left > 0; left--) {
       IdempotencyKey key = new IdempotencyKey(in.getLong(), in.getLong(), in.getLong());
@@ -234,7 +234,7 @@ public record CheckpointMap(
         mark,
         segments,
         seed,
-        new LinkRecord.StoreIdentity(foldsCase, secret),
+        new JournalRecord.StoreIdentity(foldsCase, secret),
         nextNumber,
         claimed,
         purging,

@@ -1,7 +1,7 @@
 package gotourl.store.embedded;
 
 import gotourl.journal.Disk;
-import gotourl.store.embedded.index.KeyIndex;
+import gotourl.store.embedded.index.LinkKeyIndex;
 import gotourl.store.embedded.index.NumberIndex;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -32,10 +32,10 @@ public final class CheckpointWriter implements AutoCloseable {
     this.file = file;
   }
 
-  void shards(KeyIndex index) throws IOException {
+  void shards(LinkKeyIndex index) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment words = MemorySegment.NULL;
-      for (int shard = 0; shard < KeyIndex.SHARDS; shard++) {
+      for (int shard = 0; shard < LinkKeyIndex.SHARDS; shard++) {
         int count = index.maxWords(shard) == 0 ? 0 : -1;
         while (count < 0) {
           long bytes = (long) index.maxWords(shard) * Long.BYTES;

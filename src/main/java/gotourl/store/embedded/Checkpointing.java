@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * syncs the journal, appends the block map, renames the file and syncs the directory. The journal
  * is synced first because, under a relaxed sync policy, the blocks may refer to unsynced frames.
  */
-public final class Checkpointing implements Maintenance.Duty {
+public final class Checkpointing implements Maintenance.Task {
 
   private static final Logger LOG = System.getLogger(Checkpointing.class.getName());
 

@@ -1,10 +1,10 @@
 package gotourl.store.embedded;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.NewCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.StoredCredential;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
@@ -83,14 +83,14 @@ public final class CredentialCodec {
   }
 
   /** Writes a payload with times relative to {@code epochMillis}, and returns the frame's kind. */
-  static int encode(ByteBuffer out, long epochMillis, LinkRecord.OfCredential record) {
+  static int encode(ByteBuffer out, long epochMillis, JournalRecord.OfCredential record) {
     return switch (record) {
-      case LinkRecord.Issued(StoredCredential stored) -> encodeSecret(out, epochMillis, stored);
-      case LinkRecord.Revoked(int number, Instant time) -> {
+      case JournalRecord.Issued(StoredCredential stored) -> encodeSecret(out, epochMillis, stored);
+      case JournalRecord.Revoked(int number, Instant time) -> {
         encodeTimeAndNumber(out, epochMillis, time, number);
         yield REVOKE;
       }
-      case LinkRecord.Used(int number, Instant time) -> {
+      case JournalRecord.Used(int number, Instant time) -> {
         encodeTimeAndNumber(out, epochMillis, time, number);
         yield USE;
       }
@@ -136,16 +136,16 @@ public final class CredentialCodec {
   }
 
   /** Reads the part of a payload that follows its time. */
-  static LinkRecord.OfCredential decode(Instant time, int kind, ByteBuffer in) {
+  static JournalRecord.OfCredential decode(Instant time, int kind, ByteBuffer in) {
     long number = Varint.read(in);
     if (number < CredentialTable.MIN_NUMBER || number > CredentialTable.MAX_NUMBER) {
       throw new MalformedRecordException("invalid credential number " + number);
     }
-    LinkRecord.OfCredential record =
+    JournalRecord.OfCredential record =
         switch (kind) {
-          case SECRET -> new LinkRecord.Issued(decodeSecret(in, time, (int) number));
-          case REVOKE -> new LinkRecord.Revoked((int) number, time);
-          case USE -> new LinkRecord.Used((int) number, time);
+          case SECRET -> new JournalRecord.Issued(decodeSecret(in, time, (int) number));
+          case REVOKE -> new JournalRecord.Revoked((int) number, time);
+          case USE -> new JournalRecord.Used((int) number, time);
           default -> throw new IllegalArgumentException("unexpected frame kind " + kind);
         };
     if (in.hasRemaining()) {

@@ -2,12 +2,12 @@ package gotourl.store.embedded;
 
 import static java.util.Objects.requireNonNull;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.RevokedCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.StoredCredential;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * may read it.
  */
 public final class CredentialTable
-    implements AuxiliaryTable<CredentialTable, LinkRecord.OfCredential> {
+    implements AuxiliaryTable<CredentialTable, JournalRecord.OfCredential> {
 
   /** The placeholder hash of a revoked credential, which matches no API key. */
   private static final SecretHash NO_HASH = SecretHash.of(new byte[SecretHash.BYTES]);
@@ -70,12 +70,12 @@ public final class CredentialTable
   }
 
   @Override
-  public void apply(LinkRecord.OfCredential record) {
+  public void apply(JournalRecord.OfCredential record) {
     int number = record.number();
     switch (record) {
-      case LinkRecord.Issued(StoredCredential stored) -> put(stored);
-      case LinkRecord.Revoked(int _, Instant time) -> revoke(number, time);
-      case LinkRecord.Used used -> {
+      case JournalRecord.Issued(StoredCredential stored) -> put(stored);
+      case JournalRecord.Revoked(int _, Instant time) -> revoke(number, time);
+      case JournalRecord.Used used -> {
         StoredCredential stored = byNumber.get(number);
         if (stored != null) {
           put(stored.usedAt(used.time()));
@@ -141,18 +141,19 @@ public final class CredentialTable
   }
 
   /** Returns records that rebuild this table. The caller must prevent concurrent writes. */
-  List<LinkRecord.OfCredential> records() {
-    List<LinkRecord.OfCredential> records = new ArrayList<>();
+  List<JournalRecord.OfCredential> records() {
+    List<JournalRecord.OfCredential> records = new ArrayList<>();
     CredentialTable rebuilt = new CredentialTable();
     for (StoredCredential stored : barred.values()) {
       addTo(records, stored);
       records.add(
-          new LinkRecord.Revoked(stored.credential().number(), requireNonNull(stored.lastUsed())));
+          new JournalRecord.Revoked(
+              stored.credential().number(), requireNonNull(stored.lastUsed())));
     }
     for (RevokedCredential each : revoked.values()) {
       if (!barred.containsKey(each.number())) {
         records.add(nameOf(each));
-        records.add(new LinkRecord.Revoked(each.number(), each.revoked()));
+        records.add(new JournalRecord.Revoked(each.number(), each.revoked()));
       }
     }
     all().forEach(stored -> addTo(records, stored));
@@ -161,50 +162,52 @@ public final class CredentialTable
     return records;
   }
 
-  private static void addTo(List<LinkRecord.OfCredential> records, StoredCredential stored) {
-    records.add(new LinkRecord.Issued(stored));
+  private static void addTo(List<JournalRecord.OfCredential> records, StoredCredential stored) {
+    records.add(new JournalRecord.Issued(stored));
     Instant used = stored.lastUsed();
     if (used != null) {
-      records.add(new LinkRecord.Used(stored.credential().number(), used));
+      records.add(new JournalRecord.Used(stored.credential().number(), used));
     }
   }
 
   /**
    * Returns the records that make {@code other} skip every credential number used in this table.
    */
-  List<LinkRecord.OfCredential> usedUpBeyond(CredentialTable other, Instant now) {
+  List<JournalRecord.OfCredential> usedUpBeyond(CredentialTable other, Instant now) {
     return nextNumber > other.nextNumber
-        ? List.of(new LinkRecord.Revoked(nextNumber - 1, now))
+        ? List.of(new JournalRecord.Revoked(nextNumber - 1, now))
         : List.of();
   }
 
   /** Returns a record that keeps the name of a revoked credential but matches no API key. */
-  private static LinkRecord.Issued nameOf(RevokedCredential revoked) {
+  private static JournalRecord.Issued nameOf(RevokedCredential revoked) {
     Credential credential =
         new Credential(revoked.number(), revoked.name(), Set.of(), CredentialLimits.NONE);
-    return new LinkRecord.Issued(
+    return new JournalRecord.Issued(
         new StoredCredential(credential, NO_HASH, false, revoked.created(), null, null));
   }
 
   /** Returns the part of a record to keep. {@link #isNeeded} must be true for the record. */
-  LinkRecord.OfCredential reduced(LinkRecord.OfCredential record) {
+  JournalRecord.OfCredential reduced(JournalRecord.OfCredential record) {
     RevokedCredential known = revoked.get(record.number());
     boolean isOver = isRevoked(record.number()) && !barred.containsKey(record.number());
-    return record instanceof LinkRecord.Issued && known != null && isOver ? nameOf(known) : record;
+    return record instanceof JournalRecord.Issued && known != null && isOver
+        ? nameOf(known)
+        : record;
   }
 
   /**
    * Returns whether a frame with this record is still needed. A revocation record is kept forever,
    * because it takes only ten bytes and prevents the API key from becoming valid again.
    */
-  boolean isNeeded(LinkRecord.OfCredential record) {
+  boolean isNeeded(JournalRecord.OfCredential record) {
     return switch (record) {
-      case LinkRecord.Issued issued ->
+      case JournalRecord.Issued issued ->
           !isRevoked(issued.number())
               || revoked.containsKey(issued.number())
               || barred.containsKey(issued.number());
-      case LinkRecord.Revoked revoked -> true;
-      case LinkRecord.Used used -> isLastUse(used);
+      case JournalRecord.Revoked revoked -> true;
+      case JournalRecord.Used used -> isLastUse(used);
     };
   }
 
@@ -242,7 +245,7 @@ public final class CredentialTable
   }
 
   /** Returns whether this record is, or may become, the credential's latest recorded use. */
-  private boolean isLastUse(LinkRecord.Used used) {
+  private boolean isLastUse(JournalRecord.Used used) {
     int next = nextNumber;
     StoredCredential active = byNumber.get(used.number());
     StoredCredential stored = active == null ? barred.get(used.number()) : active;

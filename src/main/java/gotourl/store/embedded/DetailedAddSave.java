@@ -5,7 +5,7 @@ import gotourl.link.AddOptions;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.Tags;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -22,23 +22,23 @@ public final class DetailedAddSave extends NewLinkSave {
   private @Nullable Link added;
 
   public DetailedAddSave(
-      LinkDecisions decisions,
+      LinkRecordWriter recordWriter,
       StoreTables tables,
-      Key key,
+      LinkKey key,
       LinkContent content,
       AddOptions options) {
-    this(decisions, tables, key, content, options, LinkFields.NO_BYTES);
+    this(recordWriter, tables, key, content, options, LinkFrameCodec.NO_BYTES);
   }
 
   DetailedAddSave(
-      LinkDecisions decisions,
+      LinkRecordWriter recordWriter,
       StoreTables tables,
-      Key key,
+      LinkKey key,
       LinkContent content,
       AddOptions options,
       byte[] unknown) {
     super(
-        decisions,
+        recordWriter,
         tables,
         maxBytes(key, content) + RetryField.BYTES + unknown.length,
         tables.links().hashed(key).hash(),
@@ -50,11 +50,11 @@ public final class DetailedAddSave extends NewLinkSave {
 
   @Override
   void add(Batch batch) {
-    decisions.tags().frames().begin();
+    recordWriter.tags().frames().begin();
     if (NumberedTags.isNone(content.metadata().tags())) {
       add(batch, Tags.NONE);
     } else {
-      decisions
+      recordWriter
           .tags()
           .intern(batch, content.metadata().tags())
           .ifPresentOrElse(interned -> add(batch, interned), this::decidedTooManyTags);
@@ -63,7 +63,7 @@ public final class DetailedAddSave extends NewLinkSave {
 
   private void add(Batch batch, Tags interned) {
     LinkContent numbered = content.withMetadata(content.metadata().withTags(interned));
-    Link link = decisions.newLink(batch, key, numbered, options.origin());
+    Link link = recordWriter.newLink(batch, key, numbered, options.origin());
     byte[] further =
         options
             .idempotencyKey()
@@ -71,8 +71,8 @@ public final class DetailedAddSave extends NewLinkSave {
             .orElseGet(() -> VisitsField.write(options.origin().visits()));
     byte[] fields = Arrays.copyOf(further, further.length + unknown.length);
     System.arraycopy(unknown, 0, fields, further.length, unknown.length);
-    long position = decisions.addVersion(batch, hash(), link, fields);
-    change(decisions.tags().frames().change());
+    long position = recordWriter.addVersion(batch, hash(), link, fields);
+    change(recordWriter.tags().frames().change());
     added = link;
     added(link, position);
   }
@@ -81,7 +81,7 @@ public final class DetailedAddSave extends NewLinkSave {
   protected void publish() {
     super.publish();
     if (added != null) {
-      tables().auxiliary().tags().count(LinkDecisions.counted(added), 1);
+      tables().auxiliary().tags().count(LinkRecordWriter.counted(added), 1);
       if (options.origin().visits() > 0) {
         tables().auxiliary().visits().atLeast(added.number(), options.origin().visits());
       }

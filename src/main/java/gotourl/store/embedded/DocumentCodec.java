@@ -41,7 +41,7 @@ public final class DocumentCodec {
   }
 
   /** Writes a payload with times relative to {@code epochMillis}, and returns the frame's kind. */
-  static int encode(ByteBuffer out, long epochMillis, LinkRecord.Document record) {
+  static int encode(ByteBuffer out, long epochMillis, JournalRecord.Document record) {
     Varint.writeZigzag(out, record.time().toEpochMilli() - epochMillis);
     Varint.write(out, record.revision());
     RecordText.write(out, record.name());
@@ -50,7 +50,7 @@ public final class DocumentCodec {
   }
 
   /** Reads the part of a payload that follows its time. */
-  static LinkRecord.Document decode(Instant time, int kind, ByteBuffer in) {
+  static JournalRecord.Document decode(Instant time, int kind, ByteBuffer in) {
     long revision = Varint.read(in);
     String name = RecordText.read(in);
     Optional<String> body = kind == SET ? Optional.of(RecordText.read(in)) : Optional.empty();
@@ -60,6 +60,6 @@ public final class DocumentCodec {
     if (revision < 0 || !DocumentStore.isValid(name, body.orElse(""))) {
       throw new MalformedRecordException("a document is invalid");
     }
-    return new LinkRecord.Document(revision, name, body, time);
+    return new JournalRecord.Document(revision, name, body, time);
   }
 }

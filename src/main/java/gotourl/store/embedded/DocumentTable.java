@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * The table of documents, restored from the journal. One thread writes it (first recovery, then the
  * save loop), and any thread may read it.
  */
-public final class DocumentTable implements AuxiliaryTable<DocumentTable, LinkRecord.Document> {
+public final class DocumentTable implements AuxiliaryTable<DocumentTable, JournalRecord.Document> {
 
-  private final Map<String, LinkRecord.Document> records = new ConcurrentHashMap<>();
+  private final Map<String, JournalRecord.Document> records = new ConcurrentHashMap<>();
   private final NavigableMap<String, String> bodies = new ConcurrentSkipListMap<>();
   private volatile long nextRevision;
 
@@ -27,7 +27,7 @@ public final class DocumentTable implements AuxiliaryTable<DocumentTable, LinkRe
   }
 
   @Override
-  public void apply(LinkRecord.Document record) {
+  public void apply(JournalRecord.Document record) {
     if (record.body().isPresent()) {
       records.put(record.name(), record);
       bodies.put(record.name(), record.body().get());
@@ -50,7 +50,7 @@ public final class DocumentTable implements AuxiliaryTable<DocumentTable, LinkRe
   }
 
   /** Returns records that rebuild this table. The caller must prevent concurrent writes. */
-  List<LinkRecord.Document> records() {
+  List<JournalRecord.Document> records() {
     return List.copyOf(records.values());
   }
 
@@ -58,13 +58,13 @@ public final class DocumentTable implements AuxiliaryTable<DocumentTable, LinkRe
    * Returns whether compaction must keep this record: a deletion, a document's newest record, or
    * one that has not been applied yet.
    */
-  boolean isNeeded(LinkRecord.Document record) {
+  boolean isNeeded(JournalRecord.Document record) {
     // Read nextRevision before records, because the writer thread updates nextRevision last.
     return record.body().isEmpty() || record.revision() >= nextRevision || isCurrent(record);
   }
 
-  private boolean isCurrent(LinkRecord.Document record) {
-    LinkRecord.Document current = records.get(record.name());
+  private boolean isCurrent(JournalRecord.Document record) {
+    JournalRecord.Document current = records.get(record.name());
     return current != null && current.revision() == record.revision();
   }
 }

@@ -71,19 +71,19 @@ public final class DomainCodec {
   }
 
   /** Writes a payload with times relative to {@code epochMillis}, and returns the frame's kind. */
-  static int encode(ByteBuffer out, long epochMillis, LinkRecord.OfDomain record) {
+  static int encode(ByteBuffer out, long epochMillis, JournalRecord.OfDomain record) {
     Varint.writeZigzag(out, record.time().toEpochMilli() - epochMillis);
     Varint.write(out, record.number());
     return switch (record) {
-      case LinkRecord.DomainSet(NamedDomain domain, Instant _) -> {
+      case JournalRecord.DomainSet(NamedDomain domain, Instant _) -> {
         encode(out, domain);
         yield SET;
       }
-      case LinkRecord.DomainOptionsSet(int _, DomainOptions options, Instant _) -> {
+      case JournalRecord.DomainOptionsSet(int _, DomainOptions options, Instant _) -> {
         encode(out, options);
         yield OPTIONS;
       }
-      case LinkRecord.DomainRemoved _ -> REMOVED;
+      case JournalRecord.DomainRemoved _ -> REMOVED;
     };
   }
 
@@ -101,16 +101,16 @@ public final class DomainCodec {
   }
 
   /** Reads the part of a payload that follows its time. */
-  static LinkRecord.OfDomain decode(Instant time, int kind, ByteBuffer in) {
+  static JournalRecord.OfDomain decode(Instant time, int kind, ByteBuffer in) {
     long number = Varint.read(in);
     if (number < 0 || number > DomainTable.MAX_NUMBER || (number == 0 && kind == REMOVED)) {
       throw new MalformedRecordException("invalid domain number " + number);
     }
-    LinkRecord.OfDomain record =
+    JournalRecord.OfDomain record =
         switch (kind) {
-          case SET -> new LinkRecord.DomainSet(decodeSet(in, (int) number), time);
-          case OPTIONS -> new LinkRecord.DomainOptionsSet((int) number, decodeOptions(in), time);
-          default -> new LinkRecord.DomainRemoved((int) number, time);
+          case SET -> new JournalRecord.DomainSet(decodeSet(in, (int) number), time);
+          case OPTIONS -> new JournalRecord.DomainOptionsSet((int) number, decodeOptions(in), time);
+          default -> new JournalRecord.DomainRemoved((int) number, time);
         };
     if (in.hasRemaining()) {
       throw new NewerVersionException("a domain has unknown fields");

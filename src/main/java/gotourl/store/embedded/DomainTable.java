@@ -13,18 +13,18 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * The table of domains, restored from the journal. One thread writes it (first recovery, then the
  * save loop), and any thread may read it.
  */
-public final class DomainTable implements AuxiliaryTable<DomainTable, LinkRecord.OfDomain> {
+public final class DomainTable implements AuxiliaryTable<DomainTable, JournalRecord.OfDomain> {
 
   public static final int MAX_NUMBER = Integer.MAX_VALUE - 1;
 
   private static final int FIRST_NUMBER = DomainKey.DEFAULT_NUMBER + 1;
 
   /** The newest record of each domain. An unconfigured default domain has no record. */
-  private final NavigableMap<Integer, LinkRecord.DomainSet> byNumber =
+  private final NavigableMap<Integer, JournalRecord.DomainSet> byNumber =
       new ConcurrentSkipListMap<>();
 
   /** The newest options of each domain that has ever had any. */
-  private final NavigableMap<Integer, LinkRecord.DomainOptionsSet> options =
+  private final NavigableMap<Integer, JournalRecord.DomainOptionsSet> options =
       new ConcurrentSkipListMap<>();
 
   private volatile int nextNumber = FIRST_NUMBER;
@@ -50,11 +50,11 @@ public final class DomainTable implements AuxiliaryTable<DomainTable, LinkRecord
   }
 
   @Override
-  public void apply(LinkRecord.OfDomain record) {
+  public void apply(JournalRecord.OfDomain record) {
     switch (record) {
-      case LinkRecord.DomainSet set -> byNumber.put(set.number(), set);
-      case LinkRecord.DomainOptionsSet set -> options.put(set.number(), set);
-      case LinkRecord.DomainRemoved removed -> {
+      case JournalRecord.DomainSet set -> byNumber.put(set.number(), set);
+      case JournalRecord.DomainOptionsSet set -> options.put(set.number(), set);
+      case JournalRecord.DomainRemoved removed -> {
         byNumber.remove(removed.number());
         options.remove(removed.number());
       }
@@ -66,7 +66,7 @@ public final class DomainTable implements AuxiliaryTable<DomainTable, LinkRecord
   private DomainList list() {
     NamedDomain first = NamedDomain.ofDefault(ofDefault);
     List<NamedDomain> others = new ArrayList<>();
-    for (LinkRecord.DomainSet set : byNumber.values()) {
+    for (JournalRecord.DomainSet set : byNumber.values()) {
       if (set.number() == DomainKey.DEFAULT_NUMBER) {
         first = first.withFallbacks(set.domain().fallbacks());
       } else {
@@ -77,7 +77,7 @@ public final class DomainTable implements AuxiliaryTable<DomainTable, LinkRecord
   }
 
   private NamedDomain withOptions(NamedDomain domain) {
-    LinkRecord.DomainOptionsSet set = options.get(domain.number());
+    JournalRecord.DomainOptionsSet set = options.get(domain.number());
     return set == null ? domain : domain.withOptions(set.options());
   }
 
@@ -102,8 +102,8 @@ public final class DomainTable implements AuxiliaryTable<DomainTable, LinkRecord
   }
 
   /** Returns records that rebuild this table. The caller must prevent concurrent writes. */
-  List<LinkRecord.OfDomain> records() {
-    List<LinkRecord.OfDomain> records = new ArrayList<>(byNumber.values());
+  List<JournalRecord.OfDomain> records() {
+    List<JournalRecord.OfDomain> records = new ArrayList<>(byNumber.values());
     records.addAll(options.values());
     DomainTable rebuilt = new DomainTable();
     records.forEach(rebuilt::apply);
@@ -112,23 +112,23 @@ public final class DomainTable implements AuxiliaryTable<DomainTable, LinkRecord
   }
 
   /** Returns the records that make {@code other} skip every domain number used in this table. */
-  List<LinkRecord.OfDomain> usedUpBeyond(DomainTable other, Instant current) {
+  List<JournalRecord.OfDomain> usedUpBeyond(DomainTable other, Instant current) {
     return nextNumber > other.nextNumber && !byNumber.containsKey(nextNumber - 1)
-        ? List.of(new LinkRecord.DomainRemoved(nextNumber - 1, current))
+        ? List.of(new JournalRecord.DomainRemoved(nextNumber - 1, current))
         : List.of();
   }
 
   /**
    * Returns whether compaction must keep this record: a domain's newest of its kind, or a removal.
    */
-  boolean isNeeded(LinkRecord.OfDomain record) {
+  boolean isNeeded(JournalRecord.OfDomain record) {
     return switch (record) {
-      case LinkRecord.DomainSet set ->
+      case JournalRecord.DomainSet set ->
           // Read nextNumber before byNumber, because the writer thread updates nextNumber last.
           set.number() >= nextNumber || set.equals(byNumber.get(set.number()));
-      case LinkRecord.DomainOptionsSet set ->
+      case JournalRecord.DomainOptionsSet set ->
           set.number() >= nextNumber || set.equals(options.get(set.number()));
-      case LinkRecord.DomainRemoved _ -> true;
+      case JournalRecord.DomainRemoved _ -> true;
     };
   }
 }

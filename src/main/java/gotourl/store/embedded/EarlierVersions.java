@@ -5,7 +5,7 @@ import gotourl.journal.Disk;
 import gotourl.journal.SegmentFrames;
 import gotourl.journal.SegmentHeader;
 import gotourl.journal.Segments;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
@@ -22,7 +22,7 @@ public final class EarlierVersions extends VersionSearch {
 
   /** The search state of one link whose requested version has not been found yet. */
   private static final class Chain {
-    private final Key key;
+    private final LinkKey key;
     private final int wanted;
 
     /** The number of the next segment to search for this link. */
@@ -33,7 +33,7 @@ public final class EarlierVersions extends VersionSearch {
 
     private long beforeSeen;
 
-    Chain(Key key, int wanted, long segment) {
+    Chain(LinkKey key, int wanted, long segment) {
       this.key = key;
       this.wanted = wanted;
       this.segment = segment;
@@ -44,14 +44,14 @@ public final class EarlierVersions extends VersionSearch {
     }
   }
 
-  private final Map<Key, Integer> versions;
+  private final Map<LinkKey, Integer> versions;
 
   private final Map<Long, Chain> chains = new HashMap<>();
 
   private boolean hasBegun;
 
   public EarlierVersions(
-      LinkTable table, Segments segments, Disk disk, Map<Key, Integer> versions) {
+      LinkTable table, Segments segments, Disk disk, Map<LinkKey, Integer> versions) {
     super(table, segments, disk);
     this.versions = Map.copyOf(versions);
   }

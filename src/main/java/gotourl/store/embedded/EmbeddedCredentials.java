@@ -1,10 +1,10 @@
 package gotourl.store.embedded;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Credential;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.RevokedCredential;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.StoredCredential;
 import gotourl.access.UserStore;
 import gotourl.journal.Batch;
@@ -19,7 +19,7 @@ import java.util.function.Function;
 
 /** The embedded {@link CredentialStore}, which saves to the link journal and reads from memory. */
 record EmbeddedCredentials(
-    StoreTables tables, CredentialDecisions decisions, SaveLoop saveLoop, UserStore users)
+    StoreTables tables, CredentialRecordWriter recordWriter, SaveLoop saveLoop, UserStore users)
     implements CredentialStore {
 
   /** A revocation record is written twice, in case one copy is damaged. */
@@ -49,7 +49,7 @@ record EmbeddedCredentials(
   public CompletionStage<Added> add(NewCredential requested, SecretHash hash) {
     return save(
         maxBytes(requested),
-        batch -> decisions.rules(batch).add(requested, hash),
+        batch -> recordWriter.rules(batch).add(requested, hash),
         unsaved -> unsaved);
   }
 
@@ -57,7 +57,7 @@ record EmbeddedCredentials(
   public CompletionStage<Added> replaceAdminSecret(NewCredential requested, SecretHash hash) {
     return save(
         maxBytes(requested),
-        batch -> decisions.rules(batch).replaceAdminSecret(requested, hash),
+        batch -> recordWriter.rules(batch).replaceAdminSecret(requested, hash),
         unsaved -> unsaved);
   }
 
@@ -68,7 +68,7 @@ record EmbeddedCredentials(
         new NewCredential(
             credential.name(), credential.scopes(), credential.limits(), stored.expires());
     return save(
-        maxBytes(requested), batch -> decisions.rules(batch).adopt(stored), unsaved -> unsaved);
+        maxBytes(requested), batch -> recordWriter.rules(batch).adopt(stored), unsaved -> unsaved);
   }
 
   @Override
@@ -81,7 +81,7 @@ record EmbeddedCredentials(
     return save(
         RecordCodec.FRAME_OVERHEAD_BYTES,
         batch -> {
-          decisions.skipNumbers(batch, next);
+          recordWriter.skipNumbers(batch, next);
           return new Written();
         },
         unsaved -> unsaved);
@@ -91,7 +91,7 @@ record EmbeddedCredentials(
   public CompletionStage<Claim> claimNumber() {
     return save(
         RecordCodec.FRAME_OVERHEAD_BYTES,
-        batch -> decisions.rules(batch).claimNumber(),
+        batch -> recordWriter.rules(batch).claimNumber(),
         unsaved -> unsaved);
   }
 
@@ -106,7 +106,7 @@ record EmbeddedCredentials(
   public CompletionStage<Removed> revoke(int number) {
     return save(
         RecordCodec.FRAME_OVERHEAD_BYTES + MAX_REVOCATION_BYTES,
-        batch -> decisions.rules(batch).revoke(number),
+        batch -> recordWriter.rules(batch).revoke(number),
         unsaved -> unsaved);
   }
 
@@ -115,7 +115,7 @@ record EmbeddedCredentials(
     return save(
         uses.size() * RecordCodec.FRAME_OVERHEAD_BYTES,
         batch -> {
-          decisions.recordUses(batch, uses);
+          recordWriter.recordUses(batch, uses);
           return new Written();
         },
         unsaved -> unsaved);
@@ -126,7 +126,7 @@ record EmbeddedCredentials(
     Function<LinkStore.Unsaved, Unsaved> convert =
         unsaved -> new Unsaved(unsaved.cause().message(), unsaved.retryAfter());
     return new AuxiliarySave<>(
-            tables, maxBytes, decisions.frames(), decision, convert.andThen(onUnsaved))
+            tables, maxBytes, recordWriter.frames(), decision, convert.andThen(onUnsaved))
         .submitTo(saveLoop);
   }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** The embedded {@link DocumentStore}, which saves to the link journal and reads from memory. */
-record EmbeddedDocuments(StoreTables tables, DocumentDecisions decisions, SaveLoop saveLoop)
+record EmbeddedDocuments(StoreTables tables, DocumentRecordWriter recordWriter, SaveLoop saveLoop)
     implements DocumentStore {
 
   @Override
@@ -20,14 +20,14 @@ record EmbeddedDocuments(StoreTables tables, DocumentDecisions decisions, SaveLo
   public CompletionStage<Outcome> put(String name, String body) {
     DocumentStore.requireValid(name, body);
     return save(
-        frameBytes(name.length() + body.length()), batch -> decisions.put(batch, name, body));
+        frameBytes(name.length() + body.length()), batch -> recordWriter.put(batch, name, body));
   }
 
   @Override
   public CompletionStage<Outcome> delete(String name) {
     // A deletion is written twice. A name that is too long to exist is not written at all.
     int chars = Math.min(name.length(), MAX_DOCUMENT_CHARS);
-    return save(2 * frameBytes(chars), batch -> decisions.delete(batch, name));
+    return save(2 * frameBytes(chars), batch -> recordWriter.delete(batch, name));
   }
 
   private static int frameBytes(int chars) {
@@ -35,7 +35,8 @@ record EmbeddedDocuments(StoreTables tables, DocumentDecisions decisions, SaveLo
   }
 
   private CompletionStage<Outcome> save(int maxBytes, Function<Batch, Outcome> decision) {
-    return new AuxiliarySave<>(tables, maxBytes, decisions.frames(), decision, unsaved -> unsaved)
+    return new AuxiliarySave<>(
+            tables, maxBytes, recordWriter.frames(), decision, unsaved -> unsaved)
         .submitTo(saveLoop);
   }
 }

@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 /** The embedded {@link Domains}, which saves to the link journal and reads from memory. */
 record EmbeddedDomains(
     StoreTables tables,
-    DomainDecisions decisions,
+    DomainRecordWriter recordWriter,
     SaveLoop saveLoop,
     Function<ListRequest, PendingPage> list)
     implements Domains {
@@ -55,7 +55,7 @@ record EmbeddedDomains(
             + (options.equals(DomainOptions.NONE) ? 0 : MAX_OPTIONS_BYTES);
     return save(
         maxBytes,
-        batch -> decisions.create(batch, name, foldsCase, fallbacks, options),
+        batch -> recordWriter.create(batch, name, foldsCase, fallbacks, options),
         unsaved -> unsaved);
   }
 
@@ -64,7 +64,7 @@ record EmbeddedDomains(
     AtomicBoolean needsIndexing = new AtomicBoolean();
     UnaryOperator<NamedDomain> watched = DomainRules.watchIndexing(change, needsIndexing);
     return this.<Changed>save(
-            MAX_BYTES, batch -> decisions.change(batch, number, watched), unsaved -> unsaved)
+            MAX_BYTES, batch -> recordWriter.change(batch, number, watched), unsaved -> unsaved)
         .thenCompose(changed ->
             changed instanceof Saved saved && needsIndexing.get()
                 ? indexCodes(saved, Cursor.start(ListRequest.Order.NEWEST))
@@ -102,12 +102,12 @@ record EmbeddedDomains(
     return this.<Optional<Removed>>save(
             MAX_REMOVAL_BYTES,
             _ -> {
-              closed.set(decisions.close(number));
+              closed.set(recordWriter.close(number));
               return closed.get() ? Optional.empty() : Optional.of(DOUBLE_REMOVAL);
             },
             unsaved -> {
               if (closed.get()) {
-                decisions.reopen(number);
+                recordWriter.reopen(number);
               }
               return Optional.of(unsaved);
             })
@@ -126,7 +126,7 @@ record EmbeddedDomains(
   }
 
   private CompletionStage<Removed> abortRemoval(int number, Removed why) {
-    decisions.reopen(number);
+    recordWriter.reopen(number);
     return CompletableFuture.completedFuture(why);
   }
 
@@ -134,19 +134,19 @@ record EmbeddedDomains(
     return save(
         MAX_REMOVAL_BYTES,
         batch -> {
-          Removed removed = decisions.remove(batch, number);
-          decisions.reopen(number);
+          Removed removed = recordWriter.remove(batch, number);
+          recordWriter.reopen(number);
           return removed;
         },
         unsaved -> {
-          decisions.reopen(number);
+          recordWriter.reopen(number);
           return unsaved;
         });
   }
 
   private <O> CompletionStage<O> save(
       int maxBytes, Function<Batch, O> decision, Function<Unsaved, O> onUnsaved) {
-    return new AuxiliarySave<>(tables, maxBytes, decisions.frames(), decision, onUnsaved)
+    return new AuxiliarySave<>(tables, maxBytes, recordWriter.frames(), decision, onUnsaved)
         .submitTo(saveLoop);
   }
 }

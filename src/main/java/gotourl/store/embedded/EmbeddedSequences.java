@@ -9,7 +9,7 @@ import gotourl.link.LinkStore.Claimed;
 import gotourl.link.LinkStore.Continued;
 import gotourl.link.LinkStore.Range;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.CodeGenerator.Generator;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -25,7 +25,10 @@ import java.util.stream.IntStream;
  * {@link LinkStore} for the contracts.
  */
 record EmbeddedSequences(
-    StoreTables tables, SequenceDecisions decisions, SaveLoop saveLoop, TimelineDuty timeline) {
+    StoreTables tables,
+    SequenceRecordWriter recordWriter,
+    SaveLoop saveLoop,
+    CopyDetectionTask timeline) {
 
   private static final Logger LOG = System.getLogger(EmbeddedSequences.class.getName());
 
@@ -38,7 +41,7 @@ record EmbeddedSequences(
     try {
       // Mark the data directory as forked before adopting the generator. Otherwise, after a
       // restart, this store and the generator's source could generate the same short codes.
-      if (decisions.wouldAdopt(generator)) {
+      if (recordWriter.wouldAdopt(generator)) {
         timeline.forkAtNextClaim();
       }
     } catch (IOException e) {
@@ -50,7 +53,7 @@ record EmbeddedSequences(
         tables, (LinkStore.NUMBERS + 2) * RecordCodec.FRAME_OVERHEAD_BYTES) {
       @Override
       protected void decide(Batch batch) {
-        Optional<LinkChange> adopted = decisions.adopt(batch, generator);
+        Optional<LinkChange> adopted = recordWriter.adopt(batch, generator);
         adopted.ifPresent(this::change);
         decided(adopted.isPresent() ? new Continued() : new AlreadyInUse());
       }
@@ -67,9 +70,9 @@ record EmbeddedSequences(
     return new ClaimSave(maxClaimBytes()) {
       @Override
       protected void decide(Batch batch) {
-        List<LinkChange> changes = new ArrayList<>(decisions.fork(batch));
-        long first = Math.max(floor, decisions.claimed(sequence));
-        changes.add(decisions.claim(batch, sequence, first + count));
+        List<LinkChange> changes = new ArrayList<>(recordWriter.fork(batch));
+        long first = Math.max(floor, recordWriter.claimed(sequence));
+        changes.add(recordWriter.claim(batch, sequence, first + count));
         change(new LinkChange.Several(changes));
         decided(new Range(first, first + count));
       }
@@ -90,9 +93,9 @@ record EmbeddedSequences(
     return new ClaimSave(RecordCodec.FRAME_OVERHEAD_BYTES) {
       @Override
       protected void decide(Batch batch) {
-        long now = decisions.claimed(sequence);
+        long now = recordWriter.claimed(sequence);
         if (now == claimedEnd && next < now) {
-          change(decisions.claim(batch, sequence, next));
+          change(recordWriter.claim(batch, sequence, next));
           now = next;
         }
         decided(new Range(now, now));

@@ -19,9 +19,9 @@ import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
 import gotourl.link.TagStore;
 import gotourl.link.code.CodeBatch;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.LinkKey;
 import gotourl.metrics.Histogram;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
@@ -75,7 +75,7 @@ public final class EmbeddedStore implements LinkStore {
 
   private final StoreTables tables;
   private final LinkTable links;
-  private final LinkDecisions decisions;
+  private final LinkRecordWriter recordWriter;
   private final Journal journal;
   private final SaveLoop saveLoop;
   private final Segments segments;
@@ -99,18 +99,18 @@ public final class EmbeddedStore implements LinkStore {
    */
   EmbeddedStore(
       StoreTables tables,
-      LinkDecisions decisions,
+      LinkRecordWriter recordWriter,
       Journal journal,
       SaveLoop saveLoop,
       Segments segments,
       Disk disk,
       StoreMaintenance maintenance,
-      TimelineDuty timeline,
+      CopyDetectionTask timeline,
       int damagesAtStart,
       List<Closeable> owned) {
     this.tables = tables;
     this.links = tables.links();
-    this.decisions = decisions;
+    this.recordWriter = recordWriter;
     this.journal = journal;
     this.saveLoop = saveLoop;
     this.segments = segments;
@@ -118,17 +118,17 @@ public final class EmbeddedStore implements LinkStore {
     this.maintenance = maintenance;
     this.damagesAtStart = damagesAtStart;
     this.domain = tables.domain();
-    this.sequences = new EmbeddedSequences(tables, decisions.sequences(), saveLoop, timeline);
-    this.tags = new EmbeddedTags(tables, decisions.tags(), saveLoop);
-    this.documents = new EmbeddedDocuments(tables, decisions.documents(), saveLoop);
+    this.sequences = new EmbeddedSequences(tables, recordWriter.sequences(), saveLoop, timeline);
+    this.tags = new EmbeddedTags(tables, recordWriter.tags(), saveLoop);
+    this.documents = new EmbeddedDocuments(tables, recordWriter.documents(), saveLoop);
     this.credentials =
         new EmbeddedCredentials(
             tables,
-            decisions.credentials(),
+            recordWriter.credentials(),
             saveLoop,
-            new EmbeddedUsers(tables, decisions.users(), saveLoop));
+            new EmbeddedUsers(tables, recordWriter.users(), saveLoop));
     this.owned = owned;
-    this.domains = new EmbeddedDomains(tables, decisions.domains(), saveLoop, searches::list);
+    this.domains = new EmbeddedDomains(tables, recordWriter.domains(), saveLoop, searches::list);
   }
 
   public static EmbeddedStore open(Options options) throws OpenException {
@@ -179,12 +179,12 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
-  public Peek peek(Key key) {
+  public Peek peek(LinkKey key) {
     return Peek.of(links.find(key));
   }
 
   @Override
-  public Peek peekToRedirect(Key key) {
+  public Peek peekToRedirect(LinkKey key) {
     return Peek.of(links.findToRedirect(key));
   }
 
@@ -194,22 +194,22 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
-  public Peek peekSimilar(Key key) {
+  public Peek peekSimilar(LinkKey key) {
     return Peek.of(tables.similar().find(key));
   }
 
   @Override
-  public CompletionStage<List<Link>> findSpellings(Key key) {
+  public CompletionStage<List<Link>> findSpellings(LinkKey key) {
     return CompletableFuture.completedFuture(tables.similar().spellings(key));
   }
 
   @Override
-  public Optional<Unsaved> unreadableReason(Key key) {
+  public Optional<Unsaved> unreadableReason(LinkKey key) {
     return links.hidden(key).map(StoreSave::unsaved);
   }
 
   @Override
-  public CompletionStage<Optional<Link>> find(Key key) {
+  public CompletionStage<Optional<Link>> find(LinkKey key) {
     return CompletableFuture.completedFuture(Optional.ofNullable(links.find(key)));
   }
 
@@ -220,13 +220,13 @@ public final class EmbeddedStore implements LinkStore {
 
   @Override
   @SuppressWarnings("ReferenceEquality") // ImportOrigin.LOCAL is a shared constant.
-  public CompletionStage<Added> add(Key key, LinkContent requested, AddOptions options) {
+  public CompletionStage<Added> add(LinkKey key, LinkContent requested, AddOptions options) {
     LinkContent content = toSave(key, requested);
     boolean isPlain = content.metadata().tags().isEmpty() && options.origin() == ImportOrigin.LOCAL;
     return submit(
         isPlain
-            ? AddSave.of(decisions, tables, key, content, options)
-            : new DetailedAddSave(decisions, tables, key, content, options));
+            ? AddSave.of(recordWriter, tables, key, content, options)
+            : new DetailedAddSave(recordWriter, tables, key, content, options));
   }
 
   @Override
@@ -260,21 +260,21 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Replaced> replace(Key key, int version, LinkContent content) {
+  public CompletionStage<Replaced> replace(LinkKey key, int version, LinkContent content) {
     return submit(
-        new ReplaceSave(decisions, tables, links.hashed(key), version, toSave(key, content)));
+        new ReplaceSave(recordWriter, tables, links.hashed(key), version, toSave(key, content)));
   }
 
-  private LinkContent toSave(Key key, LinkContent content) {
+  private LinkContent toSave(LinkKey key, LinkContent content) {
     return DomainRules.toSave(domains().current(), key, content);
   }
 
   @Override
   public CompletionStage<Moved> move(
-      Key key, int version, Key to, LinkContent content, boolean redirectsOldCode) {
+      LinkKey key, int version, LinkKey to, LinkContent content, boolean redirectsOldCode) {
     return submit(
         new MoveSave(
-            decisions,
+            recordWriter,
             tables,
             links.hashed(key),
             version,
@@ -284,8 +284,8 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Charged> countVisit(Key key, long number) {
-    return submit(new VisitSave(decisions, tables, links.hashed(key), number));
+  public CompletionStage<Charged> countVisit(LinkKey key, long number) {
+    return submit(new VisitSave(recordWriter, tables, links.hashed(key), number));
   }
 
   @Override
@@ -294,13 +294,13 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
-  public CompletionStage<Removed> remove(Key key, int version) {
-    return submit(new RemoveSave(decisions, tables, links.hashed(key), version, false));
+  public CompletionStage<Removed> remove(LinkKey key, int version) {
+    return submit(new RemoveSave(recordWriter, tables, links.hashed(key), version, false));
   }
 
   @Override
-  public CompletionStage<Removed> purge(Key key, int version) {
-    return submit(new RemoveSave(decisions, tables, links.hashed(key), version, true));
+  public CompletionStage<Removed> purge(LinkKey key, int version) {
+    return submit(new RemoveSave(recordWriter, tables, links.hashed(key), version, true));
   }
 
   /**
@@ -321,12 +321,12 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
-  public PendingPage history(Key key) {
+  public PendingPage history(LinkKey key) {
     return searches.loop().submit(searches.historySearch(key));
   }
 
   @Override
-  public PendingPage earlier(Map<Key, Integer> versions) {
+  public PendingPage earlier(Map<LinkKey, Integer> versions) {
     return searches.loop().submit(searches.earlierSearch(versions));
   }
 

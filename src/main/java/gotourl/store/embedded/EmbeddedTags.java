@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** The embedded {@link TagStore}, which saves to the link journal and reads from memory. */
-record EmbeddedTags(StoreTables tables, TagDecisions decisions, SaveLoop saveLoop)
+record EmbeddedTags(StoreTables tables, TagRecordWriter recordWriter, SaveLoop saveLoop)
     implements TagStore {
 
   private static final int MAX_FRAME_BYTES = TagCodec.maxBytes() + RecordCodec.FRAME_OVERHEAD_BYTES;
@@ -37,8 +37,8 @@ record EmbeddedTags(StoreTables tables, TagDecisions decisions, SaveLoop saveLoo
   }
 
   private <O> CompletionStage<O> save(Function<TagRules, O> rule, Function<Unsaved, O> onUnsaved) {
-    Function<Batch, O> decision = rule.compose(decisions::rules);
-    return new AuxiliarySave<>(tables, MAX_FRAME_BYTES, decisions.frames(), decision, onUnsaved)
+    Function<Batch, O> decision = rule.compose(recordWriter::rules);
+    return new AuxiliarySave<>(tables, MAX_FRAME_BYTES, recordWriter.frames(), decision, onUnsaved)
         .submitTo(saveLoop);
   }
 }

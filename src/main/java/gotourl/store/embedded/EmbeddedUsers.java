@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** The embedded {@link UserStore}, which saves to the link journal and reads from memory. */
-record EmbeddedUsers(StoreTables tables, UserDecisions decisions, SaveLoop saveLoop)
+record EmbeddedUsers(StoreTables tables, UserRecordWriter recordWriter, SaveLoop saveLoop)
     implements UserStore {
 
   @Override
@@ -20,20 +20,20 @@ record EmbeddedUsers(StoreTables tables, UserDecisions decisions, SaveLoop saveL
 
   @Override
   public CompletionStage<Outcome> put(PackedUser user) {
-    return save(user.size(), batch -> decisions.put(batch, user));
+    return save(user.size(), batch -> recordWriter.put(batch, user));
   }
 
   @Override
   public CompletionStage<Outcome> delete(int number) {
-    return save(0, batch -> decisions.delete(batch, number));
+    return save(0, batch -> recordWriter.delete(batch, number));
   }
 
   private CompletionStage<Outcome> save(int userBytes, Function<Batch, Outcome> decision) {
     int frameBytes = UserCodec.maxBytes(userBytes) + RecordCodec.FRAME_OVERHEAD_BYTES;
     return new AuxiliarySave<>(
             tables,
-            UserDecisions.COPIES * frameBytes,
-            decisions.frames(),
+            UserRecordWriter.COPIES * frameBytes,
+            recordWriter.frames(),
             decision,
             unsaved -> new CredentialStore.Unsaved(unsaved.cause().message(), unsaved.retryAfter()))
         .submitTo(saveLoop);

@@ -80,12 +80,12 @@ final class FrameBatch {
   }
 
   private void apply(LinkFrame parsed, int i) {
-    LinkFields fields;
+    LinkFrameCodec fields;
     try {
       fields = parsed.fields();
     } catch (NewerVersionException e) {
       // The previous version is outdated, so the link must not be served from it.
-      recovery.link(parsed, positions[i], hashes[i], LinkFields.NONE);
+      recovery.link(parsed, positions[i], hashes[i], LinkFrameCodec.NONE);
       recovery.understood(parsed.number(), positions[i], false);
       throw e;
     }

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Reads the parts of a {@link LinkFrame} that filters test. Unlike {@link LinkFields}, it does not
- * allocate, because a search tests millions of frames. Not thread-safe.
+ * Reads the parts of a {@link LinkFrame} that filters test. Unlike {@link LinkFrameCodec}, it does
+ * not allocate, because a search tests millions of frames. Not thread-safe.
  */
 public final class FrameFields {
 
@@ -42,7 +42,7 @@ public final class FrameFields {
     codeEnd = 1 + Byte.toUnsignedInt(in.get());
     titleAt = titleEnd = noteAt = noteEnd = tagsAt = tagsEnd = ownerAt = ownerEnd = 0;
     flags = 0;
-    author = LinkFields.NONE.author();
+    author = LinkFrameCodec.NONE.author();
     in.position(codeEnd);
     try {
       boolean hasFields = (frame.frameKind() & RecordCodec.HAS_FIELDS) != 0;
@@ -65,20 +65,20 @@ public final class FrameFields {
       throw new MalformedRecordException("a field is truncated");
     }
     int end = at + (int) length;
-    if (tag == LinkFields.FLAGS) {
+    if (tag == LinkFrameCodec.FLAGS) {
       flags = Varint.read(in);
-    } else if (tag == LinkFields.AUTHOR) {
+    } else if (tag == LinkFrameCodec.AUTHOR) {
       author = Varint.read(in);
-    } else if (tag == LinkFields.TITLE) {
+    } else if (tag == LinkFrameCodec.TITLE) {
       titleAt = at;
       titleEnd = end;
-    } else if (tag == LinkFields.NOTE) {
+    } else if (tag == LinkFrameCodec.NOTE) {
       noteAt = at;
       noteEnd = end;
-    } else if (tag == LinkFields.OWNER) {
+    } else if (tag == LinkFrameCodec.OWNER) {
       ownerAt = at;
       ownerEnd = end;
-    } else if (tag == LinkFields.TAGS) {
+    } else if (tag == LinkFrameCodec.TAGS) {
       tagsAt = at;
       tagsEnd = end;
       while (in.position() < end) {
@@ -89,7 +89,7 @@ public final class FrameFields {
   }
 
   public boolean isTrashed() {
-    return (flags & LinkFields.TRASHED) != 0;
+    return (flags & LinkFrameCodec.TRASHED) != 0;
   }
 
   public int author() {

@@ -26,7 +26,7 @@ public sealed interface LinkChange {
     FORKED
   }
 
-  record Identified(LinkRecord.StoreIdentity identity) implements LinkChange {}
+  record Identified(JournalRecord.StoreIdentity identity) implements LinkChange {}
 
   record Recorded(List<PlacedRecord> records) implements LinkChange {}
 
@@ -41,5 +41,5 @@ public sealed interface LinkChange {
 
   record Several(List<LinkChange> changes) implements LinkChange {}
 
-  record PlacedRecord(LinkRecord.Auxiliary record, long position) {}
+  record PlacedRecord(JournalRecord.Auxiliary record, long position) {}
 }

@@ -9,7 +9,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -225,7 +225,7 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
     return true;
   }
 
-  public long hash(KeyHash hash) {
+  public long hash(LinkKeyHash hash) {
     return hash.of(domain, bytes, codeAt, codeBytes);
   }
 
@@ -237,9 +237,10 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
     return domain;
   }
 
-  public Key key() {
+  public LinkKey key() {
     // A stored code is already normalized, so the domain's case sensitivity is irrelevant.
-    return Key.ofStored(new DomainKey(domain, false), new String(code(), StandardCharsets.UTF_8));
+    return LinkKey.ofStored(
+        new DomainKey(domain, false), new String(code(), StandardCharsets.UTF_8));
   }
 
   public int fieldsBytes() {
@@ -253,13 +254,14 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
 
   /** Checks for imported visits or previous codes without decoding the whole link. */
   public boolean hasEarlierVisits() {
-    return hasField(tag -> tag == LinkFields.IMPORTED_VISITS || tag == LinkFields.PREVIOUS_CODES);
+    return hasField(
+        tag -> tag == LinkFrameCodec.IMPORTED_VISITS || tag == LinkFrameCodec.PREVIOUS_CODES);
   }
 
   /** Returns whether no field can affect redirects, without decoding the fields. */
   public boolean hasOnlyMetadata() {
     try {
-      return !hasField(tag -> !LinkFields.isMetadata(tag));
+      return !hasField(tag -> !LinkFrameCodec.isMetadata(tag));
     } catch (MalformedRecordException e) {
       return false; // Decoding the fields reports the problem.
     }
@@ -281,25 +283,25 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
     }
   }
 
-  public LinkFields fields() {
-    return LinkFields.read(bytes, fieldsAt, fieldsBytes);
+  public LinkFrameCodec fields() {
+    return LinkFrameCodec.read(bytes, fieldsAt, fieldsBytes);
   }
 
   public String target() {
     return new String(bytes, at, end - at, StandardCharsets.ISO_8859_1);
   }
 
-  public Link link(Key key, TagTable tags) {
-    LinkFields fields = fields();
+  public Link link(LinkKey key, TagTable tags) {
+    LinkFrameCodec fields = fields();
     return link(key, fields.settings(), fields.metadata(tags), fields.author());
   }
 
   /** Returns the link without any of its optional fields. */
-  public Link bareLink(Key key) {
+  public Link bareLink(LinkKey key) {
     return link(key, LinkSettings.NONE, LinkMetadata.EMPTY, LinkContent.NO_AUTHOR);
   }
 
-  private Link link(Key key, LinkSettings settings, LinkMetadata metadata, int author) {
+  private Link link(LinkKey key, LinkSettings settings, LinkMetadata metadata, int author) {
     Instant created = Instant.ofEpochMilli(createdMillis);
     Instant changed =
         changedMillis == createdMillis ? created : Instant.ofEpochMilli(changedMillis);
@@ -307,7 +309,7 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
   }
 
   /** Like {@link #link}, but returns null if the frame requires a newer version of Goto. */
-  public @Nullable Link linkIfUnderstood(Key key, TagTable tags) {
+  public @Nullable Link linkIfUnderstood(LinkKey key, TagTable tags) {
     try {
       return link(key, tags);
     } catch (NewerVersionException e) {

@@ -9,7 +9,7 @@ import gotourl.link.LinkStore.Total;
 import gotourl.link.ListRequest;
 import gotourl.link.PendingPage;
 import gotourl.link.TagStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.ScanLoop.Search;
 import java.util.Map;
 import java.util.Optional;
@@ -68,11 +68,11 @@ public final class LinkSearches {
     return new CreatedScan(sources.get(), links.summaries(), listing, nanos);
   }
 
-  public Search historySearch(Key key) {
+  public Search historySearch(LinkKey key) {
     return new VersionHistory(links, segments, disk, key);
   }
 
-  public Search earlierSearch(Map<Key, Integer> versions) {
+  public Search earlierSearch(Map<LinkKey, Integer> versions) {
     return new EarlierVersions(links, segments, disk, versions);
   }
 }

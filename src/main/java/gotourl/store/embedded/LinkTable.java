@@ -8,10 +8,10 @@ import gotourl.journal.SegmentHeader;
 import gotourl.journal.Segments;
 import gotourl.link.Link;
 import gotourl.link.code.CodeBatch;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.owner.Owner;
-import gotourl.store.embedded.KeyHash.HashedKey;
-import gotourl.store.embedded.index.KeyIndex;
+import gotourl.store.embedded.LinkKeyHash.HashedKey;
+import gotourl.store.embedded.index.LinkKeyIndex;
 import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.index.NumberIndex;
 import java.io.IOException;
@@ -38,8 +38,8 @@ public final class LinkTable {
   public static final long MAX_NUMBERS_PER_SEGMENT = 1L << 22;
 
   private final Segments segments;
-  private final KeyHash hash;
-  private final KeyIndex index = new KeyIndex();
+  private final LinkKeyHash hash;
+  private final LinkKeyIndex index = new LinkKeyIndex();
   private final NumberIndex numbers = new NumberIndex();
   private final OwnerIndex owners = new OwnerIndex();
 
@@ -83,7 +83,7 @@ public final class LinkTable {
   /** The reader that {@link #find(long)} used last. Requests run on short-lived virtual threads. */
   private final AtomicReference<@Nullable NumberedLinks> spareReader = new AtomicReference<>();
 
-  LinkTable(Segments segments, KeyHash hash, TagTable tags) {
+  LinkTable(Segments segments, LinkKeyHash hash, TagTable tags) {
     this.segments = segments;
     this.hash = hash;
     this.tags = tags;
@@ -155,7 +155,7 @@ public final class LinkTable {
     return new TableRecovery(tables, index, numbers, inDoubt, purging, segments);
   }
 
-  public HashedKey hashed(Key key) {
+  public HashedKey hashed(LinkKey key) {
     return hash.of(key);
   }
 
@@ -315,7 +315,7 @@ public final class LinkTable {
     return new Lookup(index, segments);
   }
 
-  public KeyHash keyHash() {
+  public LinkKeyHash keyHash() {
     return hash;
   }
 
@@ -355,7 +355,7 @@ public final class LinkTable {
         .toList();
   }
 
-  public @Nullable Link find(Key key) {
+  public @Nullable Link find(LinkKey key) {
     LinkFrame frame = servedFrame(key);
     return frame == null ? null : frame.linkIfUnderstood(key, tags);
   }
@@ -369,8 +369,8 @@ public final class LinkTable {
     return link;
   }
 
-  /** Like {@link #find(Key)}, but omits the metadata and author of a link without settings. */
-  public @Nullable Link findToRedirect(Key key) {
+  /** Like {@link #find(LinkKey)}, but omits the metadata and author of a link without settings. */
+  public @Nullable Link findToRedirect(LinkKey key) {
     LinkFrame frame = servedFrame(key);
     if (frame == null) {
       return null;
@@ -383,7 +383,7 @@ public final class LinkTable {
     lookups.get().prefetch(codes, hash);
   }
 
-  private @Nullable LinkFrame servedFrame(Key key) {
+  private @Nullable LinkFrame servedFrame(LinkKey key) {
     Lookup lookup = lookups.get();
     if (lookup.find(key, hash)) {
       return isInDoubt(lookup.frame().number()) ? null : lookup.frame();
@@ -395,7 +395,7 @@ public final class LinkTable {
   }
 
   /** Returns the reason why {@link #find} does not return an existing link. Thread-safe. */
-  public Optional<Holder.Unreadable> hidden(Key key) {
+  public Optional<Holder.Unreadable> hidden(LinkKey key) {
     return holder(lookups.get(), hash.of(key)) instanceof Holder.Unreadable unreadable
         ? Optional.of(unreadable)
         : Optional.empty();
@@ -454,7 +454,7 @@ public final class LinkTable {
   public byte[] unknownFields(long position) {
     return reader.read(position)
         ? new LinkFrame().of(reader).fields().unknown()
-        : LinkFields.NO_BYTES;
+        : LinkFrameCodec.NO_BYTES;
   }
 
   /** Returns the size of the fields in the link's newest version. Thread-safe. */

@@ -4,9 +4,9 @@ import gotourl.io.MalformedRecordException;
 import gotourl.journal.FrameReader;
 import gotourl.journal.Segments;
 import gotourl.link.code.CodeBatch;
-import gotourl.link.code.Key;
-import gotourl.store.embedded.KeyHash.HashedKey;
-import gotourl.store.embedded.index.KeyIndex;
+import gotourl.link.code.LinkKey;
+import gotourl.store.embedded.LinkKeyHash.HashedKey;
+import gotourl.store.embedded.index.LinkKeyIndex;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
@@ -16,15 +16,15 @@ import java.lang.System.Logger.Level;
  *
  * <p>After {@link #find} has returned true, {@link #frame} holds that frame until the next call.
  */
-public final class Lookup implements KeyIndex.Candidate {
+public final class Lookup implements LinkKeyIndex.Candidate {
 
   private static final Logger LOG = System.getLogger(Lookup.class.getName());
 
   private static final byte[] NO_CODE = {};
 
-  private final KeyIndex index;
+  private final LinkKeyIndex index;
   private final FrameReader reader;
-  private final byte[] ascii = new byte[Key.MAX_CODE_BYTES];
+  private final byte[] ascii = new byte[LinkKey.MAX_CODE_BYTES];
   private final LinkFrame frame = new LinkFrame();
 
   private long[] hashes = {};
@@ -32,12 +32,12 @@ public final class Lookup implements KeyIndex.Candidate {
   private int domain;
   private byte[] code = NO_CODE;
   private int codeBytes;
-  private long position = KeyIndex.NONE;
+  private long position = LinkKeyIndex.NONE;
 
   /** The position of an unreadable frame that may belong to the requested short code. */
   private long unreadable;
 
-  Lookup(KeyIndex index, Segments segments) {
+  Lookup(LinkKeyIndex index, Segments segments) {
     this.index = index;
     this.reader = new FrameReader(segments);
   }
@@ -53,7 +53,7 @@ public final class Lookup implements KeyIndex.Candidate {
   }
 
   /** Like {@link #find(HashedKey)}, but does not allocate if the code is ASCII. */
-  boolean find(Key key, KeyHash hash) {
+  boolean find(LinkKey key, LinkKeyHash hash) {
     String text = key.code();
     if (text.length() > ascii.length) {
       return find(hash.of(key));
@@ -72,7 +72,7 @@ public final class Lookup implements KeyIndex.Candidate {
   }
 
   /** Each step is a separate short loop, so that the CPU can run its iterations in parallel. */
-  void prefetch(CodeBatch codes, KeyHash hash) {
+  void prefetch(CodeBatch codes, LinkKeyHash hash) {
     int count = codes.size();
     if (hashes.length < count) {
       hashes = new long[count];
@@ -87,17 +87,17 @@ public final class Lookup implements KeyIndex.Candidate {
 
   private boolean find(long hash) {
     long unreadableBefore;
-    unreadable = KeyIndex.NONE;
+    unreadable = LinkKeyIndex.NONE;
     do {
       unreadableBefore = unreadable;
-      unreadable = KeyIndex.NONE;
+      unreadable = LinkKeyIndex.NONE;
       position = index.find(hash, this);
       // Retry after an unreadable frame. The retry finds a frame that was moved during the read,
       // but fails again at the same position if the frame is damaged.
-    } while (position == KeyIndex.NONE
-        && unreadable != KeyIndex.NONE
+    } while (position == LinkKeyIndex.NONE
+        && unreadable != LinkKeyIndex.NONE
         && unreadable != unreadableBefore);
-    return position != KeyIndex.NONE;
+    return position != LinkKeyIndex.NONE;
   }
 
   @Override
@@ -115,7 +115,7 @@ public final class Lookup implements KeyIndex.Candidate {
 
   /** Returns whether the last lookup failed because of a damaged frame. */
   boolean isDamaged() {
-    return position == KeyIndex.NONE && unreadable != KeyIndex.NONE;
+    return position == LinkKeyIndex.NONE && unreadable != LinkKeyIndex.NONE;
   }
 
   long damagedPosition() {

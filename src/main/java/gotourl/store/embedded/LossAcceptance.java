@@ -17,38 +17,38 @@ final class LossAcceptance {
    * and records that visit counts may be too low. Afterwards the journal shows no sign of the loss.
    * Link numbers are covered by the base number of the new segment.
    */
-  static void save(StoreTables tables, LinkDecisions decisions, SaveLoop saveLoop)
+  static void save(StoreTables tables, LinkRecordWriter recordWriter, SaveLoop saveLoop)
       throws OpenException {
     int sequences = LinkStore.MAX_SEQUENCE + 1;
-    saveDoubts(tables, decisions, saveLoop);
+    saveDoubts(tables, recordWriter, saveLoop);
     StoreOpener.save(
         tables,
         saveLoop,
         sequences + 2,
         (save, batch) -> {
           for (int sequence = 0; sequence < sequences; sequence++) {
-            save.change(decisions.sequences().claim(batch, sequence, tables.claimed(sequence)));
+            save.change(recordWriter.sequences().claim(batch, sequence, tables.claimed(sequence)));
           }
-          decisions.credentials().useUpNumbers(batch);
-          decisions.domains().useUpNumbers(batch);
-          decisions.tags().useUpNumbers(batch);
+          recordWriter.credentials().useUpNumbers(batch);
+          recordWriter.domains().useUpNumbers(batch);
+          recordWriter.tags().useUpNumbers(batch);
         });
   }
 
   /**
    * Records that visit counts may be too low, then rewrites the counts that are known to be exact.
    */
-  private static void saveDoubts(StoreTables tables, LinkDecisions decisions, SaveLoop saveLoop)
-      throws OpenException {
-    List<LinkRecord.OfVisits> all = tables.auxiliary().visits().doubtBeyond(new VisitTable());
+  private static void saveDoubts(
+      StoreTables tables, LinkRecordWriter recordWriter, SaveLoop saveLoop) throws OpenException {
+    List<JournalRecord.OfVisits> all = tables.auxiliary().visits().doubtBeyond(new VisitTable());
     for (int from = 0; from < all.size(); from += VISITS_PER_BATCH) {
-      List<LinkRecord.OfVisits> some =
+      List<JournalRecord.OfVisits> some =
           all.subList(from, Math.min(all.size(), from + VISITS_PER_BATCH));
       StoreOpener.save(
           tables,
           saveLoop,
           some.size(),
-          (save, batch) -> some.forEach(record -> decisions.visits().write(batch, record)));
+          (save, batch) -> some.forEach(record -> recordWriter.visits().write(batch, record)));
     }
   }
 }

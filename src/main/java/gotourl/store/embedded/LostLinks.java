@@ -1,6 +1,6 @@
 package gotourl.store.embedded;
 
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class LostLinks {
    *
    * @param isCertain whether only a single bit was wrong
    */
-  record Suspect(long number, Key key, long hash, String target, boolean isCertain) {
+  record Suspect(long number, LinkKey key, long hash, String target, boolean isCertain) {
 
     /** Returns whether the guess looks like a real link. Damaged bytes may contain anything. */
     boolean isPlausible() {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Maintenance {
 
-  public interface Duty {
+  public interface Task {
     /**
      * Performs any pending work. It must return quickly, because closing the store waits for it.
      *
@@ -40,15 +40,15 @@ public final class Maintenance {
   /** The minimum pause, which gives the save loop time to run the work that a task has queued. */
   private static final long MIN_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  private final List<Duty> duties;
+  private final List<Task> tasks;
   private final CountDownLatch closing = new CountDownLatch(1);
   private final BackgroundLoop loop = new BackgroundLoop();
 
   /** The last failure of each task, so that it is logged once rather than in every round. */
-  private final Map<Duty, String> failing = new ConcurrentHashMap<>();
+  private final Map<Task, String> failing = new ConcurrentHashMap<>();
 
-  public Maintenance(List<Duty> duties) {
-    this.duties = List.copyOf(duties);
+  public Maintenance(List<Task> tasks) {
+    this.tasks = List.copyOf(tasks);
   }
 
   public void start(String name) {
@@ -84,14 +84,14 @@ public final class Maintenance {
   }
 
   public void maintainOnce() {
-    for (Duty duty : duties) {
+    for (Task task : tasks) {
       try {
-        duty.perform();
-        failing.remove(duty);
+        task.perform();
+        failing.remove(task);
       } catch (IOException | RuntimeException | InternalError | OutOfMemoryError e) {
         // InternalError (an unreadable mapped page) and OutOfMemoryError (off-heap) may be
         // temporary.
-        if (!e.toString().equals(failing.put(duty, e.toString()))) {
+        if (!e.toString().equals(failing.put(task, e.toString()))) {
           LOG.log(Level.WARNING, "maintenance failed and will be retried: " + e, traceOf(e));
         }
       }
@@ -99,8 +99,8 @@ public final class Maintenance {
   }
 
   /** Returns the error if the task failed in its last round. Thread-safe. */
-  public Optional<String> failure(Duty duty) {
-    return Optional.ofNullable(failing.get(duty));
+  public Optional<String> failure(Task task) {
+    return Optional.ofNullable(failing.get(task));
   }
 
   /** Returns the exception whose stack trace should be logged, or null for a disk failure. */

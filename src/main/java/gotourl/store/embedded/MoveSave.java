@@ -15,8 +15,8 @@ import gotourl.link.LinkStore.Reserved;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
-import gotourl.store.embedded.KeyHash.HashedKey;
+import gotourl.link.code.LinkKey;
+import gotourl.store.embedded.LinkKeyHash.HashedKey;
 import gotourl.store.embedded.LinkTable.Holder;
 import gotourl.store.embedded.LinkTable.Holder.Held;
 import gotourl.store.embedded.LinkTable.Holder.Nobody;
@@ -42,7 +42,7 @@ public final class MoveSave extends StoreSave<Moved> {
    */
   static final int MAX_OTHERS_BYTES = 1 << 18;
 
-  private final LinkDecisions decisions;
+  private final LinkRecordWriter recordWriter;
   private final HashedKey from;
   private final int version;
   private final HashedKey to;
@@ -51,15 +51,15 @@ public final class MoveSave extends StoreSave<Moved> {
   private final List<StoreSave<?>> parts = new ArrayList<>();
 
   public MoveSave(
-      LinkDecisions decisions,
+      LinkRecordWriter recordWriter,
       StoreTables tables,
       HashedKey from,
       int version,
-      Key to,
+      LinkKey to,
       LinkContent content,
       boolean redirectsOldCode) {
     super(tables, MAX_OTHERS_BYTES + content.settings().rules().footprint(), from);
-    this.decisions = decisions;
+    this.recordWriter = recordWriter;
     this.from = from;
     this.version = version;
     this.to = tables.links().hashed(to);
@@ -78,22 +78,22 @@ public final class MoveSave extends StoreSave<Moved> {
 
   @Override
   protected void decide(Batch batch) {
-    switch (decisions.holder(from)) {
+    switch (recordWriter.holder(from)) {
       case Nobody _ -> decided(new Missing());
       case Unreadable unreadable -> decidedUnreadable(unreadable);
-      case Held(Link link, long _) when LinkDecisions.isStale(link, version) ->
+      case Held(Link link, long _) when LinkRecordWriter.isStale(link, version) ->
           decided(new Stale(link));
       case Held held -> decide(batch, held);
     }
   }
 
   private void decide(Batch batch, Held held) {
-    Holder holder = decisions.holder(to);
+    Holder holder = recordWriter.holder(to);
     if (holder instanceof Unreadable) {
       decided(new Reserved(to.key()));
       return;
     }
-    switch (CodeChangeRules.decide(held.link(), to.key(), decisions::find)) {
+    switch (CodeChangeRules.decide(held.link(), to.key(), recordWriter::find)) {
       case Rejected(Moved outcome) -> decided(outcome);
       case Plan plan -> move(batch, held, plan, holder);
     }
@@ -121,39 +121,39 @@ public final class MoveSave extends StoreSave<Moved> {
   private DetailedAddSave add(Held held, LinkContent moved) {
     Link link = held.link();
     Instant created = link.created();
-    Instant now = decisions.now();
+    Instant now = recordWriter.now();
     ImportOrigin origin =
         new ImportOrigin(
             ImportOrigin.NO_NUMBER,
             link.version() + 1,
             Optional.of(created),
             Optional.of(now.isBefore(created) ? created : now),
-            decisions.visits().counted(link));
+            recordWriter.visits().counted(link));
     return new DetailedAddSave(
-        decisions,
+        recordWriter,
         tables(),
         to.key(),
         moved,
         AddOptions.from(origin),
-        LinkFields.ofNewerVersions(tables().links().unknownFields(held.position())));
+        LinkFrameCodec.ofNewerVersions(tables().links().unknownFields(held.position())));
   }
 
   /** Moves the link back to one of its previous codes, reusing that code's link number. */
   private Object takeBack(Batch batch, Link link, Link own, LinkContent moved) {
-    int visits = decisions.visits().counted(link);
+    int visits = recordWriter.visits().counted(link);
     if (visits > 0) {
       change(
-          decisions
+          recordWriter
               .visits()
-              .write(batch, new LinkRecord.Visited(own.number(), visits, decisions.now())));
+              .write(batch, new JournalRecord.Visited(own.number(), visits, recordWriter.now())));
     }
     return replace(batch, own.key(), moved);
   }
 
-  private Object replace(Batch batch, Key key, LinkContent content) {
+  private Object replace(Batch batch, LinkKey key, LinkContent content) {
     HashedKey hashed = tables().links().hashed(key);
     return decide(
-        batch, new ReplaceSave(decisions, tables(), hashed, LinkStore.ANY_VERSION, content));
+        batch, new ReplaceSave(recordWriter, tables(), hashed, LinkStore.ANY_VERSION, content));
   }
 
   /** Runs a nested save, which is published together with this one. */

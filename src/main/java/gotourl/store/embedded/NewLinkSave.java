@@ -9,7 +9,7 @@ import gotourl.link.LinkStore.Reserved;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Taken;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.LinkTable.Holder.Held;
 import gotourl.store.embedded.LinkTable.Holder.Nobody;
 import gotourl.store.embedded.LinkTable.Holder.Unreadable;
@@ -20,8 +20,8 @@ abstract class NewLinkSave extends StoreSave<Added> {
   /** A sentinel position at which no frame can start. */
   private static final long NOT_ADDED = 0;
 
-  final LinkDecisions decisions;
-  final Key key;
+  final LinkRecordWriter recordWriter;
+  final LinkKey key;
   final LinkContent content;
   final AddOptions options;
   private final SimilarCodes.@Nullable Entry similar;
@@ -30,15 +30,15 @@ abstract class NewLinkSave extends StoreSave<Added> {
   private long position = NOT_ADDED;
 
   NewLinkSave(
-      LinkDecisions decisions,
+      LinkRecordWriter recordWriter,
       StoreTables tables,
       int maxBytes,
       long hash,
-      Key key,
+      LinkKey key,
       LinkContent content,
       AddOptions options) {
     super(tables, maxBytes, hash);
-    this.decisions = decisions;
+    this.recordWriter = recordWriter;
     this.key = key;
     this.content = content;
     this.options = options;
@@ -47,16 +47,16 @@ abstract class NewLinkSave extends StoreSave<Added> {
 
   @Override
   protected final void decide(Batch batch) {
-    Added otherwise = decisions.earlyOutcome(key, content, options);
+    Added otherwise = recordWriter.earlyOutcome(key, content, options);
     if (otherwise != null) {
       decided(otherwise);
       return;
     }
-    if (decisions.isFree(hash())) {
+    if (recordWriter.isFree(hash())) {
       add(batch);
       return;
     }
-    switch (decisions.holder(tables().links().hashed(key))) {
+    switch (recordWriter.holder(tables().links().hashed(key))) {
       case Held(Link holder, long _) -> decided(new Taken(holder));
       case Unreadable _ when tables().links().lost().hadTarget(hash(), content.target()) ->
           add(batch);
@@ -72,7 +72,7 @@ abstract class NewLinkSave extends StoreSave<Added> {
     number = link.number();
     createdMillis = link.created().toEpochMilli();
     position = at;
-    decisions.offerForReuse(content, link);
+    recordWriter.offerForReuse(content, link);
     decided(new Saved(link));
   }
 

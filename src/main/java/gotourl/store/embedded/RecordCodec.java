@@ -6,8 +6,8 @@ import gotourl.journal.FrameReader;
 import gotourl.journal.SegmentHeader;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator;
+import gotourl.link.code.CodeGenerator;
+import gotourl.link.code.LinkKey;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -70,14 +70,14 @@ public final class RecordCodec {
   }
 
   public static int encodeBirth(
-      ByteBuffer out, SegmentHeader segment, LinkRecord.StoreIdentity identity, Instant now) {
+      ByteBuffer out, SegmentHeader segment, JournalRecord.StoreIdentity identity, Instant now) {
     out.put((byte) (identity.foldsCase() ? FOLDS_CASE : 0));
     out.put(identity.secret());
     writeTime(out, segment, now);
     return BIRTH;
   }
 
-  public static int encodeClaim(ByteBuffer out, LinkRecord.Claim claim) {
+  public static int encodeClaim(ByteBuffer out, JournalRecord.Claim claim) {
     out.put((byte) claim.sequence());
     Varint.write(out, claim.next());
     return CLAIM;
@@ -86,11 +86,12 @@ public final class RecordCodec {
   /**
    * Encodes the last part of an ADD frame's payload: the short code, the fields and the target.
    *
-   * @param fields the result of {@link LinkFields#write}
+   * @param fields the result of {@link LinkFrameCodec#write}
    */
-  public static byte[] codeAndRest(Key key, byte[] fields, String target) {
+  public static byte[] codeAndRest(LinkKey key, byte[] fields, String target) {
     String code = key.code();
-    byte[] unusual = isAscii(code) ? LinkFields.NO_BYTES : code.getBytes(StandardCharsets.UTF_8);
+    byte[] unusual =
+        isAscii(code) ? LinkFrameCodec.NO_BYTES : code.getBytes(StandardCharsets.UTF_8);
     int codeBytes = Math.max(code.length(), unusual.length);
     int targetAt = 1 + codeBytes + blockBytes(fields);
     byte[] bytes = new byte[targetAt + target.length()];
@@ -144,7 +145,7 @@ public final class RecordCodec {
   }
 
   /** Writes a version of a link and returns the frame's kind. */
-  public static int encodePut(ByteBuffer out, SegmentHeader segment, LinkRecord.Put put) {
+  public static int encodePut(ByteBuffer out, SegmentHeader segment, JournalRecord.Put put) {
     Link link = put.link();
     boolean first = link.version() == 1;
     writeTime(out, segment, link.changed());
@@ -168,13 +169,13 @@ public final class RecordCodec {
   }
 
   public static int encodeTombstone(
-      ByteBuffer out, SegmentHeader segment, LinkRecord.Tombstone tombstone) {
+      ByteBuffer out, SegmentHeader segment, JournalRecord.Tombstone tombstone) {
     writeTime(out, segment, tombstone.removed());
     Varint.writeZigzag(out, tombstone.number() - segment.base());
     Varint.write(out, tombstone.version());
     writePrevious(out, segment, tombstone.previousSegment());
     writeCode(out, tombstone.key());
-    byte[] fields = DomainField.before(tombstone.key().domain(), LinkFields.NO_BYTES);
+    byte[] fields = DomainField.before(tombstone.key().domain(), LinkFrameCodec.NO_BYTES);
     if (fields.length == 0) {
       return REMOVE;
     }
@@ -182,7 +183,7 @@ public final class RecordCodec {
     return REMOVE | HAS_FIELDS;
   }
 
-  public static int encodePurge(ByteBuffer out, SegmentHeader segment, LinkRecord.Purge purge) {
+  public static int encodePurge(ByteBuffer out, SegmentHeader segment, JournalRecord.Purge purge) {
     writeTime(out, segment, purge.purged());
     Varint.writeZigzag(out, purge.number() - segment.base());
     return PURGE;
@@ -211,8 +212,8 @@ public final class RecordCodec {
   public static int encodeMovedBirth(
       ByteBuffer out, SegmentHeader segment, SegmentHeader from, ByteBuffer in) {
     out.put(in.get());
-    out.put(in.slice(in.position(), KeyGenerator.SECRET_BYTES));
-    in.position(in.position() + KeyGenerator.SECRET_BYTES);
+    out.put(in.slice(in.position(), CodeGenerator.SECRET_BYTES));
+    in.position(in.position() + CodeGenerator.SECRET_BYTES);
     Varint.writeZigzag(out, from.epochMillis() + Varint.readZigzag(in) - segment.epochMillis());
     return BIRTH;
   }
@@ -222,7 +223,7 @@ public final class RecordCodec {
    *
    * @throws MalformedRecordException if the payload is invalid
    */
-  public static LinkRecord decode(SegmentHeader segment, int kind, ByteBuffer in) {
+  public static JournalRecord decode(SegmentHeader segment, int kind, ByteBuffer in) {
     if (LinkFrame.isLink(kind)) {
       return record(new LinkFrame().of(segment, kind, in));
     }
@@ -241,50 +242,50 @@ public final class RecordCodec {
     }
   }
 
-  private static LinkRecord record(LinkFrame frame) {
-    Key key = frame.key();
+  private static JournalRecord record(LinkFrame frame) {
+    LinkKey key = frame.key();
     return frame.isTombstone()
-        ? new LinkRecord.Tombstone(
+        ? new JournalRecord.Tombstone(
             frame.number(),
             frame.version(),
             key,
             Instant.ofEpochMilli(frame.changedMillis()),
             frame.previousSegment())
-        : new LinkRecord.Put(
+        : new JournalRecord.Put(
             frame.link(key, NO_NAMES), frame.previousSegment(), frame.fields().unknown());
   }
 
   /** Returns the time of an identity frame, which the decoded record does not include. */
   public static Instant birthTime(SegmentHeader segment, ByteBuffer payload) {
     ByteBuffer in = payload.duplicate();
-    in.position(in.position() + 1 + KeyGenerator.SECRET_BYTES);
+    in.position(in.position() + 1 + CodeGenerator.SECRET_BYTES);
     return Instant.ofEpochMilli(segment.epochMillis() + Varint.readZigzag(in));
   }
 
-  private static LinkRecord decodeBirth(ByteBuffer in) {
+  private static JournalRecord decodeBirth(ByteBuffer in) {
     boolean foldsCase = (in.get() & FOLDS_CASE) != 0;
-    byte[] secret = new byte[KeyGenerator.SECRET_BYTES];
+    byte[] secret = new byte[CodeGenerator.SECRET_BYTES];
     in.get(secret);
-    return new LinkRecord.StoreIdentity(foldsCase, secret);
+    return new JournalRecord.StoreIdentity(foldsCase, secret);
   }
 
-  public static LinkRecord.Purge purgeOf(FrameReader reader) {
+  public static JournalRecord.Purge purgeOf(FrameReader reader) {
     return decodePurge(reader.segment(), reader.payload());
   }
 
-  private static LinkRecord.Purge decodePurge(SegmentHeader segment, ByteBuffer in) {
+  private static JournalRecord.Purge decodePurge(SegmentHeader segment, ByteBuffer in) {
     Instant purged = Instant.ofEpochMilli(segment.epochMillis() + Varint.readZigzag(in));
-    return new LinkRecord.Purge(segment.base() + Varint.readZigzag(in), purged);
+    return new JournalRecord.Purge(segment.base() + Varint.readZigzag(in), purged);
   }
 
-  public static LinkRecord.Claim decodeClaim(ByteBuffer in) {
+  public static JournalRecord.Claim decodeClaim(ByteBuffer in) {
     int sequence = in.get() & 0xff;
     long next = Varint.read(in);
     if (sequence > LinkStore.MAX_SEQUENCE || next < 0) {
       throw new MalformedRecordException(
           "invalid claim of sequence " + sequence + " up to " + next);
     }
-    return new LinkRecord.Claim(sequence, next);
+    return new JournalRecord.Claim(sequence, next);
   }
 
   /**
@@ -300,7 +301,7 @@ public final class RecordCodec {
     Varint.writeZigzag(out, time.toEpochMilli() - segment.epochMillis());
   }
 
-  private static void writeCode(ByteBuffer out, Key key) {
+  private static void writeCode(ByteBuffer out, LinkKey key) {
     byte[] code = key.code().getBytes(StandardCharsets.UTF_8);
     out.put((byte) code.length);
     out.put(code);

@@ -116,17 +116,17 @@ public final class Recovery implements ReplayListener {
     }
   }
 
-  private void recover(LinkRecord record, long position) {
+  private void recover(JournalRecord record, long position) {
     switch (record) {
-      case LinkRecord.StoreIdentity identity -> {
+      case JournalRecord.StoreIdentity identity -> {
         tables.apply(new LinkChange.Identified(identity));
       }
-      case LinkRecord.Claim(int sequence, long next) ->
+      case JournalRecord.Claim(int sequence, long next) ->
           tables.apply(new LinkChange.Claimed(sequence, next));
-      case LinkRecord.Purge(long number, Instant purged) -> recovery.purge(number);
-      case LinkRecord.Auxiliary other -> tables.apply(other, position);
-      case LinkRecord.Put put -> throw new AssertionError(put);
-      case LinkRecord.Tombstone tombstone -> throw new AssertionError(tombstone);
+      case JournalRecord.Purge(long number, Instant purged) -> recovery.purge(number);
+      case JournalRecord.Auxiliary other -> tables.apply(other, position);
+      case JournalRecord.Put put -> throw new AssertionError(put);
+      case JournalRecord.Tombstone tombstone -> throw new AssertionError(tombstone);
     }
   }
 

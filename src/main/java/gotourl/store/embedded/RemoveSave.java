@@ -9,7 +9,7 @@ import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.Removed;
 import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.store.embedded.KeyHash.HashedKey;
+import gotourl.store.embedded.LinkKeyHash.HashedKey;
 import gotourl.store.embedded.LinkTable.Holder.Held;
 import gotourl.store.embedded.LinkTable.Holder.Nobody;
 import gotourl.store.embedded.LinkTable.Holder.Unreadable;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RemoveSave extends StoreSave<Removed> {
 
-  private final LinkDecisions decisions;
+  private final LinkRecordWriter recordWriter;
   private final HashedKey key;
   private final int version;
   private final boolean purges;
@@ -43,9 +43,13 @@ public final class RemoveSave extends StoreSave<Removed> {
   private final List<StoreSave<?>> others = new ArrayList<>();
 
   public RemoveSave(
-      LinkDecisions decisions, StoreTables tables, HashedKey key, int version, boolean purges) {
+      LinkRecordWriter recordWriter,
+      StoreTables tables,
+      HashedKey key,
+      int version,
+      boolean purges) {
     this(
-        decisions,
+        recordWriter,
         tables,
         key,
         version,
@@ -54,7 +58,7 @@ public final class RemoveSave extends StoreSave<Removed> {
   }
 
   private RemoveSave(
-      LinkDecisions decisions,
+      LinkRecordWriter recordWriter,
       StoreTables tables,
       HashedKey key,
       int version,
@@ -66,7 +70,7 @@ public final class RemoveSave extends StoreSave<Removed> {
             + (purges ? RecordCodec.FRAME_OVERHEAD_BYTES : 0)
             + (otherCodes == OtherCodes.CHANGED ? MoveSave.MAX_OTHERS_BYTES : 0),
         key);
-    this.decisions = decisions;
+    this.recordWriter = recordWriter;
     this.key = key;
     this.version = version;
     this.purges = purges;
@@ -76,10 +80,10 @@ public final class RemoveSave extends StoreSave<Removed> {
 
   @Override
   protected void decide(Batch batch) {
-    switch (decisions.holder(key)) {
+    switch (recordWriter.holder(key)) {
       case Nobody _ -> decided(new Missing());
       case Unreadable unreadable -> decidedUnreadable(unreadable);
-      case Held held when LinkDecisions.isStale(held.link(), version) ->
+      case Held held when LinkRecordWriter.isStale(held.link(), version) ->
           decided(new Stale(held.link()));
       case Held held when otherCodes == OtherCodes.NONE && held.link().hasOtherCodes() ->
           decided(new Stale(held.link()));
@@ -87,8 +91,8 @@ public final class RemoveSave extends StoreSave<Removed> {
         if (otherCodes == OtherCodes.CHANGED) {
           decideOthers(batch, held.link());
         }
-        LinkDecisions.Decided removed =
-            purges ? decisions.purge(batch, key, held) : decisions.remove(batch, key, held);
+        LinkRecordWriter.Decided removed =
+            purges ? recordWriter.purge(batch, key, held) : recordWriter.remove(batch, key, held);
         change(removed.change());
         decided(new Deleted(removed.link()));
         gone = held.link();
@@ -98,17 +102,17 @@ public final class RemoveSave extends StoreSave<Removed> {
 
   /** Updates the link's other codes first, so that the deletion can be retried after a crash. */
   private void decideOthers(Batch batch, Link link) {
-    for (Link previous : CodeChangeRules.previousCodes(link, decisions::find)) {
+    for (Link previous : CodeChangeRules.previousCodes(link, recordWriter::find)) {
       HashedKey other = tables().links().hashed(previous.key());
       others.add(
           new RemoveSave(
-              decisions, tables(), other, LinkStore.ANY_VERSION, purges, OtherCodes.LEFT));
+              recordWriter, tables(), other, LinkStore.ANY_VERSION, purges, OtherCodes.LEFT));
     }
-    Link successor = link.successor().flatMap(decisions::find).orElse(null);
+    Link successor = link.successor().flatMap(recordWriter::find).orElse(null);
     if (successor != null) {
       HashedKey other = tables().links().hashed(successor.key());
       CodeChangeRules.withoutPreviousCode(successor, link)
-          .map(rest -> new ReplaceSave(decisions, tables(), other, LinkStore.ANY_VERSION, rest))
+          .map(rest -> new ReplaceSave(recordWriter, tables(), other, LinkStore.ANY_VERSION, rest))
           .ifPresent(others::add);
     }
     others.forEach(other -> other.decide(batch));

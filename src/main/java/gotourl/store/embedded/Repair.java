@@ -1,12 +1,12 @@
 package gotourl.store.embedded;
 
+import gotourl.journal.CopyDetector;
 import gotourl.journal.DirectoryLock;
 import gotourl.journal.Disk;
 import gotourl.journal.FileDisk;
 import gotourl.journal.IncompleteMarker;
 import gotourl.journal.Journal;
 import gotourl.journal.Segments;
-import gotourl.journal.Timeline;
 import gotourl.link.Link;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,7 +74,7 @@ public record Repair(long links, int skipped, int damages, long unreadable, int 
       Consumer<String> findings,
       RandomGenerator random)
       throws IOException, OpenException {
-    StoreTables tables = new StoreTables(segments, KeyHash.random(random));
+    StoreTables tables = new StoreTables(segments, LinkKeyHash.random(random));
     Recovery recovery = new Recovery(tables, findings);
     Journal.replay(damaged, RecordCodec.CONTENT, segments, recovery);
     if (!tables.links().newer().isEmpty()) {
@@ -88,7 +88,7 @@ public record Repair(long links, int skipped, int damages, long unreadable, int 
           "entire segments are missing or invalid; restore them from a backup, or run "
               + "goto serve -accept-loss and then repair the rest");
     }
-    LinkRecord.StoreIdentity identity = tables.identityIfAny();
+    JournalRecord.StoreIdentity identity = tables.identityIfAny();
     if (identity == null) {
       throw new OpenException(
           "the frames that identify the store are damaged or missing, so it cannot be "
@@ -116,7 +116,7 @@ public record Repair(long links, int skipped, int damages, long unreadable, int 
     }
     long links = tables.links().size() + disabled;
     check(clean, links);
-    Timeline.end(clean);
+    CopyDetector.end(clean);
     IncompleteMarker.end(clean);
     return new Repair(
         links, inDoubt.size(), recovery.damages(), tables.links().lost().count(), disabled);

@@ -50,7 +50,7 @@ public final class RepairWriter implements ReplayListener, Closeable {
   private static final int VERSION_BITS = 32;
 
   private final Disk clean;
-  private final LinkRecord.StoreIdentity identity;
+  private final JournalRecord.StoreIdentity identity;
   private final Set<Long> skipped;
   private final LongPredicate lost;
   private final RandomGenerator random;
@@ -78,7 +78,7 @@ public final class RepairWriter implements ReplayListener, Closeable {
   private Instant epoch = Instant.EPOCH;
   private @Nullable Journal journal;
   private @Nullable SaveLoop saveLoop;
-  private List<LinkRecord> chunk = new ArrayList<>();
+  private List<JournalRecord> chunk = new ArrayList<>();
   private int chunkBytes;
 
   /**
@@ -89,7 +89,7 @@ public final class RepairWriter implements ReplayListener, Closeable {
    */
   public RepairWriter(
       Disk clean,
-      LinkRecord.StoreIdentity identity,
+      JournalRecord.StoreIdentity identity,
       Set<Long> skipped,
       LongPredicate lost,
       long frames,
@@ -136,7 +136,7 @@ public final class RepairWriter implements ReplayListener, Closeable {
       return;
     }
     framesLeft--;
-    LinkRecord record;
+    JournalRecord record;
     try {
       record = RecordCodec.decode(segment, kind, bytes.duplicate());
     } catch (MalformedRecordException e) {
@@ -144,23 +144,23 @@ public final class RepairWriter implements ReplayListener, Closeable {
     }
     int length = bytes.remaining();
     switch (record) {
-      case LinkRecord.StoreIdentity _ ->
+      case JournalRecord.StoreIdentity _ ->
           writeIdentity(RecordCodec.birthTime(segment, bytes), length);
-      case LinkRecord.Claim(int sequence, long next) -> {
+      case JournalRecord.Claim(int sequence, long next) -> {
         claimed[sequence] = next;
         add(record, length);
       }
-      case LinkRecord.Auxiliary other -> {
+      case JournalRecord.Auxiliary other -> {
         auxiliary.apply(other);
         add(other, length);
       }
-      case LinkRecord.Put put -> addOfLink(put.link().number(), put, length);
-      case LinkRecord.Purge purge -> addOfLink(purge.number(), purge, length);
-      case LinkRecord.Tombstone tombstone -> addOfLink(tombstone.number(), tombstone, length);
+      case JournalRecord.Put put -> addOfLink(put.link().number(), put, length);
+      case JournalRecord.Purge purge -> addOfLink(purge.number(), purge, length);
+      case JournalRecord.Tombstone tombstone -> addOfLink(tombstone.number(), tombstone, length);
     }
   }
 
-  private void addOfLink(long number, LinkRecord record, int length) {
+  private void addOfLink(long number, JournalRecord record, int length) {
     if (!skipped.contains(number)) {
       add(record, length);
     }
@@ -177,9 +177,9 @@ public final class RepairWriter implements ReplayListener, Closeable {
     }
     try {
       if (RecordCodec.decode(segment, kind, bytes.duplicate())
-              instanceof LinkRecord.Put(Link link, long previous, byte[] fields)
+              instanceof JournalRecord.Put(Link link, long previous, byte[] fields)
           && lost.test(link.number())) {
-        add(new LinkRecord.Put(disabled(link), previous, fields), bytes.remaining());
+        add(new JournalRecord.Put(disabled(link), previous, fields), bytes.remaining());
         disabled.add(link.number());
       }
     } catch (MalformedRecordException e) {
@@ -218,7 +218,7 @@ public final class RepairWriter implements ReplayListener, Closeable {
     nextNumber = Math.max(nextNumber, atLeast);
   }
 
-  private void add(LinkRecord record, int length) {
+  private void add(JournalRecord record, int length) {
     chunk.add(record);
     chunkBytes += length + RecordCodec.FRAME_OVERHEAD_BYTES;
     if (chunkBytes >= MAX_CHUNK_BYTES) {
@@ -254,7 +254,7 @@ public final class RepairWriter implements ReplayListener, Closeable {
     for (int sequence = 0; sequence < claimed.length; sequence++) {
       long next = counted.claimed(sequence);
       if (next > claimed[sequence]) {
-        add(new LinkRecord.Claim(sequence, next), 0);
+        add(new JournalRecord.Claim(sequence, next), 0);
       }
     }
     counted.auxiliary().usedUpBeyond(auxiliary, epoch).forEach(each -> add(each, 0));
@@ -281,25 +281,25 @@ public final class RepairWriter implements ReplayListener, Closeable {
     frame(segment, position, kind, bytes);
   }
 
-  private int encode(LinkRecord record, SegmentHeader segment) {
+  private int encode(JournalRecord record, SegmentHeader segment) {
     payload.clear();
     return switch (record) {
-      case LinkRecord.StoreIdentity stored ->
+      case JournalRecord.StoreIdentity stored ->
           RecordCodec.encodeBirth(payload, segment, stored, identityTime);
-      case LinkRecord.Claim claim -> RecordCodec.encodeClaim(payload, claim);
-      case LinkRecord.Auxiliary other ->
+      case JournalRecord.Claim claim -> RecordCodec.encodeClaim(payload, claim);
+      case JournalRecord.Auxiliary other ->
           AuxiliaryCodec.encode(payload, segment.epochMillis(), other);
-      case LinkRecord.Put(Link link, long previous, byte[] fields) -> {
+      case JournalRecord.Put(Link link, long previous, byte[] fields) -> {
         long before = previous(link.number(), link.version(), previous, segment);
-        yield RecordCodec.encodePut(payload, segment, new LinkRecord.Put(link, before, fields));
+        yield RecordCodec.encodePut(payload, segment, new JournalRecord.Put(link, before, fields));
       }
-      case LinkRecord.Purge purge -> RecordCodec.encodePurge(payload, segment, purge);
-      case LinkRecord.Tombstone t -> {
+      case JournalRecord.Purge purge -> RecordCodec.encodePurge(payload, segment, purge);
+      case JournalRecord.Tombstone t -> {
         long before = previous(t.number(), t.version(), t.previousSegment(), segment);
         yield RecordCodec.encodeTombstone(
             payload,
             segment,
-            new LinkRecord.Tombstone(t.number(), t.version(), t.key(), t.removed(), before));
+            new JournalRecord.Tombstone(t.number(), t.version(), t.key(), t.removed(), before));
       }
     };
   }
@@ -319,17 +319,17 @@ public final class RepairWriter implements ReplayListener, Closeable {
   }
 
   private final class Chunk extends Save {
-    private final List<LinkRecord> records;
+    private final List<JournalRecord> records;
     private boolean saved;
 
-    Chunk(List<LinkRecord> records, int maxBytes) {
+    Chunk(List<JournalRecord> records, int maxBytes) {
       super(maxBytes);
       this.records = records;
     }
 
     @Override
     protected void decide(Batch batch) {
-      for (LinkRecord record : records) {
+      for (JournalRecord record : records) {
         int kind = encode(record, batch.segment());
         batch.append(kind, payload.array(), payload.position());
       }
@@ -337,8 +337,8 @@ public final class RepairWriter implements ReplayListener, Closeable {
 
     @Override
     protected void publish() {
-      for (LinkRecord record : records) {
-        if (record instanceof LinkRecord.Put put) {
+      for (JournalRecord record : records) {
+        if (record instanceof JournalRecord.Put put) {
           raiseNextNumber(put.link().number() + 1);
         }
       }

@@ -8,7 +8,7 @@ import gotourl.link.LinkStore.Replaced;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.store.embedded.KeyHash.HashedKey;
+import gotourl.store.embedded.LinkKeyHash.HashedKey;
 import gotourl.store.embedded.LinkTable.Holder.Held;
 import gotourl.store.embedded.LinkTable.Holder.Nobody;
 import gotourl.store.embedded.LinkTable.Holder.Unreadable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 public final class ReplaceSave extends StoreSave<Replaced> {
 
-  private final LinkDecisions decisions;
+  private final LinkRecordWriter recordWriter;
   private final HashedKey key;
   private final int version;
   private final LinkContent content;
@@ -24,7 +24,7 @@ public final class ReplaceSave extends StoreSave<Replaced> {
   private @Nullable Link to;
 
   public ReplaceSave(
-      LinkDecisions decisions,
+      LinkRecordWriter recordWriter,
       StoreTables tables,
       HashedKey key,
       int version,
@@ -36,7 +36,7 @@ public final class ReplaceSave extends StoreSave<Replaced> {
             + tables.links().fieldsBytes(key)
             + RecordCodec.FRAME_OVERHEAD_BYTES, // Leave room for a visit count record.
         key);
-    this.decisions = decisions;
+    this.recordWriter = recordWriter;
     this.key = key;
     this.version = version;
     this.content = content;
@@ -44,20 +44,20 @@ public final class ReplaceSave extends StoreSave<Replaced> {
 
   @Override
   protected void decide(Batch batch) {
-    switch (decisions.holder(key)) {
+    switch (recordWriter.holder(key)) {
       case Nobody _ -> decided(new Missing());
       case Unreadable unreadable -> decidedUnreadable(unreadable);
-      case Held held when LinkDecisions.isStale(held.link(), version) ->
+      case Held held when LinkRecordWriter.isStale(held.link(), version) ->
           decided(new Stale(held.link()));
       case Held held ->
-          decisions
+          recordWriter
               .replace(batch, key, held, content)
               .ifPresentOrElse(
                   replaced -> replace(held.link(), replaced), this::decidedTooManyTags);
     }
   }
 
-  private void replace(Link before, LinkDecisions.Decided replaced) {
+  private void replace(Link before, LinkRecordWriter.Decided replaced) {
     change(replaced.change());
     decided(new Saved(replaced.link()));
     from = before;

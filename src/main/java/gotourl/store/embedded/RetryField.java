@@ -53,6 +53,6 @@ public final class RetryField {
   public static byte[] carried(byte[] unknown, Instant created, Instant now) {
     return now.isBefore(created.plus(IdempotencyKey.RETENTION))
         ? unknown
-        : LinkFields.without(Set.of(TAG), unknown);
+        : LinkFrameCodec.without(Set.of(TAG), unknown);
   }
 }

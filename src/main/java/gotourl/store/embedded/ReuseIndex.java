@@ -4,7 +4,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.code.SipHash;
 import gotourl.owner.Owner;
-import gotourl.store.embedded.index.KeyIndex;
+import gotourl.store.embedded.index.LinkKeyIndex;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An index from the hash of a target and owner to the link numbers that have them, so that an add
- * can reuse an identical link. It is a {@link KeyIndex} that stores link numbers instead of
+ * can reuse an identical link. It is a {@link LinkKeyIndex} that stores link numbers instead of
  * positions, at 10 to 12.5 bytes per link. Each candidate is verified, so outdated entries are
  * harmless.
  *
@@ -34,7 +34,7 @@ public final class ReuseIndex {
    */
   static final int MAX_CANDIDATES = 16;
 
-  private final KeyIndex index = new KeyIndex();
+  private final LinkKeyIndex index = new LinkKeyIndex();
   private final SipHash hash;
   private final LongFunction<@Nullable Link> links;
   private final ReentrantLock writing = new ReentrantLock();
@@ -73,7 +73,7 @@ public final class ReuseIndex {
       long known =
           index.find(
               hashed, position -> position == position(number) || ++seen[0] == MAX_CANDIDATES);
-      if (known == KeyIndex.NONE) {
+      if (known == LinkKeyIndex.NONE) {
         index.add(hashed, position(number));
       }
     } finally {
@@ -127,7 +127,7 @@ public final class ReuseIndex {
               }
               return fits;
             });
-    return position == KeyIndex.NONE ? null : found[0];
+    return position == LinkKeyIndex.NONE ? null : found[0];
   }
 
   /** Returns the links in this domain with the content's target and owner. Thread-safe. */
@@ -162,12 +162,12 @@ public final class ReuseIndex {
         && one.metadata().owner().equals(other.metadata().owner());
   }
 
-  /** Offsets a link number for storage in a {@link KeyIndex}, which cannot store 0. */
+  /** Offsets a link number for storage in a {@link LinkKeyIndex}, which cannot store 0. */
   private static long position(long number) {
-    return number + KeyIndex.MIN_POSITION;
+    return number + LinkKeyIndex.MIN_POSITION;
   }
 
   private static long number(long position) {
-    return position - KeyIndex.MIN_POSITION;
+    return position - LinkKeyIndex.MIN_POSITION;
   }
 }

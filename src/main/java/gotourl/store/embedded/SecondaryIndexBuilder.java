@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Fills {@link SimilarCodes} and the {@link ReuseIndex} in the background with the links that
  * existed when the store was opened.
  */
-public final class SecondaryIndexBuilder implements Maintenance.Duty {
+public final class SecondaryIndexBuilder implements Maintenance.Task {
 
   /**
    * The number of links to index per maintenance round. A round then takes under a second, and

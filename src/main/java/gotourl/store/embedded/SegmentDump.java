@@ -16,11 +16,11 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkSettings;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.DomainOptions;
 import gotourl.link.domain.NamedDomain;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -41,19 +41,19 @@ import java.util.function.Consumer;
 public final class SegmentDump implements SegmentInspector.Visitor {
 
   /** The fields that are printed before the password. The other simple fields follow the tags. */
-  private static final List<LinkAttribute> FIRST_FIELDS =
+  private static final List<LinkField> FIRST_FIELDS =
       List.of(
-          LinkAttribute.VALID_SINCE,
-          LinkAttribute.VALID_UNTIL,
-          LinkAttribute.FORWARD_QUERY,
-          LinkAttribute.REDIRECT_STATUS,
-          LinkAttribute.CACHE_SECONDS,
-          LinkAttribute.MAX_VISITS,
-          LinkAttribute.CRAWLABLE);
+          LinkField.VALID_SINCE,
+          LinkField.VALID_UNTIL,
+          LinkField.FORWARD_QUERY,
+          LinkField.REDIRECT_STATUS,
+          LinkField.CACHE_SECONDS,
+          LinkField.MAX_VISITS,
+          LinkField.CRAWLABLE);
 
   /** The fields that are printed in another way, or not at all. */
-  private static final Set<LinkAttribute> SKIPPED_FIELDS =
-      Set.of(LinkAttribute.ENABLED, LinkAttribute.IMPORTED_VISITS, LinkAttribute.ALIASES);
+  private static final Set<LinkField> SKIPPED_FIELDS =
+      Set.of(LinkField.ENABLED, LinkField.IMPORTED_VISITS, LinkField.ALIASES);
 
   /** The names in a dump that differ from those in the API. */
   private static final Map<String, String> NAMES =
@@ -124,29 +124,29 @@ public final class SegmentDump implements SegmentInspector.Visitor {
     }
     try {
       return switch (RecordCodec.decode(segment, kind, payload.duplicate())) {
-        case LinkRecord.StoreIdentity birth ->
+        case JournalRecord.StoreIdentity birth ->
             "birth foldsCase=%s time=%s"
                 .formatted(
                     birth.foldsCase(), Timestamp.of(RecordCodec.birthTime(segment, payload)));
-        case LinkRecord.Claim(int sequence, long next) ->
+        case JournalRecord.Claim(int sequence, long next) ->
             "claim sequence=%d next=%d".formatted(sequence, next);
-        case LinkRecord.Purge(long number, Instant purged) ->
+        case JournalRecord.Purge(long number, Instant purged) ->
             "purge number=%d time=%s".formatted(number, Timestamp.of(purged));
-        case LinkRecord.Put put -> put(put);
-        case LinkRecord.Issued(StoredCredential stored) -> secret(stored);
-        case LinkRecord.Revoked(int number, Instant time) ->
+        case JournalRecord.Put put -> put(put);
+        case JournalRecord.Issued(StoredCredential stored) -> secret(stored);
+        case JournalRecord.Revoked(int number, Instant time) ->
             "revoke number=%d time=%s".formatted(number, Timestamp.of(time));
-        case LinkRecord.Used(int number, Instant time) ->
+        case JournalRecord.Used(int number, Instant time) ->
             "use number=%d time=%s".formatted(number, Timestamp.of(time));
-        case LinkRecord.Visited(long number, int count, Instant time) ->
+        case JournalRecord.Visited(long number, int count, Instant time) ->
             "visits number=%d count=%d time=%s".formatted(number, count, Timestamp.of(time));
-        case LinkRecord.VisitsInDoubt(long end, Instant time) ->
+        case JournalRecord.VisitsInDoubt(long end, Instant time) ->
             "visits below=%d unknown time=%s".formatted(end, Timestamp.of(time));
-        case LinkRecord.TagNamed(int number, var name, Instant time, long _) ->
+        case JournalRecord.TagNamed(int number, var name, Instant time, long _) ->
             "tag number=%d time=%s name=%s".formatted(number, Timestamp.of(time), name.text());
-        case LinkRecord.TagDeleted(int number, Instant time) ->
+        case JournalRecord.TagDeleted(int number, Instant time) ->
             "untag number=%d time=%s".formatted(number, Timestamp.of(time));
-        case LinkRecord.Tombstone(
+        case JournalRecord.Tombstone(
                 long number,
                 int version,
                 var key,
@@ -160,7 +160,7 @@ public final class SegmentDump implements SegmentInspector.Visitor {
                     domain(key),
                     Timestamp.of(removed),
                     before(previous));
-        case LinkRecord.Document(long revision, String name, var body, Instant time) ->
+        case JournalRecord.Document(long revision, String name, var body, Instant time) ->
             // The body is left out, because it may hold the token of a share.
             "%s revision=%d time=%s name=%s"
                 .formatted(
@@ -168,19 +168,19 @@ public final class SegmentDump implements SegmentInspector.Visitor {
                     revision,
                     Timestamp.of(time),
                     name);
-        case LinkRecord.OfUser(long _, int number, var user, Instant time) ->
+        case JournalRecord.OfUser(long _, int number, var user, Instant time) ->
             // The user's fields are left out, because they include a password hash.
             "%s number=%d time=%s"
                 .formatted(user.isPresent() ? "user" : "user-deleted", number, Timestamp.of(time));
-        case LinkRecord.DomainSet(NamedDomain domain, Instant time) -> domain(domain, time);
-        case LinkRecord.DomainOptionsSet(int number, DomainOptions options, Instant time) ->
+        case JournalRecord.DomainSet(NamedDomain domain, Instant time) -> domain(domain, time);
+        case JournalRecord.DomainOptionsSet(int number, DomainOptions options, Instant time) ->
             "domain-options number=%d%s files=%d time=%s"
                 .formatted(
                     number,
                     options(NamedDomain.BLANK.withOptions(options), false),
                     options.files().size(),
                     Timestamp.of(time));
-        case LinkRecord.DomainRemoved(int number, Instant time) ->
+        case JournalRecord.DomainRemoved(int number, Instant time) ->
             "domain-removed number=%d time=%s".formatted(number, Timestamp.of(time));
       };
     } catch (MalformedRecordException e) {
@@ -205,7 +205,7 @@ public final class SegmentDump implements SegmentInspector.Visitor {
             credential.name());
   }
 
-  private static String domain(Key key) {
+  private static String domain(LinkKey key) {
     return key.domain() == DomainKey.DEFAULT_NUMBER ? "" : " domain=" + key.domain();
   }
 
@@ -235,7 +235,7 @@ public final class SegmentDump implements SegmentInspector.Visitor {
     return previousSegment == LinkFrame.NO_SEGMENT ? "" : " previousSegment=" + previousSegment;
   }
 
-  private static String put(LinkRecord.Put put) {
+  private static String put(JournalRecord.Put put) {
     Link link = put.link();
     IdempotencyKey retryKey = RetryField.find(put.unknownFields());
     int unknown = put.unknownFields().length - (retryKey == null ? 0 : RetryField.BYTES);
@@ -257,7 +257,7 @@ public final class SegmentDump implements SegmentInspector.Visitor {
             unknown == 0 ? "" : " unknownFields=" + unknown);
   }
 
-  private static String fields(LinkFields fields) {
+  private static String fields(LinkFrameCodec fields) {
     LinkSettings settings = fields.settings();
     StringBuilder out = new StringBuilder();
     out.append(settings.enabled() ? "" : " disabled").append(settings.trashed() ? " binned" : "");
@@ -271,7 +271,7 @@ public final class SegmentDump implements SegmentInspector.Visitor {
       out.append(" tags=");
       out.append(Arrays.stream(fields.tags()).mapToObj(Integer::toString).collect(joining(",")));
     }
-    for (LinkAttribute field : LinkAttribute.SIMPLE) {
+    for (LinkField field : LinkField.SIMPLE) {
       if (!FIRST_FIELDS.contains(field) && !SKIPPED_FIELDS.contains(field)) {
         out.append(field(field, fields));
       }
@@ -280,7 +280,7 @@ public final class SegmentDump implements SegmentInspector.Visitor {
   }
 
   /** Formats a field, unless it has its default. Free text is quoted, to show where it ends. */
-  private static String field(LinkAttribute field, LinkFields fields) {
+  private static String field(LinkField field, LinkFrameCodec fields) {
     String name = name(field.label());
     return switch (field.getUnlessDefault(fields.settings(), fields.metadata())) {
       case null -> "";

@@ -233,7 +233,7 @@ final class SegmentRewrite implements AutoCloseable {
    * purge.
    */
   private void visitPurge() {
-    LinkRecord.Purge purge = RecordCodec.purgeOf(reader);
+    JournalRecord.Purge purge = RecordCodec.purgeOf(reader);
     boolean isFinished =
         links.entry(purge.number()) == NumberEntry.NONE || purgedHere.contains(purge.number());
     if (isFinished && links.isIntact()) {
@@ -248,7 +248,7 @@ final class SegmentRewrite implements AutoCloseable {
   /** Keeps only the newest claim record of each sequence, unless the journal is damaged. */
   private void visitClaim() {
     ByteBuffer in = in();
-    LinkRecord.Claim claim = RecordCodec.decodeClaim(in.duplicate());
+    JournalRecord.Claim claim = RecordCodec.decodeClaim(in.duplicate());
     if (claim.next() == tables.claimed(claim.sequence()) || !links.isIntact()) {
       payload.clear().put(in);
       append(RecordCodec.CLAIM);
@@ -259,7 +259,7 @@ final class SegmentRewrite implements AutoCloseable {
 
   private void visitAuxiliary() {
     long epochMillis = reader.segment().epochMillis();
-    LinkRecord.Auxiliary record = AuxiliaryCodec.decode(epochMillis, reader.kind(), in());
+    JournalRecord.Auxiliary record = AuxiliaryCodec.decode(epochMillis, reader.kind(), in());
     if (links.isIntact() && !tables.isNeeded(record)) {
       dead += reader.frameBytes();
       return;
@@ -269,7 +269,7 @@ final class SegmentRewrite implements AutoCloseable {
     }
     payload.clear();
     long toEpochMillis = target.header().epochMillis();
-    LinkRecord.Auxiliary shorter = tables.auxiliary().reduced(record);
+    JournalRecord.Auxiliary shorter = tables.auxiliary().reduced(record);
     if (shorter.equals(record)) {
       AuxiliaryCodec.encodeMoved(payload, toEpochMillis, epochMillis, in());
     } else {

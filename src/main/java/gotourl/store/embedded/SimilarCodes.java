@@ -2,12 +2,12 @@ package gotourl.store.embedded;
 
 import gotourl.link.Link;
 import gotourl.link.SeparatorRules;
+import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.GeneratedCodes;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator;
-import gotourl.store.embedded.index.KeyIndex;
+import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.index.LetterCase;
 import gotourl.store.embedded.index.LetterCaseIndex;
+import gotourl.store.embedded.index.LinkKeyIndex;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -43,13 +43,13 @@ public final class SimilarCodes {
   private final StoreTables tables;
   private final LinkTable links;
   private final LetterCaseIndex usual = new LetterCaseIndex();
-  private final KeyIndex unusual = new KeyIndex();
+  private final LinkKeyIndex unusual = new LinkKeyIndex();
   private final ReentrantLock writing = new ReentrantLock();
 
   /** Recognizes generated codes. It is cached, and replaced when the generator secret changes. */
   private volatile @Nullable Generated generated;
 
-  private record Generated(LinkRecord.StoreIdentity identity, GeneratedCodes codes) {}
+  private record Generated(JournalRecord.StoreIdentity identity, GeneratedCodes codes) {}
 
   SimilarCodes(StoreTables tables) {
     this.tables = tables;
@@ -60,23 +60,23 @@ public final class SimilarCodes {
    * Returns the index entry for a short code, or null if the code does not need an entry.
    * Thread-safe.
    */
-  public @Nullable Entry entry(Key key) {
-    Key similar = key.similar();
+  public @Nullable Entry entry(LinkKey key) {
+    LinkKey similar = key.similar();
     return similar.equals(key) || isGenerated(key)
         ? null
         : new Entry(links.hashed(similar).hash(), LetterCase.of(key.code(), similar.code()));
   }
 
   @SuppressWarnings("ReferenceEquality") // A different identity record means a different secret.
-  private boolean isGenerated(Key key) {
-    LinkRecord.StoreIdentity identity = tables.identity();
+  private boolean isGenerated(LinkKey key) {
+    JournalRecord.StoreIdentity identity = tables.identity();
     Generated known = generated;
     if (known == null || known.identity != identity) {
       known =
           new Generated(
               identity,
               new GeneratedCodes(
-                  new KeyGenerator(identity.secret(), identity.foldsCase()),
+                  new CodeGenerator(identity.secret(), identity.foldsCase()),
                   tables::claimed,
                   links::nextNumber));
       generated = known;
@@ -97,7 +97,7 @@ public final class SimilarCodes {
         int[] seen = {0};
         long known =
             unusual.find(entry.hash, at -> at == position(number) || ++seen[0] == MAX_CANDIDATES);
-        if (known == KeyIndex.NONE) {
+        if (known == LinkKeyIndex.NONE) {
           unusual.add(entry.hash, position(number));
         }
       }
@@ -123,39 +123,39 @@ public final class SimilarCodes {
   }
 
   /** Indexes a code without its separators, if its domain ignores them. Thread-safe. */
-  public void addSpelling(Key key, long number) {
+  public void addSpelling(LinkKey key, long number) {
     add(spellingEntry(key), number);
   }
 
   /** Undoes {@link #addSpelling}. An entry that outlives its link is harmless. */
-  public void removeSpelling(Key key, long number) {
+  public void removeSpelling(LinkKey key, long number) {
     remove(spellingEntry(key), number);
   }
 
-  private @Nullable Entry spellingEntry(Key key) {
+  private @Nullable Entry spellingEntry(LinkKey key) {
     return ignoresSeparators(key) && SeparatorRules.hasSeparators(key) && !isGenerated(key)
         ? new Entry(links.hashed(SeparatorRules.canonical(key)).hash(), LetterCase.NONE)
         : null;
   }
 
-  private boolean ignoresSeparators(Key key) {
+  private boolean ignoresSeparators(LinkKey key) {
     return tables.auxiliary().domains().current().ignoresSeparators(key.domain());
   }
 
   /** Returns the link with a similar code, or null unless exactly one link matches. */
-  public @Nullable Link find(Key requested) {
+  public @Nullable Link find(LinkKey requested) {
     if (ignoresSeparators(requested)) {
       return SeparatorRules.choose(requested, spellings(requested)).orElse(null);
     }
-    Key similar = requested.similar();
+    LinkKey similar = requested.similar();
     List<Link> found = customLinks(candidates(similar), key -> key.similar().equals(similar));
     return SeparatorRules.choose(requested, found).orElse(null);
   }
 
   /** Returns the links whose codes are equal to this one if separators are also ignored. */
-  public List<Link> spellings(Key requested) {
-    Key canonical = SeparatorRules.canonical(requested);
-    Set<Key> candidates = candidates(canonical);
+  public List<Link> spellings(LinkKey requested) {
+    LinkKey canonical = SeparatorRules.canonical(requested);
+    Set<LinkKey> candidates = candidates(canonical);
     if (SeparatorRules.hasSeparators(requested)) {
       // These must be found even before the domain's codes have been indexed.
       candidates.addAll(candidates(requested.similar()));
@@ -164,8 +164,8 @@ public final class SimilarCodes {
   }
 
   /** Returns this key and those that are indexed under it, or under another with the same hash. */
-  private Set<Key> candidates(Key similar) {
-    Set<Key> candidates = new HashSet<>();
+  private Set<LinkKey> candidates(LinkKey similar) {
+    Set<LinkKey> candidates = new HashSet<>();
     candidates.add(similar);
     long hashed = links.hashed(similar).hash();
     usual.find(
@@ -175,9 +175,9 @@ public final class SimilarCodes {
             candidates.add(similar.withCode(LetterCase.apply(letterCase, similar.code())));
           }
         });
-    KeyIndex.Candidate collecting =
+    LinkKeyIndex.Candidate collecting =
         at -> {
-          Link link = links.byNumber().link(at - KeyIndex.MIN_POSITION);
+          Link link = links.byNumber().link(at - LinkKeyIndex.MIN_POSITION);
           if (link != null) {
             candidates.add(link.key());
           }
@@ -187,9 +187,9 @@ public final class SimilarCodes {
     return candidates;
   }
 
-  private List<Link> customLinks(Set<Key> candidates, Predicate<Key> matches) {
+  private List<Link> customLinks(Set<LinkKey> candidates, Predicate<LinkKey> matches) {
     List<Link> found = new ArrayList<>();
-    for (Key candidate : candidates) {
+    for (LinkKey candidate : candidates) {
       Link link = matches.test(candidate) ? links.find(candidate) : null;
       if (link != null && !isGenerated(candidate)) {
         found.add(link);
@@ -198,8 +198,8 @@ public final class SimilarCodes {
     return found;
   }
 
-  /** Offsets a link number for storage in a {@link KeyIndex}, which cannot store 0. */
+  /** Offsets a link number for storage in a {@link LinkKeyIndex}, which cannot store 0. */
   private static long position(long number) {
-    return number + KeyIndex.MIN_POSITION;
+    return number + LinkKeyIndex.MIN_POSITION;
   }
 }

@@ -52,7 +52,7 @@ public record Snapshot(Segments segments, StoreTables tables, Recovery recovery)
   static Snapshot readOnce(Disk disk, Consumer<String> findings) throws IOException {
     Segments segments = new Segments();
     try {
-      StoreTables tables = new StoreTables(segments, KeyHash.random(new SecureRandom()));
+      StoreTables tables = new StoreTables(segments, LinkKeyHash.random(new SecureRandom()));
       Recovery recovery = new Recovery(tables, findings);
       Journal.replay(disk, RecordCodec.CONTENT, segments, recovery);
       return new Snapshot(segments, tables, recovery);

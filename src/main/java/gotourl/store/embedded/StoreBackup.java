@@ -1,6 +1,7 @@
 package gotourl.store.embedded;
 
 import gotourl.io.FileOwner;
+import gotourl.journal.CopyDetector;
 import gotourl.journal.CopyRefusedException;
 import gotourl.journal.CopyTime;
 import gotourl.journal.DirectoryLock;
@@ -8,7 +9,6 @@ import gotourl.journal.Disk;
 import gotourl.journal.FileDisk;
 import gotourl.journal.JournalCopy;
 import gotourl.journal.JournalCopy.Companion;
-import gotourl.journal.Timeline;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -85,7 +85,7 @@ public record StoreBackup(long bytes, int segments, Instant time) {
   /** Returns whether a server is known to have run on the backup in this directory. */
   public static boolean isInService(Path copy) {
     try (FileDisk disk = FileDisk.openExisting(copy)) {
-      return Timeline.hasStartedInBackup(disk);
+      return CopyDetector.hasStartedInBackup(disk);
     } catch (IOException e) {
       return false; // The backup directory may be unmounted or on another host.
     }
@@ -108,7 +108,7 @@ public record StoreBackup(long bytes, int segments, Instant time) {
     if (deleted) {
       to.sync();
     }
-    Timeline.forget(to);
+    CopyDetector.forget(to);
     return copy;
   }
 

@@ -22,8 +22,8 @@ public final class StoreMaintenance {
   private final LinkTable links;
   private final Compactor compactor;
   private final Checkpointing checkpointing;
-  private final ClickPurgeDuty clickPurge;
-  private final Maintenance.Duty compaction = this::compact;
+  private final ClickPurgeTask clickPurge;
+  private final Maintenance.Task compaction = this::compact;
   private final Maintenance maintenance;
 
   StoreMaintenance(
@@ -31,12 +31,12 @@ public final class StoreMaintenance {
       Segments segments,
       Compactor compactor,
       Checkpointing checkpointing,
-      Maintenance.Duty preloading,
-      TimelineDuty timeline) {
+      Maintenance.Task preloading,
+      CopyDetectionTask timeline) {
     this.links = tables.links();
     this.compactor = compactor;
     this.checkpointing = checkpointing;
-    this.clickPurge = new ClickPurgeDuty(links);
+    this.clickPurge = new ClickPurgeTask(links);
     this.maintenance =
         new Maintenance(
             List.of(

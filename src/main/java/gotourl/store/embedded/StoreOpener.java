@@ -1,6 +1,7 @@
 package gotourl.store.embedded;
 
 import gotourl.journal.Batch;
+import gotourl.journal.CopyDetector;
 import gotourl.journal.DirectoryLock;
 import gotourl.journal.Disk;
 import gotourl.journal.FileDisk;
@@ -9,9 +10,8 @@ import gotourl.journal.Journal;
 import gotourl.journal.ReplayStart;
 import gotourl.journal.SaveLoop;
 import gotourl.journal.Segments;
-import gotourl.journal.Timeline;
 import gotourl.link.LinkStore;
-import gotourl.link.code.KeyGenerator;
+import gotourl.link.code.CodeGenerator;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -138,16 +138,16 @@ public final class StoreOpener {
       throws IOException, OpenException {
     EmbeddedStore.Options options = parts.options;
     Segments segments = new Segments();
-    KeyHash hash =
+    LinkKeyHash hash =
         checkpoint == null
-            ? KeyHash.random(parts.random)
-            : new KeyHash(checkpoint.map().hashSeed());
+            ? LinkKeyHash.random(parts.random)
+            : new LinkKeyHash(checkpoint.map().hashSeed());
     StoreTables tables = new StoreTables(segments, hash);
     if (options.reuseIndex()) {
       var _ = tables.indexTargets();
     }
     Recovery recovery = new Recovery(tables, line -> LOG.log(Level.WARNING, line));
-    LinkDecisions decisions = new LinkDecisions(tables, parts.clock, parts.random);
+    LinkRecordWriter recordWriter = new LinkRecordWriter(tables, parts.clock, parts.random);
     Journal journal;
     try {
       journal =
@@ -167,24 +167,25 @@ public final class StoreOpener {
           new SaveLoop(
               journal,
               new SaveLoop.Options(options.maxSaveQueue(), MAX_SAVE_QUEUE_BYTES),
-              decisions::forget);
-      LinkRecord.StoreIdentity identity = tables.identityIfAny();
+              recordWriter::forget);
+      JournalRecord.StoreIdentity identity = tables.identityIfAny();
       if (identity == null) {
         if (recovery.damages() > 0) {
           throw new OpenException(
               "the store's identity records are damaged or missing; restore the first "
                   + "segment from a backup");
         }
-        identity = createIdentity(tables, decisions, saveLoop, options.foldsCase(), parts.random);
+        identity =
+            createIdentity(tables, recordWriter, saveLoop, options.foldsCase(), parts.random);
       }
       if (options.foldsCase() && !identity.foldsCase()) {
         throw new OpenException(
             "the store was created with case-sensitive codes, which cannot be changed");
       }
       if (!journal.losses().isEmpty()) {
-        Timeline.end(parts.disk);
+        CopyDetector.end(parts.disk);
       }
-      boolean isNewTimeline = Timeline.isNew(parts.disk);
+      boolean isNewTimeline = CopyDetector.isNew(parts.disk);
       if (isNewTimeline) {
         LOG.log(
             Level.INFO,
@@ -193,7 +194,7 @@ public final class StoreOpener {
         tables.forkAtNextClaim();
       }
       if (!journal.losses().isEmpty()) {
-        LossAcceptance.save(tables, decisions, saveLoop);
+        LossAcceptance.save(tables, recordWriter, saveLoop);
         journal.acceptLosses();
         LOG.log(
             Level.WARNING,
@@ -211,12 +212,12 @@ public final class StoreOpener {
               compactor,
               recovery.bytes(),
               parts.minCheckpointBytes);
-      TimelineDuty timeline = new TimelineDuty(parts.disk, tables);
-      Maintenance.Duty preloading =
-          checkpoint == null ? () -> {} : new PreloadDuty(segments, tables.links());
+      CopyDetectionTask timeline = new CopyDetectionTask(parts.disk, tables);
+      Maintenance.Task preloading =
+          checkpoint == null ? () -> {} : new PreloadTask(segments, tables.links());
       return new EmbeddedStore(
           tables,
-          decisions,
+          recordWriter,
           journal,
           saveLoop,
           segments,
@@ -231,21 +232,21 @@ public final class StoreOpener {
     }
   }
 
-  private static LinkRecord.StoreIdentity createIdentity(
+  private static JournalRecord.StoreIdentity createIdentity(
       StoreTables tables,
-      LinkDecisions decisions,
+      LinkRecordWriter recordWriter,
       SaveLoop saveLoop,
       boolean foldsCase,
       RandomGenerator random)
       throws OpenException {
-    byte[] secret = new byte[KeyGenerator.SECRET_BYTES];
+    byte[] secret = new byte[CodeGenerator.SECRET_BYTES];
     random.nextBytes(secret);
-    LinkRecord.StoreIdentity identity = new LinkRecord.StoreIdentity(foldsCase, secret);
+    JournalRecord.StoreIdentity identity = new JournalRecord.StoreIdentity(foldsCase, secret);
     save(
         tables,
         saveLoop,
         2,
-        (save, batch) -> save.change(decisions.sequences().identify(batch, identity)));
+        (save, batch) -> save.change(recordWriter.sequences().identify(batch, identity)));
     return identity;
   }
 

@@ -8,8 +8,8 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.code.Key;
-import gotourl.store.embedded.KeyHash.HashedKey;
+import gotourl.link.code.LinkKey;
+import gotourl.store.embedded.LinkKeyHash.HashedKey;
 import gotourl.store.embedded.LinkTable.Holder.Unreadable;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +63,7 @@ public abstract class StoreSave<O> extends Save {
   }
 
   /** Returns the maximum size of a link's frame, excluding optional fields. */
-  static int maxBytes(Key key, String target) {
+  static int maxBytes(LinkKey key, String target) {
     return key.code().length() * MAX_UTF_8_BYTES
         + target.length()
         + RecordCodec.FRAME_OVERHEAD_BYTES;
@@ -73,15 +73,15 @@ public abstract class StoreSave<O> extends Save {
    * Returns the maximum size of the frames for a link and its new tags. This includes the heap size
    * of its rules, which can far exceed their encoded size.
    */
-  static int maxBytes(Key key, LinkContent content) {
+  static int maxBytes(LinkKey key, LinkContent content) {
     return maxBytes(key, content.target())
-        + fieldsWithoutTags(content, LinkFields.NO_BYTES).maxBytes()
-        + TagDecisions.maxBytes(content.metadata().tags())
+        + fieldsWithoutTags(content, LinkFrameCodec.NO_BYTES).maxBytes()
+        + TagRecordWriter.maxBytes(content.metadata().tags())
         + content.settings().rules().footprint();
   }
 
-  static LinkFields fieldsWithoutTags(LinkContent content, byte[] further) {
-    return new LinkFields(
+  static LinkFrameCodec fieldsWithoutTags(LinkContent content, byte[] further) {
+    return new LinkFrameCodec(
         content.settings(), content.metadata(), content.author(), NumberedTags.NO_NUMBERS, further);
   }
 

@@ -34,9 +34,9 @@ public final class StoreTables {
   /** Whether this copy of a store must still switch to different codes than the original. */
   private volatile boolean needsFork;
 
-  private volatile LinkRecord.@Nullable StoreIdentity identity;
+  private volatile JournalRecord.@Nullable StoreIdentity identity;
 
-  public StoreTables(Segments segments, KeyHash hash) {
+  public StoreTables(Segments segments, LinkKeyHash hash) {
     links = new LinkTable(segments, hash, auxiliary.tags());
     similar = new SimilarCodes(this);
   }
@@ -74,7 +74,7 @@ public final class StoreTables {
   /** The state of the tables except for the positions of frames. */
   @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
   public record State(
-      LinkRecord.StoreIdentity identity,
+      JournalRecord.StoreIdentity identity,
       long nextNumber,
       long[] claimed,
       Collection<Long> purging,
@@ -113,7 +113,7 @@ public final class StoreTables {
   /** Applies a change that has been saved. Only the writer may call this. */
   public void apply(LinkChange change) {
     switch (change) {
-      case LinkChange.Identified(LinkRecord.StoreIdentity stored) -> identify(stored);
+      case LinkChange.Identified(JournalRecord.StoreIdentity stored) -> identify(stored);
       case LinkChange.Forked _ -> needsFork = false;
       case LinkChange.Several(List<LinkChange> changes) -> changes.forEach(this::apply);
       case LinkChange.Tagged(int[] less, int[] more) -> {
@@ -136,13 +136,13 @@ public final class StoreTables {
     }
   }
 
-  private void identify(LinkRecord.StoreIdentity stored) {
+  private void identify(JournalRecord.StoreIdentity stored) {
     identity = stored;
     auxiliary.domains().ofDefault(domain());
   }
 
   /** Applies an auxiliary record at this position. Only the writer may call this. */
-  void apply(LinkRecord.Auxiliary record, long position) {
+  void apply(JournalRecord.Auxiliary record, long position) {
     auxiliary.apply(record);
     if (AuxiliaryTables.isShortLived(record)) {
       links.supersede(position);
@@ -153,9 +153,9 @@ public final class StoreTables {
    * Returns whether a frame with this record is still needed. The result is only valid if the
    * journal is undamaged. Thread-safe.
    */
-  public boolean isNeeded(LinkRecord.Auxiliary record) {
+  public boolean isNeeded(JournalRecord.Auxiliary record) {
     return auxiliary.isNeeded(record)
-        && !(record instanceof LinkRecord.Visited visited
+        && !(record instanceof JournalRecord.Visited visited
             && !NumberEntry.isLink(links.entry(visited.number())));
   }
 
@@ -190,13 +190,13 @@ public final class StoreTables {
     return claimed.get(sequence);
   }
 
-  public LinkRecord.@Nullable StoreIdentity identityIfAny() {
+  public JournalRecord.@Nullable StoreIdentity identityIfAny() {
     return identity;
   }
 
   /** Returns the store's newest identity record. Thread-safe. */
-  public LinkRecord.StoreIdentity identity() {
-    LinkRecord.StoreIdentity known = identity;
+  public JournalRecord.StoreIdentity identity() {
+    JournalRecord.StoreIdentity known = identity;
     if (known == null) {
       throw new IllegalStateException("the store has no identity record");
     }
@@ -207,7 +207,7 @@ public final class StoreTables {
    * Returns the default domain, which is case-sensitive until the identity record has been read.
    */
   public DomainKey domain() {
-    LinkRecord.StoreIdentity known = identity;
+    JournalRecord.StoreIdentity known = identity;
     return DomainKey.ofDefault(known != null && known.foldsCase());
   }
 }

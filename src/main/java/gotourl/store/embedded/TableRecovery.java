@@ -3,8 +3,8 @@ package gotourl.store.embedded;
 import gotourl.journal.FrameReader;
 import gotourl.journal.Segments;
 import gotourl.link.IdempotencyKey;
-import gotourl.link.code.Key;
-import gotourl.store.embedded.index.KeyIndex;
+import gotourl.link.code.LinkKey;
+import gotourl.store.embedded.index.LinkKeyIndex;
 import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.index.NumberIndex;
 import java.nio.charset.StandardCharsets;
@@ -25,18 +25,18 @@ final class TableRecovery {
 
   private final StoreTables tables;
   private final LinkTable links;
-  private final KeyIndex index;
+  private final LinkKeyIndex index;
   private final NumberIndex numbers;
   private final Set<Long> inDoubt;
   private final Set<Long> purging;
-  private final KeyHolders holders;
+  private final LinkKeyHolders holders;
   private final TagCountRecovery tagCounts;
   private final FrameReader reader;
   private final LinkFrame known = new LinkFrame();
 
   TableRecovery(
       StoreTables tables,
-      KeyIndex index,
+      LinkKeyIndex index,
       NumberIndex numbers,
       Set<Long> inDoubt,
       Set<Long> purging,
@@ -47,7 +47,7 @@ final class TableRecovery {
     this.numbers = numbers;
     this.inDoubt = inDoubt;
     this.purging = purging;
-    this.holders = new KeyHolders(index, segments);
+    this.holders = new LinkKeyHolders(index, segments);
     this.tagCounts = new TagCountRecovery(tables.auxiliary().tags(), segments);
     this.reader = new FrameReader(segments);
   }
@@ -58,7 +58,7 @@ final class TableRecovery {
   }
 
   /** Applies a link's frame. The {@code key} parameter is the hash of its short code. */
-  void link(LinkFrame frame, long position, long key, LinkFields fields) {
+  void link(LinkFrame frame, long position, long key, LinkFrameCodec fields) {
     long number = frame.number();
     links.raiseNextNumber(number + 1);
     if (frame.isAdd()) {
@@ -75,7 +75,7 @@ final class TableRecovery {
     }
     holders.lookUp(key, frame.domain(), frame.code(), number);
     long from = holders.own();
-    if (from != KeyIndex.NONE && holders.ownVersion() >= frame.version()) {
+    if (from != LinkKeyIndex.NONE && holders.ownVersion() >= frame.version()) {
       if (from == position) {
         indexFields(frame, fields);
       } else {
@@ -84,7 +84,7 @@ final class TableRecovery {
       tagCounts.known(frame, from == position);
       return;
     }
-    if (from != KeyIndex.NONE && holders.ownHasFields()) {
+    if (from != LinkKeyIndex.NONE && holders.ownHasFields()) {
       tagCounts.remove(from);
     }
     tagCounts.add(frame);
@@ -92,7 +92,7 @@ final class TableRecovery {
     takeFromOther(key, number);
     if (frame.isTombstone()) {
       remove(key, from, position);
-    } else if (from == KeyIndex.NONE) {
+    } else if (from == LinkKeyIndex.NONE) {
       index.add(key, position);
     } else {
       index.move(key, from, position);
@@ -108,7 +108,7 @@ final class TableRecovery {
    * Indexes the owner and whether the link is crawlable. The state from a checkpoint may be
    * outdated, but all later frames are replayed, and the last one wins.
    */
-  private void indexFields(LinkFrame frame, LinkFields fields) {
+  private void indexFields(LinkFrame frame, LinkFrameCodec fields) {
     links.setOwner(frame.number(), fields.metadata().owner());
     boolean isCrawlable = fields.settings().crawlable();
     // A newly added link has no earlier crawlable state that needs to be cleared.
@@ -156,14 +156,14 @@ final class TableRecovery {
       numbers.put(frame.number(), NumberEntry.at(entry, position));
     }
     holders.lookUp(key, frame.domain(), frame.code(), frame.number());
-    if (holders.own() != KeyIndex.NONE) {
+    if (holders.own() != LinkKeyIndex.NONE) {
       index.remove(key, holders.own());
       links.supersede(holders.own());
     }
   }
 
   private void remove(long key, long from, long tombstone) {
-    if (from != KeyIndex.NONE) {
+    if (from != LinkKeyIndex.NONE) {
       index.remove(key, from);
       links.supersede(from);
     }
@@ -172,7 +172,7 @@ final class TableRecovery {
 
   /** Removes an older link with the same short code, whose deletion record was lost to damage. */
   private void takeFromOther(long key, long number) {
-    if (holders.other() != KeyIndex.NONE && holders.otherNumber() < number) {
+    if (holders.other() != LinkKeyIndex.NONE && holders.otherNumber() < number) {
       numbers.put(holders.otherNumber(), NumberEntry.NONE);
       inDoubt.remove(holders.otherNumber());
       tagCounts.remove(holders.other());
@@ -222,7 +222,7 @@ final class TableRecovery {
   boolean doubt(LinkFrame suspected) {
     long number = suspected.number();
     holders.lookUp(suspected.hash(links.keyHash()), suspected.domain(), suspected.code(), number);
-    return holders.own() != KeyIndex.NONE && inDoubt.add(number);
+    return holders.own() != LinkKeyIndex.NONE && inDoubt.add(number);
   }
 
   /** Returns a best guess at each lost link's content. Call it after reading the whole journal. */
@@ -231,10 +231,10 @@ final class TableRecovery {
   }
 
   private boolean isHeld(LostLinks.Suspect suspect) {
-    Key key = suspect.key();
+    LinkKey key = suspect.key();
     byte[] code = key.code().getBytes(StandardCharsets.UTF_8);
     holders.lookUp(suspect.hash(), key.domain(), code, suspect.number());
-    return holders.other() != KeyIndex.NONE;
+    return holders.other() != LinkKeyIndex.NONE;
   }
 
   /**

@@ -39,31 +39,31 @@ public final class TagCodec {
   }
 
   /** Writes a payload with times relative to {@code epochMillis}, and returns the frame's kind. */
-  static int encode(ByteBuffer out, long epochMillis, LinkRecord.OfTag record) {
+  static int encode(ByteBuffer out, long epochMillis, JournalRecord.OfTag record) {
     Varint.writeZigzag(out, record.time().toEpochMilli() - epochMillis);
     Varint.write(out, record.number());
     return switch (record) {
-      case LinkRecord.TagNamed(int number, TagName name, Instant time, long links) -> {
+      case JournalRecord.TagNamed(int number, TagName name, Instant time, long links) -> {
         RecordText.write(out, name.text());
         if (links > 0) {
           Varint.write(out, links);
         }
         yield NAME;
       }
-      case LinkRecord.TagDeleted deleted -> DELETE;
+      case JournalRecord.TagDeleted deleted -> DELETE;
     };
   }
 
   /** Reads the part of a payload that follows its time. */
-  static LinkRecord.OfTag decode(Instant time, int kind, ByteBuffer in) {
+  static JournalRecord.OfTag decode(Instant time, int kind, ByteBuffer in) {
     long number = Varint.read(in);
     if (number < TagTable.MIN_NUMBER || number > TagTable.MAX_NUMBER) {
       throw new MalformedRecordException("invalid tag number " + number);
     }
-    LinkRecord.OfTag record =
+    JournalRecord.OfTag record =
         switch (kind) {
           case NAME -> decodeName(in, (int) number, time);
-          case DELETE -> new LinkRecord.TagDeleted((int) number, time);
+          case DELETE -> new JournalRecord.TagDeleted((int) number, time);
           default -> throw new IllegalArgumentException("unexpected frame kind " + kind);
         };
     if (in.hasRemaining()) {
@@ -72,7 +72,7 @@ public final class TagCodec {
     return record;
   }
 
-  private static LinkRecord.TagNamed decodeName(ByteBuffer in, int number, Instant time) {
+  private static JournalRecord.TagNamed decodeName(ByteBuffer in, int number, Instant time) {
     ByteBuffer bytes = RecordText.readBytes(in);
     long links = in.hasRemaining() ? Varint.read(in) : 0;
     if (links < 0) {
@@ -81,7 +81,7 @@ public final class TagCodec {
     String text = RecordText.decode(bytes);
     return switch (TagName.parse(text)) {
       case TagName.Valid(TagName name) when name.text().equals(text) ->
-          new LinkRecord.TagNamed(number, name, time, links);
+          new JournalRecord.TagNamed(number, name, time, links);
       case TagName.Valid _, TagName.Invalid _ ->
           throw new MalformedRecordException("a tag has an invalid name");
     };

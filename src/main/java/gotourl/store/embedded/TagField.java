@@ -20,7 +20,7 @@ final class TagField {
   /** Writes the whole field, or nothing if there are no tags. */
   static void write(ByteBuffer out, int[] numbers) {
     if (numbers.length > 0) {
-      Varint.write(out, LinkFields.TAGS);
+      Varint.write(out, LinkFrameCodec.TAGS);
       int bytes = 0;
       for (int number : numbers) {
         bytes += Varint.bytes(number);
@@ -61,9 +61,9 @@ final class TagField {
           throw new MalformedRecordException("a field is truncated");
         }
         int end = fields.position() + (int) length;
-        if (tag == LinkFields.FLAGS) {
+        if (tag == LinkFrameCodec.FLAGS) {
           flags = Varint.read(fields);
-        } else if (tag == LinkFields.TAGS) {
+        } else if (tag == LinkFrameCodec.TAGS) {
           numbers = read(fields.slice(fields.position(), (int) length));
         }
         fields.position(end);
@@ -71,6 +71,6 @@ final class TagField {
     } catch (BufferUnderflowException e) {
       throw new MalformedRecordException("a field is truncated");
     }
-    return (flags & LinkFields.TRASHED) != 0 ? NumberedTags.NO_NUMBERS : numbers;
+    return (flags & LinkFrameCodec.TRASHED) != 0 ? NumberedTags.NO_NUMBERS : numbers;
   }
 }

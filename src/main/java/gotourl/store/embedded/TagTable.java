@@ -53,17 +53,17 @@ public final class TagTable {
     return copy;
   }
 
-  void apply(LinkRecord.OfTag record) {
+  void apply(JournalRecord.OfTag record) {
     int number = record.number();
     switch (record) {
-      case LinkRecord.TagNamed(int same, TagName name, Instant time, long links) -> {
+      case JournalRecord.TagNamed(int same, TagName name, Instant time, long links) -> {
         Named before = byNumber.get(number);
         put(number, new Named(name, before == null ? links : before.links));
         if (before != null && !before.name.equals(name)) {
           byName.remove(before.name, number);
         }
       }
-      case LinkRecord.TagDeleted deleted -> remove(number);
+      case JournalRecord.TagDeleted deleted -> remove(number);
     }
     raiseNextNumber(number + 1L);
   }
@@ -119,11 +119,11 @@ public final class TagTable {
   /**
    * Returns records that rebuild the tags and counts. The caller must prevent concurrent writes.
    */
-  List<LinkRecord.OfTag> records() {
-    List<LinkRecord.OfTag> records = new ArrayList<>();
+  List<JournalRecord.OfTag> records() {
+    List<JournalRecord.OfTag> records = new ArrayList<>();
     TagTable rebuilt = new TagTable();
     byNumber.forEach((number, tag) -> {
-      records.add(new LinkRecord.TagNamed(number, tag.name, Instant.EPOCH, tag.links));
+      records.add(new JournalRecord.TagNamed(number, tag.name, Instant.EPOCH, tag.links));
       rebuilt.raiseNextNumber(number + 1L);
     });
     records.addAll(usedUpBeyond(rebuilt, Instant.EPOCH));
@@ -131,9 +131,9 @@ public final class TagTable {
   }
 
   /** Returns the records that make {@code other} skip every tag number used in this table. */
-  List<LinkRecord.OfTag> usedUpBeyond(TagTable other, Instant now) {
+  List<JournalRecord.OfTag> usedUpBeyond(TagTable other, Instant now) {
     return nextNumber > other.nextNumber
-        ? List.of(new LinkRecord.TagDeleted(nextNumber - 1, now))
+        ? List.of(new JournalRecord.TagDeleted(nextNumber - 1, now))
         : List.of();
   }
 
@@ -141,15 +141,15 @@ public final class TagTable {
    * Returns whether a frame with this record is still needed. A deletion record is kept forever,
    * because it takes only ten bytes and prevents the tag from reappearing.
    */
-  boolean isNeeded(LinkRecord.OfTag record) {
+  boolean isNeeded(JournalRecord.OfTag record) {
     return switch (record) {
-      case LinkRecord.TagNamed named -> isName(named);
-      case LinkRecord.TagDeleted deleted -> true;
+      case JournalRecord.TagNamed named -> isName(named);
+      case JournalRecord.TagDeleted deleted -> true;
     };
   }
 
   /** Returns whether this record holds, or may soon hold, the current name of its tag. */
-  private boolean isName(LinkRecord.TagNamed record) {
+  private boolean isName(JournalRecord.TagNamed record) {
     int next = nextNumber; // Read nextNumber before byNumber, because it is written last.
     Named tag = byNumber.get(record.number());
     return tag == null ? record.number() >= next : tag.name.text().equals(record.name().text());

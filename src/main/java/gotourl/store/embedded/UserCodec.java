@@ -32,7 +32,7 @@ public final class UserCodec {
   }
 
   /** Writes a payload with times relative to {@code epochMillis}, and returns the frame's kind. */
-  static int encode(ByteBuffer out, long epochMillis, LinkRecord.OfUser record) {
+  static int encode(ByteBuffer out, long epochMillis, JournalRecord.OfUser record) {
     Varint.writeZigzag(out, record.time().toEpochMilli() - epochMillis);
     Varint.write(out, record.sequence());
     if (record.user().isEmpty()) {
@@ -44,7 +44,7 @@ public final class UserCodec {
   }
 
   /** Reads the part of a payload that follows its time. */
-  static LinkRecord.OfUser decode(Instant time, int kind, ByteBuffer in) {
+  static JournalRecord.OfUser decode(Instant time, int kind, ByteBuffer in) {
     try {
       long sequence = Varint.read(in);
       if (kind == DELETE) {
@@ -52,13 +52,13 @@ public final class UserCodec {
         if (number < 1 || number > Integer.MAX_VALUE || in.hasRemaining()) {
           throw new MalformedRecordException("the deletion of a user is invalid");
         }
-        return new LinkRecord.OfUser(sequence, (int) number, Optional.empty(), time);
+        return new JournalRecord.OfUser(sequence, (int) number, Optional.empty(), time);
       }
       if (PackedUser.isNewer(in)) {
         throw new NewerVersionException("a user has an unknown format");
       }
       PackedUser user = PackedUser.read(in);
-      return new LinkRecord.OfUser(sequence, user.number(), Optional.of(user), time);
+      return new JournalRecord.OfUser(sequence, user.number(), Optional.of(user), time);
     } catch (IllegalArgumentException e) {
       throw new MalformedRecordException(String.valueOf(e.getMessage()));
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
  * The users, restored from the journal. One thread writes them (first recovery, then the save
  * loop), and any thread may read them.
  */
-public final class UserRecords implements AuxiliaryTable<UserRecords, LinkRecord.OfUser> {
+public final class UserRecords implements AuxiliaryTable<UserRecords, JournalRecord.OfUser> {
 
   private volatile UserTable table = UserTable.EMPTY;
   private volatile long nextSequence;
@@ -23,7 +23,7 @@ public final class UserRecords implements AuxiliaryTable<UserRecords, LinkRecord
   }
 
   @Override
-  public void apply(LinkRecord.OfUser record) {
+  public void apply(JournalRecord.OfUser record) {
     UserTable before = table;
     table = record.user().map(before::with).orElseGet(() -> before.without(record.number()));
     if (record.sequence() >= nextSequence) {
@@ -40,11 +40,12 @@ public final class UserRecords implements AuxiliaryTable<UserRecords, LinkRecord
   }
 
   /** Returns records that rebuild the users. The caller must prevent concurrent writes. */
-  List<LinkRecord.OfUser> records() {
+  List<JournalRecord.OfUser> records() {
     long last = nextSequence - 1;
     return table
         .after(0)
-        .map(user -> new LinkRecord.OfUser(last, user.number(), Optional.of(user), Instant.EPOCH))
+        .map(
+            user -> new JournalRecord.OfUser(last, user.number(), Optional.of(user), Instant.EPOCH))
         .toList();
   }
 
@@ -52,7 +53,7 @@ public final class UserRecords implements AuxiliaryTable<UserRecords, LinkRecord
    * Returns whether compaction must keep this record: a deletion, a user's current revision, or a
    * record that has not been applied yet.
    */
-  boolean isNeeded(LinkRecord.OfUser record) {
+  boolean isNeeded(JournalRecord.OfUser record) {
     // Read nextSequence before table, because the writer thread updates nextSequence last.
     return record.user().isEmpty()
         || record.sequence() >= nextSequence

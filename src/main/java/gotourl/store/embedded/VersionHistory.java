@@ -6,7 +6,7 @@ import gotourl.journal.SegmentFrames;
 import gotourl.journal.SegmentHeader;
 import gotourl.journal.Segments;
 import gotourl.link.Link;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
@@ -28,13 +28,13 @@ public final class VersionHistory extends VersionSearch {
   /** The newest version of a link plus the largest configurable number of earlier versions. */
   static final int MAX_VERSIONS = 1 + 1000;
 
-  private final Key key;
+  private final LinkKey key;
 
   private final TreeMap<Integer, Version> found = new TreeMap<>();
 
   private int foundBytes;
 
-  public VersionHistory(LinkTable table, Segments segments, Disk disk, Key key) {
+  public VersionHistory(LinkTable table, Segments segments, Disk disk, LinkKey key) {
     super(table, segments, disk);
     this.key = key;
   }

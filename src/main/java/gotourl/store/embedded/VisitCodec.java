@@ -33,14 +33,14 @@ public final class VisitCodec {
   }
 
   /** Writes a payload with times relative to {@code epochMillis}, and returns the frame's kind. */
-  public static int encode(ByteBuffer out, long epochMillis, LinkRecord.OfVisits record) {
+  public static int encode(ByteBuffer out, long epochMillis, JournalRecord.OfVisits record) {
     Varint.writeZigzag(out, record.time().toEpochMilli() - epochMillis);
     switch (record) {
-      case LinkRecord.Visited(long number, int count, _) -> {
+      case JournalRecord.Visited(long number, int count, _) -> {
         Varint.write(out, number);
         Varint.write(out, 1L + count);
       }
-      case LinkRecord.VisitsInDoubt(long end, _) -> {
+      case JournalRecord.VisitsInDoubt(long end, _) -> {
         Varint.write(out, end);
         Varint.write(out, IN_DOUBT);
       }
@@ -49,7 +49,7 @@ public final class VisitCodec {
   }
 
   /** Reads the part of a payload that follows its time. */
-  static LinkRecord.OfVisits decode(Instant time, ByteBuffer in) {
+  static JournalRecord.OfVisits decode(Instant time, ByteBuffer in) {
     long number = Varint.read(in);
     long counted = Varint.read(in);
     if (number < 0 || counted < 0 || counted > 1L + Integer.MAX_VALUE || in.hasRemaining()) {
@@ -57,7 +57,7 @@ public final class VisitCodec {
           "invalid visit record for link " + number + ": " + counted);
     }
     return counted == IN_DOUBT
-        ? new LinkRecord.VisitsInDoubt(number, time)
-        : new LinkRecord.Visited(number, (int) (counted - 1), time);
+        ? new JournalRecord.VisitsInDoubt(number, time)
+        : new JournalRecord.Visited(number, (int) (counted - 1), time);
   }
 }

@@ -4,27 +4,27 @@ import gotourl.journal.Batch;
 import gotourl.link.LinkStore.Charged;
 import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.store.embedded.KeyHash.HashedKey;
+import gotourl.store.embedded.LinkKeyHash.HashedKey;
 import gotourl.store.embedded.LinkTable.Holder.Held;
 import gotourl.store.embedded.LinkTable.Holder.Nobody;
 import gotourl.store.embedded.LinkTable.Holder.Unreadable;
 
 public final class VisitSave extends StoreSave<Charged> {
 
-  private final LinkDecisions decisions;
+  private final LinkRecordWriter recordWriter;
   private final HashedKey key;
   private final long number;
 
-  public VisitSave(LinkDecisions decisions, StoreTables tables, HashedKey key, long number) {
+  public VisitSave(LinkRecordWriter recordWriter, StoreTables tables, HashedKey key, long number) {
     super(tables, RecordCodec.FRAME_OVERHEAD_BYTES, key);
-    this.decisions = decisions;
+    this.recordWriter = recordWriter;
     this.key = key;
     this.number = number;
   }
 
   @Override
   protected void decide(Batch batch) {
-    switch (decisions.holder(key)) {
+    switch (recordWriter.holder(key)) {
       case Nobody _ -> decided(new Missing());
       case Unreadable unreadable -> decidedUnreadable(unreadable);
       case Held held
@@ -35,7 +35,7 @@ public final class VisitSave extends StoreSave<Charged> {
               || tables().links().isInDoubt(number) ->
           decided(new Missing());
       case Held held -> {
-        VisitDecisions.Decided counted = decisions.visits().countVisit(batch, held.link());
+        VisitRecordWriter.Decided counted = recordWriter.visits().countVisit(batch, held.link());
         change(counted.change());
         decided(counted.outcome());
       }

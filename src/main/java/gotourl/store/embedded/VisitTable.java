@@ -102,10 +102,10 @@ public final class VisitTable {
     return doubtEnd;
   }
 
-  void apply(LinkRecord.OfVisits record) {
+  void apply(JournalRecord.OfVisits record) {
     switch (record) {
-      case LinkRecord.Visited(long number, int count, _) -> put(number, count);
-      case LinkRecord.VisitsInDoubt(long end, _) -> doubt(end);
+      case JournalRecord.Visited(long number, int count, _) -> put(number, count);
+      case JournalRecord.VisitsInDoubt(long end, _) -> doubt(end);
     }
   }
 
@@ -208,10 +208,10 @@ public final class VisitTable {
    * Returns whether a frame with this record is still needed, assuming that its link exists. A
    * record for a link that is not in the table yet counts as needed.
    */
-  boolean isNeeded(LinkRecord.OfVisits record) {
+  boolean isNeeded(JournalRecord.OfVisits record) {
     return switch (record) {
-      case LinkRecord.Visited(long number, int count, _) -> count >= minVisits(number);
-      case LinkRecord.VisitsInDoubt _ -> true;
+      case JournalRecord.Visited(long number, int count, _) -> count >= minVisits(number);
+      case JournalRecord.VisitsInDoubt _ -> true;
     };
   }
 
@@ -230,10 +230,10 @@ public final class VisitTable {
   }
 
   /** Returns records that rebuild this table. The caller must prevent concurrent writes. */
-  List<LinkRecord.OfVisits> records() {
-    List<LinkRecord.OfVisits> records = new ArrayList<>(records(true));
+  List<JournalRecord.OfVisits> records() {
+    List<JournalRecord.OfVisits> records = new ArrayList<>(records(true));
     if (doubtEnd > 0) {
-      records.add(new LinkRecord.VisitsInDoubt(doubtEnd, LinkRecord.NO_TIME));
+      records.add(new JournalRecord.VisitsInDoubt(doubtEnd, JournalRecord.NO_TIME));
     }
     records.addAll(records(false));
     return records;
@@ -243,23 +243,24 @@ public final class VisitTable {
    * Returns the records that tell {@code other} which visit counts may be too low and which are
    * exact.
    */
-  public List<LinkRecord.OfVisits> doubtBeyond(VisitTable other) {
-    List<LinkRecord.OfVisits> records = new ArrayList<>();
+  public List<JournalRecord.OfVisits> doubtBeyond(VisitTable other) {
+    List<JournalRecord.OfVisits> records = new ArrayList<>();
     if (doubtEnd > other.doubtEnd) {
-      records.add(new LinkRecord.VisitsInDoubt(doubtEnd, LinkRecord.NO_TIME));
+      records.add(new JournalRecord.VisitsInDoubt(doubtEnd, JournalRecord.NO_TIME));
       records.addAll(records(false));
     }
     return records;
   }
 
-  private List<LinkRecord.OfVisits> records(boolean inDoubt) {
-    List<LinkRecord.OfVisits> records = new ArrayList<>();
+  private List<JournalRecord.OfVisits> records(boolean inDoubt) {
+    List<JournalRecord.OfVisits> records = new ArrayList<>();
     Slots now = slots;
     for (int at = 0; at < now.capacity(); at++) {
       long key = now.keys.getPlain(at);
       if (isLive(now, at) && inDoubt == ((key & IN_DOUBT) != 0)) {
         records.add(
-            new LinkRecord.Visited(numberOf(key), now.counts.getPlain(at), LinkRecord.NO_TIME));
+            new JournalRecord.Visited(
+                numberOf(key), now.counts.getPlain(at), JournalRecord.NO_TIME));
       }
     }
     return records;

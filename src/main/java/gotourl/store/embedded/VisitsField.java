@@ -24,7 +24,7 @@ public final class VisitsField {
 
   public static byte[] write(int count) {
     if (count == 0) {
-      return LinkFields.NO_BYTES;
+      return LinkFrameCodec.NO_BYTES;
     }
     ByteBuffer out = ByteBuffer.allocate(MAX_BYTES);
     out.put((byte) TAG).put((byte) Varint.bytes(count));

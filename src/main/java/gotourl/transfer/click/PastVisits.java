@@ -3,7 +3,7 @@ package gotourl.transfer.click;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.click.Campaign;
 import gotourl.click.Click;
 import gotourl.click.Orphan;
@@ -127,7 +127,7 @@ public final class PastVisits {
 
   private static String path(String url) {
     String path = UrlParts.split(UrlParts.withoutQuery(url)).path();
-    return path.isEmpty() ? "" : UrlText.path(asSent(path.substring(1)), Secret::appearsIn);
+    return path.isEmpty() ? "" : UrlText.path(asSent(path.substring(1)), ApiKey::appearsIn);
   }
 
   /** Returns a part of a URL as it appears in a request, with one char for each byte. */

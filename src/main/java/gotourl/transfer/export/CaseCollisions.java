@@ -1,6 +1,6 @@
 package gotourl.transfer.export;
 
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.memory.NativeLongs;
 import gotourl.transfer.model.ExportedLinks;
 import gotourl.transfer.model.TransferException;
@@ -40,7 +40,7 @@ final class CaseCollisions implements AutoCloseable {
 
   private static final int MIN_CAPACITY = 16;
 
-  private final ToLongFunction<Key> hash;
+  private final ToLongFunction<LinkKey> hash;
   private final NativeLongs shared = new NativeLongs(MIN_CAPACITY);
   private final NativeLongs starts = new NativeLongs(MIN_CAPACITY);
   private final NativeLongs numbers = new NativeLongs(MIN_CAPACITY);
@@ -48,12 +48,12 @@ final class CaseCollisions implements AutoCloseable {
   private long last = -1;
   private long links;
 
-  private CaseCollisions(ToLongFunction<Key> hash) {
+  private CaseCollisions(ToLongFunction<LinkKey> hash) {
     this.hash = hash;
   }
 
   /** Finds the collisions among these links. The same thread must close the result. */
-  static CaseCollisions among(ExportedLinks exportedLinks, ToLongFunction<Key> hash)
+  static CaseCollisions among(ExportedLinks exportedLinks, ToLongFunction<LinkKey> hash)
       throws IOException {
     CaseCollisions collisions = new CaseCollisions(hash);
     try {
@@ -136,7 +136,7 @@ final class CaseCollisions implements AutoCloseable {
    * Returns the link's zero-based rank in its group, 0 if it has no collisions, or {@link
    * #NOT_RANKED}.
    */
-  int rank(Key key, long number) {
+  int rank(LinkKey key, long number) {
     if (number > last) {
       return NOT_RANKED;
     }
@@ -148,11 +148,11 @@ final class CaseCollisions implements AutoCloseable {
     return at < 0 ? NOT_RANKED : at - start(group);
   }
 
-  boolean has(Key key) {
+  boolean has(LinkKey key) {
     return group(key) >= 0;
   }
 
-  private int group(Key key) {
+  private int group(LinkKey key) {
     return shared.search(0, groups, hash.applyAsLong(key));
   }
 

@@ -13,7 +13,7 @@ import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagStore;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlPolicy;

@@ -24,11 +24,11 @@ import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.TagName;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.document.Documents;
 import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.NamedDomain;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.transfer.click.ClickWriter;
@@ -351,18 +351,18 @@ public final class ExportWriter {
         && rules.isEmpty()) {
       return;
     }
-    for (LinkAttribute field : SourceLink.PARSED_FIELDS) {
+    for (LinkField field : SourceLink.PARSED_FIELDS) {
       Object value = field.get(settings, metadata);
       if (!Objects.equals(value, field.defaultValue())) {
         json.writeName(field.label());
         JsonTree.write(json, value);
       }
-      if (field == LinkAttribute.ENABLED) {
+      if (field == LinkField.ENABLED) {
         if (settings.trashed()) {
           json.writeBooleanProperty(BINNED, true);
         }
         text(MOVED_TO, settings.movedTo());
-      } else if (field == LinkAttribute.MAX_VISITS) {
+      } else if (field == LinkField.MAX_VISITS) {
         number(VISITS_COUNTED, counted(settings, visits), 0);
         passwordAndRules(settings, rules);
       }

@@ -3,7 +3,7 @@ package gotourl.transfer.export;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.link.Link;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.text.Html;
@@ -56,7 +56,7 @@ final class HtmlPages implements LinkWriter {
   }
 
   /** Returns a hash that is equal for codes that macOS or Windows treat as the same file name. */
-  private static long hash(Key key) {
+  private static long hash(LinkKey key) {
     StringBuilder folded = new StringBuilder().append(key.domain()).append('/');
     key.code()
         .codePoints()

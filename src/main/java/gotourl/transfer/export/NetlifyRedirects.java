@@ -3,7 +3,7 @@ package gotourl.transfer.export;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import gotourl.link.ShortUrls;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.UrlParts;
 import gotourl.transfer.export.PathRule.Forward;
 import gotourl.transfer.export.PathRule.Gap;
@@ -98,7 +98,7 @@ final class NetlifyRedirects implements LinkWriter {
    * Returns the source of a rule: a path for the default domain, and a full URL for other domains.
    */
   private String from(StaticLink link) {
-    String url = urls.shortUrl(Key.ofStored(link.domain().domain(), link.code()));
+    String url = urls.shortUrl(LinkKey.ofStored(link.domain().domain(), link.code()));
     return link.domain().isDefault() ? UrlParts.split(url).path() : url;
   }
 

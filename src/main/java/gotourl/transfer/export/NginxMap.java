@@ -3,7 +3,7 @@ package gotourl.transfer.export;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.link.Link;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlTemplate;
 import gotourl.memory.SpooledOutput;
@@ -130,7 +130,7 @@ final class NginxMap implements LinkWriter {
    * Unicode form (NFD), because each code is also exported in that form, and two codes may differ
    * only in case once they are decomposed.
    */
-  private static long hash(Key key) {
+  private static long hash(LinkKey key) {
     return SeenCodes.hash(key.domain() + "/" + lower(decomposed(key.code())));
   }
 

@@ -9,7 +9,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkState;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.ShortUrls;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
 import gotourl.transfer.model.ExportedLinks;
 import gotourl.transfer.model.FormulaGuard;
@@ -49,11 +49,11 @@ public final class CsvLinkWriter implements LinkWriter {
 
   private static final char MARK = '\uFEFF';
 
-  public static final List<LinkAttribute> COLUMNS =
-      LinkAttribute.ALL.stream()
+  public static final List<LinkField> COLUMNS =
+      LinkField.ALL.stream()
           .filter(field -> !field.access().isWriteOnly())
-          .filter(field -> field != LinkAttribute.AUTHOR && field != LinkAttribute.CLICKS)
-          .filter(field -> field != LinkAttribute.RULE_IDS)
+          .filter(field -> field != LinkField.AUTHOR && field != LinkField.CLICKS)
+          .filter(field -> field != LinkField.RULE_IDS)
           .toList();
 
   private final OutputStream out;
@@ -80,7 +80,7 @@ public final class CsvLinkWriter implements LinkWriter {
     try {
       // The CSV writer is never closed, because that would also close the caller's stream.
       CsvWriter rows = CsvWriter.builder().lineDelimiter(LineDelimiter.CRLF).build(text);
-      rows.writeRecord(COLUMNS.stream().map(LinkAttribute::label).toList());
+      rows.writeRecord(COLUMNS.stream().map(LinkField::label).toList());
       links.forEach((link, _) -> {
         write(rows, link);
         count[0]++;
@@ -107,12 +107,12 @@ public final class CsvLinkWriter implements LinkWriter {
     return QuotedText.code(link.key().code()) + ": ";
   }
 
-  private String cell(LinkAttribute column, Link link) {
-    if (column == LinkAttribute.RULES) {
+  private String cell(LinkField column, Link link) {
+    if (column == LinkField.RULES) {
       int count = link.settings().rules().rules().size();
       return count == 0 ? "" : String.valueOf(count);
     }
-    String separator = column == LinkAttribute.TAGS ? TAG_SEPARATOR : LIST_SEPARATOR;
+    String separator = column == LinkField.TAGS ? TAG_SEPARATOR : LIST_SEPARATOR;
     return switch (values.get(column, link)) {
       case null -> "";
       case Instant time -> Timestamp.of(time);

@@ -8,11 +8,11 @@ import static gotourl.transfer.model.ExportNames.OWNER;
 import static gotourl.transfer.model.ExportNames.OWNER_NAME;
 import static gotourl.transfer.model.ExportNames.PRIVATE;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.NewCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.StoredCredential;
 import gotourl.access.User;
 import gotourl.audit.AuditEvent;
@@ -20,9 +20,9 @@ import gotourl.link.ImportOrigin;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.domain.DomainOption;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.field.ValueType;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.owner.Owner;
@@ -175,7 +175,7 @@ final class ExportLine {
       case MOVED_TO -> settings = settings.withMovedTo(Optional.of(values.text(member)));
       case PASSWORD_HASH -> settings = settings.withPassword(Optional.of(values.password(member)));
       default -> {
-        LinkAttribute field = ExportNames.parsedField(member);
+        LinkField field = ExportNames.parsedField(member);
         if (field == null) {
           otherMember(member);
         } else {

@@ -2,13 +2,13 @@ package gotourl.transfer.file;
 
 import static gotourl.transfer.model.ExportNames.*;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.CredentialLimits;
 import gotourl.access.ExternalIdentity;
 import gotourl.access.NewCredential;
 import gotourl.access.Passkey;
 import gotourl.access.Role;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.User;
 import gotourl.access.User.PersonalKey;
 import gotourl.access.UserPasswords;

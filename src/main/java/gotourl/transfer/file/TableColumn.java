@@ -1,6 +1,6 @@
 package gotourl.transfer.file;
 
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.text.Whitespace;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
@@ -126,12 +126,12 @@ final class TableColumn implements Comparable<TableColumn> {
           "enabled isEnabled active isActive aktiv");
   static final TableColumn VALID_SINCE =
       add(
-          LinkAttribute.VALID_SINCE,
+          LinkField.VALID_SINCE,
           Necessity.REQUIRED,
           "validFrom startsAt startAt startsOn startDate startTime activeFrom");
   static final TableColumn VALID_UNTIL =
       add(
-          LinkAttribute.VALID_UNTIL,
+          LinkField.VALID_UNTIL,
           Necessity.REQUIRED,
           """
           validTo validTill expiresAt expiredAt expireAt expires expiresOn expireIn expiryTime
@@ -140,17 +140,17 @@ final class TableColumn implements Comparable<TableColumn> {
           """);
   static final TableColumn FORWARD_QUERY =
       add(
-          LinkAttribute.FORWARD_QUERY,
+          LinkField.FORWARD_QUERY,
           Necessity.OPTIONAL,
           "forwardParameters paramForwarding preserveQueryString preserveQueryParams");
   static final TableColumn REDIRECT_STATUS =
       add(
-          LinkAttribute.REDIRECT_STATUS,
+          LinkField.REDIRECT_STATUS,
           Necessity.OPTIONAL,
           "redirectType redirectionType redirectCode");
   static final TableColumn MAX_VISITS =
       add(
-          LinkAttribute.MAX_VISITS,
+          LinkField.MAX_VISITS,
           Necessity.REQUIRED,
           "maximumVisits maxClicks maxHits clickLimit clicksLimit visitLimit");
   static final TableColumn RULES =
@@ -245,7 +245,7 @@ final class TableColumn implements Comparable<TableColumn> {
           "visitsCounted");
   static final TableColumn VISITS =
       add(
-          LinkAttribute.IMPORTED_VISITS,
+          LinkField.IMPORTED_VISITS,
           Necessity.OPTIONAL,
           """
           visits visitsCount visitCount totalVisits clicksForAllTime allTimeClicks totalClicks
@@ -273,7 +273,7 @@ final class TableColumn implements Comparable<TableColumn> {
 
   static {
     // The remaining simple fields are recognized only by their API names.
-    for (LinkAttribute field : SourceLink.PARSED_FIELDS) {
+    for (LinkField field : SourceLink.PARSED_FIELDS) {
       if (named(field.label(), true).isEmpty()) {
         var _ = add(field, Necessity.OPTIONAL, "");
       }
@@ -331,7 +331,7 @@ final class TableColumn implements Comparable<TableColumn> {
     return ALL.getLast();
   }
 
-  private static TableColumn add(LinkAttribute field, Necessity need, String aliases) {
+  private static TableColumn add(LinkField field, Necessity need, String aliases) {
     return add(
         FileKind.ANY, need, (cell, link) -> link.set(field, cell), field.label() + " " + aliases);
   }

@@ -7,7 +7,7 @@ import gotourl.link.LinkSettings;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.owner.Owner;
 import gotourl.text.Whitespace;
 import gotourl.transfer.file.TableOptions.Inactive;
@@ -132,7 +132,7 @@ final class TableLink {
     return SourceTime.read(cell, zone, dates);
   }
 
-  void set(LinkAttribute field, String cell) throws InvalidRowException {
+  void set(LinkField field, String cell) throws InvalidRowException {
     Object value =
         switch (field.type().kind()) {
           case BOOLEAN -> SourceValue.flag(cell);

@@ -8,7 +8,7 @@ import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.PendingPage;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -30,12 +30,12 @@ public final class BlockingReads {
 
   private BlockingReads() {}
 
-  public static Optional<Link> find(LinkStore store, Key key) {
+  public static Optional<Link> find(LinkStore store, LinkKey key) {
     return start(store, key).join();
   }
 
   /** Starts a lookup, which is complete at once if the store has the answer in memory. */
-  public static CompletableFuture<Optional<Link>> start(LinkStore store, Key key) {
+  public static CompletableFuture<Optional<Link>> start(LinkStore store, LinkKey key) {
     return switch (store.peek(key)) {
       case Peek.Absent _ -> CompletableFuture.completedFuture(Optional.empty());
       case Peek.Found(Link link) -> CompletableFuture.completedFuture(Optional.of(link));
@@ -49,7 +49,7 @@ public final class BlockingReads {
    *
    * @param throwIfCancelled runs before each attempt
    */
-  public static Optional<Link> findLatest(LinkStore store, Key key, Runnable throwIfCancelled)
+  public static Optional<Link> findLatest(LinkStore store, LinkKey key, Runnable throwIfCancelled)
       throws IOException {
     try {
       return new Retry(MAX_UNREACHABLE_ATTEMPTS, Thread::sleep)

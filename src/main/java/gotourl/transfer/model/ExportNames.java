@@ -2,7 +2,7 @@ package gotourl.transfer.model;
 
 import gotourl.access.Scope;
 import gotourl.link.domain.DomainOption;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The names of the JSON members in a Goto export, which match the API where it has the same field.
- * The names of simple link fields come from {@link LinkAttribute}, and those of domain options from
+ * The names of simple link fields come from {@link LinkField}, and those of domain options from
  * {@link DomainOption}.
  */
 public final class ExportNames {
@@ -127,9 +127,9 @@ public final class ExportNames {
   public static final String END = "end";
   public static final String LINKS = "links";
 
-  private static final Map<String, LinkAttribute> PARSED_FIELDS =
+  private static final Map<String, LinkField> PARSED_FIELDS =
       SourceLink.PARSED_FIELDS.stream()
-          .collect(Collectors.toMap(LinkAttribute::label, Function.identity()));
+          .collect(Collectors.toMap(LinkField::label, Function.identity()));
 
   private static final Map<String, DomainOption> DOMAIN_OPTIONS =
       DomainOption.ALL.stream().collect(Collectors.toMap(ExportNames::of, Function.identity()));
@@ -147,7 +147,7 @@ public final class ExportNames {
   }
 
   /** Finds a field in {@link SourceLink#PARSED_FIELDS} by name, or returns null. */
-  public static @Nullable LinkAttribute parsedField(String name) {
+  public static @Nullable LinkField parsedField(String name) {
     return PARSED_FIELDS.get(name);
   }
 

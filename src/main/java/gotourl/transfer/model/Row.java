@@ -4,7 +4,7 @@ import gotourl.access.PackedUser;
 import gotourl.access.StoredCredential;
 import gotourl.access.User;
 import gotourl.audit.AuditEvent;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.memory.Footprint;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package gotourl.transfer.model;
 
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.memory.NativeLongs;
 import java.util.OptionalLong;
 
@@ -23,7 +23,7 @@ public final class SeenCodes implements AutoCloseable {
   private int count;
 
   /** Records a code and its target. For a duplicate code, returns the hash of its first target. */
-  public OptionalLong add(Key key, String target) {
+  public OptionalLong add(LinkKey key, String target) {
     long hash = hash(key);
     int at = find(hash);
     if (slots.get(at) == hash) {
@@ -35,7 +35,7 @@ public final class SeenCodes implements AutoCloseable {
     return OptionalLong.empty();
   }
 
-  public boolean contains(Key key) {
+  public boolean contains(LinkKey key) {
     long hash = hash(key);
     return slots.get(find(hash)) == hash;
   }
@@ -72,7 +72,7 @@ public final class SeenCodes implements AutoCloseable {
     slots.close();
   }
 
-  public static long hash(Key key) {
+  public static long hash(LinkKey key) {
     return hash(OFFSET + key.domain(), key.code());
   }
 

@@ -4,7 +4,7 @@ import gotourl.link.ImportOrigin;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.memory.Footprint;
 import gotourl.owner.Owner;
@@ -45,10 +45,10 @@ public record SourceLink(
    * The simple fields that sources parse into {@link #settings} and {@link #metadata}. The title
    * and the note stay unvalidated strings, because imports repair them.
    */
-  public static final List<LinkAttribute> PARSED_FIELDS =
-      LinkAttribute.ALL.stream()
-          .filter(LinkAttribute::isSimple)
-          .filter(field -> field != LinkAttribute.TITLE && field != LinkAttribute.NOTE)
+  public static final List<LinkField> PARSED_FIELDS =
+      LinkField.ALL.stream()
+          .filter(LinkField::isSimple)
+          .filter(field -> field != LinkField.TITLE && field != LinkField.NOTE)
           .toList();
 
   public SourceLink {

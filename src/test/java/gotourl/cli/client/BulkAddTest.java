@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.cli.CliTestServer;
 import gotourl.cli.CliTestServer.Output;
 import gotourl.console.ExitCode;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code goto add -}: each line of input and what stands beside it in the output. */
 class BulkAddTest {
 
-  private static final String SECRET = Secret.random(new Random(1)).reveal();
+  private static final String SECRET = ApiKey.random(new Random(1)).reveal();
 
   /** A server that answers rows with lines of the test's own, and keeps what it was asked. */
   private static final class Answering implements AutoCloseable {

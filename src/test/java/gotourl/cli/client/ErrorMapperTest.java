@@ -3,7 +3,7 @@ package gotourl.cli.client;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.cli.CliTestServer;
 import gotourl.cli.CliTestServer.Output;
 import gotourl.cli.Main;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** What somebody is told whose server is not there, or not what he thinks. */
 class ErrorMapperTest {
 
-  private static final String SECRET = Secret.random(new Random(3)).reveal();
+  private static final String SECRET = ApiKey.random(new Random(3)).reveal();
 
   /**
    * Answers each connection by the next of some texts, and hangs up; an empty one only hangs up.

@@ -2,7 +2,7 @@ package gotourl.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.transfer.file.CsvLinkWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,13 +19,13 @@ class LinkFieldsDocTest {
     String table =
         "| Field | Type | Access | Default | CLI option | CSV column | Description |\n"
             + "|---|---|---|---|---|---|---|\n"
-            + LinkAttribute.ALL.stream().map(LinkFieldsDocTest::row).collect(Collectors.joining());
+            + LinkField.ALL.stream().map(LinkFieldsDocTest::row).collect(Collectors.joining());
     assertThat(Files.readString(Path.of("docs/link-fields.md")))
         .withFailMessage("Replace the table in docs/link-fields.md with:%n%n%s", table)
         .endsWith(table);
   }
 
-  private static String row(LinkAttribute field) {
+  private static String row(LinkField field) {
     return "| `%s` | %s | %s | %s | %s | %s | %s |\n"
         .formatted(
             field.label(),
@@ -37,19 +37,19 @@ class LinkFieldsDocTest {
             field.description());
   }
 
-  private static String type(LinkAttribute field) {
+  private static String type(LinkField field) {
     String type =
         switch (field.type().kind()) {
           case BOOLEAN, INTEGER -> field.type().kind().name().toLowerCase(Locale.ROOT);
           case LINE, TEXT -> "string";
           case TIME -> "timestamp";
           case LIST -> "array of strings";
-          case JSON -> field == LinkAttribute.RULES ? "array of objects" : "object";
+          case JSON -> field == LinkField.RULES ? "array of objects" : "object";
         };
-    return field.access() == LinkAttribute.Access.READ_ONLY_OR_NULL ? type + " or null" : type;
+    return field.access() == LinkField.Access.READ_ONLY_OR_NULL ? type + " or null" : type;
   }
 
-  private static String access(LinkAttribute field) {
+  private static String access(LinkField field) {
     return switch (field.access()) {
       case READ_ONLY, READ_ONLY_OR_NULL -> "read-only";
       case REQUIRED -> "required";
@@ -61,7 +61,7 @@ class LinkFieldsDocTest {
     };
   }
 
-  private static String defaultValue(LinkAttribute field) {
+  private static String defaultValue(LinkField field) {
     return switch (field) {
       case SHORT_CODE -> "generated";
       case REDIRECT_OLD_CODE -> "`true`";

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.cli.client.ServerAccess.KnownSecret;
 import gotourl.config.Configuration;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.link.url.BaseUrl;
-import gotourl.server.AdminSecret;
+import gotourl.server.AdminApiKey;
 import gotourl.server.PrivateFile;
 import gotourl.server.ServerEndpoint;
 import gotourl.server.ServerFile;
@@ -31,9 +31,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which server a command asks, and which secret goes there. */
 class ServerLocatorTest {
 
-  private static final Secret GIVEN = Secret.random(new Random(1));
-  private static final Secret KEPT = Secret.random(new Random(2));
-  private static final Secret ADMINS = Secret.random(new Random(3));
+  private static final ApiKey GIVEN = ApiKey.random(new Random(1));
+  private static final ApiKey KEPT = ApiKey.random(new Random(2));
+  private static final ApiKey ADMINS = ApiKey.random(new Random(3));
 
   private static final BaseUrl ELSEWHERE = BaseUrl.parse("https://go.example");
   private static final BaseUrl HERE = BaseUrl.parse("http://127.0.0.1:21000");
@@ -235,7 +235,7 @@ class ServerLocatorTest {
   @Test
   void aSecretThatIsGoneIsSaidSoWithWhatToDo() throws Exception {
     try (ServerFile _ = running()) {
-      Files.delete(data.resolve(AdminSecret.FILE));
+      Files.delete(data.resolve(AdminApiKey.FILE));
       assertThatExceptionOfType(CommandException.class)
           .isThrownBy(() -> find(Map.of()).requireSecret())
           .withMessageStartingWith(
@@ -244,7 +244,7 @@ class ServerLocatorTest {
                   + " does not exist")
           .withMessageContainingAll(
               "GOTO_SECRET_FILE", "goto login http://127.0.0.1:21000", "goto secrets reset");
-      Files.writeString(data.resolve(AdminSecret.FILE), "goto_half");
+      Files.writeString(data.resolve(AdminApiKey.FILE), "goto_half");
       assertThatExceptionOfType(CommandException.class)
           .isThrownBy(() -> find(Map.of()).requireSecret())
           .withMessageContaining("cannot be read: it does not contain a valid admin secret");
@@ -267,12 +267,12 @@ class ServerLocatorTest {
   }
 
   private ServerFile running() throws IOException {
-    PrivateFile.write(data, AdminSecret.FILE, ADMINS.reveal() + "\n");
+    PrivateFile.write(data, AdminApiKey.FILE, ADMINS.reveal() + "\n");
     return ServerFile.write(
         data, new ServerEndpoint.Local(HERE, ""), BaseUrl.parse("https://public.example"));
   }
 
-  private Optional<Secret> secret(Map<String, String> environment) throws CommandException {
+  private Optional<ApiKey> secret(Map<String, String> environment) throws CommandException {
     return find(environment).secret().map(KnownSecret::value);
   }
 

@@ -11,7 +11,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkService;
 import gotourl.link.ShortUrls;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.ranking.LinkClicks;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
@@ -45,7 +45,7 @@ class RankedListingTest {
   @BeforeEach
   void addLinks() {
     for (int i = 0; i < LINKS; i++) {
-      Key key = ((Key.Valid) Key.parse(store.domain(), "n" + i)).key();
+      LinkKey key = ((LinkKey.Valid) LinkKey.parse(store.domain(), "n" + i)).key();
       LinkMetadata metadata = LinkMetadata.EMPTY.withImportedVisits(i / 3);
       var _ = store.add(key, LinkContent.to("https://example.org/").withMetadata(metadata));
     }

@@ -6,7 +6,7 @@ import gotourl.http.RawClient.Response;
 import gotourl.http.TestServer;
 import gotourl.link.Link;
 import gotourl.link.UnreachableException;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.ForwardingStore;
 import java.io.IOException;
 import java.time.Duration;
@@ -110,7 +110,7 @@ class UnknownCodeHandlerTest {
             .around(store ->
                 new ForwardingStore(ForwardingStore.elsewhere(store)) {
                   @Override
-                  public CompletionStage<Optional<Link>> find(Key key) {
+                  public CompletionStage<Optional<Link>> find(LinkKey key) {
                     return CompletableFuture.failedFuture(
                         new UnreachableException("no answer", Duration.ofSeconds(1)));
                   }

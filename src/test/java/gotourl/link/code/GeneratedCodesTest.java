@@ -11,8 +11,8 @@ class GeneratedCodesTest {
   private static final int LENGTH = 7;
   private static final int LINKS = 100_000;
 
-  private final KeyGenerator generator =
-      new KeyGenerator(new byte[KeyGenerator.SECRET_BYTES], false);
+  private final CodeGenerator generator =
+      new CodeGenerator(new byte[CodeGenerator.SECRET_BYTES], false);
 
   private GeneratedCodes codes(long claimed) {
     return new GeneratedCodes(generator, sequence -> sequence == LENGTH ? claimed : 0, () -> LINKS);
@@ -43,7 +43,7 @@ class GeneratedCodesTest {
   void customCodesStayCustomInACopyThatSkipsTheShortestLengths() {
     Random random = new Random(1);
     long[] forked =
-        IntStream.rangeClosed(0, KeyGenerator.MAX_LENGTH)
+        IntStream.rangeClosed(0, CodeGenerator.MAX_LENGTH)
             .mapToLong(sequence -> SequenceFork.next(sequence, false, 0, random))
             .toArray();
     GeneratedCodes codes = new GeneratedCodes(generator, sequence -> forked[sequence], () -> 100);
@@ -53,7 +53,7 @@ class GeneratedCodesTest {
 
   @Test
   void randomCodesAreRecognizedDespiteSkippedLookAlikes() {
-    int length = KeyGenerator.MAX_LENGTH;
+    int length = CodeGenerator.MAX_LENGTH;
     long links = 10_000_000;
     long used = (long) (links * Math.pow(62.0 / 56, length));
     long place = generator.capacity(length) / 2;
@@ -77,7 +77,7 @@ class GeneratedCodesTest {
   @Test
   void theCountOfNeverSkippedSequentialCodesIsExact() {
     for (boolean foldsCase : new boolean[] {false, true}) {
-      KeyGenerator sequential = new KeyGenerator(new byte[KeyGenerator.SECRET_BYTES], foldsCase);
+      CodeGenerator sequential = new CodeGenerator(new byte[CodeGenerator.SECRET_BYTES], foldsCase);
       long count = 0;
       for (int number = 0; number < 12_000; number++) {
         String code = sequential.sequential(number);

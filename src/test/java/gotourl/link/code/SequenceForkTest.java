@@ -13,7 +13,7 @@ class SequenceForkTest {
 
   @Test
   void aCopyNeverComesToWhereTheOriginalGoesOn() {
-    long capacity = KeyGenerator.capacity(7, false);
+    long capacity = CodeGenerator.capacity(7, false);
     for (long next : new long[] {0, 1, 54, capacity / 2, capacity - 1}) {
       for (int i = 0; i < 10_000; i++) {
         long place = SequenceFork.next(7, false, next, random);
@@ -36,26 +36,26 @@ class SequenceForkTest {
       met += places[i] - places[i - 1] < each ? 1 : 0;
     }
     double pairs = copies * (copies - 1) / 2.0;
-    double expected = pairs * 2 * each / (KeyGenerator.capacity(7, false) * 13 / 16.0);
+    double expected = pairs * 2 * each / (CodeGenerator.capacity(7, false) * 13 / 16.0);
     assertThat((double) met).isBetween(expected * 0.4, expected * 1.6);
   }
 
   @Test
   void shortCodesAreUsedUpByACopyAndLongerOnesAreNot() {
     assertThat(SequenceFork.next(3, false, 5, random)).isEqualTo(62 * 62 * 62);
-    assertThat(SequenceFork.next(4, false, 5, random)).isLessThan(KeyGenerator.capacity(4, false));
+    assertThat(SequenceFork.next(4, false, 5, random)).isLessThan(CodeGenerator.capacity(4, false));
     assertThat(SequenceFork.next(4, true, 5, random)).isEqualTo(36 * 36 * 36 * 36);
   }
 
   @Test
   void aLengthThatIsUsedUpStaysSo() {
-    long capacity = KeyGenerator.capacity(4, false);
+    long capacity = CodeGenerator.capacity(4, false);
     assertThat(SequenceFork.next(4, false, capacity + 7, random)).isEqualTo(capacity + 7);
   }
 
   @Test
   void sequentialCodesBecomeAsLongAsGeneratedOnes() {
-    KeyGenerator codes = new KeyGenerator(new byte[KeyGenerator.SECRET_BYTES], false);
+    CodeGenerator codes = new CodeGenerator(new byte[CodeGenerator.SECRET_BYTES], false);
     for (int i = 0; i < 1_000; i++) {
       long next = SequenceFork.next(0, false, 12_345, random);
       assertThat(codes.sequential(next)).hasSizeBetween(6, 7);
@@ -64,7 +64,7 @@ class SequenceForkTest {
 
   @Test
   void whoIsALittleBehindWouldFollow() {
-    long far = KeyGenerator.capacity(7, false) / 2;
+    long far = CodeGenerator.capacity(7, false) / 2;
     assertThat(SequenceFork.follows(7, false, 5_000, 9_000)).isTrue();
     assertThat(SequenceFork.follows(7, false, 9_000, 5_000)).isFalse();
     assertThat(SequenceFork.follows(7, false, 5_000, 5_000)).isFalse();

@@ -7,7 +7,7 @@ import gotourl.click.ClickStore;
 import gotourl.click.UnsupportedQueryException;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkService;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryClicks;
@@ -23,7 +23,9 @@ class LinkSelectionLimitTest {
           store, new UrlPolicy(new UrlPolicy.Options(BaseUrl.parse("goto.example"), Set.of())));
 
   private void add(String code) {
-    var _ = store.add(((Key.Valid) Key.parse(store.domain(), code)).key(), "https://example.org/");
+    var _ =
+        store.add(
+            ((LinkKey.Valid) LinkKey.parse(store.domain(), code)).key(), "https://example.org/");
   }
 
   private LinkSelection.Outcome select() {

@@ -2,7 +2,7 @@ package gotourl.link.ranking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.click.Campaign;
 import gotourl.click.Click;
 import org.junit.jupiter.api.Test;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class UrlTextTest {
 
   private static String path(String raw) {
-    return UrlText.path(raw, Secret::appearsIn);
+    return UrlText.path(raw, ApiKey::appearsIn);
   }
 
   @Test
@@ -46,7 +46,7 @@ class UrlTextTest {
   @Test
   void aPathWithAnApiKeyIsDropped() {
     String key = "goto_0123456789abcdefghijklmnopqrstuvwxyz";
-    assertThat(Secret.appearsIn(key)).isTrue();
+    assertThat(ApiKey.appearsIn(key)).isTrue();
     assertThat(path(key)).isEmpty();
     assertThat(path("api/links&key=" + key)).isEmpty();
   }

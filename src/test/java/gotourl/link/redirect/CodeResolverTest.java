@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.redirect.CodeResolver.Match;
 import gotourl.link.redirect.CodeResolver.Miss;
 import gotourl.link.redirect.CodeResolver.Pending;
@@ -74,17 +74,17 @@ class CodeResolverTest {
   @ParameterizedTest
   @CsvSource({"a/, ''", "a/, b", "a/, b).).", "A/, b&c=d.", "long-segment/, b"})
   void anUnknownPathOf100SegmentsTakesAtMostEightLookups(String segment, String end) {
-    List<Key> reads = new ArrayList<>();
+    List<LinkKey> reads = new ArrayList<>();
     LinkStore recording =
         new ForwardingStore(store) {
           @Override
-          public Peek peek(Key key) {
+          public Peek peek(LinkKey key) {
             reads.add(key);
             return Peek.Absent.ABSENT;
           }
 
           @Override
-          public Peek peekSimilar(Key key) {
+          public Peek peekSimilar(LinkKey key) {
             return peek(key);
           }
         };
@@ -95,11 +95,11 @@ class CodeResolverTest {
 
   @Test
   void anExactMatchReadsTheStoreOnce() {
-    List<Key> reads = new ArrayList<>();
+    List<LinkKey> reads = new ArrayList<>();
     LinkStore recording =
         new ForwardingStore(store) {
           @Override
-          public Peek peek(Key key) {
+          public Peek peek(LinkKey key) {
             reads.add(key);
             return super.peek(key);
           }

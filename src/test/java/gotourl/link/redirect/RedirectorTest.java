@@ -7,8 +7,8 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
-import gotourl.link.code.Key.Valid;
+import gotourl.link.code.LinkKey;
+import gotourl.link.code.LinkKey.Valid;
 import gotourl.link.redirect.Redirector.Charge;
 import gotourl.link.redirect.Redirector.Decision;
 import gotourl.link.redirect.Redirector.Follow;
@@ -146,8 +146,8 @@ class RedirectorTest {
   }
 
   private static Link link(String target, LinkSettings settings) {
-    return switch (Key.parse(DomainKey.ofDefault(false), "abc")) {
-      case Valid(Key key) ->
+    return switch (LinkKey.parse(DomainKey.ofDefault(false), "abc")) {
+      case Valid(LinkKey key) ->
           new Link(
               0,
               1,
@@ -155,7 +155,7 @@ class RedirectorTest {
               new LinkContent(target, settings, LinkMetadata.EMPTY, LinkContent.NO_AUTHOR),
               Instant.EPOCH,
               Instant.EPOCH);
-      case Key.Invalid invalid -> throw new AssertionError(invalid.fault());
+      case LinkKey.Invalid invalid -> throw new AssertionError(invalid.fault());
     };
   }
 

@@ -24,7 +24,7 @@ import gotourl.link.PasswordHash;
 import gotourl.link.Shortener;
 import gotourl.link.VersionMatch;
 import gotourl.link.code.CodeFormat;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.RequestUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.metrics.Metrics;
@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the fetcher together with the services that create and edit links. */
 class TitleFetcherTest {
 
-  private static final Key KEY = Keys.key("docs");
+  private static final LinkKey KEY = Keys.key("docs");
   private static final AddOptions REUSE = new AddOptions(Optional.empty(), true);
   private static final LinkSettings LIMITED = LinkSettings.NONE.withMaxVisits(1);
   private static final LinkSettings PROTECTED =

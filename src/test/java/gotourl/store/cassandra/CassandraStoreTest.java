@@ -2,7 +2,7 @@ package gotourl.store.cassandra;
 
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Peek;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.CassandraKeyspaces;
 import gotourl.support.Listings;
 import gotourl.support.SearchingStoreContract;
@@ -30,7 +30,7 @@ class CassandraStoreTest extends SearchingStoreContract {
   }
 
   @Override
-  protected Peek newest(LinkStore store, Key key) {
+  protected Peek newest(LinkStore store, LinkKey key) {
     return Listings.page(store.history(key)).links().stream()
         .findFirst()
         .<Peek>map(Peek.Found::new)

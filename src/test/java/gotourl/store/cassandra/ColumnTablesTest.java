@@ -11,7 +11,7 @@ import gotourl.link.LinkSettings;
 import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.store.cassandra.DomainColumns.Column;
 import gotourl.support.SampleDomains;
 import gotourl.support.SampleLinkFields;
@@ -39,8 +39,8 @@ class ColumnTablesTest {
           "timestamp", DataTypes.TIMESTAMP,
           "frozen<list<text>>", DataTypes.frozenListOf(DataTypes.TEXT));
 
-  private static final List<LinkAttribute> LINK_FIELDS =
-      LinkAttribute.SIMPLE.stream().filter(field -> field != LinkAttribute.ENABLED).toList();
+  private static final List<LinkField> LINK_FIELDS =
+      LinkField.SIMPLE.stream().filter(field -> field != LinkField.ENABLED).toList();
 
   private static DataType typeInSchema(String table, String column) {
     String statements =
@@ -71,7 +71,7 @@ class ColumnTablesTest {
 
   @Test
   void eachLinkFieldIsStoredInItsOwnColumnOnly() {
-    for (LinkAttribute field : LINK_FIELDS) {
+    for (LinkField field : LINK_FIELDS) {
       LinkContent content = SampleLinkFields.with(field);
 
       UdtValue row = LinkColumns.bind(emptyLinkRow(), content);
@@ -85,7 +85,7 @@ class ColumnTablesTest {
 
   @Test
   void everySettingChangesTheReuseHash() {
-    assertThat(LinkAttribute.SIMPLE)
+    assertThat(LinkField.SIMPLE)
         .map(SampleLinkFields::with)
         .filteredOn(content -> !content.settings().equals(LinkSettings.NONE))
         .map(content -> ReuseTable.hash(0, content))

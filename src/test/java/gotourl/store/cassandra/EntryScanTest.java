@@ -58,7 +58,9 @@ class EntryScanTest {
             "UPDATE sequences SET sharded_from = ? WHERE scope = 0", BUCKETS.shardedFrom()));
     directory =
         new LinkDirectory(
-            session, new SharedSequences(session), new LinkHints(session, InstantSource.system()));
+            session,
+            new CassandraSequences(session),
+            new LinkHints(session, InstantSource.system()));
     Random random = new Random(Seed.next("EntryScanTest"));
     for (long from : new long[] {0, 65_000, 200_000, ONE_SHARD, END - 1_500}) {
       int step = from == ONE_SHARD ? Buckets.SHARDS : 1;

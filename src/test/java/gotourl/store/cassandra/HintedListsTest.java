@@ -94,7 +94,8 @@ class HintedListsTest {
   }
 
   private LinkDirectory directory(InstantSource clock) throws Exception {
-    return new LinkDirectory(session, new SharedSequences(session), new LinkHints(session, clock));
+    return new LinkDirectory(
+        session, new CassandraSequences(session), new LinkHints(session, clock));
   }
 
   private List<String> hintedLists() {

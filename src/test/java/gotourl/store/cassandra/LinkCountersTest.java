@@ -7,7 +7,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.CounterTables.Head;
 import gotourl.store.cassandra.session.ClusterException;
 import java.time.Duration;
@@ -55,7 +55,7 @@ class LinkCountersTest {
 
   /** Adds a link. {@code around} receives the write, and may run it or fail. */
   private boolean add(LinkCounters server, Predicate<BooleanSupplier> around) {
-    Key key = Key.ofStored(new DomainKey(0, false), "k" + ++added);
+    LinkKey key = LinkKey.ofStored(new DomainKey(0, false), "k" + ++added);
     Link link = new Link(added, 1, key, LinkContent.to("http://a/"), now, now);
     UUID claim = UUID.randomUUID();
     return server.count(
@@ -64,7 +64,7 @@ class LinkCountersTest {
         null,
         Set.of(),
         Set.of(Labels.ALL, TAG),
-        () -> around.test(() -> links.add(KeyState.UNUSED, link, 0, claim)));
+        () -> around.test(() -> links.add(LinkKeyState.UNUSED, link, 0, claim)));
   }
 
   private void add(LinkCounters server) {

@@ -56,7 +56,7 @@ class LinkPartitionTest {
   void aLinkIsNotHiddenByARemovedOneWithAHigherNumber() {
     Link removed = link("hidden", 16, 1);
     UUID claim = UUID.randomUUID();
-    assertThat(links.add(KeyState.UNUSED, removed, 0, claim)).isTrue();
+    assertThat(links.add(LinkKeyState.UNUSED, removed, 0, claim)).isTrue();
     assertThat(links.remove(links.read(removed.key()), removed, UUID.randomUUID())).isTrue();
     for (Link next : new Link[] {link("hidden", 3, 1), link("hidden", 3, 1)}) {
       assertThat(links.add(links.read(next.key()), next, 0, UUID.randomUUID())).isTrue();
@@ -79,7 +79,7 @@ class LinkPartitionTest {
           LinkContent.to("http://a/")
               .withSettings(LinkSettings.NONE.withEnabled(enabled).withRules(rules));
       Link link = new Link(1, 1, key("withheld-" + enabled), content, now, now);
-      assertThat(links.add(KeyState.UNUSED, link, 0, UUID.randomUUID())).isTrue();
+      assertThat(links.add(LinkKeyState.UNUSED, link, 0, UUID.randomUUID())).isTrue();
 
       assertThat(links.read(link.key()).link()).isEqualTo(link);
       assertThat(
@@ -113,7 +113,7 @@ class LinkPartitionTest {
       LinkPartition some = links(kept);
       Link link = link("kept" + kept, 7, 1);
       UUID claim = UUID.randomUUID();
-      assertThat(some.add(KeyState.UNUSED, link, 0, claim)).isTrue();
+      assertThat(some.add(LinkKeyState.UNUSED, link, 0, claim)).isTrue();
       for (int version = 2; version <= 6; version++) {
         Link next = link("kept" + kept, 7, version);
         assertThat(some.replace(some.read(link.key()), link, next, 0, UUID.randomUUID())).isTrue();
@@ -130,7 +130,7 @@ class LinkPartitionTest {
   @Test
   void anEarlierVersionIsKeptForSoLongAfterTheChangeThatReplacedIt() throws Exception {
     Link link = link("dated", 7, 1);
-    assertThat(links.add(KeyState.UNUSED, link, 0, UUID.randomUUID())).isTrue();
+    assertThat(links.add(LinkKeyState.UNUSED, link, 0, UUID.randomUUID())).isTrue();
     int[] left = new int[4];
     for (int version = 2; version <= 3; version++) {
       Link next = link("dated", 7, version);
@@ -153,7 +153,7 @@ class LinkPartitionTest {
 
   @Test
   void ofTwoRequestsUnderOneIdempotencyKeyOnlyTheOneThatHasItMakesALink() {
-    RetryKeys retries = new RetryKeys(keyspace.session, links);
+    IdempotencyKeys retries = new IdempotencyKeys(keyspace.session, links);
     IdempotencyKey retry = new IdempotencyKey(1, 2, 3);
     Link slow = link("slow", 1, 1);
     UUID first = UUID.randomUUID();
@@ -162,7 +162,7 @@ class LinkPartitionTest {
     // The client repeats its request at another server, before the first one has made the link.
     assertThat(retries.claim(retry, link("other", 2, 1), second))
         .isInstanceOf(Recalled.Unknown.class);
-    assertThat(links.add(KeyState.UNUSED, slow, 0, first)).isFalse();
+    assertThat(links.add(LinkKeyState.UNUSED, slow, 0, first)).isFalse();
     UUID head = links.readSerial(slow.key()).head();
     assertThat(retries.renew(retry, first, head)).isFalse();
     assertThat(retries.renew(retry, second, null)).isTrue();
@@ -170,14 +170,14 @@ class LinkPartitionTest {
 
   @Test
   void aRequestThatGoesOnWithAnotherHeadKeepsItsIdempotencyKey() {
-    RetryKeys retries = new RetryKeys(keyspace.session, links);
+    IdempotencyKeys retries = new IdempotencyKeys(keyspace.session, links);
     IdempotencyKey retry = new IdempotencyKey(4, 5, 6);
     Link link = link("reused", 1, 1);
-    assertThat(links.add(KeyState.UNUSED, link, 0, UUID.randomUUID())).isTrue();
+    assertThat(links.add(LinkKeyState.UNUSED, link, 0, UUID.randomUUID())).isTrue();
     assertThat(links.remove(links.read(link.key()), link, UUID.randomUUID())).isTrue();
     UUID first = UUID.randomUUID();
     assertThat(retries.claim(retry, link, first)).isInstanceOf(Recalled.Unknown.class);
-    KeyState now = links.readSerial(link.key());
+    LinkKeyState now = links.readSerial(link.key());
     assertThat(retries.renew(retry, first, now.head())).isTrue();
     UUID second = UUID.randomUUID();
     assertThat(retries.claim(retry, link("other", 2, 1), second))

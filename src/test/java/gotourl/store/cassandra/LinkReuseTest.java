@@ -139,7 +139,7 @@ class LinkReuseTest {
 
     Link late = new Link(1 << 20, 1, key("late"), content, Instant.EPOCH, Instant.EPOCH);
     LinkPartition links = new LinkPartition(session, Duration.ZERO, 0, () -> TagList.EMPTY);
-    assertThat(links.add(KeyState.UNUSED, late, 0, claim)).isFalse();
+    assertThat(links.add(LinkKeyState.UNUSED, late, 0, claim)).isFalse();
   }
 
   @Test
@@ -149,8 +149,8 @@ class LinkReuseTest {
     LinkPartition links = new LinkPartition(session, Duration.ZERO, 0, () -> TagList.EMPTY);
     LinkHints hints = new LinkHints(session, InstantSource.system());
     CassandraSession.await(
-        new LinkDirectory(session, new SharedSequences(session), hints).insertAsync(link));
-    assertThat(links.add(KeyState.UNUSED, link, 0, UUID.randomUUID())).isTrue();
+        new LinkDirectory(session, new CassandraSequences(session), hints).insertAsync(link));
+    assertThat(links.add(LinkKeyState.UNUSED, link, 0, UUID.randomUUID())).isTrue();
     assertThat(table.candidates(ReuseTable.hash(link))).isEmpty();
 
     table.reindex(link).forEach(CassandraSession::await);

@@ -29,7 +29,7 @@ class NumberBlocksTest {
   private static final int TICKS_PER_SECOND = 10;
 
   private static CassandraSession session;
-  private static SharedSequences sequences;
+  private static CassandraSequences sequences;
 
   private final BitSet assigned = new BitSet();
   private long nanos;
@@ -38,7 +38,7 @@ class NumberBlocksTest {
   static void connect() throws Exception {
     ClusterAddress address = CassandraKeyspaces.empty(false);
     session = LOG.open(address);
-    sequences = new SharedSequences(session);
+    sequences = new CassandraSequences(session);
   }
 
   @AfterAll
@@ -128,7 +128,7 @@ class NumberBlocksTest {
 
   @Test
   void theEndOfNumbersIncludesBlocksThatWereNotPolledYet() throws Exception {
-    long end = new SharedSequences(session).claim(LinkStore.NUMBERS, 0, 100_000).end();
+    long end = new CassandraSequences(session).claim(LinkStore.NUMBERS, 0, 100_000).end();
     assertThat(server(1).readEnd()).isEqualTo(end);
   }
 

@@ -103,7 +103,7 @@ class PurgesTest {
   }
 
   private LinkPartition partition() throws ClusterException {
-    SharedTags tags = new SharedTags(TestSessions.open(address), new ClusterExecutor());
+    CassandraTags tags = new CassandraTags(TestSessions.open(address), new ClusterExecutor());
     return new LinkPartition(TestSessions.open(address), Duration.ofDays(1), 1, tags::now);
   }
 
@@ -116,7 +116,7 @@ class PurgesTest {
   }
 
   private boolean remove(Link link, PendingPurge purge) throws ClusterException {
-    return partition().remove(new KeyState(link, null, purge.head(), 0), link, purge.claim());
+    return partition().remove(new LinkKeyState(link, null, purge.head(), 0), link, purge.claim());
   }
 
   @Test
@@ -232,7 +232,7 @@ class PurgesTest {
               .formatted(code));
     }
     CassandraSession session = TestSessions.open(address);
-    SharedSequences sequences = new SharedSequences(session);
+    CassandraSequences sequences = new CassandraSequences(session);
 
     new SpellingIndex(
             session,

@@ -14,8 +14,8 @@ class RecordedTagsTest {
   @Test
   void aTagFromAnotherServerIsFoundBeforeTheNextPoll() throws ClusterException {
     try (TestKeyspace keyspace = new TestKeyspace()) {
-      SharedTags creator = new SharedTags(keyspace.session, keyspace.calls);
-      SharedTags uploader = new SharedTags(keyspace.session, keyspace.calls);
+      CassandraTags creator = new CassandraTags(keyspace.session, keyspace.calls);
+      CassandraTags uploader = new CassandraTags(keyspace.session, keyspace.calls);
       creator.refresh();
       uploader.refresh();
       TagName news = TagName.ofStored("news");

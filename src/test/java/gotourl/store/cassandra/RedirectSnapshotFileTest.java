@@ -7,7 +7,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.AppLinkFile;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
@@ -47,7 +47,7 @@ class RedirectSnapshotFileTest {
               new Link(
                   i,
                   1 + i % 3,
-                  Key.ofStored(other, "code" + i),
+                  LinkKey.ofStored(other, "code" + i),
                   content.withMetadata(content.metadata().withTags(Tags.NONE)),
                   Instant.ofEpochMilli(i),
                   Instant.ofEpochMilli(2L * i)),

@@ -9,8 +9,8 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.cli.Main;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
+import gotourl.store.cassandra.click.CassandraClicks;
 import gotourl.store.cassandra.click.DaySum;
-import gotourl.store.cassandra.click.SharedClicks;
 import gotourl.store.cassandra.click.SumStore;
 import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.cassandra.session.CassandraSession;
@@ -178,7 +178,7 @@ class SchemaUpgradeTest {
   private void rewriteAggregates() throws Exception {
     try (CassandraSession session = CassandraSession.open(address)) {
       SumStore sums =
-          SharedClicks.of(session, CLICK_DAYS, InstantSource.system(), () -> true).sums();
+          CassandraClicks.of(session, CLICK_DAYS, InstantSource.system(), () -> true).sums();
       sums.write(SCHEMA_1.sums().stream().map(SchemaUpgradeTest::upgraded).toList());
     }
   }

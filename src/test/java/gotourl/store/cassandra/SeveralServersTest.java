@@ -228,7 +228,9 @@ class SeveralServersTest {
               now,
               now);
       new LinkDirectory(
-              session, new SharedSequences(session), new LinkHints(session, InstantSource.system()))
+              session,
+              new CassandraSequences(session),
+              new LinkHints(session, InstantSource.system()))
           .prepare(removed, tagged);
     }
     LinkFilter before =

@@ -56,9 +56,9 @@ class ShardingUpgradeTest {
     return ((Saved) stage.toCompletableFuture().join()).link();
   }
 
-  private static void upgradeAndSkipToShards(SharedSequences sequences) {
+  private static void upgradeAndSkipToShards(CassandraSequences sequences) {
     sequences.completeUpgrade();
-    sequences.claim(LinkStore.NUMBERS, 0, SharedSequences.UPGRADE_GAP);
+    sequences.claim(LinkStore.NUMBERS, 0, CassandraSequences.UPGRADE_GAP);
   }
 
   private List<Link> addTen(String prefix) {
@@ -73,7 +73,7 @@ class ShardingUpgradeTest {
   @Test
   void noLinkIsLostIfTheUpgradeIsCompletedWhileAServerAddsLinks() throws Exception {
     List<Link> links = new ArrayList<>(addTen("before"));
-    SharedSequences upgrader = new SharedSequences(session);
+    CassandraSequences upgrader = new CassandraSequences(session);
     CompletableFuture<Void> upgrade =
         CompletableFuture.runAsync(
             () -> upgradeAndSkipToShards(upgrader), Thread::startVirtualThread);
@@ -98,7 +98,7 @@ class ShardingUpgradeTest {
 
   @Test
   void aServerOfAnEarlierVersionCannotClaimNumbersAfterTheUpgrade() throws Exception {
-    SharedSequences sequences = new SharedSequences(session);
+    CassandraSequences sequences = new CassandraSequences(session);
     assertThat(passesConditionOfReleasedClaims()).isTrue();
 
     sequences.completeUpgrade();
@@ -118,7 +118,7 @@ class ShardingUpgradeTest {
 
   @Test
   void aDataDirectoryCanBeCopiedIntoAnUpgradedKeyspaceWithoutLinks() throws Exception {
-    new SharedSequences(session).completeUpgrade();
+    new CassandraSequences(session).completeUpgrade();
 
     assertThat(store.replica().tryReserveNumbers(100_000)).isTrue();
   }
@@ -126,13 +126,13 @@ class ShardingUpgradeTest {
   @Test
   void aServerThatMissedTheUpgradeFindsTheRightBucket() throws Exception {
     Link old = saved(store.add(key("old"), "http://a/"));
-    SharedSequences stale = new SharedSequences(session);
-    SharedSequences claiming = new SharedSequences(session);
-    SharedSequences unloaded = new SharedSequences(session, store.secret(), false);
-    upgradeAndSkipToShards(new SharedSequences(session));
+    CassandraSequences stale = new CassandraSequences(session);
+    CassandraSequences claiming = new CassandraSequences(session);
+    CassandraSequences unloaded = new CassandraSequences(session, store.secret(), false);
+    upgradeAndSkipToShards(new CassandraSequences(session));
     try (CassandraStore other = TestStores.open(address)) {
       Link fresh = saved(other.add(key("new"), "http://b/"));
-      for (SharedSequences sequences : List.of(stale, unloaded)) {
+      for (CassandraSequences sequences : List.of(stale, unloaded)) {
         LinkDirectory directory =
             new LinkDirectory(session, sequences, new LinkHints(session, InstantSource.system()));
         assertThat(sequences.isUpgraded()).isFalse();

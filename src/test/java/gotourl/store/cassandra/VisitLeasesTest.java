@@ -3,7 +3,7 @@ package gotourl.store.cassandra;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.VisitLeases.Lease;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class VisitLeasesTest {
 
-  private static final Key KEY = Key.ofStored(DomainKey.ofDefault(false), "a");
+  private static final LinkKey KEY = LinkKey.ofStored(DomainKey.ofDefault(false), "a");
 
   private final AtomicLong nanos = new AtomicLong();
   private final VisitLeases leases = new VisitLeases(100, nanos::get);

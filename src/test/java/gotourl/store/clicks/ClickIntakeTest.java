@@ -250,12 +250,12 @@ class ClickIntakeTest {
     ClickMerger merger = new ClickMerger(files);
     merger.seal(recent);
     merger.stop();
-    assertThatThrownBy(() -> merger.merge(Long.MAX_VALUE, volume -> false))
+    assertThatThrownBy(() -> merger.merge(Long.MAX_VALUE, fileId -> false))
         .isInstanceOf(InterruptedIOException.class);
     files.close();
     assertThat(disks.months().list()).isEmpty();
     ClickFiles again = ClickFiles.open(disks.disks().files(), line -> {});
-    new ClickMerger(again).merge(Long.MAX_VALUE, volume -> false);
+    new ClickMerger(again).merge(Long.MAX_VALUE, fileId -> false);
     assertThat(disks.months().list()).containsExactly("2026-12.parquet");
     assertThat(disks.pieces().list()).isEmpty();
     again.close();

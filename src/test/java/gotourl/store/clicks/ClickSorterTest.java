@@ -30,15 +30,16 @@ class ClickSorterTest {
       RecentClicks block = new RecentClicks(0);
       clicks.forEach(block::add);
 
-      Map<Volume, List<Click>> sorted = new HashMap<>();
-      sorter.sort(block.view()).forEach((volume, each) -> sorted.put(volume, read(each)));
+      Map<MonthFileId, List<Click>> sorted = new HashMap<>();
+      sorter.sort(block.view()).forEach((fileId, each) -> sorted.put(fileId, read(each)));
 
       assertThat(sorted)
           .isEqualTo(
               clicks.stream()
                   .sorted(Comparator.comparingLong(Click::link))
                   .collect(
-                      groupingBy(click -> Volume.of(click.link(), click.time().getEpochSecond()))));
+                      groupingBy(
+                          click -> MonthFileId.of(click.link(), click.time().getEpochSecond()))));
     }
   }
 

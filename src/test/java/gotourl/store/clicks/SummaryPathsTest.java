@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The parts of a summary are the same whether or not the clicks are sorted by time first. */
 class SummaryPathsTest {
 
-  private static final Volume VOLUME = new Volume(YearMonth.of(2026, 3), false);
+  private static final MonthFileId VOLUME = new MonthFileId(YearMonth.of(2026, 3), false);
   private static final int MONTH_SECONDS = 31 * 24 * 60 * 60;
   private static final int AMPLE_BYTES = 1 << 20;
 

@@ -29,13 +29,14 @@ class AliasFieldTest {
    * Saves a link that had the aliases a and b with other codes, and carries the last field over.
    */
   private static LinkMetadata savedByOlderVersion(List<String> codes) {
-    byte[] before = write(LinkMetadata.EMPTY.withAliases(List.of("a", "b")), LinkFields.NO_BYTES);
+    byte[] before =
+        write(LinkMetadata.EMPTY.withAliases(List.of("a", "b")), LinkFrameCodec.NO_BYTES);
     byte[] unknown = Arrays.copyOfRange(before, before.length - 7, before.length);
     byte[] after = write(LinkMetadata.EMPTY.withPreviousCodes(codes), unknown);
-    return LinkFields.read(after, 0, after.length).metadata();
+    return LinkFrameCodec.read(after, 0, after.length).metadata();
   }
 
   private static byte[] write(LinkMetadata metadata, byte[] unknown) {
-    return LinkFields.of(LinkContent.to("http://a/").withMetadata(metadata), unknown).write();
+    return LinkFrameCodec.of(LinkContent.to("http://a/").withMetadata(metadata), unknown).write();
   }
 }

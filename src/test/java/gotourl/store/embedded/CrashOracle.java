@@ -3,13 +3,13 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static gotourl.support.SampleDomains.changeFallbacks;
 
+import gotourl.access.ApiKey;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.StoredCredential;
 import gotourl.link.AddOptions;
 import gotourl.link.ImportOrigin;
@@ -22,7 +22,7 @@ import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.support.RandomLinkContent;
@@ -217,7 +217,7 @@ final class CrashOracle {
     if (random.nextInt(DOMAIN_PARTS) == 0) {
       return makeDomain(store);
     }
-    Key key = key(anyDomain(store), "k" + random.nextInt(KEYS));
+    LinkKey key = key(anyDomain(store), "k" + random.nextInt(KEYS));
     String code = name(key);
     String target = "http://t/" + targets++ + "x".repeat(random.nextInt(300));
     LinkContent untagged = draft(target);
@@ -257,7 +257,7 @@ final class CrashOracle {
   }
 
   /** Of a link that others speak of in the same batch it is not known who it will be. */
-  private CompletableFuture<?> spend(EmbeddedStore store, Key key) {
+  private CompletableFuture<?> spend(EmbeddedStore store, LinkKey key) {
     if (changedHands.contains(name(key))
         || !(store.peek(key) instanceof LinkStore.Peek.Found(Link link))) {
       return store.claim(SEQUENCE, 0, 1).toCompletableFuture();
@@ -329,7 +329,7 @@ final class CrashOracle {
     return domains.get(random.nextInt(domains.size())).domain();
   }
 
-  private static String name(Key key) {
+  private static String name(LinkKey key) {
     return key.domain() + "/" + key.code();
   }
 
@@ -352,7 +352,7 @@ final class CrashOracle {
   private CompletableFuture<?> submitAboutCredential(EmbeddedStore store) {
     if (credentials.isEmpty() || random.nextInt(3) == 0) {
       String name = SECRET + secrets.size();
-      Secret secret = Secret.random(random);
+      ApiKey secret = ApiKey.random(random);
       secrets.put(name, secret.hash());
       inFlight.add(model -> model.put(name, new State(LinkContent.to(name), 1)));
       NewCredential grant =

@@ -3,11 +3,11 @@ package gotourl.store.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.access.ApiKey;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.NewCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret;
 import gotourl.access.StoredCredential;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
@@ -60,14 +60,14 @@ class CredentialCodecTest {
 
   @Test
   void revocationsAndUsesAreReadBack() {
-    assertReadBack(new LinkRecord.Revoked(1, MADE));
-    assertReadBack(new LinkRecord.Used(CredentialTable.MAX_NUMBER, MADE.minusSeconds(9_000)));
+    assertReadBack(new JournalRecord.Revoked(1, MADE));
+    assertReadBack(new JournalRecord.Used(CredentialTable.MAX_NUMBER, MADE.minusSeconds(9_000)));
   }
 
   @Test
   void movedItSaysTheSame() {
-    LinkRecord.Issued issued =
-        new LinkRecord.Issued(
+    JournalRecord.Issued issued =
+        new JournalRecord.Issued(
             kept("s", Set.of(Scope.READ), CredentialLimits.NONE, false, MADE.plusSeconds(9)));
     int kind = CredentialCodec.encode(out, EPOCH, issued);
     ByteBuffer moved = ByteBuffer.allocate(CredentialCodec.maxBytes());
@@ -82,7 +82,7 @@ class CredentialCodecTest {
         CredentialCodec.encode(
             out,
             EPOCH,
-            new LinkRecord.Issued(kept("name", Set.of(Scope.READ), limits, false, MADE)));
+            new JournalRecord.Issued(kept("name", Set.of(Scope.READ), limits, false, MADE)));
     int whole = out.position();
     for (int end = 0; end < whole; end++) {
       assertRefused(kind, ByteBuffer.wrap(out.array(), 0, end));
@@ -96,7 +96,7 @@ class CredentialCodecTest {
         CredentialCodec.encode(
             out,
             EPOCH,
-            new LinkRecord.Issued(
+            new JournalRecord.Issued(
                 kept("name", Set.of(Scope.READ), CredentialLimits.NONE, false, null)));
     int whole = out.position();
     assertRefused(kind, ByteBuffer.wrap(out.array(), 0, whole + 1));
@@ -107,7 +107,7 @@ class CredentialCodecTest {
       out.array()[at] ^= (byte) 0x80;
     }
     assertThat(AuxiliaryCodec.decode(EPOCH, kind, ByteBuffer.wrap(out.array(), 0, whole)))
-        .isInstanceOf(LinkRecord.Issued.class);
+        .isInstanceOf(JournalRecord.Issued.class);
   }
 
   @Test
@@ -126,10 +126,10 @@ class CredentialCodecTest {
   }
 
   private void assertReadBack(StoredCredential kept) {
-    assertReadBack(new LinkRecord.Issued(kept));
+    assertReadBack(new JournalRecord.Issued(kept));
   }
 
-  private void assertReadBack(LinkRecord.OfCredential record) {
+  private void assertReadBack(JournalRecord.OfCredential record) {
     int kind = CredentialCodec.encode(out.clear(), EPOCH, record);
     assertThat(CredentialCodec.isCredential(kind)).isTrue();
     assertThat(AuxiliaryCodec.decode(EPOCH, kind, out.flip())).isEqualTo(record);
@@ -151,7 +151,7 @@ class CredentialCodecTest {
       @Nullable Instant expires) {
     return new StoredCredential(
         new Credential(7, name, scopes, limits),
-        Secret.random(new Random(1)).hash(),
+        ApiKey.random(new Random(1)).hash(),
         isOperators,
         MADE,
         expires,

@@ -2,11 +2,11 @@ package gotourl.store.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.Scope;
-import gotourl.access.Secret;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.StoredCredential;
 import java.time.Instant;
 import java.util.Random;
@@ -20,15 +20,15 @@ class CredentialTableTest {
   /** So a start finds them after a power cut between a compaction's new file and its old ones. */
   @Test
   void aRevokedSecretLetsNobodyInThoughItsFrameIsReadAsItWasAndAsCompactionLeavesIt() {
-    SecretHash hash = Secret.random(new Random(1)).hash();
+    SecretHash hash = ApiKey.random(new Random(1)).hash();
     Credential credential = new Credential(1, "anna", Set.of(Scope.READ), CredentialLimits.NONE);
     var issued =
-        new LinkRecord.Issued(new StoredCredential(credential, hash, false, TIME, null, null));
-    var revoked = new LinkRecord.Revoked(1, TIME);
+        new JournalRecord.Issued(new StoredCredential(credential, hash, false, TIME, null, null));
+    var revoked = new JournalRecord.Revoked(1, TIME);
     CredentialTable before = new CredentialTable();
     before.apply(issued);
     before.apply(revoked);
-    LinkRecord.OfCredential compacted = before.reduced(issued);
+    JournalRecord.OfCredential compacted = before.reduced(issued);
     assertThat(compacted).isNotEqualTo(issued);
 
     CredentialTable after = new CredentialTable();

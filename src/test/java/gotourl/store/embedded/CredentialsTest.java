@@ -3,14 +3,14 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey;
+import gotourl.access.ApiKeyService;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.RevokedCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret;
-import gotourl.access.SecretService;
 import gotourl.journal.Journal;
 import gotourl.journal.JournalCopy.Companion;
 import gotourl.journal.SyncPolicy;
@@ -69,7 +69,7 @@ class CredentialsTest {
             value.toUpperCase(java.util.Locale.ROOT),
             value.toLowerCase(java.util.Locale.ROOT),
             value.substring(0, value.length() - 1) + "!",
-            Secret.random(random).reveal())) {
+            ApiKey.random(random).reveal())) {
       assertThat(secrets(store).authenticate(other)).as(other).isEmpty();
     }
     assertThat(secrets(store).authenticate(value)).isPresent();
@@ -78,14 +78,14 @@ class CredentialsTest {
   @Test
   void badTermsAreRefusedWithAllReasonsAndNothingIsKept() throws Exception {
     EmbeddedStore store = open();
-    SecretService.CreateOutcome made =
+    ApiKeyService.CreateOutcome made =
         saved(
             store,
             secrets(store)
                 .create(new NewCredential("", Set.of(), CredentialLimits.NONE, clock.now)));
     assertThat(made)
         .isInstanceOfSatisfying(
-            SecretService.Refused.class,
+            ApiKeyService.Refused.class,
             refused ->
                 assertThat(refused.faults())
                     .extracting(NewCredential.Fault::part)
@@ -96,7 +96,7 @@ class CredentialsTest {
   @Test
   void decisionsOfOneBatchKnowOfEachOther() throws Exception {
     EmbeddedStore store = open();
-    SecretService secrets = secrets(store);
+    ApiKeyService secrets = secrets(store);
     var first = secrets.create(grant("a"));
     var second = secrets.create(grant("b"));
     var revoked = secrets.revoke(1);
@@ -113,7 +113,7 @@ class CredentialsTest {
   @Test
   void whatTheDiskRefusesIsNotInForceAndWhatItKeepsFromBeingRevokedStillIs() throws Exception {
     EmbeddedStore store = open();
-    Secret secret = make(store, "a");
+    ApiKey secret = make(store, "a");
     disk.faultAfter(0, SimDisk.Fault.ERRORS);
     assertThat(saved(store, secrets(store).create(grant("b"))))
         .isInstanceOf(CredentialStore.Unsaved.class);
@@ -133,18 +133,18 @@ class CredentialsTest {
       make(store, "n" + i);
     }
     Instant expires = clock.now.plusSeconds(60);
-    Secret passing =
+    ApiKey passing =
         make(store, new NewCredential("p", Set.of(Scope.READ), CredentialLimits.NONE, expires));
     assertThat(saved(store, secrets(store).create(grant("one too many"))))
         .isEqualTo(new CredentialStore.Full());
     // The way back in is never barred.
-    Secret admins = Secret.random(random);
+    ApiKey admins = ApiKey.random(random);
     assertThat(saved(store, secrets(store).replaceAdminSecret(admins)))
         .isInstanceOf(CredentialStore.New.class);
     assertThat(isLetIn(store, admins)).isTrue();
     assertThat(isLetIn(store, passing)).isTrue();
     clock.now = expires;
-    Secret next = make(store, "in its place");
+    ApiKey next = make(store, "in its place");
     assertThat(secrets(store).list()).hasSize(CredentialStore.MAX_CREDENTIALS + 1);
     assertThat(saved(store, secrets(store).create(grant("one too many"))))
         .isEqualTo(new CredentialStore.Full());
@@ -158,13 +158,13 @@ class CredentialsTest {
   @Test
   void thatSomebodyRevokedAnAdminSecretIsKnownForEver() throws Exception {
     EmbeddedStore store = open();
-    Secret replaced = Secret.random(random);
-    Secret leaked = Secret.random(random);
+    ApiKey replaced = ApiKey.random(random);
+    ApiKey leaked = ApiKey.random(random);
     saved(store, secrets(store).replaceAdminSecret(replaced));
     saved(store, secrets(store).replaceAdminSecret(leaked));
-    Secret other =
+    ApiKey other =
         make(store, new NewCredential("x", Set.of(Scope.ADMIN), CredentialLimits.NONE, null));
-    Secret reader = make(store, "reader");
+    ApiKey reader = make(store, "reader");
     clock.now = clock.now.plusSeconds(1);
     for (int number = 2; number <= 4; number++) {
       assertThat(revoke(store, number)).isInstanceOf(CredentialStore.Gone.class);
@@ -181,7 +181,7 @@ class CredentialsTest {
         .isEqualTo(5);
   }
 
-  private void assertBarred(EmbeddedStore store, List<Secret> barred, List<Secret> others) {
+  private void assertBarred(EmbeddedStore store, List<ApiKey> barred, List<ApiKey> others) {
     assertThat(barred).allMatch(secret -> secrets(store).isBarred(secret));
     assertThat(others).noneMatch(secret -> secrets(store).isBarred(secret));
     assertThat(barred).noneMatch(secret -> isLetIn(store, secret));
@@ -206,7 +206,7 @@ class CredentialsTest {
       disk = new SimDisk(seed);
       EmbeddedStore store =
           SimStore.openWithoutCheckpoints(disk, SyncPolicy.NEVER, SEGMENT_BYTES, NO_HISTORY, seed);
-      Secret secret = make(store, "a");
+      ApiKey secret = make(store, "a");
       disk.crash();
       store =
           SimStore.openWithoutCheckpoints(disk, SyncPolicy.NEVER, SEGMENT_BYTES, NO_HISTORY, seed);
@@ -224,7 +224,7 @@ class CredentialsTest {
     store.maintenance().maintainOnce();
     assertThat(disk.list()).contains(CheckpointFile.NAME);
     byte[] checkpoint = disk.bytes(CheckpointFile.NAME);
-    Secret revokedAfter = make(store, "revoked after");
+    ApiKey revokedAfter = make(store, "revoked after");
     assertThat(disk.bytes(CheckpointFile.NAME)).isEqualTo(checkpoint);
     disk.crash();
     EmbeddedStore again = open();
@@ -260,7 +260,7 @@ class CredentialsTest {
   void whoHadARevokedSecretIsKnownForeverAndItsHashIsNot() throws Exception {
     EmbeddedStore store = open();
     Instant made = clock.now;
-    Secret secret = make(store, "anna");
+    ApiKey secret = make(store, "anna");
     make(store, "shop");
     clock.now = made.plusSeconds(9);
     revoke(store, 1);
@@ -283,7 +283,7 @@ class CredentialsTest {
   @Test
   void ofUsesCompactionKeepsTheLast() throws Exception {
     EmbeddedStore store = open();
-    Secret secret = make(store, "a");
+    ApiKey secret = make(store, "a");
     for (int i = 0; i < 300; i++) {
       clock.now = clock.now.plusSeconds(60);
       assertThat(isLetIn(store, secret)).isTrue();
@@ -316,8 +316,8 @@ class CredentialsTest {
   @Test
   void aUseIsWrittenDownOnceAMinuteAtMost() throws Exception {
     EmbeddedStore store = open();
-    Secret secret = make(store, "a");
-    SecretService secrets = secrets(store);
+    ApiKey secret = make(store, "a");
+    ApiKeyService secrets = secrets(store);
     Instant begin = clock.now;
     for (int second = 0; second < 150; second++) {
       clock.now = begin.plusSeconds(second);
@@ -341,13 +341,13 @@ class CredentialsTest {
   @Test
   void theValueOfASecretIsInNoFileAndNoLogLine() throws Exception {
     EmbeddedStore store = open();
-    List<Secret> all = new ArrayList<>();
+    List<ApiKey> all = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       all.add(make(store, "s" + i));
       isLetIn(store, all.getLast());
     }
     revoke(store, 3);
-    all.add(Secret.random(random));
+    all.add(ApiKey.random(random));
     saved(store, secrets(store).replaceAdminSecret(all.getLast()));
     store.maintenance().maintainOnce();
     reopen(store);
@@ -356,7 +356,7 @@ class CredentialsTest {
       text.append(new String(disk.bytes(name), StandardCharsets.ISO_8859_1));
     }
     assertThat(text).contains("s19").doesNotContain("goto_");
-    for (Secret secret : all) {
+    for (ApiKey secret : all) {
       String randomPart = secret.reveal().substring(5, 37);
       assertThat(text.toString()).doesNotContain(randomPart);
     }
@@ -393,8 +393,8 @@ class CredentialsTest {
   @Test
   void oneDamagedByteAnywhereBringsNoRevokedSecretBack() throws Exception {
     EmbeddedStore store = open();
-    Secret revoked = make(store, "revoked");
-    Secret kept = make(store, "kept");
+    ApiKey revoked = make(store, "revoked");
+    ApiKey kept = make(store, "kept");
     revoke(store, 1);
     make(store, "last");
     store.close();
@@ -423,7 +423,7 @@ class CredentialsTest {
                   again.credentials().find(kept.hash()).isPresent()
                       || again.credentials().all().size() == 1)
               .isTrue();
-          CompletionStage<SecretService.CreateOutcome> next = secrets(again).create(grant("next"));
+          CompletionStage<ApiKeyService.CreateOutcome> next = secrets(again).create(grant("next"));
           while (again.saveOnce()) {
             // All that waits.
           }
@@ -484,7 +484,7 @@ class CredentialsTest {
 
     private static final int COUNT = 9;
 
-    private final Map<Integer, Secret> secrets = new HashMap<>();
+    private final Map<Integer, ApiKey> secrets = new HashMap<>();
     private final Map<Integer, Boolean> isRevoked = new HashMap<>();
 
     Life(EmbeddedStore store) {
@@ -562,19 +562,19 @@ class CredentialsTest {
     return SimStore.open(from, SEGMENT_BYTES, clock, NO_HISTORY);
   }
 
-  private SecretService secrets(EmbeddedStore store) {
-    return new SecretService(store.credentials(), clock, random);
+  private ApiKeyService secrets(EmbeddedStore store) {
+    return new ApiKeyService(store.credentials(), clock, random);
   }
 
-  private boolean isLetIn(EmbeddedStore store, Secret secret) {
+  private boolean isLetIn(EmbeddedStore store, ApiKey secret) {
     return secrets(store).authenticate(secret.reveal()).isPresent();
   }
 
-  private Secret make(EmbeddedStore store, String name) {
+  private ApiKey make(EmbeddedStore store, String name) {
     return make(store, grant(name));
   }
 
-  private Secret make(EmbeddedStore store, NewCredential grant) {
+  private ApiKey make(EmbeddedStore store, NewCredential grant) {
     return shown(savedStage(store, secrets(store).create(grant))).secret();
   }
 
@@ -586,8 +586,8 @@ class CredentialsTest {
     return saved(store, secrets(store).revoke(number));
   }
 
-  private static SecretService.Created shown(CompletionStage<SecretService.CreateOutcome> made) {
-    return (SecretService.Created) made.toCompletableFuture().join();
+  private static ApiKeyService.Created shown(CompletionStage<ApiKeyService.CreateOutcome> made) {
+    return (ApiKeyService.Created) made.toCompletableFuture().join();
   }
 
   private static <T> CompletionStage<T> savedStage(EmbeddedStore store, CompletionStage<T> stage) {

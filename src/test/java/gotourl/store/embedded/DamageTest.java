@@ -9,7 +9,7 @@ import gotourl.journal.Segments;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Peek;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.EveryByte;
 import gotourl.support.Frames;
 import gotourl.support.LogLines;
@@ -52,7 +52,7 @@ class DamageTest {
   private static final class Stopped {
     private final SimDisk whole;
     private final String segment;
-    private final List<Key> keys = new ArrayList<>();
+    private final List<LinkKey> keys = new ArrayList<>();
     private final Map<String, Link> truth = new HashMap<>();
 
     Stopped(SimDisk whole, String segment, int links, List<Link> truth) {
@@ -95,7 +95,7 @@ class DamageTest {
     /** All links but one at most, and where they led. */
     void assertServed(int offset, Served served) {
       int missing = 0;
-      for (Key key : keys) {
+      for (LinkKey key : keys) {
         Link right = truth.get(key.code());
         Link link = served.find(key);
         if (link == null) {
@@ -109,7 +109,7 @@ class DamageTest {
   }
 
   private interface Served {
-    @Nullable Link find(Key key);
+    @Nullable Link find(LinkKey key);
   }
 
   @BeforeEach
@@ -159,7 +159,7 @@ class DamageTest {
       store.saveOnce();
     }
     for (int i = 0; i < 4 * LINKS; i++) {
-      Key key = key("k" + random.nextInt(LINKS));
+      LinkKey key = key("k" + random.nextInt(LINKS));
       if (random.nextInt(8) == 0) {
         store.remove(key, LinkStore.ANY_VERSION);
       } else {
@@ -210,7 +210,7 @@ class DamageTest {
         at -> {
           List<String> findings = new ArrayList<>();
           try (Segments segments = new Segments()) {
-            StoreTables tables = new StoreTables(segments, KeyHash.random(new Random(at)));
+            StoreTables tables = new StoreTables(segments, LinkKeyHash.random(new Random(at)));
             Recovery recovery = new Recovery(tables, findings::add);
             Journal.replay(stopped.flippedAt(at), RecordCodec.CONTENT, segments, recovery);
             assertThat(recovery.damages()).as("byte %d", at).isEqualTo(1);
@@ -339,14 +339,14 @@ class DamageTest {
         disk,
         (segment, kind, payload) -> {
           switch (RecordCodec.decode(segment, kind, payload)) {
-            case LinkRecord.Put put when put.link().version() > 1 ->
+            case JournalRecord.Put put when put.link().version() > 1 ->
                 previous.add(put.previousSegment());
-            case LinkRecord.Tombstone tombstone -> previous.add(tombstone.previousSegment());
-            case LinkRecord.Put put -> {}
-            case LinkRecord.StoreIdentity birth -> {}
-            case LinkRecord.Claim claim -> {}
-            case LinkRecord.Purge purge -> {}
-            case LinkRecord.Auxiliary aside -> {}
+            case JournalRecord.Tombstone tombstone -> previous.add(tombstone.previousSegment());
+            case JournalRecord.Put put -> {}
+            case JournalRecord.StoreIdentity birth -> {}
+            case JournalRecord.Claim claim -> {}
+            case JournalRecord.Purge purge -> {}
+            case JournalRecord.Auxiliary aside -> {}
           }
         });
     return previous;

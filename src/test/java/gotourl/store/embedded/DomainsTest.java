@@ -55,16 +55,16 @@ class DomainsTest {
   void aFrameIsReadBack() {
     long epoch = clock.now.toEpochMilli();
     ByteBuffer out = ByteBuffer.allocate(DomainCodec.maxBytes());
-    for (LinkRecord.OfDomain record :
+    for (JournalRecord.OfDomain record :
         List.of(
-            new LinkRecord.DomainSet(
+            new JournalRecord.DomainSet(
                 new NamedDomain(new DomainKey(1, true), "d.example", FALLBACKS),
                 clock.now.plusMillis(5)),
-            new LinkRecord.DomainSet(
+            new JournalRecord.DomainSet(
                 NamedDomain.ofDefault(DomainKey.ofDefault(false)).withFallbacks(FALLBACKS),
                 clock.now.minusMillis(5)),
-            new LinkRecord.DomainOptionsSet(1, ALL_OPTIONS, clock.now),
-            new LinkRecord.DomainRemoved(DomainTable.MAX_NUMBER, clock.now))) {
+            new JournalRecord.DomainOptionsSet(1, ALL_OPTIONS, clock.now),
+            new JournalRecord.DomainRemoved(DomainTable.MAX_NUMBER, clock.now))) {
       out.clear();
       int kind = DomainCodec.encode(out, epoch, record);
       out.flip();
@@ -161,14 +161,14 @@ class DomainsTest {
     NamedDomain domain = made(store, "d.example", false);
     NamedDomain other = made(store, "other.example", false);
     store.close();
-    byte[] mustUnderstand = {LinkFields.MIN_MUST_UNDERSTAND, 0};
+    byte[] mustUnderstand = {LinkFrameCodec.MIN_MUST_UNDERSTAND, 0};
     NewerVersionFrames.append(
         disk,
         (out, segment) ->
             RecordCodec.encodePut(
                 out,
                 segment,
-                new LinkRecord.Put(
+                new JournalRecord.Put(
                     new Link(
                         segment.base(),
                         1,

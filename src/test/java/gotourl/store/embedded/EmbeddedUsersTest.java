@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
@@ -10,7 +11,6 @@ import gotourl.access.PackedUser;
 import gotourl.access.RemoteUser;
 import gotourl.access.RemoteUsers;
 import gotourl.access.Scope;
-import gotourl.access.SecretService;
 import gotourl.access.User;
 import gotourl.access.UserStore;
 import gotourl.journal.SyncPolicy;
@@ -120,8 +120,8 @@ class EmbeddedUsersTest {
     int count = CredentialStore.MAX_CREDENTIALS + 50;
     try (EmbeddedStore store =
         EmbeddedStore.open(new EmbeddedStore.Options(data, SyncPolicy.NEVER, 2 * count, false))) {
-      SecretService secrets =
-          new SecretService(store.credentials(), InstantSource.system(), new Random(1));
+      ApiKeyService secrets =
+          new ApiKeyService(store.credentials(), InstantSource.system(), new Random(1));
       List<CompletableFuture<RemoteUsers.Outcome>> signIns =
           IntStream.range(0, 2 * count)
               .mapToObj(i -> secrets.remoteUsers().signIn(new RemoteUser("u" + i / 2, Set.of())))
@@ -135,7 +135,7 @@ class EmbeddedUsersTest {
       assertThat(secrets.list()).hasSize(CredentialStore.MAX_CREDENTIALS);
       var key = new NewCredential("shop", Set.of(Scope.READ), CredentialLimits.NONE, null);
       assertThat(secrets.create(key).toCompletableFuture().join())
-          .isInstanceOf(SecretService.Created.class);
+          .isInstanceOf(ApiKeyService.Created.class);
     }
   }
 

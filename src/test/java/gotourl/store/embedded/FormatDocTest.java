@@ -3,10 +3,10 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.StoredCredential;
 import gotourl.journal.SegmentHeader;
 import gotourl.link.Link;
@@ -14,7 +14,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Condition;
@@ -50,22 +50,27 @@ class FormatDocTest {
     byte[] secret = HexFormat.of().parseHex("a0a1a2a3a4a5a6a7a8a9aaabacadaeaf");
     row(
         "1 birth, case-insensitive",
-        RecordCodec.encodeBirth(out, SEGMENT, new LinkRecord.StoreIdentity(true, secret), EPOCH));
+        RecordCodec.encodeBirth(
+            out, SEGMENT, new JournalRecord.StoreIdentity(true, secret), EPOCH));
     row(
         "2 claim of sequence 7 up to 128",
-        RecordCodec.encodeClaim(out, new LinkRecord.Claim(7, 128)));
+        RecordCodec.encodeClaim(out, new JournalRecord.Claim(7, 128)));
     Link added =
         new Link(1002, 1, key("abc"), "http://a/", EPOCH.plusMillis(3), EPOCH.plusMillis(3));
     row(
         "3 add of `abc` → `http://a/`, number 1002, +3 ms",
         RecordCodec.encodePut(
-            out, SEGMENT, new LinkRecord.Put(added, LinkFrame.NO_SEGMENT, LinkFields.NO_BYTES)));
-    Key ofDomain = key(new DomainKey(5, false), "abc");
+            out,
+            SEGMENT,
+            new JournalRecord.Put(added, LinkFrame.NO_SEGMENT, LinkFrameCodec.NO_BYTES)));
+    LinkKey ofDomain = key(new DomainKey(5, false), "abc");
     Link there = new Link(1002, 1, ofDomain, "http://a/", EPOCH.plusMillis(3), EPOCH.plusMillis(3));
     row(
         "67 that add with the field domain = 5",
         RecordCodec.encodePut(
-            out, SEGMENT, new LinkRecord.Put(there, LinkFrame.NO_SEGMENT, LinkFields.NO_BYTES)));
+            out,
+            SEGMENT,
+            new JournalRecord.Put(there, LinkFrame.NO_SEGMENT, LinkFrameCodec.NO_BYTES)));
     LinkSettings settings =
         LinkSettings.NONE
             .withEnabled(false)
@@ -83,7 +88,9 @@ class FormatDocTest {
     row(
         "67 that add, disabled, valid until 2027-01-15T08:00:00Z, with status 301, cached for an hour, with the title `A`, by credential 2",
         RecordCodec.encodePut(
-            out, SEGMENT, new LinkRecord.Put(limited, LinkFrame.NO_SEGMENT, LinkFields.NO_BYTES)));
+            out,
+            SEGMENT,
+            new JournalRecord.Put(limited, LinkFrame.NO_SEGMENT, LinkFrameCodec.NO_BYTES)));
     Rules rules =
         new Rules(
             List.of(
@@ -107,7 +114,9 @@ class FormatDocTest {
     row(
         "67 that add with a rule to `http://b/` for German and 50 %",
         RecordCodec.encodePut(
-            out, SEGMENT, new LinkRecord.Put(ruled, LinkFrame.NO_SEGMENT, LinkFields.NO_BYTES)));
+            out,
+            SEGMENT,
+            new JournalRecord.Put(ruled, LinkFrame.NO_SEGMENT, LinkFrameCodec.NO_BYTES)));
     LinkMetadata tagged =
         new LinkMetadata("", "", NumberedTags.of(new int[] {1, 200}, new TagTable()));
     row(
@@ -115,7 +124,7 @@ class FormatDocTest {
         RecordCodec.encodePut(
             out,
             SEGMENT,
-            new LinkRecord.Put(
+            new JournalRecord.Put(
                 new Link(
                     1002,
                     1,
@@ -124,23 +133,23 @@ class FormatDocTest {
                     EPOCH.plusMillis(3),
                     EPOCH.plusMillis(3)),
                 LinkFrame.NO_SEGMENT,
-                LinkFields.NO_BYTES)));
+                LinkFrameCodec.NO_BYTES)));
     LinkContent moved = LinkContent.to("http://a/");
     row(
         "68 replace that turns `abc` into a redirecting previous code of `xyz`, version 2",
         RecordCodec.encodePut(
             out,
             SEGMENT,
-            new LinkRecord.Put(
+            new JournalRecord.Put(
                 new Link(1002, 2, key("abc"), moved.movedTo("xyz", true), EPOCH, EPOCH),
                 SEGMENT.number(),
-                LinkFields.NO_BYTES)));
+                LinkFrameCodec.NO_BYTES)));
     row(
         "68 the link `xyz` from the same change, number 1003",
         RecordCodec.encodePut(
             out,
             SEGMENT,
-            new LinkRecord.Put(
+            new JournalRecord.Put(
                 new Link(
                     1003,
                     2,
@@ -149,24 +158,28 @@ class FormatDocTest {
                     EPOCH,
                     EPOCH),
                 LinkFrame.NO_SEGMENT,
-                LinkFields.NO_BYTES)));
+                LinkFrameCodec.NO_BYTES)));
     Link replaced =
         new Link(999, 2, key("é"), "http://b/", EPOCH.minusMillis(1), EPOCH.plusMillis(64));
     row(
         "4 replace of `é` → `http://b/`, number 999, version 2, previous version one segment back, created at -1 ms, +64 ms",
         RecordCodec.encodePut(
-            out, SEGMENT, new LinkRecord.Put(replaced, SEGMENT.number() - 1, LinkFields.NO_BYTES)));
+            out,
+            SEGMENT,
+            new JournalRecord.Put(replaced, SEGMENT.number() - 1, LinkFrameCodec.NO_BYTES)));
     row(
         "5 remove of `abc`, number 1002, version 3, previous version in the same segment",
         RecordCodec.encodeTombstone(
-            out, SEGMENT, new LinkRecord.Tombstone(1002, 3, key("abc"), EPOCH, SEGMENT.number())));
+            out,
+            SEGMENT,
+            new JournalRecord.Tombstone(1002, 3, key("abc"), EPOCH, SEGMENT.number())));
     row(
         "69 that remove, of domain 5",
         RecordCodec.encodeTombstone(
-            out, SEGMENT, new LinkRecord.Tombstone(1002, 3, ofDomain, EPOCH, SEGMENT.number())));
+            out, SEGMENT, new JournalRecord.Tombstone(1002, 3, ofDomain, EPOCH, SEGMENT.number())));
     row(
         "6 purge of number 999, +64 ms",
-        RecordCodec.encodePurge(out, SEGMENT, new LinkRecord.Purge(999, EPOCH.plusMillis(64))));
+        RecordCodec.encodePurge(out, SEGMENT, new JournalRecord.Purge(999, EPOCH.plusMillis(64))));
     byte[] hash = HexFormat.of().parseHex("b0b1b2b3b4b5b6b7".repeat(4));
     CredentialLimits limits = new CredentialLimits(Set.of("go.example"), Set.of("b", "a"), 300);
     Credential shop = new Credential(1, "shop", Set.of(Scope.CREATE, Scope.READ), limits);
@@ -182,41 +195,41 @@ class FormatDocTest {
         encode(new StoredCredential(admin, SecretHash.of(hash), true, EPOCH, null, null)));
     row(
         "8 revoke of the credential 2",
-        CredentialCodec.encode(out, EPOCH.toEpochMilli(), new LinkRecord.Revoked(2, EPOCH)));
+        CredentialCodec.encode(out, EPOCH.toEpochMilli(), new JournalRecord.Revoked(2, EPOCH)));
     row(
         "9 use of the credential 200, +64 ms",
-        CredentialCodec.encode(out, EPOCH.toEpochMilli(), new LinkRecord.Used(200, soon)));
+        CredentialCodec.encode(out, EPOCH.toEpochMilli(), new JournalRecord.Used(200, soon)));
     row(
         "10 visits of the link 1002, 3 of them, +64 ms",
-        VisitCodec.encode(out, EPOCH.toEpochMilli(), new LinkRecord.Visited(1002, 3, soon)));
+        VisitCodec.encode(out, EPOCH.toEpochMilli(), new JournalRecord.Visited(1002, 3, soon)));
     row(
         "10 visits in doubt for links below 1002",
-        VisitCodec.encode(out, EPOCH.toEpochMilli(), new LinkRecord.VisitsInDoubt(1002, EPOCH)));
+        VisitCodec.encode(out, EPOCH.toEpochMilli(), new JournalRecord.VisitsInDoubt(1002, EPOCH)));
     row(
         "11 name of the tag 1, +3 ms, `shop`",
         TagCodec.encode(
             out,
             EPOCH.toEpochMilli(),
-            new LinkRecord.TagNamed(1, TagCounts.name("shop"), EPOCH.plusMillis(3), 0)));
+            new JournalRecord.TagNamed(1, TagCounts.name("shop"), EPOCH.plusMillis(3), 0)));
     row(
         "12 delete of the tag 200",
-        TagCodec.encode(out, EPOCH.toEpochMilli(), new LinkRecord.TagDeleted(200, EPOCH)));
+        TagCodec.encode(out, EPOCH.toEpochMilli(), new JournalRecord.TagDeleted(200, EPOCH)));
     Fallbacks fallbacks =
         Fallbacks.NONE.withUnknown(Optional.of("http://a/")).withExpiredIsGone(true);
     row(
         "13 domain 5, `d.example`, case-insensitive, unknown codes redirect to `http://a/`, expired links return 410, +3 ms",
         encode(
-            new LinkRecord.DomainSet(
+            new JournalRecord.DomainSet(
                 new NamedDomain(new DomainKey(5, true), "d.example", fallbacks),
                 EPOCH.plusMillis(3))));
     row(
         "13 the default domain, whose base URL redirects to `http://b/`",
         encode(
-            new LinkRecord.DomainSet(
+            new JournalRecord.DomainSet(
                 NamedDomain.ofDefault(DomainKey.ofDefault(true))
                     .withFallbacks(Fallbacks.NONE.withBase(Optional.of("http://b/"))),
                 EPOCH)));
-    row("14 removal of domain 5", encode(new LinkRecord.DomainRemoved(5, EPOCH)));
+    row("14 removal of domain 5", encode(new JournalRecord.DomainRemoved(5, EPOCH)));
 
     Map<String, String> documented = new LinkedHashMap<>();
     FormatDoc.examples("format-records.md", "Examples: payloads of links")
@@ -225,10 +238,10 @@ class FormatDocTest {
   }
 
   private int encode(StoredCredential kept) {
-    return CredentialCodec.encode(out, EPOCH.toEpochMilli(), new LinkRecord.Issued(kept));
+    return CredentialCodec.encode(out, EPOCH.toEpochMilli(), new JournalRecord.Issued(kept));
   }
 
-  private int encode(LinkRecord.OfDomain domain) {
+  private int encode(JournalRecord.OfDomain domain) {
     return DomainCodec.encode(out, EPOCH.toEpochMilli(), domain);
   }
 

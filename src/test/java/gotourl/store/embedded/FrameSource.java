@@ -117,7 +117,7 @@ public final class FrameSource implements LinkSource {
   }
 
   private static int kind(Link link) {
-    return LinkFields.of(link.content(), LinkFields.NO_BYTES).isEmpty()
+    return LinkFrameCodec.of(link.content(), LinkFrameCodec.NO_BYTES).isEmpty()
         ? RecordCodec.ADD
         : RecordCodec.ADD | RecordCodec.HAS_FIELDS;
   }

@@ -3,11 +3,11 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static gotourl.support.SampleDomains.changeFallbacks;
 
+import gotourl.access.ApiKey;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret;
 import gotourl.journal.Journal;
 import gotourl.journal.SegmentHeader;
 import gotourl.journal.Segments;
@@ -20,10 +20,10 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
+import gotourl.link.code.CodeGenerator;
+import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
-import gotourl.link.code.KeyGenerator;
-import gotourl.link.code.KeyGenerator.Generator;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.support.SimDisk;
@@ -161,15 +161,15 @@ final class GoldenJournal {
   }
 
   /** The secrets of the credentials, by number less one. */
-  static List<Secret> secrets() {
+  static List<ApiKey> secrets() {
     Random random = new Random(3);
-    return Stream.generate(() -> Secret.random(random)).limit(CREDENTIALS).toList();
+    return Stream.generate(() -> ApiKey.random(random)).limit(CREDENTIALS).toList();
   }
 
   private static SimDisk credentials() throws Exception {
     SimDisk disk = new SimDisk(3);
     SimStore.TestClock clock = new SimStore.TestClock();
-    List<Secret> secrets = secrets();
+    List<ApiKey> secrets = secrets();
     EmbeddedStore first = open(disk, clock);
     CredentialStore store = first.credentials();
     store.replaceAdminSecret(
@@ -263,7 +263,7 @@ final class GoldenJournal {
     EmbeddedStore first = open(disk, clock);
     for (int i = 0; i < LINKS; i++) {
       clock.now = clock.now.plusMillis(17);
-      Key key = key(first.domain(), "Link/" + i);
+      LinkKey key = key(first.domain(), "Link/" + i);
       first.add(key, TagCounts.tagged("https://example.org/" + i, "Größe", "t" + i % 7));
       first.replace(key, 1, TagCounts.tagged("https://example.org/new/" + i, "t" + i % 5, "all"));
       first.tags().rename(TagCounts.name("t" + i % 7), TagCounts.name("s" + i));
@@ -473,8 +473,8 @@ final class GoldenJournal {
   private static void writeAsALaterVersion(SimDisk disk, Instant now) throws IOException {
     SegmentHeader segment =
         new SegmentHeader(RecordCodec.CONTENT, new UUID(0, 0), 1, 0, now.toEpochMilli(), 0, 0, 0);
-    LinkRecord.StoreIdentity birth =
-        new LinkRecord.StoreIdentity(true, new byte[KeyGenerator.SECRET_BYTES]);
+    JournalRecord.StoreIdentity birth =
+        new JournalRecord.StoreIdentity(true, new byte[CodeGenerator.SECRET_BYTES]);
     DomainKey domain = DomainKey.ofDefault(true);
     ByteBuffer payload = ByteBuffer.allocate(200);
     try (Segments none = new Segments();
@@ -494,10 +494,10 @@ final class GoldenJournal {
                 now);
         int kind =
             RecordCodec.encodePut(
-                payload.clear(), segment, new LinkRecord.Put(link, LinkFrame.NO_SEGMENT, FIELD));
+                payload.clear(), segment, new JournalRecord.Put(link, LinkFrame.NO_SEGMENT, FIELD));
         writing.frame(segment, 0, kind, payload.flip());
       }
-      writing.finish(new StoreTables(none, KeyHash.random(new Random(6))));
+      writing.finish(new StoreTables(none, LinkKeyHash.random(new Random(6))));
     }
   }
 }

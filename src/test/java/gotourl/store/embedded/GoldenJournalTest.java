@@ -3,12 +3,12 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret;
 import gotourl.access.StoredCredential;
 import gotourl.link.Domains;
 import gotourl.link.ImportOrigin;
@@ -135,7 +135,7 @@ class GoldenJournalTest {
 
     EmbeddedStore store = SimStore.open(disk);
     CredentialStore credentials = store.credentials();
-    List<Secret> secrets = GoldenJournal.secrets();
+    List<ApiKey> secrets = GoldenJournal.secrets();
     assertThat(credentials.all())
         .extracting(kept -> kept.credential().number())
         .containsExactly(2, 4, 5);
@@ -262,7 +262,7 @@ class GoldenJournalTest {
   void soDoesOneWithVisitsAndALossThatMayHideSome(String format) throws Exception {
     SimDisk disk = disk(format);
     assertThat(disk.list()).anyMatch(name -> name.matches("\\w{16}.\\w{8}.seg"));
-    List<LinkRecord> visits = new ArrayList<>();
+    List<JournalRecord> visits = new ArrayList<>();
     Frames.visit(
         disk,
         (segment, kind, payload) -> {
@@ -271,8 +271,8 @@ class GoldenJournalTest {
           }
         });
     assertThat(visits)
-        .hasAtLeastOneElementOfType(LinkRecord.Visited.class)
-        .hasAtLeastOneElementOfType(LinkRecord.VisitsInDoubt.class);
+        .hasAtLeastOneElementOfType(JournalRecord.Visited.class)
+        .hasAtLeastOneElementOfType(JournalRecord.VisitsInDoubt.class);
     assertWhole(disk);
 
     EmbeddedStore store = SimStore.open(disk);
@@ -334,7 +334,7 @@ class GoldenJournalTest {
         disk,
         (segment, kind, payload) -> {
           kinds.add(kind);
-          if (RecordCodec.decode(segment, kind, payload) instanceof LinkRecord.Put put
+          if (RecordCodec.decode(segment, kind, payload) instanceof JournalRecord.Put put
               && put.unknownFields().length > 0) {
             fields.put(put.link().key().code(), put.unknownFields());
           }

@@ -61,16 +61,16 @@ class LinkTableTest {
   void aVersionWithoutFieldsHasNone() throws Exception {
     StoreTables tables =
         recovered(
-            new LinkRecord.Put(link(1, 1, "k"), LinkFrame.NO_SEGMENT, new byte[] {9, 1, 1}),
-            new LinkRecord.Put(link(1, 2, "k"), 1, LinkFields.NO_BYTES));
+            new JournalRecord.Put(link(1, 1, "k"), LinkFrame.NO_SEGMENT, new byte[] {9, 1, 1}),
+            new JournalRecord.Put(link(1, 2, "k"), 1, LinkFrameCodec.NO_BYTES));
     assertThat(tables.links().fieldsBytes(tables.links().hashed(key("k")))).isZero();
     assertThat(tables.links().find(key("k"))).isEqualTo(link(1, 2, "k"));
   }
 
   /** Appends the records to the journal, as they are, and reads all of it into a new table. */
-  private StoreTables recovered(LinkRecord... records) throws IOException {
+  private StoreTables recovered(JournalRecord... records) throws IOException {
     Segments segments = new Segments();
-    StoreTables tables = new StoreTables(segments, KeyHash.random(new Random(3)));
+    StoreTables tables = new StoreTables(segments, LinkKeyHash.random(new Random(3)));
     Recovery recovery = new Recovery(tables, findings::add);
     Journal journal =
         Journal.open(
@@ -81,14 +81,14 @@ class LinkTableTest {
             InstantSource.system(),
             new Random(4));
     SaveLoop loop = new SaveLoop(journal, new SaveLoop.Options(10, 1 << 20), () -> {});
-    for (LinkRecord record : records) {
+    for (JournalRecord record : records) {
       loop.submit(new Raw(record));
       loop.saveOnce();
     }
     loop.close();
     journal.close();
     Segments read = new Segments();
-    StoreTables result = new StoreTables(read, KeyHash.random(new Random(3)));
+    StoreTables result = new StoreTables(read, LinkKeyHash.random(new Random(3)));
     Journal.replay(disk, RecordCodec.CONTENT, read, new Recovery(result, findings::add));
     assertThat(findings).isEmpty();
     return result;
@@ -96,9 +96,9 @@ class LinkTableTest {
 
   /** Appends a record without a decision. */
   private static final class Raw extends Save {
-    private final LinkRecord record;
+    private final JournalRecord record;
 
-    Raw(LinkRecord record) {
+    Raw(JournalRecord record) {
       super(1000);
       this.record = record;
     }
@@ -108,13 +108,13 @@ class LinkTableTest {
       ByteBuffer out = ByteBuffer.allocate(1000);
       int kind =
           switch (record) {
-            case LinkRecord.Put put -> RecordCodec.encodePut(out, batch.segment(), put);
-            case LinkRecord.Tombstone tombstone ->
+            case JournalRecord.Put put -> RecordCodec.encodePut(out, batch.segment(), put);
+            case JournalRecord.Tombstone tombstone ->
                 RecordCodec.encodeTombstone(out, batch.segment(), tombstone);
-            case LinkRecord.Purge purge -> RecordCodec.encodePurge(out, batch.segment(), purge);
-            case LinkRecord.Auxiliary aside -> throw new AssertionError(aside);
-            case LinkRecord.StoreIdentity birth -> throw new AssertionError(birth);
-            case LinkRecord.Claim claim -> throw new AssertionError(claim);
+            case JournalRecord.Purge purge -> RecordCodec.encodePurge(out, batch.segment(), purge);
+            case JournalRecord.Auxiliary aside -> throw new AssertionError(aside);
+            case JournalRecord.StoreIdentity birth -> throw new AssertionError(birth);
+            case JournalRecord.Claim claim -> throw new AssertionError(claim);
           };
       batch.append(kind, out.array(), out.position());
     }
@@ -136,12 +136,12 @@ class LinkTableTest {
     }
   }
 
-  private static LinkRecord put(Link link) {
-    return new LinkRecord.Put(link, LinkFrame.NO_SEGMENT, LinkFields.NO_BYTES);
+  private static JournalRecord put(Link link) {
+    return new JournalRecord.Put(link, LinkFrame.NO_SEGMENT, LinkFrameCodec.NO_BYTES);
   }
 
-  private static LinkRecord tombstone(long number, int version, String code) {
-    return new LinkRecord.Tombstone(
+  private static JournalRecord tombstone(long number, int version, String code) {
+    return new JournalRecord.Tombstone(
         number, version, key(code), Instant.EPOCH, LinkFrame.NO_SEGMENT);
   }
 

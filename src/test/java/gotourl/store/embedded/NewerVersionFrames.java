@@ -34,7 +34,7 @@ public final class NewerVersionFrames {
     InstantSource clock = InstantSource.system();
     Random random = new Random(7);
     try (Segments segments = new Segments()) {
-      StoreTables tables = new StoreTables(segments, KeyHash.random(random));
+      StoreTables tables = new StoreTables(segments, LinkKeyHash.random(random));
       Journal journal =
           Journal.open(
               disk,

@@ -61,7 +61,7 @@ class NewerVersionTest {
         RecordCodec.encodePut(
             out,
             segment,
-            new LinkRecord.Put(
+            new JournalRecord.Put(
                 new Link(
                     before.number(),
                     before.version() + 1,
@@ -130,7 +130,7 @@ class NewerVersionTest {
     guarded("200101");
     Link asItIs =
         new Link(1, 2, key("guarded"), LinkContent.to("http://open/"), now(disk), now(disk));
-    NewerVersionFrames.append(disk, replaceOf(asItIs, LinkFields.NO_BYTES));
+    NewerVersionFrames.append(disk, replaceOf(asItIs, LinkFrameCodec.NO_BYTES));
     EmbeddedStore store = SimStore.open(disk);
     assertThat(store.size()).isEqualTo(2);
     assertThat(store.status().newerLinks()).isZero();
@@ -215,7 +215,7 @@ class NewerVersionTest {
         });
     assertThat(Verification.verify(disk, line -> {}).newerFrames()).isEqualTo(1);
     try (Segments segments = new Segments()) {
-      StoreTables tables = new StoreTables(segments, KeyHash.random(new Random(4)));
+      StoreTables tables = new StoreTables(segments, LinkKeyHash.random(new Random(4)));
       Journal.replay(disk, RecordCodec.CONTENT, segments, new Recovery(tables, line -> {}));
       assertThat(tables.auxiliary().credentials().nextNumber()).isEqualTo(2);
     }
@@ -233,10 +233,12 @@ class NewerVersionTest {
         .as("kinds of frames")
         .containsExactly(
             1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 67, 68, 69);
-    assertThat(understood(0, 7, bit -> LinkFields.read(new byte[] {2, 1, (byte) (1 << bit)}, 0, 3)))
+    assertThat(
+            understood(
+                0, 7, bit -> LinkFrameCodec.read(new byte[] {2, 1, (byte) (1 << bit)}, 0, 3)))
         .as("flags of links")
         .containsExactly(0, 1, 2, 3);
-    assertThat(understood(32, 64, tag -> LinkFields.read(new byte[] {(byte) tag, 0}, 0, 2)))
+    assertThat(understood(32, 64, tag -> LinkFrameCodec.read(new byte[] {(byte) tag, 0}, 0, 2)))
         .as("fields that must be understood")
         .isEmpty();
   }

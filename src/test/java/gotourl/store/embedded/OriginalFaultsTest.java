@@ -10,7 +10,7 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.Shortener;
 import gotourl.link.Shortener.Shortened;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.SimDisk;
@@ -35,7 +35,7 @@ class OriginalFaultsTest {
 
   @Test
   void anExitDoesNotLoseTheLastThousandRecords() throws Exception {
-    List<Key> given = new ArrayList<>();
+    List<LinkKey> given = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
       given.add(made("http://a/" + i));
     }
@@ -84,7 +84,7 @@ class OriginalFaultsTest {
 
   @Test
   void theThirdStartHasEveryLinkAndHandsNoKeyOutAgain() throws Exception {
-    Set<Key> given = new HashSet<>();
+    Set<LinkKey> given = new HashSet<>();
     for (int start = 0; start < 4; start++) {
       for (int i = 0; i < 50; i++) {
         assertThat(given.add(made("http://a/" + start + "/" + i))).isTrue();
@@ -130,7 +130,7 @@ class OriginalFaultsTest {
     return shortenUrl(shortener, url).toCompletableFuture();
   }
 
-  private Key made(String url) {
+  private LinkKey made(String url) {
     return ((Saved) save(shorten(url))).link().key();
   }
 

@@ -16,7 +16,7 @@ import gotourl.link.PasswordHash;
 import gotourl.link.SocialPreview;
 import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
@@ -48,17 +48,19 @@ class RecordCodecTest {
 
   @Test
   void anAddIsReadBack() {
-    assertReadBack(link(1000, 1, "abc", EPOCH, EPOCH), LinkFields.NO_BYTES);
+    assertReadBack(link(1000, 1, "abc", EPOCH, EPOCH), LinkFrameCodec.NO_BYTES);
     assertReadBack(
-        link(1000 + (1 << 21), 1, "ünï/cödé", EPOCH.minusSeconds(7200), null), LinkFields.NO_BYTES);
+        link(1000 + (1 << 21), 1, "ünï/cödé", EPOCH.minusSeconds(7200), null),
+        LinkFrameCodec.NO_BYTES);
   }
 
   @Test
   void aReplaceIsReadBack() {
     assertReadBack(
-        link(3, 2, "abc", EPOCH.minusSeconds(1_000_000), EPOCH.plusMillis(5)), LinkFields.NO_BYTES);
+        link(3, 2, "abc", EPOCH.minusSeconds(1_000_000), EPOCH.plusMillis(5)),
+        LinkFrameCodec.NO_BYTES);
     assertReadBack(
-        link(5000, Integer.MAX_VALUE, "abc", EPOCH, EPOCH.plusMillis(5)), LinkFields.NO_BYTES);
+        link(5000, Integer.MAX_VALUE, "abc", EPOCH, EPOCH.plusMillis(5)), LinkFrameCodec.NO_BYTES);
   }
 
   @Test
@@ -66,7 +68,7 @@ class RecordCodecTest {
     Random random = new Random(Seed.next("termsAndWordsAreReadBack"));
     for (int i = 0; i < 2_000; i++) {
       LinkContent draft = RandomLinkContent.of(random, "http://example.org/");
-      byte[] unknown = random.nextBoolean() ? LinkFields.NO_BYTES : new byte[] {9, 1, 7};
+      byte[] unknown = random.nextBoolean() ? LinkFrameCodec.NO_BYTES : new byte[] {9, 1, 7};
       assertReadBack(link(draft, 1), unknown);
       assertReadBack(link(draft, 2), unknown);
     }
@@ -101,16 +103,16 @@ class RecordCodecTest {
                     "http://a/" + "x".repeat(SocialPreview.MAX_IMAGE_LENGTH - 9)));
     String target = "http://example.org/" + "x".repeat(UrlPolicy.MAX_TARGET_LENGTH - 19);
     List<String> codes =
-        Collections.nCopies(LinkMetadata.MAX_PREVIOUS_CODES, "x".repeat(Key.MAX_CODE_BYTES));
+        Collections.nCopies(LinkMetadata.MAX_PREVIOUS_CODES, "x".repeat(LinkKey.MAX_CODE_BYTES));
     LinkMetadata metadata =
         new LinkMetadata(title, note, Tags.NONE, Long.MAX_VALUE)
             .withAliases(codes)
             .withOwner(Owner.ofGroup("😀".repeat(Owner.MAX_GROUP_LENGTH)));
     LinkContent draft = new LinkContent(target, settings, metadata, Integer.MAX_VALUE);
-    assertReadBack(link(draft, 2), LinkFields.NO_BYTES);
+    assertReadBack(link(draft, 2), LinkFrameCodec.NO_BYTES);
 
     int omittedParts =
-        Key.MAX_CODE_BYTES
+        LinkKey.MAX_CODE_BYTES
             + Tags.MAX_COUNT * TagField.MAX_NUMBER_BYTES
             + RetryField.BYTES
             + 2 * VisitsField.MAX_BYTES; // The domain field has the same size.
@@ -122,7 +124,7 @@ class RecordCodecTest {
     SocialPreview preview = new SocialPreview("a", "b", "http://a/");
     LinkContent draft =
         LinkContent.to("http://a/").withSettings(LinkSettings.NONE.withPreview(preview));
-    int kind = put(link(draft, 1), LinkFields.NO_BYTES);
+    int kind = put(link(draft, 1), LinkFrameCodec.NO_BYTES);
     LinkFrame frame = new LinkFrame().of(SEGMENT, kind, out.flip());
 
     assertThat(frame.hasOnlyMetadata()).isFalse();
@@ -137,12 +139,12 @@ class RecordCodecTest {
     for (boolean enabled : new boolean[] {true, false}) {
       LinkSettings settings = LinkSettings.NONE.withEnabled(enabled).withRules(rules);
       LinkContent content = LinkContent.to("http://a/").withSettings(settings);
-      byte[] fields = LinkFields.of(content, LinkFields.NO_BYTES).write();
+      byte[] fields = LinkFrameCodec.of(content, LinkFrameCodec.NO_BYTES).write();
 
       assertThat(fields).startsWith(2, 1, 1, 40, fields.length - 5, enabled ? 1 : 0);
-      assertThat(LinkFields.read(fields, 0, fields.length).settings()).isEqualTo(settings);
+      assertThat(LinkFrameCodec.read(fields, 0, fields.length).settings()).isEqualTo(settings);
       // Version 0.1.0 enables the link by removing the flags.
-      assertThat(LinkFields.read(fields, 3, fields.length - 3).settings())
+      assertThat(LinkFrameCodec.read(fields, 3, fields.length - 3).settings())
           .isEqualTo(settings.withEnabled(true));
     }
   }
@@ -193,14 +195,14 @@ class RecordCodecTest {
     LinkContent noted =
         new LinkContent(
             "http://example.org/", LinkSettings.NONE, new LinkMetadata("a title", ""), 7);
-    int kind = put(link(noted, 1), LinkFields.NO_BYTES);
-    LinkRecord.Put read = (LinkRecord.Put) RecordCodec.decode(SEGMENT, kind, out.flip());
+    int kind = put(link(noted, 1), LinkFrameCodec.NO_BYTES);
+    JournalRecord.Put read = (JournalRecord.Put) RecordCodec.decode(SEGMENT, kind, out.flip());
     assertThat(read.link().settings()).isSameAs(LinkSettings.NONE);
   }
 
   @Test
   void aPlainLinkHasNoFields() {
-    assertThat(put(link(LinkContent.to("http://example.org/"), 1), LinkFields.NO_BYTES))
+    assertThat(put(link(LinkContent.to("http://example.org/"), 1), LinkFrameCodec.NO_BYTES))
         .isEqualTo(RecordCodec.ADD);
   }
 
@@ -237,13 +239,13 @@ class RecordCodecTest {
   @Test
   void theDomainIsReadBackWithEachFrameOfALink() {
     for (int number : new int[] {1, 127, 128, DomainTable.MAX_NUMBER}) {
-      Key key = key(new DomainKey(number, false), "abc");
+      LinkKey key = key(new DomainKey(number, false), "abc");
       assertReadBack(
-          new Link(1000, 1, key, "http://example.org/", EPOCH, EPOCH), LinkFields.NO_BYTES);
+          new Link(1000, 1, key, "http://example.org/", EPOCH, EPOCH), LinkFrameCodec.NO_BYTES);
       assertReadBack(
           new Link(1000, 2, key, "http://example.org/", EPOCH, EPOCH), new byte[] {9, 1, 77});
-      LinkRecord.Tombstone tombstone =
-          new LinkRecord.Tombstone(17, 3, key, EPOCH.minusMillis(1), 2);
+      JournalRecord.Tombstone tombstone =
+          new JournalRecord.Tombstone(17, 3, key, EPOCH.minusMillis(1), 2);
       out.clear();
       int kind = RecordCodec.encodeTombstone(out, SEGMENT, tombstone);
       assertThat(RecordCodec.decode(SEGMENT, kind, out.flip())).isEqualTo(tombstone);
@@ -281,15 +283,15 @@ class RecordCodecTest {
 
   @Test
   void aTombstoneIsReadBack() {
-    LinkRecord.Tombstone tombstone =
-        new LinkRecord.Tombstone(17, 3, key("gone"), EPOCH.minusMillis(1), 2);
+    JournalRecord.Tombstone tombstone =
+        new JournalRecord.Tombstone(17, 3, key("gone"), EPOCH.minusMillis(1), 2);
     int kind = RecordCodec.encodeTombstone(out, SEGMENT, tombstone);
     assertThat(RecordCodec.decode(SEGMENT, kind, out.flip())).isEqualTo(tombstone);
   }
 
   @Test
   void aClaimIsReadBack() {
-    LinkRecord.Claim claim = new LinkRecord.Claim(7, 1L << 40);
+    JournalRecord.Claim claim = new JournalRecord.Claim(7, 1L << 40);
     int kind = RecordCodec.encodeClaim(out, claim);
     assertThat(RecordCodec.decode(SEGMENT, kind, out.flip())).isEqualTo(claim);
   }
@@ -308,9 +310,9 @@ class RecordCodecTest {
   /** The rules for codes may have become stricter since it was made. */
   @Test
   void aCodeIsReadAsItWasStored() {
-    int kind = put(link(1000, 1, "abc", EPOCH, EPOCH), LinkFields.NO_BYTES);
+    int kind = put(link(1000, 1, "abc", EPOCH, EPOCH), LinkFrameCodec.NO_BYTES);
     out.put(3, (byte) '/');
-    LinkRecord.Put read = (LinkRecord.Put) RecordCodec.decode(SEGMENT, kind, out.flip());
+    JournalRecord.Put read = (JournalRecord.Put) RecordCodec.decode(SEGMENT, kind, out.flip());
     assertThat(read.link().key().code()).isEqualTo("/bc");
   }
 
@@ -351,7 +353,7 @@ class RecordCodecTest {
       for (String code : new String[] {"a", "abcdefg", "x".repeat(255)}) {
         long highest = 1000 + (1L << 21) - 1;
         out.clear();
-        put(link(highest, 1, code, last, last), LinkFields.NO_BYTES);
+        put(link(highest, 1, code, last, last), LinkFrameCodec.NO_BYTES);
         int payload = out.position() - code.length() - "http://example.org/".length();
         assertThat(4 + 2 + 1 + payload).as("%s days, %s", days, code).isLessThanOrEqualTo(16);
       }
@@ -367,11 +369,11 @@ class RecordCodecTest {
     LinkMetadata metadata = new LinkMetadata("", "", NumberedTags.of(numbers, new TagTable()));
     Link link =
         link(new LinkContent("http://a/", LinkSettings.NONE, metadata, LinkContent.NO_AUTHOR), 1);
-    int kind = put(link, LinkFields.NO_BYTES);
+    int kind = put(link, LinkFrameCodec.NO_BYTES);
     LinkFrame frame = new LinkFrame().of(SEGMENT, kind, out.flip());
     assertThat(frame.countedTags()).isEqualTo(numbers);
     assertThat(frame.fields().tags()).isEqualTo(numbers);
-    LinkRecord.Put read = (LinkRecord.Put) RecordCodec.decode(SEGMENT, kind, out);
+    JournalRecord.Put read = (JournalRecord.Put) RecordCodec.decode(SEGMENT, kind, out);
     assertThat(read.fields().write()).isEqualTo(frame.fields().write());
     assertThat(read.link().settings()).as("a plain link all the same").isSameAs(LinkSettings.NONE);
   }
@@ -382,23 +384,23 @@ class RecordCodecTest {
     block[0] = 14;
     block[1] = (byte) (Tags.MAX_COUNT + 1);
     Arrays.fill(block, 2, block.length, (byte) 1);
-    assertThatThrownBy(() -> LinkFields.read(block, 0, block.length))
+    assertThatThrownBy(() -> LinkFrameCodec.read(block, 0, block.length))
         .isInstanceOf(MalformedRecordException.class);
     block[1] = Tags.MAX_COUNT;
-    assertThat(LinkFields.read(block, 0, block.length - 1).tags()).hasSize(Tags.MAX_COUNT);
+    assertThat(LinkFrameCodec.read(block, 0, block.length - 1).tags()).hasSize(Tags.MAX_COUNT);
   }
 
   private void assertReadBack(Link link, byte[] fields) {
     out.clear();
     int kind = put(link, fields);
-    LinkRecord.Put read = (LinkRecord.Put) RecordCodec.decode(SEGMENT, kind, out.flip());
+    JournalRecord.Put read = (JournalRecord.Put) RecordCodec.decode(SEGMENT, kind, out.flip());
     assertThat(read.link()).isEqualTo(link);
     assertThat(read.previousSegment()).isEqualTo(previous(link));
     assertThat(read.unknownFields()).isEqualTo(fields);
   }
 
   private int put(Link link, byte[] fields) {
-    return RecordCodec.encodePut(out, SEGMENT, new LinkRecord.Put(link, previous(link), fields));
+    return RecordCodec.encodePut(out, SEGMENT, new JournalRecord.Put(link, previous(link), fields));
   }
 
   private static Link link(LinkContent draft, int version) {

@@ -3,10 +3,10 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey;
 import gotourl.access.CredentialLimits;
 import gotourl.access.NewCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret;
 import gotourl.journal.FileDisk;
 import gotourl.journal.Journal;
 import gotourl.journal.SyncPolicy;
@@ -37,7 +37,7 @@ class SegmentDumpTest {
 
   private static final String SEGMENT = "0000000000000001.seg";
 
-  private static final Secret SECRET = Secret.random(new Random(1));
+  private static final ApiKey SECRET = ApiKey.random(new Random(1));
 
   @TempDir Path dir;
 

@@ -7,7 +7,7 @@ import gotourl.link.LinkStore.Page;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.support.Listings;
 import gotourl.support.SimDisk;
 import java.io.IOException;
@@ -159,7 +159,7 @@ public final class SimStore {
   }
 
   /** The versions of a link, newest first. */
-  public static List<Link> history(EmbeddedStore store, Key key) {
+  public static List<Link> history(EmbeddedStore store, LinkKey key) {
     return page(store, store.history(key)).links();
   }
 

@@ -2,9 +2,9 @@ package gotourl.store.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.journal.CopyDetector;
 import gotourl.journal.FileDisk;
 import gotourl.journal.JournalCopy.Companion;
-import gotourl.journal.Timeline;
 import gotourl.link.LinkStore.Continued;
 import gotourl.link.LinkStore.Range;
 import gotourl.link.LinkStore.Unsaved;
@@ -194,18 +194,18 @@ class TimelineTest {
   void aDirectoryIsKnownByItsFileOnARealDisk(@TempDir Path dir) throws Exception {
     Path original = Files.createDirectory(dir.resolve("original"));
     FileDisk disk = FileDisk.open(original);
-    assertThat(Timeline.isNew(disk)).isFalse();
-    Timeline.begin(disk);
-    Timeline.begin(disk);
-    assertThat(Timeline.isNew(disk)).isFalse();
+    assertThat(CopyDetector.isNew(disk)).isFalse();
+    CopyDetector.begin(disk);
+    CopyDetector.begin(disk);
+    assertThat(CopyDetector.isNew(disk)).isFalse();
     Path copy = dir.resolve("copy");
     run("cp", "-a", original.toString(), copy.toString());
-    assertThat(Timeline.isNew(FileDisk.open(copy))).isTrue();
+    assertThat(CopyDetector.isNew(FileDisk.open(copy))).isTrue();
     Path linked = dir.resolve("linked");
     run("cp", "-al", original.toString(), linked.toString());
-    assertThat(Timeline.isNew(FileDisk.open(linked))).isTrue();
+    assertThat(CopyDetector.isNew(FileDisk.open(linked))).isTrue();
     Path moved = Files.move(original, dir.resolve("moved"));
-    assertThat(Timeline.isNew(FileDisk.open(moved))).isFalse();
+    assertThat(CopyDetector.isNew(FileDisk.open(moved))).isFalse();
     try (Stream<Path> files = Files.list(moved)) {
       assertThat(files).hasSize(1);
     }

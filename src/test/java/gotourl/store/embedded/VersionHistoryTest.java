@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.embedded.ScanLoop.Search;
 import gotourl.support.SimDisk;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a link was before is found whole, wherever it lies and whatever happens meanwhile. */
 class VersionHistoryTest {
 
-  private static final Key LINK = key("link");
+  private static final LinkKey LINK = key("link");
   private static final String FILLING = "http://filling/" + "x".repeat(10_000);
 
   /** Some steps of a search each. */
@@ -109,14 +109,14 @@ class VersionHistoryTest {
   @Test
   void oneVersionEachOfManyLinksIsFoundInOneSearch() throws Exception {
     try (EmbeddedStore store = open()) {
-      Map<Key, Integer> wanted = new HashMap<>();
+      Map<LinkKey, Integer> wanted = new HashMap<>();
       for (int i = 0; i < 10; i++) {
-        Key link = key("many" + i);
+        LinkKey link = key("many" + i);
         wanted.put(link, 1 + i);
         save(store, store.add(link, "http://t/1"));
       }
       for (int version = 2; version <= 12; version++) {
-        for (Key link : wanted.keySet()) {
+        for (LinkKey link : wanted.keySet()) {
           save(store, store.replace(link, LinkStore.ANY_VERSION, "http://t/" + version));
         }
         for (int i = 0; i < 20 * (version % 3); i++) {

@@ -3,8 +3,8 @@ package gotourl.store.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.LinkStore;
-import gotourl.store.embedded.LinkRecord.Visited;
-import gotourl.store.embedded.LinkRecord.VisitsInDoubt;
+import gotourl.store.embedded.JournalRecord.Visited;
+import gotourl.store.embedded.JournalRecord.VisitsInDoubt;
 import gotourl.support.Seed;
 import java.util.HashMap;
 import java.util.Map;
@@ -58,7 +58,7 @@ class VisitTableTest {
   void whatIsInDoubtIsUnknownUntilItIsSaidAgain() {
     say(1, 5);
     say(9, 6);
-    table.apply(new VisitsInDoubt(9, LinkRecord.NO_TIME));
+    table.apply(new VisitsInDoubt(9, JournalRecord.NO_TIME));
     assertThat(table.visits(1)).isEqualTo(UNKNOWN);
     assertThat(table.visits(2)).as("never said").isEqualTo(UNKNOWN);
     assertThat(table.visits(9)).isEqualTo(6);
@@ -67,7 +67,7 @@ class VisitTableTest {
     say(2, 0);
     assertThat(table.visits(1)).isEqualTo(7);
     assertThat(table.visits(2)).isZero();
-    table.apply(new VisitsInDoubt(5, LinkRecord.NO_TIME));
+    table.apply(new VisitsInDoubt(5, JournalRecord.NO_TIME));
     assertThat(table.visits(1)).isEqualTo(UNKNOWN);
     assertThat(table.visits(8)).as("doubted before").isEqualTo(UNKNOWN);
   }
@@ -77,7 +77,7 @@ class VisitTableTest {
     say(1, 5);
     say(2, 6);
     say(30, 1);
-    table.apply(new VisitsInDoubt(10, LinkRecord.NO_TIME));
+    table.apply(new VisitsInDoubt(10, JournalRecord.NO_TIME));
     say(2, 7);
     table = of(table);
     assertThat(table.visits(1)).isEqualTo(UNKNOWN);
@@ -91,11 +91,11 @@ class VisitTableTest {
   @Test
   void whatItDoubtsAnotherCanBeToldBehindItsOwn() {
     say(1, 5);
-    table.apply(new VisitsInDoubt(10, LinkRecord.NO_TIME));
+    table.apply(new VisitsInDoubt(10, JournalRecord.NO_TIME));
     say(2, 7);
     VisitTable other = new VisitTable();
-    other.apply(new Visited(1, 5, LinkRecord.NO_TIME));
-    other.apply(new Visited(2, 7, LinkRecord.NO_TIME));
+    other.apply(new Visited(1, 5, JournalRecord.NO_TIME));
+    other.apply(new Visited(2, 7, JournalRecord.NO_TIME));
     table.doubtBeyond(other).forEach(other::apply);
     assertThat(other.visits(1)).isEqualTo(UNKNOWN);
     assertThat(other.visits(2)).isEqualTo(7);
@@ -105,10 +105,10 @@ class VisitTableTest {
   @Test
   void onlyTheHighestCountOfALinkIsNeeded() {
     say(1, 5);
-    assertThat(table.isNeeded(new Visited(1, 4, LinkRecord.NO_TIME))).isFalse();
-    assertThat(table.isNeeded(new Visited(1, 5, LinkRecord.NO_TIME))).isTrue();
-    assertThat(table.isNeeded(new Visited(1, 6, LinkRecord.NO_TIME))).as("to come").isTrue();
-    assertThat(table.isNeeded(new VisitsInDoubt(1, LinkRecord.NO_TIME))).isTrue();
+    assertThat(table.isNeeded(new Visited(1, 4, JournalRecord.NO_TIME))).isFalse();
+    assertThat(table.isNeeded(new Visited(1, 5, JournalRecord.NO_TIME))).isTrue();
+    assertThat(table.isNeeded(new Visited(1, 6, JournalRecord.NO_TIME))).as("to come").isTrue();
+    assertThat(table.isNeeded(new VisitsInDoubt(1, JournalRecord.NO_TIME))).isTrue();
   }
 
   /** While the table grows under it, a reader sees counts that were true at some time. */
@@ -137,7 +137,7 @@ class VisitTableTest {
   }
 
   private void say(long number, int count) {
-    table.apply(new Visited(number, count, LinkRecord.NO_TIME));
+    table.apply(new Visited(number, count, JournalRecord.NO_TIME));
   }
 
   private static VisitTable of(VisitTable other) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.Link;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.support.Seed;
@@ -24,11 +24,11 @@ class CaseCollisionsTest {
   private static final NamedDomain MAIN = NamedDomain.ofDefault(DomainKey.ofDefault(false));
   private final ListedLinks listed = new ListedLinks(new DomainList(MAIN, List.of()));
 
-  private static String folded(Key key) {
+  private static String folded(LinkKey key) {
     return key.code().toLowerCase(Locale.ROOT);
   }
 
-  private static long hash(Key key) {
+  private static long hash(LinkKey key) {
     return SeenCodes.hash(folded(key));
   }
 
@@ -77,8 +77,8 @@ class CaseCollisionsTest {
     listed.add("abc", "https://example.com/");
     listed.add("ABC", "https://example.com/");
     listed.add("aBc", "https://example.com/");
-    Key first = listed.links.get(0).key();
-    Key last = listed.links.get(2).key();
+    LinkKey first = listed.links.get(0).key();
+    LinkKey last = listed.links.get(2).key();
 
     CaseCollisions collisions = CaseCollisions.among(changing(), CaseCollisionsTest::hash);
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.link.Link;
 import gotourl.link.LinkSettings;
 import gotourl.link.ShortUrls;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
@@ -177,7 +177,7 @@ class NetlifyRedirectsTest {
     for (int i = 0; i < 20_000; i++) {
       String code = text(random, CODES, 1 + random.nextInt(8));
       String target = "https://example.com/" + text(random, TARGETS, random.nextInt(20));
-      if (Key.parse(store.domain(), code) instanceof Key.Valid(Key key)
+      if (LinkKey.parse(store.domain(), code) instanceof LinkKey.Valid(LinkKey key)
           && POLICY.check(target) instanceof UrlPolicy.Accepted(String accepted)) {
         listed.add(key.code(), accepted);
       }

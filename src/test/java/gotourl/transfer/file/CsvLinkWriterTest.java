@@ -16,7 +16,7 @@ import gotourl.link.PasswordHash;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
@@ -211,7 +211,7 @@ class CsvLinkWriterTest {
     return STORE.domains().current().named(name).orElseThrow();
   }
 
-  private Link link(int visits, Key key, LinkSettings settings, LinkMetadata metadata) {
+  private Link link(int visits, LinkKey key, LinkSettings settings, LinkMetadata metadata) {
     counted = visits;
     LinkContent draft =
         new LinkContent("https://example.com/", settings, metadata, LinkContent.NO_AUTHOR);
@@ -283,10 +283,10 @@ class CsvLinkWriterTest {
     return text.toString();
   }
 
-  private static Key anyKey(NamedDomain domain, Random random) {
+  private static LinkKey anyKey(NamedDomain domain, Random random) {
     while (true) {
       String code = text(random, 8);
-      if (Key.parse(domain.domain(), code) instanceof Key.Valid(Key key)) {
+      if (LinkKey.parse(domain.domain(), code) instanceof LinkKey.Valid(LinkKey key)) {
         return key;
       }
     }
@@ -302,8 +302,8 @@ class CsvLinkWriterTest {
     return Tags.of(names);
   }
 
-  private static Key key(NamedDomain domain, String code) {
-    return ((Key.Valid) Key.parse(domain.domain(), code)).key();
+  private static LinkKey key(NamedDomain domain, String code) {
+    return ((LinkKey.Valid) LinkKey.parse(domain.domain(), code)).key();
   }
 
   private static Tags tags(String... names) {

@@ -4,7 +4,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import java.io.IOException;
@@ -39,7 +39,7 @@ public final class ListedLinks implements ExportedLinks {
         new Link(
             next++,
             1,
-            Key.ofStored(domain.domain(), code),
+            LinkKey.ofStored(domain.domain(), code),
             new LinkContent(target, settings, LinkMetadata.EMPTY, LinkContent.NO_AUTHOR),
             CREATED,
             CREATED));

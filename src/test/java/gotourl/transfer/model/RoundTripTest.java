@@ -4,10 +4,10 @@ import static gotourl.support.Keys.key;
 import static gotourl.support.SampleDomains.changeFallbacks;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.CredentialLimits;
 import gotourl.access.NewCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.StoredCredential;
 import gotourl.link.AddOptions;
 import gotourl.link.ImportOrigin;
@@ -22,7 +22,7 @@ import gotourl.link.PasswordHash;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Condition.ConditionText;
@@ -165,7 +165,7 @@ class RoundTripTest {
     return server;
   }
 
-  private static void add(MemoryStore store, Key key, LinkContent draft, ImportOrigin origin) {
+  private static void add(MemoryStore store, LinkKey key, LinkContent draft, ImportOrigin origin) {
     assertThat(store.add(key, draft, AddOptions.from(origin)).toCompletableFuture().join())
         .isInstanceOf(LinkStore.Saved.class);
   }

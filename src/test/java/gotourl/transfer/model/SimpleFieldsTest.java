@@ -10,7 +10,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
-import gotourl.link.field.LinkAttribute;
+import gotourl.link.field.LinkField;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;
@@ -36,10 +36,9 @@ class SimpleFieldsTest {
   @ParameterizedTest
   @EnumSource(names = {"GOTO", "CSV"})
   void everySimpleFieldSurvivesExportAndImport(ExportFormat format) throws IOException {
-    List<LinkAttribute> fields =
-        LinkAttribute.ALL.stream().filter(LinkAttribute::isSimple).toList();
+    List<LinkField> fields = LinkField.ALL.stream().filter(LinkField::isSimple).toList();
     MemoryStore source = new MemoryStore();
-    for (LinkAttribute field : fields) {
+    for (LinkField field : fields) {
       Object value = SampleValues.of(field);
       LinkContent content =
           new LinkContent(
@@ -62,9 +61,9 @@ class SimpleFieldsTest {
             .importing("export", ImportOptions.DEFAULT, _ -> {})
             .run(new ByteArrayInputStream(file.toByteArray()));
 
-    int aliases = ((List<?>) SampleValues.of(LinkAttribute.ALIASES)).size();
+    int aliases = ((List<?>) SampleValues.of(LinkField.ALIASES)).size();
     assertThat(report.added()).isEqualTo(fields.size() + aliases);
-    for (LinkAttribute field : fields) {
+    for (LinkField field : fields) {
       Link link = BlockingReads.find(copy, key(field.label())).orElseThrow();
       assertThat(field.get(link.settings(), link.metadata()))
           .as(field.label())

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The click journals and other click directories of a server in a cluster.
  *
  * <pre>
- * clicks/unshared/JOURNAL/POSITION.clicks   see gotourl.store.clicks.journal
+ * clicks/unshared/JOURNAL/POSITION.clicks   see ClickJournal
  * clicks/unshared/JOURNAL/FIRST-LAST.batch  see UploadBatch
  * clicks/temporary/                         clicks spilled to disk by a download
  * clicks/purges/                            purges that are not complete yet

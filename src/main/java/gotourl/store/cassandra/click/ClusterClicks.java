@@ -25,9 +25,9 @@ import gotourl.store.clicks.ClickImport;
 import gotourl.store.clicks.ClickIntake;
 import gotourl.store.clicks.ClickJournal;
 import gotourl.store.clicks.ClickRecording;
+import gotourl.store.clicks.MonthFileId;
 import gotourl.store.clicks.ParquetExport;
 import gotourl.store.clicks.ServerClicks;
-import gotourl.store.clicks.Volume;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.System.Logger;
@@ -113,7 +113,7 @@ public final class ClusterClicks implements ServerClicks {
   private final BlockStore blocks;
   private final SumStore sums;
   private final Options options;
-  private final SharedClickReader reader;
+  private final ClusterClickReader reader;
   private final ClickRings rings = ClickRings.withGroups();
   private final ClickJournal journal;
   private final ClickIntake intake;
@@ -135,7 +135,7 @@ public final class ClusterClicks implements ServerClicks {
     this.blocks = blocks;
     this.sums = sums;
     this.options = options;
-    this.reader = new SharedClickReader(blocks, journals.temporary());
+    this.reader = new ClusterClickReader(blocks, journals.temporary());
     UUID current = UUID.randomUUID();
     this.journal = ClickJournal.withGroups(journals.disk(current));
     this.intake =
@@ -524,7 +524,7 @@ public final class ClusterClicks implements ServerClicks {
 
   @Override
   public boolean areDetailsExpired(Instant time) {
-    return Volume.of(0, time.getEpochSecond())
+    return MonthFileId.of(0, time.getEpochSecond())
         .lastDay()
         .plusDays(options.fullDays)
         .isBefore(LocalDate.ofInstant(options.clock.instant(), ZoneOffset.UTC));

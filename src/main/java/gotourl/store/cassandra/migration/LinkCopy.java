@@ -3,7 +3,7 @@ package gotourl.store.cassandra.migration;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Added;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.LinkReplica;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.transfer.model.TransferException;
@@ -143,7 +143,8 @@ public final class LinkCopy {
 
   /** Maps a link's domain and author to their numbers in the cluster. */
   private Link toTarget(Link sourceLink) {
-    Key key = Key.ofStored(state.domain(sourceLink.key().domain()), sourceLink.key().code());
+    LinkKey key =
+        LinkKey.ofStored(state.domain(sourceLink.key().domain()), sourceLink.key().code());
     return new Link(
         sourceLink.number(),
         sourceLink.version(),

@@ -1,8 +1,8 @@
 package gotourl.store.cassandra.migration;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.CredentialStore;
 import gotourl.access.PackedUser;
-import gotourl.access.Secret.SecretHash;
 import gotourl.access.User;
 import gotourl.access.UserStore;
 import gotourl.access.UserTable;

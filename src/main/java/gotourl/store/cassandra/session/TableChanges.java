@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which rows each change to a {@link SharedTable} touches, so that other servers can read
+ * Records which rows each change to a {@link CachedTable} touches, so that other servers can read
  * only those rows. An entry is written before its change, which may then be rejected. Each entry
  * therefore names the write that it follows, and only the chain that ends at the table's current
  * head counts. That chain also tells a writer whether a write without a response was applied, so

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 /** Chooses the one server that delivers events, through a lease. Thread-safe, and may block. */
 final class DeliveryLead {
 
-  private static final Logger LOG = System.getLogger(SharedWebhooks.class.getName());
+  private static final Logger LOG = System.getLogger(CassandraWebhooks.class.getName());
 
   /** How often a server that does not lead looks whether the lease is free. */
   private static final Duration FOLLOWER_INTERVAL = Duration.ofSeconds(1);

@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
  */
 final class HeartbeatWriter implements WebhookStore.SegmentWriter {
 
-  private static final Logger LOG = System.getLogger(SharedWebhooks.class.getName());
+  private static final Logger LOG = System.getLogger(CassandraWebhooks.class.getName());
 
   /** How long new records wait until a heartbeat announces them. */
   private static final Duration ANNOUNCE_INTERVAL = Duration.ofMillis(200);

@@ -1,6 +1,6 @@
 /**
  * The cluster's event log and delivery state for webhooks. Start with {@link
- * gotourl.store.cassandra.webhook.SharedWebhooks}.
+ * gotourl.store.cassandra.webhook.CassandraWebhooks}.
  */
 @NullMarked
 package gotourl.store.cassandra.webhook;

@@ -1,6 +1,6 @@
 package gotourl.store.clicks.details;
 
-import gotourl.access.Secret;
+import gotourl.access.ApiKey;
 import gotourl.click.Campaign;
 import gotourl.click.Click;
 import gotourl.click.FirstClick;
@@ -41,7 +41,7 @@ public final class ClickDetails {
   private final ClientCache clients = new ClientCache();
   private final CampaignParser campaigns = new CampaignParser();
   private final BytesCache<String> paths =
-      new BytesCache<>(TEXTS_BITS, raw -> UrlText.path(raw, Secret::appearsIn));
+      new BytesCache<>(TEXTS_BITS, raw -> UrlText.path(raw, ApiKey::appearsIn));
   private final BytesCache<String> codes = new BytesCache<>(TEXTS_BITS, code -> code);
   private final BytesCache<Referrer> referrers = new BytesCache<>(REFERRERS_BITS, Referrer::of);
   private final BytesCache<String> languages =

@@ -6,7 +6,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * One fixed-capacity shard of {@link KeyIndex}: a hash table with open addressing and linear
+ * One fixed-capacity shard of {@link LinkKeyIndex}: a hash table with open addressing and linear
  * probing.
  *
  * <pre>
@@ -62,9 +62,9 @@ public final class Shard {
   }
 
   /** Looks up a tag. After a miss, the caller must check that this shard is still current. */
-  long find(long tag, KeyIndex.Candidate candidate) {
+  long find(long tag, LinkKeyIndex.Candidate candidate) {
     if (capacity == 0) {
-      return KeyIndex.NONE;
+      return LinkKeyIndex.NONE;
     }
     int home = home(tag);
     int page = home >>> SlotPages.SLOTS_SHIFT;
@@ -75,18 +75,18 @@ public final class Shard {
         long word = OffHeap.wordAcquire(address);
         if (word >>> 40 == tag) {
           long position = accepted(address, word, candidate);
-          if (position != KeyIndex.NONE) {
+          if (position != LinkKeyIndex.NONE) {
             return position;
           }
         }
         if (word == EMPTY) {
-          return KeyIndex.NONE;
+          return LinkKeyIndex.NONE;
         }
       }
       page = page + 1 == pages.length ? 0 : page + 1;
       address = pages[page];
     }
-    return KeyIndex.NONE;
+    return LinkKeyIndex.NONE;
   }
 
   /** Returns true if no entry has this tag. Only the writer may call this. */
@@ -113,7 +113,7 @@ public final class Shard {
   }
 
   /** Returns the slot's position if the candidate matches. Retries if the slot changes. */
-  private static long accepted(long address, long seen, KeyIndex.Candidate candidate) {
+  private static long accepted(long address, long seen, LinkKeyIndex.Candidate candidate) {
     long tag = seen >>> 40;
     long word = seen;
     while (word >>> 40 == tag && (word & POSITION_MASK) != 0) {
@@ -127,7 +127,7 @@ public final class Shard {
       }
       word = now; // The entry was moved or removed during the check.
     }
-    return KeyIndex.NONE;
+    return LinkKeyIndex.NONE;
   }
 
   /** Reads the tag's home slot. Other threads than the writer may see any stale value. */
@@ -248,7 +248,7 @@ public final class Shard {
     int rowEnd = 0;
     for (int i = 0; i < count; i++) {
       long word = words[i];
-      KeyIndex.checkPosition(word & POSITION_MASK);
+      LinkKeyIndex.checkPosition(word & POSITION_MASK);
       int home = home(word >>> 40);
       int from = home < rowStart ? home : Math.max(home, rowEnd);
       int slot = addUnpublished(word, from == capacity ? 0 : from);

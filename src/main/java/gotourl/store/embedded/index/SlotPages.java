@@ -5,7 +5,7 @@ import java.util.Arrays;
 /**
  * Allocates the pages of a hash table's shards from slabs. A page that a shard no longer needs is
  * reused by the next shard that grows, so growth leaves no holes. Readers may still be reading such
- * a page, which {@link KeyIndex#find} and {@link LetterCaseIndex#find} detect.
+ * a page, which {@link LinkKeyIndex#find} and {@link LetterCaseIndex#find} detect.
  *
  * <p>Pages are 4 KiB, which matches the operating system's page size. The page addresses then take
  * only 0.02 bytes of heap per link. Above about a million links, even the smallest shards can grow

@@ -2,12 +2,12 @@ package gotourl.store.cassandra.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.RevokedCredential;
 import gotourl.access.Scope;
-import gotourl.access.Secret.SecretHash;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;

@@ -62,7 +62,7 @@ class ClickTablesTest {
   private final long today = ClickTimes.day(ClickTimes.quarter(start));
   private Instant now = start;
   private boolean isUpgraded = true;
-  private final SharedClicks shared = server();
+  private final CassandraClicks shared = server();
   private final BlockStore blocks = shared.blocks();
 
   @BeforeAll
@@ -75,8 +75,8 @@ class ClickTablesTest {
     keyspace.close();
   }
 
-  private SharedClicks server() {
-    return SharedClicks.of(keyspace.session, FULL_DAYS, () -> now, () -> isUpgraded);
+  private CassandraClicks server() {
+    return CassandraClicks.of(keyspace.session, FULL_DAYS, () -> now, () -> isUpgraded);
   }
 
   private static List<Row> run(String statement, Object... values) {
@@ -91,7 +91,7 @@ class ClickTablesTest {
   }
 
   private Block large(Instant time, long position, int clicks) {
-    return block(time, position, clicks, 2 * SharedBlocks.MAX_INLINE_BYTES);
+    return block(time, position, clicks, 2 * CassandraBlocks.MAX_INLINE_BYTES);
   }
 
   private void assertStored(Block... expected) {
@@ -230,7 +230,7 @@ class ClickTablesTest {
   }
 
   /** Writes a journal's aggregates for today and all time, with one click per page. */
-  private void writeSums(SharedClicks server, UUID of, long clicked, String... pages) {
+  private void writeSums(CassandraClicks server, UUID of, long clicked, String... pages) {
     DaySum day = new DaySum();
     DaySum allTime = new DaySum();
     for (String page : pages) {
@@ -427,7 +427,7 @@ class ClickTablesTest {
     assertThat(new SumDirectory(keyspace.session).groups(expired)).contains(group);
   }
 
-  private byte[] salt(SharedClicks server) {
+  private byte[] salt(CassandraClicks server) {
     server.salts().refresh();
     return Objects.requireNonNull(server.salts().of(LocalDate.ofInstant(now, ZoneOffset.UTC)));
   }

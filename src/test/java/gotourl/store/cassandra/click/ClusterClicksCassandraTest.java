@@ -1,6 +1,6 @@
 package gotourl.store.cassandra.click;
 
-import gotourl.store.cassandra.SharedClickTables;
+import gotourl.store.cassandra.CassandraClickTables;
 import gotourl.support.Seed;
 import java.time.InstantSource;
 import org.junit.jupiter.api.AfterEach;
@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Tag;
 @Tag("cluster")
 class ClusterClicksCassandraTest extends ClusterClicksContract {
 
-  private final SharedClickTables tables = new SharedClickTables();
-  private final SharedClicks shared =
+  private final CassandraClickTables tables = new CassandraClickTables();
+  private final CassandraClicks shared =
       tables.clicks(ClusterServer.FULL_DAYS, InstantSource.fixed(ClusterServer.NOW));
 
   @Override

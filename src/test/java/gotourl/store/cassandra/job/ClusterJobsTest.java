@@ -60,7 +60,7 @@ class ClusterJobsTest extends JobStoreContract {
   @BeforeAll
   static void open() throws ClusterException {
     cluster = TestStores.open(CassandraKeyspaces.empty(false));
-    tables = new SharedJobs(cluster.session());
+    tables = new CassandraJobs(cluster.session());
   }
 
   @AfterEach

@@ -8,7 +8,7 @@ import gotourl.link.url.BaseUrl;
 import gotourl.outbound.webhook.OutboundWebhookSender;
 import gotourl.store.cassandra.CassandraStore;
 import gotourl.store.cassandra.TestStores;
-import gotourl.store.cassandra.webhook.SharedWebhooks;
+import gotourl.store.cassandra.webhook.CassandraWebhooks;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.webhook.WebhookFiles;
 import gotourl.support.CassandraKeyspaces;
@@ -60,7 +60,7 @@ class ServerStateCopyTest {
             EmbeddedStore.open(new EmbeddedStore.Options(data, SyncPolicy.NEVER, 1_000, false));
         CassandraStore cluster = TestStores.open(CassandraKeyspaces.empty(false));
         Webhooks inSource = webhooks(source, WebhookFiles.in(data));
-        Webhooks inCluster = webhooks(cluster, new SharedWebhooks(cluster.session()))) {
+        Webhooks inCluster = webhooks(cluster, new CassandraWebhooks(cluster.session()))) {
       WebhookAdministration admin = inCluster.administration();
       ServerStateCopy copy = new ServerStateCopy(cluster, cluster.access().credentials());
       WebhookSettings settings =

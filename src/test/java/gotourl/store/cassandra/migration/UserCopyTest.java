@@ -6,9 +6,9 @@ import static gotourl.support.TestUsers.withEmail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.access.ApiKeyService;
 import gotourl.access.PackedUser;
 import gotourl.access.RemoteUser;
-import gotourl.access.SecretService;
 import gotourl.access.User;
 import gotourl.access.UserTable;
 import gotourl.support.MemoryCredentials;
@@ -89,7 +89,7 @@ class UserCopyTest {
   @Test
   void aProxyUserGetsTheNumberOfTheirEntry() {
     MemoryCredentials source = new MemoryCredentials();
-    new SecretService(source, InstantSource.system(), new Random(1))
+    new ApiKeyService(source, InstantSource.system(), new Random(1))
         .remoteUsers()
         .signIn(new RemoteUser("dora", Set.of("staff")));
     cluster.adopt(source.all().getFirst());

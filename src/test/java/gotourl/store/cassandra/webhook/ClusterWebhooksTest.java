@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.link.AddOptions;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
-import gotourl.link.code.Key;
+import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.RequestUrl;
 import gotourl.store.cassandra.CassandraStore;
@@ -72,7 +72,7 @@ class ClusterWebhooksTest {
     }
 
     @Override
-    public CompletionStage<Added> add(Key key, LinkContent content, AddOptions options) {
+    public CompletionStage<Added> add(LinkKey key, LinkContent content, AddOptions options) {
       CompletionStage<Added> added = super.add(key, content, options);
       return key.code().equals("interrupted") ? new CompletableFuture<>() : added;
     }
@@ -88,7 +88,7 @@ class ClusterWebhooksTest {
         new Webhooks(
             new DyingStore(store),
             BaseUrl.parse("https://go.example"),
-            () -> new Webhooks.Resources(new SharedWebhooks(store.session()), receiver),
+            () -> new Webhooks.Resources(new CassandraWebhooks(store.session()), receiver),
             InstantSource.system());
     store.watchDocuments(webhooks::refresh);
     webhooks.start(_ -> {});

@@ -28,7 +28,7 @@ public final class IndexKeys {
     return (position - 1) / KEYS;
   }
 
-  static KeyIndex.Candidate is(int key) {
+  static LinkKeyIndex.Candidate is(int key) {
     return position -> keyAt(position) == key;
   }
 

@@ -1,0 +1,506 @@
+package gotourl.store.cassandra;
+
+import com.datastax.oss.driver.api.core.cql.BatchStatement;
+import com.datastax.oss.driver.api.core.cql.BatchStatementBuilder;
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
+import com.datastax.oss.driver.api.core.cql.ResultSet;
+import com.datastax.oss.driver.api.core.cql.Row;
+import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Adopted;
+import gotourl.link.LinkStore.AlreadyInUse;
+import gotourl.link.LinkStore.Continued;
+import gotourl.link.LinkStore.Range;
+import gotourl.link.UnreachableException;
+import gotourl.link.code.CodeGenerator;
+import gotourl.link.code.CodeGenerator.Generator;
+import gotourl.link.code.SequenceFork;
+import gotourl.store.cassandra.session.CassandraSession;
+import gotourl.store.cassandra.session.CassandraSession.Refusal;
+import gotourl.store.cassandra.session.ClusterException;
+import gotourl.store.cassandra.session.PreparedQuery;
+import gotourl.store.cassandra.session.Rows;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the code generator's secret and the sequences of codes and link numbers. Servers claim
+ * blocks of numbers by compare-and-set. If the response to a claim is lost, the server skips that
+ * block, so that no number is ever assigned twice.
+ */
+final class CassandraSequences {
+
+  private static final long UNUSED = -1;
+
+  /** The value of {@link #shardedFrom} until the schema upgrade has been completed. */
+  private static final long NOT_SHARDED = Long.MAX_VALUE;
+
+  /**
+   * How many more link numbers stay unsharded after the upgrade. A server of an earlier version
+   * releases at most this many when it stops, so no number that was ever seen as claimed before the
+   * upgrade is sharded.
+   */
+  static final int UPGRADE_GAP = 4_096;
+
+  /** How long a change is retried while other servers keep coming first. */
+  private static final Duration CONTENTION_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+
+  /** The longest pause after a lost round, as a multiple of the time that the round took. */
+  private static final int PAUSE_ROUNDS = 16;
+
+  /**
+   * A pseudo-sequence that holds the end of the link numbers reserved for a {@link LinkReplica}.
+   */
+  private static final int REPLICATED = LinkStore.MAX_SEQUENCE + 1;
+
+  private final CassandraSession session;
+  private final PreparedQuery read;
+  private final PreparedQuery advance;
+  private final PreparedQuery identify;
+  private final PreparedQuery shard;
+  private final RandomGenerator random = new SecureRandom();
+  private volatile State now;
+
+  /**
+   * A snapshot of the sequences table.
+   *
+   * @param forkFlag true if the next claim must first {@link #fork} the code sequences. Otherwise
+   *     it is null before the upgrade and false after it. Earlier versions expect null in their
+   *     claims, so a stalled server that returns after the upgrade cannot get any link numbers.
+   * @param next the first unclaimed number of each sequence, or {@link #UNUSED}
+   * @param begun the {@link System#nanoTime} at which the read started
+   */
+  @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
+  private record State(
+      byte[] secret,
+      boolean foldsCase,
+      @Nullable Boolean forkFlag,
+      long shardedFrom,
+      long[] next,
+      long begun) {
+
+    /** Returns a state in which no number is known to be claimed. */
+    static State of(byte[] secret, boolean foldsCase) {
+      return new State(secret.clone(), foldsCase, null, NOT_SHARDED, unused(), System.nanoTime());
+    }
+
+    boolean isUpgraded() {
+      return shardedFrom != NOT_SHARDED;
+    }
+
+    boolean forks() {
+      return Boolean.TRUE.equals(forkFlag);
+    }
+
+    long next(int sequence) {
+      return Math.max(0, next[sequence]);
+    }
+
+    /** Returns this state after a compare-and-set that expected {@code seen} has been applied. */
+    State moved(State seen, int sequence, long number) {
+      return with(secret, forkFlag, seen.shardedFrom, sequence, number);
+    }
+
+    /** Returns this state with the current values that a rejected compare-and-set has returned. */
+    State rejected(int sequence, Row row) {
+      return with(
+          Rows.bytes(row, "secret"),
+          row.get("forks", Boolean.class),
+          number(row, "sharded_from", NOT_SHARDED),
+          sequence,
+          number(row, "next", UNUSED));
+    }
+
+    private State with(
+        byte[] secret, @Nullable Boolean forks, long sharded, int sequence, long number) {
+      long[] changed = next.clone();
+      changed[sequence] = number;
+      // Either source may be the older one. If one of them knows sharded link numbers, the result
+      // must know of the upgrade.
+      return new State(
+          secret, foldsCase, forks, Math.min(shardedFrom, sharded), changed, System.nanoTime());
+    }
+  }
+
+  /** Creates the sequences and loads their state from the keyspace. */
+  CassandraSequences(CassandraSession session) throws ClusterException {
+    this(session, new byte[0], false);
+    now = read(session::run);
+    if (now.secret.length == 0) {
+      throw new ClusterException("the keyspace is not initialised: run \"goto cluster init\" once");
+    }
+  }
+
+  /**
+   * Creates the sequences from saved values, without a query. Until the first {@link #refresh}, no
+   * number counts as claimed and the upgrade counts as incomplete.
+   */
+  CassandraSequences(CassandraSession session, byte[] secret, boolean foldsCase) {
+    this.session = session;
+    now = State.of(secret, foldsCase);
+    read =
+        session.prepare(
+            "SELECT secret, folds_case, forks, sharded_from, sequence, next FROM sequences"
+                + " WHERE scope = 0");
+    advance =
+        session.prepare(
+            "UPDATE sequences SET next = :next WHERE scope = 0 AND sequence = :sequence"
+                + " IF next = :seen AND secret = :secret AND forks = :forks"
+                + " AND sharded_from = :sharded_from");
+    identify =
+        session.prepare(
+            "UPDATE sequences SET secret = :next_secret, forks = :next_forks WHERE scope = 0"
+                + " IF secret = :secret AND forks = :forks");
+    shard =
+        session.prepare(
+            "UPDATE sequences SET sharded_from = :first, forks = :forks WHERE scope = 0"
+                + " IF sharded_from = null");
+  }
+
+  /** Reloads the sequences to see which numbers other servers have claimed. */
+  void refresh() {
+    var _ = reload();
+  }
+
+  private State reload() {
+    State state = read(session::run);
+    publish(state);
+    return state;
+  }
+
+  private void refreshSerial() {
+    publish(read(session::readSerial));
+  }
+
+  /** Caches a query result, unless the query started before the last known change. */
+  private synchronized void publish(State read) {
+    if (read.begun - now.begun > 0) {
+      now = read;
+    }
+  }
+
+  private State read(Function<BoundStatement, ResultSet> reader) {
+    long begun = System.nanoTime();
+    byte[] secret = {};
+    boolean foldsCase = false;
+    Boolean forks = null;
+    long shardedFrom = NOT_SHARDED;
+    long[] next = unused();
+    for (Row row : reader.apply(read.bind())) {
+      secret = Rows.bytes(row, "secret");
+      foldsCase = row.getBoolean("folds_case");
+      forks = row.get("forks", Boolean.class);
+      shardedFrom = number(row, "sharded_from", NOT_SHARDED);
+      if (!row.isNull("sequence")) {
+        next[row.getByte("sequence")] = row.getLong("next");
+      }
+    }
+    return new State(secret, foldsCase, forks, shardedFrom, next, begun);
+  }
+
+  private static long[] unused() {
+    long[] next = new long[REPLICATED + 1];
+    Arrays.fill(next, UNUSED);
+    return next;
+  }
+
+  private static long number(Row row, String column, long ifNull) {
+    return row.isNull(column) ? ifNull : row.getLong(column);
+  }
+
+  boolean foldsCase() {
+    return now.foldsCase;
+  }
+
+  /** Returns whether the schema upgrade is complete, so that no older server is running. */
+  boolean isUpgraded() {
+    return now.isUpgraded();
+  }
+
+  /** Returns the first link number whose index entry is in a sharded partition. */
+  long shardedFrom() {
+    return now.shardedFrom;
+  }
+
+  /**
+   * Returns a value of {@link #shardedFrom()} that is right for all link numbers up to {@code
+   * last}. If that number is not known to be claimed, the upgrade may have been completed since the
+   * last poll, so this method makes a query.
+   */
+  long shardedFrom(long last) {
+    State state = now;
+    boolean isKnown = state.isUpgraded() || last < state.next(LinkStore.NUMBERS);
+    return (isKnown ? state : reload()).shardedFrom;
+  }
+
+  /**
+   * Marks the schema upgrade as complete. Every claim is conditional on the mark, so a server
+   * learns of it before it uses a higher link number.
+   */
+  void completeUpgrade() {
+    var _ =
+        contend(() ->
+            Optional.of(read(session::readSerial))
+                .filter(seen -> seen.isUpgraded() || tryShard(seen)));
+    refreshSerial();
+  }
+
+  private boolean tryShard(State seen) {
+    long next = seen.next(LinkStore.NUMBERS);
+    BatchStatement sharding =
+        BatchStatement.newInstance(
+            DefaultBatchType.UNLOGGED,
+            advance(seen, LinkStore.NUMBERS).setLong("next", next), // Only its condition matters.
+            shard.bind().setLong("first", next + UPGRADE_GAP).setBoolean("forks", seen.forks()));
+    return session.compareAndSet(sharding) == null;
+  }
+
+  /**
+   * Repeats a round until it has a result. Only one server can win at a time, so the losers spread
+   * out over the length of many rounds. A fixed pause would be too short for a slow cluster.
+   */
+  private <T> T contend(Supplier<Optional<T>> round) {
+    long begin = System.nanoTime();
+    while (true) {
+      long roundBegin = System.nanoTime();
+      Optional<T> result = round.get();
+      if (result.isPresent()) {
+        return result.get();
+      }
+      long end = System.nanoTime();
+      if (end - begin > CONTENTION_TIMEOUT.toNanos()) {
+        throw new UnreachableException(
+            "too many servers are reserving numbers at the same time",
+            CassandraSession.RETRY_AFTER);
+      }
+      long longest = Math.min(PAUSE_ROUNDS * (end - roundBegin), MAX_PAUSE.toNanos());
+      LockSupport.parkNanos(random.nextLong(longest + 1));
+    }
+  }
+
+  byte[] secret() {
+    return now.secret.clone();
+  }
+
+  /** Returns the first unclaimed number, according to the cached state. */
+  long next(int sequence) {
+    return now.next(sequence);
+  }
+
+  /** Queries the first unclaimed number. */
+  long readNext(int sequence) {
+    return reload().next(sequence);
+  }
+
+  Generator generator() {
+    State state = now;
+    return new Generator(
+        state.secret.clone(), IntStream.range(0, LinkStore.NUMBERS).mapToObj(state::next).toList());
+  }
+
+  /**
+   * Claims numbers. Each round starts with a plain read, which costs far less than a rejected
+   * compare-and-set. A rejection returns the current values, so the second attempt follows at once.
+   */
+  Range claim(int sequence, long floor, int count) {
+    return contend(() -> {
+      refresh();
+      return tryClaim(sequence, floor, count).or(() -> tryClaim(sequence, floor, count));
+    });
+  }
+
+  private Optional<Range> tryClaim(int sequence, long floor, int count) {
+    State seen = now;
+    if (seen.forks() && isCodeSequence(sequence)) {
+      fork(seen);
+      return Optional.empty();
+    }
+    long first = Math.max(floor, seen.next(sequence));
+    Refusal refusal = session.compareAndSet(advance(seen, sequence).setLong("next", first + count));
+    if (refusal == null) {
+      moved(seen, sequence, first + count);
+      return Optional.of(new Range(first, first + count));
+    }
+    Row current = refusal.now();
+    if (current != null && current.getColumnDefinitions().contains("next")) {
+      rejected(sequence, current);
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isCodeSequence(int sequence) {
+    return sequence <= CodeGenerator.MAX_LENGTH;
+  }
+
+  /**
+   * Makes all code sequences jump to a new position when numbers are next claimed, because another
+   * store may be using the upcoming numbers. See {@link SequenceFork}.
+   */
+  void forkAtNextClaim() {
+    while (true) {
+      State seen = read(session::readSerial);
+      if (seen.forks() || session.compareAndSet(identify(seen, seen.secret, true)) == null) {
+        refreshSerial();
+        return;
+      }
+    }
+  }
+
+  private void fork(State seen) {
+    BatchStatementBuilder batch = BatchStatement.builder(DefaultBatchType.UNLOGGED);
+    batch.addStatement(identify(seen, seen.secret, false));
+    for (int sequence = 0; isCodeSequence(sequence); sequence++) {
+      long next = SequenceFork.next(sequence, seen.foldsCase, seen.next(sequence), random);
+      batch.addStatement(advance(seen, sequence).setLong("next", next));
+    }
+    var _ = session.compareAndSet(batch.build());
+    refreshSerial();
+  }
+
+  private BoundStatement identify(State seen, byte[] secret, boolean forks) {
+    return bind(identify, seen)
+        .set(
+            "next_forks",
+            (forks || seen.isUpgraded()) ? Boolean.valueOf(forks) : null,
+            Boolean.class)
+        .setByteBuffer("next_secret", ByteBuffer.wrap(secret));
+  }
+
+  private static BoundStatement bind(PreparedQuery statement, State seen) {
+    return statement
+        .bind()
+        .set("forks", seen.forkFlag, Boolean.class)
+        .setByteBuffer("secret", ByteBuffer.wrap(seen.secret));
+  }
+
+  /**
+   * Releases the unused end of a claimed range, unless a later range was claimed. This is never
+   * retried, because a retry after a lost response could release another server's numbers. Link
+   * numbers are not released before the upgrade is complete (see {@link #UPGRADE_GAP}).
+   */
+  Range release(int sequence, long next, long claimedEnd) {
+    State seen = now;
+    boolean isAllowed = sequence != LinkStore.NUMBERS || seen.isUpgraded();
+    if (isAllowed && seen.next(sequence) == claimedEnd && next < claimedEnd) {
+      BoundStatement back = advance(seen, sequence).setLong("next", next).setIdempotent(false);
+      if (session.run(back).wasApplied()) {
+        moved(seen, sequence, next);
+        return new Range(next, next);
+      }
+    }
+    return new Range(seen.next(sequence), seen.next(sequence));
+  }
+
+  private BoundStatement advance(State seen, int sequence) {
+    BoundStatement advancing = bind(advance, seen).setByte("sequence", (byte) sequence);
+    advancing =
+        seen.isUpgraded()
+            ? advancing.setLong("sharded_from", seen.shardedFrom)
+            : advancing.setToNull("sharded_from");
+    long next = seen.next[sequence];
+    return next == UNUSED ? advancing.setToNull("seen") : advancing.setLong("seen", next);
+  }
+
+  private synchronized void moved(State seen, int sequence, long next) {
+    now = now.moved(seen, sequence, next);
+  }
+
+  private synchronized void rejected(int sequence, Row current) {
+    now = now.rejected(sequence, current);
+  }
+
+  /**
+   * Continues generating short codes from the generator state of another store. See {@link
+   * LinkStore#adopt}.
+   *
+   * @param forks whether the other store may still generate codes, which this store must then avoid
+   */
+  Adopted adopt(Generator generator, boolean forks) {
+    while (true) {
+      State seen = read(session::readSerial);
+      boolean isSame = Arrays.equals(seen.secret, generator.secret());
+      if (!isSame && IntStream.range(0, LinkStore.NUMBERS).anyMatch(each -> seen.next(each) > 0)) {
+        return new AlreadyInUse();
+      }
+      if (session.compareAndSet(adopting(seen, generator, forks)) == null) {
+        refreshSerial();
+        return new Continued();
+      }
+    }
+  }
+
+  /** Returns the exclusive upper limit of the link numbers reserved for a {@link LinkReplica}. */
+  long replicatedEnd() {
+    return now.next(REPLICATED);
+  }
+
+  /**
+   * Reserves the link numbers below {@code end} for replicated links. Returns false if any of them
+   * is already claimed for other links.
+   */
+  boolean tryReserveForReplica(long end) {
+    while (true) {
+      State seen = read(session::readSerial);
+      long kept = seen.next(REPLICATED);
+      if (end <= kept || seen.next(LinkStore.NUMBERS) > kept) {
+        publish(seen);
+        return end <= kept;
+      }
+      if (moveReplicatedEnd(seen, end)) {
+        return true;
+      }
+    }
+  }
+
+  /** Releases reserved link numbers at or above {@code end}, unless higher ones were claimed. */
+  void releaseFromReplica(long end) {
+    State seen = read(session::readSerial);
+    long kept = seen.next(REPLICATED);
+    boolean _ = end < kept && seen.next(LinkStore.NUMBERS) == kept && moveReplicatedEnd(seen, end);
+  }
+
+  private boolean moveReplicatedEnd(State seen, long end) {
+    BatchStatement moving =
+        BatchStatement.builder(DefaultBatchType.UNLOGGED)
+            .addStatement(advance(seen, LinkStore.NUMBERS).setLong("next", end))
+            .addStatement(advance(seen, REPLICATED).setLong("next", end))
+            .build();
+    boolean isMoved = session.compareAndSet(moving) == null;
+    refreshSerial();
+    return isMoved;
+  }
+
+  private BatchStatement adopting(State seen, Generator generator, boolean forks) {
+    boolean isSame = Arrays.equals(seen.secret, generator.secret());
+    BatchStatementBuilder batch = BatchStatement.builder(DefaultBatchType.UNLOGGED);
+    boolean isMoved = false;
+    List<Long> theirs = generator.next();
+    for (int sequence = 0; sequence < theirs.size(); sequence++) {
+      long here = seen.next(sequence);
+      long there = theirs.get(sequence);
+      boolean isAhead =
+          (isSame && forks && isCodeSequence(sequence))
+              ? SequenceFork.follows(sequence, seen.foldsCase, here, there)
+              : there > here;
+      if (isAhead) {
+        isMoved = true;
+        batch.addStatement(advance(seen, sequence).setLong("next", there));
+      }
+    }
+    return batch
+        .addStatement(identify(seen, generator.secret(), seen.forks() || (forks && isMoved)))
+        .build();
+  }
+}

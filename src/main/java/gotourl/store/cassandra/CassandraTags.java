@@ -1,0 +1,208 @@
+package gotourl.store.cassandra;
+
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.Row;
+import gotourl.link.LinkContent;
+import gotourl.link.TagName;
+import gotourl.link.TagRules;
+import gotourl.link.TagStore;
+import gotourl.link.Tags;
+import gotourl.store.cassandra.session.CachedTable;
+import gotourl.store.cassandra.session.CachedTable.Change;
+import gotourl.store.cassandra.session.CassandraSession;
+import gotourl.store.cassandra.session.ClusterExecutor;
+import gotourl.store.cassandra.session.PreparedQuery;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** The cluster's {@link TagStore}, which maps tag numbers to names in a {@link CachedTable}. */
+final class CassandraTags implements TagStore, TagList.Source {
+
+  private final ClusterExecutor calls;
+  private final CachedTable<TagList> table;
+  private final PreparedQuery set;
+  private final PreparedQuery delete;
+
+  /**
+   * Counts the links per tag. This field is set after construction to break a cycle: counting
+   * depends on the links, and links depend on the tag names in this store.
+   */
+  private volatile TagCounts counts = _ -> 0;
+
+  interface TagCounts {
+    long of(int tag);
+  }
+
+  CassandraTags(CassandraSession session, ClusterExecutor calls) {
+    this.calls = calls;
+    table = new CachedTable<>(session, "tags", CassandraTags::read, CassandraTags::patch);
+    set = session.prepare("INSERT INTO tags (scope, id, name) VALUES (0, :id, :name)");
+    delete = session.prepare("DELETE FROM tags WHERE scope = 0 AND id = :id");
+  }
+
+  void countBy(TagCounts other) {
+    counts = other;
+  }
+
+  private static TagList read(List<Row> rows) {
+    return new TagList(names(rows));
+  }
+
+  private static TagList patch(TagList tags, Set<Integer> numbers, List<Row> rows) {
+    return tags.replacing(numbers, names(rows));
+  }
+
+  private static Map<Integer, TagName> names(List<Row> rows) {
+    Map<Integer, TagName> names = new HashMap<>();
+    for (Row row : rows) {
+      names.put(row.getInt("id"), TagName.ofStored(String.valueOf(row.getString("name"))));
+    }
+    return names;
+  }
+
+  void refresh() {
+    table.refresh();
+  }
+
+  /** Returns whether the tag has existed and was deleted. Its number is never used again. */
+  boolean wasDeleted(int number) {
+    return number < table.nextId() && table.now().name(number).isEmpty();
+  }
+
+  @Override
+  public TagList get() {
+    return now();
+  }
+
+  /** Without its name, a tag would look deleted, and an edit would remove it from the link. */
+  @Override
+  public void load(Set<Integer> numbers) {
+    if (table.isLoaded() && numbers.stream().anyMatch(number -> number >= table.nextId())) {
+      table.refresh();
+    }
+  }
+
+  TagList now() {
+    return table.now();
+  }
+
+  /**
+   * Returns the link content with its tag names replaced by tag numbers, or empty if the tag limit
+   * is reached. This method blocks only if it has to create missing tags.
+   */
+  Optional<LinkContent> intern(LinkContent content) {
+    Tags tags = content.metadata().tags();
+    if (tags.isEmpty()) {
+      return Optional.of(content);
+    }
+    List<TagName> names = tags.names();
+    return changeIfMissing(names, rules -> rules.intern(names))
+        .map(numbers ->
+            content.withMetadata(
+                content.metadata().withTags(NumberedTagSet.of(Set.copyOf(numbers), table::now))));
+  }
+
+  /** Returns a tag's name, or empty if it was deleted. Blocks if the tag is new to this server. */
+  Optional<TagName> name(int number) {
+    if (number >= table.nextId()) {
+      table.refresh();
+    }
+    return table.now().name(number);
+  }
+
+  boolean hasAll(LinkContent content) {
+    return table.now().hasAll(content.metadata().tags().names());
+  }
+
+  @Override
+  public List<Tag> all() {
+    List<Tag> all = new ArrayList<>();
+    table.now().all().forEach((name, number) -> all.add(new Tag(name, counts.of(number))));
+    return all;
+  }
+
+  @Override
+  public CompletionStage<CreateOutcome> create(TagName name) {
+    return calls.save(
+        () -> changeIfMissing(List.of(name), rules -> rules.create(name)), unsaved -> unsaved);
+  }
+
+  @Override
+  public CompletionStage<Renamed> rename(TagName from, TagName to) {
+    return calls.save(() -> change(rules -> rules.rename(from, to)), unsaved -> unsaved);
+  }
+
+  @Override
+  public CompletionStage<Deleted> delete(TagName name) {
+    return calls.save(() -> change(rules -> rules.delete(name)), unsaved -> unsaved);
+  }
+
+  /** Runs an operation that only creates missing tags. Skips the cluster if all tags are cached. */
+  private <O> O changeIfMissing(List<TagName> names, Function<TagRules, O> rule) {
+    TagList cached = table.now();
+    return cached.hasAll(names)
+        ? rule.apply(new TagRules(new PendingChange(cached, table.nextId())))
+        : change(rule);
+  }
+
+  private <O> O change(Function<TagRules, O> rule) {
+    return table.change(seen -> {
+      PendingChange change = new PendingChange(seen.state(), seen.nextId());
+      O outcome = rule.apply(new TagRules(change));
+      return new Change<>(outcome, change.tags, change.statements, change.next - seen.nextId());
+    });
+  }
+
+  private final class PendingChange implements TagRules.Table {
+
+    private final List<BoundStatement> statements = new ArrayList<>();
+    private TagList tags;
+    private int next;
+
+    PendingChange(TagList tags, int next) {
+      this.tags = tags;
+      this.next = next;
+    }
+
+    @Override
+    public Optional<Integer> number(TagName name) {
+      return tags.number(name);
+    }
+
+    @Override
+    public Tag tag(int number) {
+      return new Tag(tags.name(number).orElseThrow(), counts.of(number));
+    }
+
+    @Override
+    public int size() {
+      return tags.size();
+    }
+
+    @Override
+    public int nextNumber() {
+      return next;
+    }
+
+    @Override
+    public void put(Map<Integer, TagName> names) {
+      tags = tags.with(names);
+      names.forEach((number, name) -> {
+        statements.add(set.bind().setInt("id", number).setString("name", name.text()));
+        next = Math.max(next, number + 1);
+      });
+    }
+
+    @Override
+    public void remove(int number) {
+      tags = tags.without(number);
+      statements.add(delete.bind().setInt("id", number));
+    }
+  }
+}

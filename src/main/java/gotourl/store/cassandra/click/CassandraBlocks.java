@@ -1,0 +1,258 @@
+package gotourl.store.cassandra.click;
+
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import gotourl.click.ClickStore.Total;
+import gotourl.click.LinkNumbers;
+import gotourl.store.cassandra.click.LinkMonths.Listed;
+import gotourl.store.cassandra.session.CassandraSession;
+import gotourl.store.cassandra.session.PreparedQuery;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Stores the clicks of all servers. Each block has a row in the partition of its link and month,
+ * but a large block's content is in {@link BlockPayloads}. Writes need no prior read.
+ *
+ * <p>A block's write timestamp is the time when it was recorded, so a deletion also covers earlier
+ * clicks that are written later.
+ */
+final class CassandraBlocks implements BlockStore {
+
+  /**
+   * The size up to which a block's content is stored in its row, which a single click always is. A
+   * busy server can leave a row per minute, and this limit keeps those below 15 MB a month.
+   */
+  static final int MAX_INLINE_BYTES = 256;
+
+  private static final String BLOCK =
+      " WHERE link = :link AND month = :month AND quarter = :quarter AND journal = :journal"
+          + " AND position ";
+
+  private final CassandraSession session;
+  private final ReplicaBatches batches;
+  private final ClickRetention retention;
+  private final BooleanSupplier isUpgraded;
+  private final DeletionLog deletions;
+  private final LinkMonths months;
+  private final RecordedMonthCache recordedMonths = new RecordedMonthCache();
+  private final BlockPayloads payloads;
+  private final DayCountCache days;
+  private final BlockCounter counter;
+  private final PreparedQuery insert;
+  private final PreparedQuery addDetails;
+  private final PreparedQuery readOldestFirst;
+  private final PreparedQuery readNewestFirst;
+  private final PreparedQuery deleteMerged;
+  private final PreparedQuery deleteMonth;
+
+  CassandraBlocks(
+      CassandraSession session,
+      ClickRetention retention,
+      DeletionLog deletions,
+      BooleanSupplier isUpgraded) {
+    this.deletions = deletions;
+    this.session = session;
+    this.batches = new ReplicaBatches(session);
+    this.retention = retention;
+    this.isUpgraded = isUpgraded;
+    months = new LinkMonths(session, retention);
+    payloads = new BlockPayloads(session, retention);
+    days = new DayCountCache(session, retention);
+    counter = new BlockCounter(session, days, retention.clock(), isUpgraded);
+    insert =
+        session.prepare(
+            "INSERT INTO click_blocks"
+                + " (link, month, quarter, journal, position, clicks, bots, kept, payload_bytes)"
+                + " VALUES (:link, :month, :quarter, :journal, :position, :clicks, :bots, :kept,"
+                + " :payload_bytes) USING TIMESTAMP :written");
+    addDetails =
+        session.prepare(
+            "UPDATE click_blocks USING TIMESTAMP :written AND TTL :life"
+                + " SET last = :last, details = :details"
+                + BLOCK
+                + "= :position");
+    String read = "SELECT " + BlockPages.COLUMNS + BlockCounter.RANGE;
+    readOldestFirst = session.prepare(read);
+    readNewestFirst = session.prepare(read + " ORDER BY quarter DESC, journal DESC, position DESC");
+    String delete = "DELETE FROM click_blocks USING TIMESTAMP :written";
+    deleteMerged = session.prepare(delete + BLOCK + ">= :position AND position <= :last_position");
+    deleteMonth = session.prepare(delete + " WHERE link = :link AND month = :month");
+  }
+
+  /** Returns the test for blocks that get a payload, which earlier versions could not read. */
+  private Predicate<Block> needsPayload() {
+    boolean isAllowed = isUpgraded.getAsBoolean();
+    return block -> isAllowed && block.count().total() > 1 && block.bytes() > MAX_INLINE_BYTES;
+  }
+
+  @Override
+  public void write(Collection<Block> blocks) {
+    Predicate<Block> hasPayload = needsPayload();
+    List<Block> large = blocks.stream().filter(hasPayload).toList();
+    payloads.write(large);
+    Map<LinkMonth, Instant> latest = new HashMap<>();
+    List<List<BoundStatement>> writes = new ArrayList<>();
+    for (Block block : blocks) {
+      latest.merge(
+          LinkMonth.of(block.key()),
+          block.recorded(),
+          (one, other) -> one.isAfter(other) ? one : other);
+      writes.add(insertions(block, hasPayload.test(block)));
+    }
+    recordedMonths.validate(deletions.revision(), retention.clock().instant());
+    latest.keySet().removeIf(recordedMonths::has);
+    latest.forEach((month, recorded) -> writes.add(List.of(months.insertion(month, recorded))));
+    batches.run(writes, Function.identity());
+    latest.forEach(recordedMonths::add);
+    invalidate(blocks);
+    payloads.deleteHidden(large);
+  }
+
+  /** Invalidates the days first, because a month's total is computed from them. */
+  private void invalidate(Collection<Block> blocks) {
+    days.invalidate(blocks);
+    months.invalidate(blocks.stream().map(block -> LinkMonth.of(block.key())).distinct().toList());
+  }
+
+  private static BoundStatement bind(PreparedQuery statement, Block block) {
+    BlockKey key = block.key();
+    return LinkMonth.of(key)
+        .bind(statement)
+        .setInt("quarter", Math.toIntExact(key.quarter()))
+        .setUuid("journal", key.journal())
+        .setLong("position", key.position())
+        .setLong("written", ClickTimes.micros(block.recorded()));
+  }
+
+  private List<BoundStatement> insertions(Block block, boolean hasPayload) {
+    BoundStatement row =
+        bind(insert, block)
+            .setInt("clicks", Math.toIntExact(block.count().total()))
+            .setInt("bots", Math.toIntExact(block.count().bots()))
+            .setInt("payload_bytes", hasPayload ? block.bytes() : 0);
+    if (!hasPayload) {
+      row = row.setByteBuffer("kept", ByteBuffer.wrap(block.kept()));
+    }
+    int ttl = retention.remainingTtl(ClickTimes.start(block.key().quarter()));
+    if (ttl == ClickRetention.EXPIRED) {
+      return List.of(row);
+    }
+    BoundStatement details =
+        bind(addDetails, block).setInt("life", ttl).setInstant("last", block.last());
+    return List.of(
+        row,
+        hasPayload ? details : details.setByteBuffer("details", ByteBuffer.wrap(block.details())));
+  }
+
+  @Override
+  public void replace(Block merged, long lastPosition) {
+    boolean hasPayload = needsPayload().test(merged);
+    if (hasPayload) {
+      payloads.write(List.of(merged));
+    }
+    List<BoundStatement> writes = new ArrayList<>(insertions(merged, hasPayload));
+    writes.add(
+        bind(deleteMerged, merged)
+            .setLong("last_position", lastPosition)
+            .setLong("written", ClickTimes.micros(merged.recorded()) - 1));
+    batches.run(List.of(writes), Function.identity());
+    // A count that paged through the blocks meanwhile may have missed some.
+    invalidate(List.of(merged));
+    if (hasPayload) {
+      payloads.deleteMerged(merged, lastPosition);
+    }
+  }
+
+  @Override
+  public Iterable<Block> blocks(long link, long from, long until, boolean isNewestFirst) {
+    PreparedQuery read = isNewestFirst ? readNewestFirst : readOldestFirst;
+    List<BoundStatement> reads =
+        months.overlapping(LinkNumbers.of(link), from, until).stream()
+            .map(month -> month.bind(read, from, until))
+            .toList();
+    return () -> new BlockPages(session, payloads, isNewestFirst ? reads.reversed() : reads);
+  }
+
+  @Override
+  public void forEachQuarter(LinkNumbers links, long from, long until, Consumer<Quarter> each) {
+    counter.count(
+        months.overlapping(links, from, until),
+        from,
+        until,
+        (month, total) ->
+            each.accept(
+                new Quarter(month.link(), ClickTimes.quarter(total.last()), total.count())));
+  }
+
+  @Override
+  public Map<Long, Total> totals(LinkNumbers links) {
+    Instant begin = retention.clock().instant();
+    Map<Long, Total> totals = new HashMap<>();
+    List<LinkMonth> uncounted = new ArrayList<>();
+    for (Listed listed : months.of(links)) {
+      Total cached = listed.total();
+      if (cached == null) {
+        uncounted.add(listed.month());
+      } else {
+        totals.merge(listed.month().link(), cached, BlockCounter::sum);
+      }
+    }
+    Map<LinkMonth, Total> counted = new HashMap<>();
+    counter.count(
+        uncounted,
+        0,
+        Integer.MAX_VALUE,
+        (month, total) -> counted.merge(month, total, BlockCounter::sum));
+    counted.forEach((month, total) -> totals.merge(month.link(), total, BlockCounter::sum));
+    months.cache(counted, begin);
+    return totals;
+  }
+
+  @Override
+  public LinkNumbers clicked(LinkNumbers links) {
+    return LinkNumbers.of(
+        months.of(links).stream().mapToLong(each -> each.month().link()).distinct().toArray());
+  }
+
+  @Override
+  public Instant beginDeletion() {
+    // Servers must list a month again for any click that is recorded after the deletion.
+    deletions.advanceRevision();
+    return retention.clock().instant();
+  }
+
+  /**
+   * Deletes the clicks of the given links. The current and previous months are always deleted,
+   * because they may have clicks that are not written yet. Each row is deleted before the row that
+   * refers to it, so that an interrupted deletion can be repeated.
+   */
+  @Override
+  public void delete(LinkNumbers links, Instant time) {
+    List<LinkMonth> listed = months.of(links).stream().map(Listed::month).toList();
+    Set<LinkMonth> all = new LinkedHashSet<>(listed);
+    for (int i = 0; i < links.size(); i++) {
+      all.add(new LinkMonth(links.get(i), ClickTimes.month(time) - 1));
+      all.add(new LinkMonth(links.get(i), ClickTimes.month(time)));
+    }
+    payloads.delete(links, listed, time);
+    batches.run(
+        all, month -> List.of(month.bind(deleteMonth).setLong("written", ClickTimes.micros(time))));
+    days.delete(listed);
+    months.invalidate(listed);
+    // Servers of earlier versions list each month only once.
+    if (isUpgraded.getAsBoolean()) {
+      months.remove(all, time);
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package gotourl.store.cassandra.click;
+
+import gotourl.store.cassandra.session.CassandraSession;
+import java.time.InstantSource;
+import java.util.function.BooleanSupplier;
+
+/** The click data that the servers of a cluster share. */
+public final class CassandraClicks {
+
+  private final BlockStore blocks;
+  private final SumStore sums;
+  private final CassandraSalts salts;
+  private final SumCleanup cleanup;
+  private final BooleanSupplier isUpgraded;
+
+  private CassandraClicks(
+      CassandraSession session, ClickRetention retention, BooleanSupplier isUpgraded) {
+    SumRows rows = new SumRows(session, retention);
+    SumDirectory directory = new SumDirectory(session);
+    DeletionLog log = new DeletionLog(session);
+    this.blocks = new CassandraBlocks(session, retention, log, isUpgraded);
+    this.sums = new CassandraSums(rows, directory, log);
+    this.salts = new CassandraSalts(session, retention.clock(), isUpgraded);
+    this.cleanup = new SumCleanup(rows, directory, log, retention.clock());
+    this.isUpgraded = isUpgraded;
+  }
+
+  /**
+   * Creates the stores without querying the cluster.
+   *
+   * @param fullDays how many days detailed clicks are retained
+   * @param isUpgraded whether the schema upgrade is complete. Until then, only rows that servers of
+   *     earlier versions understand are written to their tables
+   */
+  public static CassandraClicks of(
+      CassandraSession session, int fullDays, InstantSource clock, BooleanSupplier isUpgraded) {
+    return new CassandraClicks(session, new ClickRetention(fullDays, clock), isUpgraded);
+  }
+
+  public BlockStore blocks() {
+    return blocks;
+  }
+
+  public SumStore sums() {
+    return sums;
+  }
+
+  public CassandraSalts salts() {
+    return salts;
+  }
+
+  /**
+   * Folds the aggregates of finished journals and erases deleted links from the stored aggregates.
+   * One server should call this every hour. The next call completes an interrupted one.
+   */
+  public void cleanUp() {
+    if (isUpgraded.getAsBoolean()) {
+      cleanup.run();
+    }
+  }
+
+  /**
+   * Converts the aggregates of earlier versions, whose servers must have stopped. This scans their
+   * table. It is idempotent, safe while servers run, and does not depend on {@code fullDays}.
+   */
+  public void upgrade() {
+    cleanup.upgrade();
+  }
+}

@@ -1,0 +1,41 @@
+package gotourl.store.embedded;
+
+import gotourl.journal.CopyDetector;
+import gotourl.journal.Disk;
+import java.io.IOException;
+
+/**
+ * Marks a restored or copied data directory as independent of the original (a new timeline). It
+ * first waits until the journal has durably saved the records that prevent the two directories from
+ * generating the same short codes.
+ */
+public final class CopyDetectionTask implements Maintenance.Task {
+
+  private final Disk disk;
+  private final StoreTables tables;
+
+  /** Whether the directory has been marked as a new timeline. Guarded by {@code this}. */
+  private boolean isMarked;
+
+  public CopyDetectionTask(Disk disk, StoreTables tables) {
+    this.disk = disk;
+    this.tables = tables;
+  }
+
+  @Override
+  public synchronized void perform() throws IOException {
+    if (!isMarked && !tables.needsFork()) {
+      CopyDetector.begin(disk);
+      isMarked = true;
+    }
+  }
+
+  /**
+   * Makes the next reservation of codes start a new timeline, even if the server restarts first.
+   */
+  public synchronized void forkAtNextClaim() throws IOException {
+    tables.forkAtNextClaim();
+    CopyDetector.end(disk);
+    isMarked = false;
+  }
+}
