@@ -581,7 +581,7 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Keeps only the blocking HTTP/1.1 connection. OutboundServedTest uses it from the jar. -->
+                  <!-- Keeps only the blocking HTTP/1.1 connection. OutboundEndToEndTest uses it from the jar. -->
                   <artifact>org.apache.httpcomponents.core5:httpcore5</artifact>
                   <excludes>
                     <exclude>org/apache/hc/core5/annotation/**</exclude>

@@ -19,7 +19,7 @@ class ApiKeyTest {
   private static final ApiKey SECRET = ApiKey.random(new Random(1));
 
   @Test
-  void itCanBeRecognisedAndIsReadBack() {
+  void hasARecognizableFormatAndCanBeParsed() {
     Random random = new Random(Seed.next("SecretTest"));
     for (int i = 0; i < 1_000; i++) {
       ApiKey secret = ApiKey.random(random);
@@ -29,7 +29,7 @@ class ApiKeyTest {
   }
 
   @Test
-  void itHasAHundredAndSixtyRandomBitsAtLeast() {
+  void hasAtLeast160RandomBits() {
     assertThat(BigInteger.valueOf(62).pow(32)).isGreaterThan(BigInteger.TWO.pow(160));
     Random random = new Random(Seed.next("SecretTest"));
     Set<Character> first = new HashSet<>();
@@ -44,13 +44,13 @@ class ApiKeyTest {
   }
 
   @Test
-  void itComesFromTheSourceThatIsHandedIn() {
+  void usesTheGivenRandomGenerator() {
     assertThat(ApiKey.random(new Random(1))).isEqualTo(SECRET);
     assertThat(ApiKey.random(new Random(2))).isNotEqualTo(SECRET);
   }
 
   @Test
-  void anyOtherCharacterInItsPlaceIsASlipOfTheHand() {
+  void aChangedCharacterIsDetected() {
     String value = SECRET.reveal();
     for (int at = 0; at < value.length(); at++) {
       for (char other : new char[] {'0', 'a', 'Z', '_', ' ', '\n', 'é', '\0'}) {
@@ -63,7 +63,7 @@ class ApiKeyTest {
   }
 
   @Test
-  void twoCharactersThatChangedPlacesAreASlipOfTheHand() {
+  void transposedCharactersAreDetected() {
     String value = SECRET.reveal();
     for (int at = 5; at + 1 < value.length(); at++) {
       char first = value.charAt(at);
@@ -76,7 +76,7 @@ class ApiKeyTest {
   }
 
   @Test
-  void inAnotherCaseItIsNone() {
+  void parsingIsCaseSensitive() {
     assertThat(ApiKey.parse(SECRET.reveal().toUpperCase(java.util.Locale.ROOT))).isEmpty();
     assertThat(ApiKey.parse(SECRET.reveal().toLowerCase(java.util.Locale.ROOT))).isEmpty();
   }
@@ -84,12 +84,12 @@ class ApiKeyTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "goto_", "secret", "Bearer x", "goto_00000000000000000000000000000000"})
-  void whatIsNoSecretIsNone(String text) {
+  void invalidTextIsRejected(String text) {
     assertThat(ApiKey.parse(text)).isEmpty();
   }
 
   @Test
-  void cutOrGrownItIsNone() {
+  void aTruncatedOrExtendedValueIsRejected() {
     String value = SECRET.reveal();
     for (int end = 0; end < value.length(); end++) {
       assertThat(ApiKey.parse(value.substring(0, end))).isEmpty();
@@ -108,7 +108,7 @@ class ApiKeyTest {
   }
 
   @Test
-  void itsTextIsNotItsValue() {
+  void toStringHidesTheValue() {
     assertThat(SECRET.toString()).isEqualTo("goto_…");
     assertThat(SECRET.hash().toString()).isEqualTo("SecretHash[redacted]");
   }

@@ -22,7 +22,7 @@ class CreationQuotasTest {
   private final CreationQuotas quotas = new CreationQuotas(() -> now);
 
   @Test
-  void whoeverHasNoQuotaMayMakeAnyNumber() {
+  void aCallerWithoutAQuotaIsUnlimited() {
     Credential unlimited = new Credential(1, "a", Set.of(Scope.CREATE), CredentialLimits.NONE);
     for (int i = 0; i < 10_000; i++) {
       assertThat(quotas.take(unlimited)).isZero();
@@ -30,7 +30,7 @@ class CreationQuotasTest {
   }
 
   @Test
-  void beyondTheQuotaTheAnswerIsWhenTheNextOneMayBeMade() {
+  void exceedingTheQuotaReturnsTheTimeToWait() {
     for (int i = 0; i < 3; i++) {
       assertThat(quotas.take(limited(1, 3))).isZero();
       now += MINUTE;
@@ -46,7 +46,7 @@ class CreationQuotasTest {
   }
 
   @Test
-  void eachServerOfAClusterCountsForItself() {
+  void eachServerOfAClusterCountsSeparately() {
     CreationQuotas other = new CreationQuotas(() -> now);
     assertThat(quotas.take(limited(1, 1))).isZero();
     assertThat(quotas.take(limited(1, 1))).isPositive();
@@ -54,7 +54,7 @@ class CreationQuotasTest {
   }
 
   @Test
-  void whatCameToNothingIsGivenBack() {
+  void aRefundRestoresTheQuotaButNeverExceedsIt() {
     assertThat(quotas.take(limited(1, 1))).isZero();
     quotas.refund(limited(1, 1));
     quotas.refund(limited(1, 1));
@@ -64,7 +64,7 @@ class CreationQuotasTest {
   }
 
   @Test
-  void afterALongSilenceAllMayBeMadeAgain() {
+  void theFullQuotaIsAvailableAfterALongIdlePeriod() {
     for (int round = 0; round < 3; round++) {
       for (int i = 0; i < 5; i++) {
         assertThat(quotas.take(limited(1, 5))).isZero();
@@ -75,7 +75,7 @@ class CreationQuotasTest {
   }
 
   @Test
-  void inNoHourAreThereMoreThanTheQuota() {
+  void theQuotaIsNeverExceededInAnyHour() {
     Random random = new Random(Seed.next("QuotasTest"));
     int quota = 20;
     List<Long> made = new ArrayList<>();
@@ -95,7 +95,7 @@ class CreationQuotasTest {
   }
 
   @Test
-  void whoeverIsOutOfItStaysSoAmongAsManyAsThereCanBe() {
+  void exhaustedQuotasAreRememberedForTheMaximumNumberOfCredentials() {
     assertThat(quotas.take(limited(0, 1))).isZero();
     for (int number = 1; number <= CredentialStore.MAX_CREDENTIALS; number++) {
       assertThat(quotas.take(limited(number, 1))).isZero();

@@ -39,7 +39,7 @@ class MemorySessionsTest {
   }
 
   @Test
-  void aTokenStandsForTheSecretItWasMadeFor() {
+  void aTokenAuthenticatesAsItsApiKey() {
     String token = begin(secret);
     assertThat(token).matches("[0-9a-f]{32}");
     assertThat(sessions.authenticate(token)).isEqualTo(secrets.authenticate(secret));
@@ -49,7 +49,7 @@ class MemorySessionsTest {
   }
 
   @Test
-  void noTwoTokensAreAlike() {
+  void tokensAreUnique() {
     Set<String> tokens = new HashSet<>();
     for (int i = 0; i < 1_000; i++) {
       assertThat(tokens.add(begin(secret))).isTrue();
@@ -77,7 +77,7 @@ class MemorySessionsTest {
   }
 
   @Test
-  void aSessionEndsAfterADaysWorkHoweverBusyItIs() {
+  void aSessionEndsAtItsMaximumLifetimeEvenIfActive() {
     String token = begin(secret);
     Duration pause = Duration.ofMinutes(30);
     for (Duration age = pause; age.compareTo(SessionStore.MAX_LIFE) < 0; age = age.plus(pause)) {
@@ -89,7 +89,7 @@ class MemorySessionsTest {
   }
 
   @Test
-  void aRevokedSecretEndsItsSessions() {
+  void revokingAnApiKeyEndsItsSessions() {
     String other = secrets.of(Scope.READ);
     String token = begin(secret);
     String others = begin(other);
@@ -100,7 +100,7 @@ class MemorySessionsTest {
   }
 
   @Test
-  void anExpiredSecretEndsItsSessions() {
+  void anExpiredApiKeyEndsItsSessions() {
     ApiKeyService stored =
         new ApiKeyService(new MemoryCredentials(), () -> time, new SecureRandom());
     NewCredential newCredential =
@@ -115,7 +115,7 @@ class MemorySessionsTest {
   }
 
   @Test
-  void whoSignsOutEndsOneSession() {
+  void signingOutEndsOnlyOneSession() {
     String token = begin(secret);
     String another = begin(secret);
     sessions.end(token);
@@ -125,7 +125,7 @@ class MemorySessionsTest {
   }
 
   @Test
-  void oneSecretCannotEndTheSessionsOfOthers() {
+  void oneApiKeyCannotEvictTheSessionsOfOthers() {
     String others = begin(secrets.of(Scope.READ));
     String first = begin(secret);
     String second = begin(secret);
@@ -140,7 +140,7 @@ class MemorySessionsTest {
   }
 
   @Test
-  void thereAreOnlySoManyAtATime() {
+  void theNumberOfSessionsIsLimited() {
     String first = begin(secret);
     String second = begin(secret);
     assertThat(sessions.authenticate(first)).isPresent();
@@ -155,7 +155,7 @@ class MemorySessionsTest {
   }
 
   @Test
-  void whatIsOverMakesRoomFirst() {
+  void expiredSessionsAreEvictedFirst() {
     for (int i = 0; i < 50; i++) {
       var _ = begin(secret);
     }
@@ -186,7 +186,7 @@ class MemorySessionsTest {
   }
 
   @Test
-  void whatHasEndedIsNotListed() {
+  void endedSessionsAreNotListed() {
     var _ = begin(secret);
     pass(SessionStore.MAX_IDLE);
     String other = secrets.of(Scope.READ);
@@ -197,7 +197,7 @@ class MemorySessionsTest {
   }
 
   @Test
-  void aSessionEndsByItsId() {
+  void aSessionCanBeEndedById() {
     String token = begin(secret);
     String another = begin(secret);
     String id =

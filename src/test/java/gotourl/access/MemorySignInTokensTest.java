@@ -20,7 +20,7 @@ class MemorySignInTokensTest {
   private final MemorySignInTokens tokens = new MemorySignInTokens(() -> now, new SecureRandom());
 
   @Test
-  void aTokenStandsForItsSecretOnce() {
+  void aTokenCanBeRedeemedOnce() {
     String token = tokens.issue(SECRET);
     String another = tokens.issue(ANOTHER);
     assertThat(token).matches("[0-9a-f]{32}").isNotEqualTo(another);
@@ -30,7 +30,7 @@ class MemorySignInTokensTest {
   }
 
   @Test
-  void whatIsNoTokenUsesNoneUp() {
+  void anInvalidTokenDoesNotConsumeAValidOne() {
     String token = tokens.issue(SECRET);
     for (String none : new String[] {"", "0".repeat(32), token + "0", "x".repeat(60_000)}) {
       assertThat(tokens.redeem(none)).isEmpty();
@@ -49,7 +49,7 @@ class MemorySignInTokensTest {
   }
 
   @Test
-  void aTokenTooManyReplacesTheOldest() {
+  void aTokenOverTheLimitReplacesTheOldest() {
     List<String> issued = new ArrayList<>();
     for (int i = 0; i <= MemorySignInTokens.MAX_TOKENS; i++) {
       issued.add(tokens.issue(SECRET));

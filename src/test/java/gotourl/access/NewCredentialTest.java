@@ -16,7 +16,7 @@ class NewCredentialTest {
   private static final Set<Scope> SOME = Set.of(Scope.CREATE, Scope.READ);
 
   @Test
-  void usualTermsHaveNoFault() {
+  void validCredentialsHaveNoErrors() {
     assertThat(faults("shop", SOME, CredentialLimits.NONE, null)).isEmpty();
     assertThat(faults("Ünïcode 🙂", Set.of(Scope.ADMIN), CredentialLimits.NONE, NOW.plusMillis(1)))
         .isEmpty();
@@ -30,7 +30,7 @@ class NewCredentialTest {
   }
 
   @Test
-  void allFaultsAreToldAtOnce() {
+  void allErrorsAreReportedAtOnce() {
     assertThat(
             faults(
                 " ",
@@ -49,7 +49,7 @@ class NewCredentialTest {
 
   /** It could make a secret without them. */
   @Test
-  void whoMayDoEverythingHasNoLimits() {
+  void theAdminScopeCannotBeCombinedWithLimits() {
     for (CredentialLimits limits :
         List.of(
             new CredentialLimits(Set.of("go.example"), Set.of(), CredentialLimits.NO_QUOTA),
@@ -60,14 +60,14 @@ class NewCredentialTest {
   }
 
   @Test
-  void anExpiryIsAheadAndCanBeWrittenDown() {
+  void anExpiryMustBeInTheFutureAndWithinRange() {
     for (Instant expires : List.of(NOW, NOW.minusMillis(1), Instant.MAX, Instant.MIN)) {
       assertThat(faults("a", SOME, CredentialLimits.NONE, expires)).containsExactly("expires");
     }
   }
 
   @Test
-  void limitsNameWhatIsWithinReach() {
+  void limitsAllowOnlyTheListedDomainsAndTags() {
     CredentialLimits limits = new CredentialLimits(Set.of("go.example"), Set.of("shop", "news"), 0);
     assertThat(limits.allowsDomain("go.example")).isTrue();
     assertThat(limits.allowsDomain("other.example")).isFalse();

@@ -37,7 +37,7 @@ class RemoteUsersTest {
   }
 
   @Test
-  void aPersonHasOneNumberForEver() {
+  void aUserAlwaysKeepsTheSameNumber() {
     assertThat(users.find(ADA)).isEmpty();
     int number = number(ADA);
     assertThat(number(ADA)).isEqualTo(number);
@@ -48,7 +48,7 @@ class RemoteUsersTest {
 
   /** Else whoever names a secret after somebody else would share its rights, or give theirs. */
   @Test
-  void aSecretOfTheSameNameIsSomebodyElses() {
+  void anApiKeyWithTheSameNameIsASeparateCredential() {
     secrets
         .create(new NewCredential("ada", Set.of(Scope.ADMIN), CredentialLimits.NONE, null))
         .toCompletableFuture()
@@ -59,7 +59,7 @@ class RemoteUsersTest {
   }
 
   @Test
-  void noTextIsTheSecretOfAPerson() {
+  void noApiKeyTextMatchesTheHashOfAUser() {
     SecretHash hash = SecretHash.ofUser("ada");
     for (String text : new String[] {"ada", "\u00ffada", "\ufffdada"}) {
       assertThat(SecretHash.ofText(text)).isNotEqualTo(hash);
@@ -67,14 +67,14 @@ class RemoteUsersTest {
   }
 
   @Test
-  void aPersonIsNoAdminOnceTheProxyIsGone() {
+  void aProxyUserDoesNotCountAsAStoredAdmin() {
     users.permit(TestScopes.of("ada = admin"));
     assertThat(((SignedIn) outcome(users.signIn(ADA))).credential().allows(Scope.ADMIN)).isTrue();
     assertThat(secrets.hasNoAdmin()).isTrue();
   }
 
   @Test
-  void whatSomebodyMayDoIsDecidedAnewEachTime() {
+  void permissionsAreEvaluatedOnEveryRequest() {
     int number = number(ADA);
     users.permit(TestScopes.of("ada = read"));
     assertThat(users.find(ADA).map(Credential::number)).contains(number);
@@ -93,7 +93,7 @@ class RemoteUsersTest {
   }
 
   @Test
-  void twoRequestsAtOnceMakeOnePerson() {
+  void twoConcurrentRequestsCreateOneUser() {
     CompletableFuture<CredentialStore.Added> saved = new CompletableFuture<>();
     int[] adds = {0};
     MemoryCredentials slow =

@@ -33,7 +33,7 @@ class SecretHashTest {
 
   /** Time cannot be measured reliably, but who compares can be named. */
   @Test
-  void theyAreComparedInConstantTimeAndNothingElseCompares() {
+  void hashesAreComparedOnlyInConstantTime() {
     assertThat(
             ROOM.get(SecretHash.class).getMethod("equals", Object.class).getMethodCallsFromSelf())
         .anyMatch(call ->
@@ -43,7 +43,7 @@ class SecretHashTest {
   }
 
   @Test
-  void nobodyChangesAHashFromOutside() {
+  void aHashIsImmutable() {
     byte[] bytes = new byte[SecretHash.BYTES];
     SecretHash hash = SecretHash.of(bytes);
     bytes[0] = 1;
@@ -52,7 +52,7 @@ class SecretHashTest {
   }
 
   @Test
-  void otherBytesAreNoHash() {
+  void invalidBytesAreRejected() {
     assertThatThrownBy(() -> SecretHash.of(new byte[31]))
         .isInstanceOf(IllegalArgumentException.class);
   }

@@ -38,7 +38,7 @@ class UserScopesTest {
   }
 
   @Test
-  void aLineOfOnesOwnCountsAloneElseThoseOfTheGroupsElseThatOfEverybody() throws IOException {
+  void aUserLineOverridesGroupLinesWhichOverrideTheWildcard() throws IOException {
     assertThat(scopes("ada@example.org", "editors")).containsExactly(Scope.ADMIN);
     assertThat(scopes("bob", "editors", "others"))
         .containsExactlyInAnyOrder(Scope.CREATE, Scope.READ);
@@ -50,13 +50,13 @@ class UserScopesTest {
   }
 
   @Test
-  void aGroupIsNotAPersonOfThatName() throws IOException {
+  void aGroupDoesNotMatchAUserOfTheSameName() throws IOException {
     assertThat(scopes("cleaners")).containsExactly(Scope.READ);
     assertThat(scopes("bob", "ada@example.org")).containsExactly(Scope.READ);
   }
 
   @Test
-  void whoeverHasNoLineMayDoNothing() throws IOException {
+  void aUserWithoutAMatchingLineHasNoAccess() throws IOException {
     assertThat(((Valid) read("ada = read\n")).scopes().of(new RemoteUser("bob", Set.of())).scopes())
         .isEmpty();
     assertThat(UserScopes.STANDARD.of(new RemoteUser("bob", Set.of())).scopes())
@@ -73,7 +73,7 @@ class UserScopesTest {
     "'ada = read, none', \"none\" is not a valid scope",
     "'bob = read', is listed more than once"
   })
-  void aMistakeIsNamedWithItsLine(String line, String reason) throws IOException {
+  void anErrorIsReportedWithItsLine(String line, String reason) throws IOException {
     assertThat(read("# who\nbob = read\n" + line + "\n"))
         .isInstanceOfSatisfying(
             Faulty.class,
@@ -133,7 +133,7 @@ class UserScopesTest {
   }
 
   @Test
-  void groupsTakeAHeader() throws IOException {
+  void groupsRequireTheGroupsHeader() throws IOException {
     assertThat(UserScopes.read(new BufferedReader(new StringReader("@x = read")), ""))
         .isEqualTo(new Faulty(1, "@x is a group, which requires -trust-groups-header"));
   }

@@ -21,7 +21,7 @@ class AccessLogTest {
   @TempDir Path dir;
 
   @Test
-  void linesOfAllLanesAreWritten() throws Exception {
+  void linesOfAllRingsAreWritten() throws Exception {
     AccessLog log = log("access.log");
     RequestRing one = log.newRing();
     RequestRing other = log.newRing();
@@ -36,7 +36,7 @@ class AccessLogTest {
   }
 
   @Test
-  void aBusyLaneLeavesRoomForTheOthers() throws Exception {
+  void aBusyRingDoesNotStarveTheOthers() throws Exception {
     AccessLog log = log("access.log");
     RequestRing busy = log.newRing();
     RequestRing other = log.newRing();
@@ -49,7 +49,7 @@ class AccessLogTest {
   }
 
   @Test
-  void aFileThatIsThereIsContinued() throws Exception {
+  void appendsToAnExistingFile() throws Exception {
     Files.writeString(dir.resolve("access.log"), "before\n");
     AccessLog log = log("access.log");
     note(log.newRing(), "a");
@@ -78,7 +78,7 @@ class AccessLogTest {
   }
 
   @Test
-  void aPlaceThatFailsIsSaidOnceAndTriedAgain() throws Exception {
+  void aWriteFailureIsLoggedOnceAndRetried() throws Exception {
     AccessLog log = log("missing/access.log");
     RequestRing ring = log.newRing();
     try (LogLines said = LogLines.of(AccessLog.class)) {
@@ -129,7 +129,7 @@ class AccessLogTest {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
-  void aPipeThatNobodyReadsBlocksNobodyButTheWriterAndWhatIsDroppedIsCounted() throws Exception {
+  void anUnreadPipeBlocksOnlyTheWriterAndDroppedLinesAreCounted() throws Exception {
     Path pipe = dir.resolve("pipe");
     assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
     AccessLog log = new AccessLog(AccessLog.Target.file(pipe), AccessLogFormat.COMBINED);
@@ -166,7 +166,7 @@ class AccessLogTest {
   }
 
   @Test
-  void whatIsLeftIsWrittenAtTheEnd() throws Exception {
+  void remainingLinesAreWrittenOnClose() throws Exception {
     AccessLog log = log("access.log");
     RequestRing ring = log.newRing();
     log.start(Thread.ofPlatform().daemon().factory());

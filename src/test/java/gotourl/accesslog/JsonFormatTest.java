@@ -21,13 +21,13 @@ class JsonFormatTest {
   }
 
   @Test
-  void whatWasNotSentIsLeftOut() {
+  void missingValuesAreOmitted() {
     assertThat(line("", "", ""))
         .isEqualTo("{\"time\":\"2026-11-23T20:18:17.123Z\",\"status\":302,\"bytes\":5}\n");
   }
 
   @Test
-  void nothingThatIsSentEndsATextOrALine() {
+  void requestDataCannotBreakOutOfAStringOrALine() {
     String sent = new String("\"\\\n\r\u0000\u001b\u007f\u2028é🎈".getBytes(UTF_8), ISO_8859_1);
     assertThat(line("", "", sent + "\u00ff"))
         .contains(

@@ -14,7 +14,7 @@ class RequestRingTest {
   private final Entry entry = new Entry();
 
   @Test
-  void whatWasPutInComesOut() {
+  void entriesAreReadBackUnchanged() {
     put(1_234_567_890_123L, 404, 70_000, "GET /\u00ff", "", "agent");
     assertThat(entry.next(lane)).isTrue();
     assertThat(entry.millis()).isEqualTo(1_234_567_890_123L);
@@ -27,7 +27,7 @@ class RequestRingTest {
   }
 
   @Test
-  void whatIsLongerThanAFieldIsCutOff() {
+  void longValuesAreTruncated() {
     put(0, 200, 0, "x".repeat(RequestRing.MAX_FIELD_BYTES + 1), "y".repeat(100_000), "z");
     assertThat(entry.next(lane)).isTrue();
     assertThat(text(entry.line())).isEqualTo("x".repeat(RequestRing.MAX_FIELD_BYTES));
@@ -36,7 +36,7 @@ class RequestRingTest {
   }
 
   @Test
-  void aFullLaneDropsTheNewAndCountsThem() {
+  void aFullRingDropsNewEntriesAndCountsThem() {
     int kept = 0;
     while (lane.dropped() == 0) {
       put(kept++, 200, 0, "x".repeat(1_000), "", "");
@@ -54,7 +54,7 @@ class RequestRingTest {
   }
 
   @Test
-  void oneThreadPutsInWhatAnotherTakesOut() throws Exception {
+  void oneThreadReadsWhatAnotherWrites() throws Exception {
     int count = 200_000;
     long seed = Seed.next("LaneTest");
     Thread writer =

@@ -54,7 +54,7 @@ class AcmeAuthorityTest {
   }
 
   @Test
-  void theAuthorityIsAskedWhenItWantsACertificateRenewed() throws OrderException {
+  void fetchesTheRenewalWindow() throws OrderException {
     answers.put("/directory", "{\"renewalInfo\": \"" + url("/renewal-info") + "\"}");
     // The identifier is that of the example in RFC 9773, section 4.1.
     answers.put(
@@ -67,13 +67,13 @@ class AcmeAuthorityTest {
   }
 
   @Test
-  void manyHaveNothingToSayOfThat() throws OrderException {
+  void thereIsNoRenewalWindowWithoutRenewalInfo() throws OrderException {
     answers.put("/directory", "{}");
     assertThat(authority.renewalWindow(CERTIFICATE)).isEmpty();
   }
 
   @Test
-  void somethingElseThanAnAuthorityIsNamed() {
+  void anInvalidDirectoryIsReportedWithItsUrl() {
     for (String other : List.of("<html>", "[]", "{\"renewalInfo\": 7}", "{}")) {
       answers.put("/directory", other);
       assertThatExceptionOfType(OrderException.class)
@@ -86,7 +86,7 @@ class AcmeAuthorityTest {
   }
 
   @Test
-  void anAuthorityThatIsAwayIsUnavailable() {
+  void anUnreachableAuthorityIsUnavailable() {
     server.stop(0);
     assertThatExceptionOfType(OrderException.class)
         .isThrownBy(this::placeOrder)

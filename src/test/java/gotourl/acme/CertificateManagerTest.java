@@ -56,7 +56,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void aRestartTakesItFromItsFileAndOrdersNothing() {
+  void aRestartLoadsTheSavedCertificateWithoutOrdering() {
     settle();
     inForce.clear();
     manager = started(HERE);
@@ -66,7 +66,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void itIsRenewedWhenAThirdOfItsLifetimeIsLeft() {
+  void renewsWhenAThirdOfTheLifetimeIsLeft() {
     settle();
     X509Certificate first = authority.last;
     now = now.plus(Duration.ofDays(60)).minusSeconds(1);
@@ -79,7 +79,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void itIsRenewedEarlierIfTheAuthorityWantsIt() {
+  void renewsEarlierIfTheAuthorityRequestsIt() {
     settle();
     authority.window =
         new CertificateAuthority.RenewalWindow(now.plusSeconds(100), now.plusSeconds(200), null);
@@ -94,7 +94,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void domainsThatComeLaterGetTheirsAndThoseThatGoAreNotRenewed() {
+  void addedDomainsGetCertificatesAndRemovedOnesAreNotRenewed() {
     settle();
     names = List.of("go.example", "d.example");
     settle();
@@ -108,7 +108,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void aDomainThatComesBackHasItsCertificateStill() {
+  void aDomainThatIsAddedAgainReusesItsCertificate() {
     names = List.of("go.example", "d.example");
     settle();
     names = List.of("go.example");
@@ -120,7 +120,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void whatWasForADomainThatIsGoneIsDeletedOnceItHasEnded() {
+  void theCertificateOfARemovedDomainIsDeletedAfterItExpires() {
     names = List.of("go.example", "d.example");
     settle();
     names = List.of("go.example");
@@ -174,7 +174,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void anAuthorityThatIsAwayIsAskedForOneNameAndNotForEach() {
+  void anUnavailableAuthorityIsTriedForOnlyOneName() {
     names = List.of("go.example", "c.example", "d.example");
     OrderException away = new OrderException(Kind.UNAVAILABLE, "nobody there", null, null);
     names.forEach(name -> authority.refuses(name, away));
@@ -191,7 +191,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void whatIsWrongWithADomainIsForgottenWithIt() {
+  void removingADomainClearsItsProblems() {
     names = List.of("go.example", "bad.example");
     authority.refuses("bad.example", new OrderException(Kind.REFUSED, "no such host", null, null));
     settle();
@@ -202,7 +202,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void whatIsWrongWithADomainIsForgottenWithItWhileTheServerIsStopped() {
+  void removingADomainWhileTheServerIsStoppedClearsItsProblems() {
     names = List.of("go.example", "bad.example");
     authority.refuses("bad.example", new OrderException(Kind.REFUSED, "no such host", null, null));
     settle();
@@ -212,7 +212,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void aNameThatTheAuthorityFailsAtDoesNotDelayOthers() {
+  void anAuthorityErrorForOneNameDoesNotDelayOthers() {
     names = List.of("odd.example", "go.example", "d.example");
     authority.refuses(
         "odd.example", new OrderException(Kind.UNAVAILABLE, "internal error", null, null));
@@ -242,7 +242,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void anAuthorityThatWantsEachCertificateRenewedAtOnceIsNotAskedForOneAfterTheOther() {
+  void renewalsAreThrottledIfTheAuthorityAlwaysRequestsImmediateRenewal() {
     authority.windowOfAll =
         new CertificateAuthority.RenewalWindow(now.minusSeconds(2), now.minusSeconds(1), null);
     settle();
@@ -253,7 +253,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void aCertificateThatTheAuthorityDoesNotKnowKeepsNoOtherFromAnEarlyRenewal() {
+  void aCertificateUnknownToTheAuthorityDoesNotBlockOtherEarlyRenewals() {
     settle();
     authority.unknown = authority.last;
     names = List.of("go.example", "d.example");
@@ -268,7 +268,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void aDefectInAnOrderIsPausedAfterToo() {
+  void anUnexpectedErrorInAnOrderAlsoCausesAPause() {
     authority.issuesNothing = true;
     settle();
     settle();
@@ -277,7 +277,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void anAuthorityThatRefusesANameIsBack() {
+  void aRefusalClearsTheUnavailableStateOfTheAuthority() {
     authority.refuses("go.example", new OrderException(Kind.UNAVAILABLE, "away", null, null));
     settle();
     authority.refuses("go.example", new OrderException(Kind.REFUSED, "no such host", null, null));
@@ -299,7 +299,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void theOldOneStaysInForceWhileTheNewOneIsRefused() {
+  void theOldCertificateStaysActiveWhileRenewalIsRefused() {
     settle();
     String first = inForce.get("go.example");
     authority.refuses("go.example", new OrderException(Kind.REFUSED, "no", null, null));
@@ -312,7 +312,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void damagedAndForeignFilesAreNamedAndReplaced() {
+  void damagedAndMismatchedFilesAreReportedAndReplaced() {
     names = List.of("go.example", "d.example");
     settle();
     files.texts.put("d.example.pem", files.texts.get("go.example.pem"));
@@ -333,7 +333,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void aDiskThatFailsCostsNoCertificate() {
+  void aDiskFailureDoesNotLoseACertificate() {
     authority.beforeIssuing = () -> files.fails = true;
     settle();
     assertThat(inForce).containsOnlyKeys("go.example");
@@ -359,7 +359,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void anotherAuthorityIsAskedAtOnceAndTheOldCertificateServesUntilThen() {
+  void changingTheAuthorityOrdersAtOnceAndServesTheOldCertificateMeanwhile() {
     settle();
     manager = started(URI.create("https://other.example/directory"));
     assertThat(inForce).containsOnlyKeys("go.example");
@@ -369,7 +369,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void aStopEndsAnOrderAtOnceAndIsNoFailure() throws InterruptedException {
+  void stoppingAbortsAnOrderWithoutCountingAFailure() throws InterruptedException {
     authority.hold = new CountDownLatch(1);
     manager.start(Executors.defaultThreadFactory());
     authority.asked.await();
@@ -379,7 +379,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void ofServersThatShareTheirFilesOneOrdersAndTheOthersTakeItsCertificatesOver() {
+  void withSharedFilesOneServerOrdersAndTheOthersUseItsCertificates() {
     files.isShared = true;
     Map<String, String> inForceThere = new TreeMap<>();
     CertificateManager there = started(HERE, inForceThere);
@@ -414,7 +414,7 @@ class CertificateManagerTest {
   }
 
   @Test
-  void whatOneServerCouldNotOrderTheOthersDoNotTryAtOnce() {
+  void otherServersDoNotImmediatelyRetryAFailedOrder() {
     files.isShared = true;
     CertificateManager there = started(HERE, new TreeMap<>());
     authority.refuses("go.example", new OrderException(Kind.REFUSED, "no", null, null));

@@ -20,7 +20,7 @@ class CertificationRequestTest {
   /** Their lengths need one, two and three bytes. */
   @ParameterizedTest
   @ValueSource(ints = {4, 110, 124, 127, 128, 253})
-  void othersReadTheNameAndTheKeyAndBelieveTheSignature(int length) throws Exception {
+  void anotherLibraryReadsTheNameAndKeyAndVerifiesTheSignature(int length) throws Exception {
     String name = "a".repeat(length - 3) + ".eu";
     KeyPair key = AccountKey.newEcKey(new SecureRandom());
     PKCS10CertificationRequest read =

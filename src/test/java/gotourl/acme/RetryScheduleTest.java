@@ -24,27 +24,27 @@ class RetryScheduleTest {
   private final RetrySchedule schedule = new RetrySchedule(EVEN);
 
   @Test
-  void thePausesOfANameThatIsRefusedGrowToHalfADay() {
+  void theBackoffForARefusedNameGrowsTo12Hours() {
     assertThat(pauses(Kind.REFUSED, 9))
         .extracting(Duration::toMinutes)
         .containsExactly(1L, 3L, 9L, 27L, 81L, 243L, 720L, 720L, 720L);
   }
 
   @Test
-  void anAuthorityThatIsAwayIsAskedMoreOften() {
+  void anUnavailableAuthorityIsRetriedMoreOften() {
     assertThat(pauses(Kind.UNAVAILABLE, 10))
         .extracting(Duration::toSeconds)
         .containsExactly(5L, 10L, 20L, 40L, 80L, 160L, 320L, 600L, 600L, 600L);
   }
 
   @Test
-  void howeverOftenItFailsThereIsANextTry() {
+  void retriesNeverStop() {
     List<Duration> pauses = pauses(Kind.REFUSED, 2_000);
     assertThat(pauses.getLast()).isEqualTo(Duration.ofHours(12));
   }
 
   @Test
-  void serversThatFailedTogetherComeBackOneByOne() {
+  void retryTimesHaveJitter() {
     RetrySchedule uneven = new RetrySchedule(new Random(Seed.next("RetryScheduleTest")));
     Set<Instant> nexts = new HashSet<>();
     for (int i = 0; i < 100; i++) {
@@ -57,7 +57,7 @@ class RetryScheduleTest {
   }
 
   @Test
-  void aClockThatIsSetBackPutsNothingOffForYears() {
+  void settingTheClockBackDoesNotDelayRetriesForYears() {
     schedule.fail("go.example", Kind.REFUSED, "", NOW.plus(Duration.ofDays(1_000)));
     assertThat(schedule.isWaiting("go.example", NOW)).isFalse();
   }
@@ -77,7 +77,7 @@ class RetryScheduleTest {
   }
 
   @Test
-  void aSuccessBeginsAnew() {
+  void aSuccessResetsTheBackoff() {
     schedule.fail("go.example", Kind.REFUSED, "", NOW);
     schedule.fail("go.example", Kind.REFUSED, "", NOW);
     assertThat(schedule.isWaiting("go.example", NOW)).isTrue();
@@ -88,7 +88,7 @@ class RetryScheduleTest {
   }
 
   @Test
-  void hurryEndsThePausesAndKeepsTheCounts() {
+  void endPausesKeepsTheFailureCounts() {
     schedule.fail("go.example", Kind.REFUSED, "", NOW);
     schedule.endPauses(NOW);
     assertThat(schedule.isWaiting("go.example", NOW)).isFalse();
@@ -96,7 +96,7 @@ class RetryScheduleTest {
   }
 
   @Test
-  void asTextItSurvivesARestart() {
+  void theScheduleSurvivesARestartAsText() {
     schedule.fail("a.example", Kind.REFUSED, "DNS: no\tsuch\r\nhost \u0007", NOW);
     schedule.fail("b.example", Kind.REFUSED, "x".repeat(10_000), NOW);
     RetrySchedule next = new RetrySchedule(EVEN);
@@ -116,7 +116,7 @@ class RetryScheduleTest {
   }
 
   @Test
-  void aClockThatWasWrongPutsNothingOffForYears() {
+  void aSavedRetryTimeFarInTheFutureIsCapped() {
     assertThat(schedule.load("a.example\t1\t2099-01-01T00:00:00Z\tno\n", NOW)).isTrue();
     assertThat(schedule.of("a.example").orElseThrow().next())
         .isEqualTo(NOW.plus(Duration.ofDays(7)));

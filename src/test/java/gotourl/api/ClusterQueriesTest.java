@@ -67,7 +67,7 @@ class ClusterQueriesTest {
   }
 
   @Test
-  void everythingADomainATagAndALinkHaveStatistics() {
+  void statisticsExistOverallAndPerDomainTagAndLink() {
     answers("stats");
     answers("stats", "by", "country,link", "bots", "include");
     answers("stats", "domain", "DEFAULT");
@@ -77,7 +77,7 @@ class ClusterQueriesTest {
   }
 
   @Test
-  void whatWouldReadAllClicksIsRefusedWithTheReason() {
+  void queriesThatWouldScanAllClicksAreRefusedWithTheReason() {
     refuses("cannot be filtered by their details", "stats", "country", "DE");
     refuses("not for combinations of them", "stats", "tag", "news", "domain", "DEFAULT");
     refuses("Individual clicks cannot be listed", "clicks");
@@ -109,7 +109,7 @@ class ClusterQueriesTest {
   }
 
   @Test
-  void singleClicksOfALinkAreListed() {
+  void individualClicksOfALinkAreListed() {
     answers("clicks", "code", "docs");
     answers("clicks", "code", "docs", "country", "DE");
     answers("clicks", "orphans", "true", "domain", "DEFAULT");

@@ -75,7 +75,7 @@ class HostileCallsTest {
   private final TestApi api = new TestApi();
 
   @Test
-  void anythingThatMixesJsonIsAnsweredInTime() {
+  void randomJsonFragmentsAreAnsweredInTime() {
     Random random = new Random(Seed.next("HostileCallsTest.mixed"));
     api.link("a", "https://example.org/a");
     int rounds = Seed.rounds(3_000, 2_000_000);
@@ -90,7 +90,7 @@ class HostileCallsTest {
   }
 
   @Test
-  void aGoodBodyWithFlawsIsAnsweredInTime() {
+  void aValidBodyWithCorruptedBytesIsAnsweredInTime() {
     Random random = new Random(Seed.next("HostileCallsTest.flawed"));
     api.link("a", "https://example.org/a");
     byte[] good =
@@ -108,7 +108,7 @@ class HostileCallsTest {
 
   /** As large as a body may be, and made to be slow to read. */
   @Test
-  void theWorstThatFitsIsAnsweredInTime() {
+  void worstCaseBodiesAreAnsweredInTime() {
     List<String> bodies = new ArrayList<>();
     bodies.add("{\"a\":" + "[".repeat(MAX_BODY_BYTES));
     bodies.add("[".repeat(MAX_BODY_BYTES));
@@ -186,7 +186,7 @@ class HostileCallsTest {
 
   /** A bitmap of the largest picture would take 16 MiB even with one byte per pixel. */
   @Test
-  void theLargestPictureIsDrawnInLittleMemory() {
+  void theLargestQrCodeIsDrawnInLittleMemory() {
     var threads = (com.sun.management.ThreadMXBean) THREADS;
     String code = "ü".repeat(127);
     api.link(code, "https://example.org/a");

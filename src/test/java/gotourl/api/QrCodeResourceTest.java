@@ -46,7 +46,7 @@ class QrCodeResourceTest {
   }
 
   @Test
-  void aPictureIsDrawnAsWished() throws IOException {
+  void theImageFollowsTheRequestedOptions() throws IOException {
     api.link("docs", URL);
     ApiResponse png =
         api.admin(
@@ -68,7 +68,7 @@ class QrCodeResourceTest {
   }
 
   @Test
-  void allThatIsWrongIsToldAtOnce() {
+  void allErrorsAreReportedAtOnce() {
     api.link("docs", URL);
     ApiResponse told =
         api.admin(
@@ -88,7 +88,7 @@ class QrCodeResourceTest {
   }
 
   @Test
-  void aPngThatHasFewerPixelsThanModulesIsRefusedWithTheSizeThatWillDo() throws IOException {
+  void aPngWithFewerPixelsThanModulesIsRefusedWithTheMinimumSize() throws IOException {
     String code = "x".repeat(255);
     api.link(code, URL);
     ApiResponse told = api.admin(picture(code, "qr.png").parameter("size", "64"));
@@ -102,7 +102,7 @@ class QrCodeResourceTest {
   }
 
   @Test
-  void whoHasThePictureGetsItNotAgain() {
+  void aMatchingEtagReturns304() {
     api.link("docs", URL);
     ApiResponse first = api.admin(get("qr.svg"));
     assertThat(header(first, "Cache-Control")).isEqualTo("private, no-cache");
@@ -118,7 +118,7 @@ class QrCodeResourceTest {
   }
 
   @Test
-  void whatIsNotThereOrNotToBeSeenIsNotFound() {
+  void aMissingOrInaccessibleLinkIsNotFound() {
     api.link("docs", URL);
     assertThat(api.admin(picture("none", "qr.svg")).status()).isEqualTo(404);
     assertThat(api.admin(picture("docs", "qr.gif")).status()).isEqualTo(404);
@@ -131,7 +131,7 @@ class QrCodeResourceTest {
   }
 
   @Test
-  void aCodeMayBeCalledLikeAPicture() {
+  void aShortCodeMayBeNamedLikeTheQrImage() {
     api.link("qr.svg", URL);
     assertThat(header(api.admin(new TestCall("GET", "links/qr.svg")), "Content-Type"))
         .isEqualTo("application/json");

@@ -21,7 +21,8 @@ class AotTrainingTest {
   @ParameterizedTest
   @CsvSource({"rehearse d, 20 links", "rehearse d commands, 21 links"})
   @Tag("slow")
-  void itStartsStopsStartsIsAskedAndStopsInOrder(String words, String links) throws Exception {
+  void trainingRestartsTheServerSendsRequestsAndStopsCleanly(String words, String links)
+      throws Exception {
     try (GotoProcess rehearsal = GotoProcess.start(dir, words.split(" ", -1))) {
       assertThat(rehearsal.exitCode()).isZero();
       assertThat(rehearsal.out().all()).hasSize(1).allMatch(line -> line.startsWith("Server "));
@@ -36,7 +37,7 @@ class AotTrainingTest {
   }
 
   @Test
-  void whereItCannotWorkItSaysWhyAndFails() throws Exception {
+  void reportsWhyItFailsIfItCannotRun() throws Exception {
     Files.writeString(dir.resolve("d"), "a file");
     try (GotoProcess rehearsal = GotoProcess.start(dir, "rehearse", "d")) {
       assertThat(rehearsal.exitCode()).isEqualTo(1);
@@ -45,7 +46,7 @@ class AotTrainingTest {
   }
 
   @Test
-  void noHelpNamesIt() {
+  void isNotMentionedInTheHelp() {
     assertThat(((CommandLineParser.Show) CommandLineParser.parse(Main.COMMANDS, "help")).text())
         .doesNotContain("rehearse");
     assertThat(AotTraining.isRequested("rehearse")).isFalse();

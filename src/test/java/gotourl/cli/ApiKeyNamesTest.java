@@ -33,7 +33,7 @@ class ApiKeyNamesTest {
   }
 
   @Test
-  void aHistoryNamesWhoHadTheSecret() {
+  void theHistoryShowsTheApiKeyNameEvenAfterRevocation() {
     String anna = make("anna");
     server.runAs(anna, "add", URL, "-code=a");
     assertThat(server.run("history", "a").out()).anyMatch(line -> line.matches(" +author +anna"));
@@ -46,7 +46,7 @@ class ApiKeyNamesTest {
 
   /** Who may not see the secrets sees their numbers, as in the API. */
   @Test
-  void namesAreForThoseWhoMayKnowThem() {
+  void apiKeyNamesRequireTheAdminScope() {
     String anna = make("anna");
     server.runAs(anna, "add", URL, "-code=a");
     assertThat(server.runAs(anna, "history", "a").out().getFirst()).endsWith(", author 2");
@@ -77,7 +77,7 @@ class ApiKeyNamesTest {
   }
 
   @Test
-  void aNameThatTwoHaveRevokesNeither() {
+  void anAmbiguousNameRevokesNothing() {
     make("anna");
     Output second = server.run("secrets", "new", "anna", "-scopes=read");
     assertThat(second.err())

@@ -52,7 +52,7 @@ class BackupRestoreTest {
   }
 
   @Test
-  void aLinkThatWasChangedIsWhatItWasWithAllItsFields() throws Exception {
+  void aChangedLinkIsRestoredWithAllItsFields() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       done(
           server.hand(
@@ -143,7 +143,7 @@ class BackupRestoreTest {
   }
 
   @Test
-  void linksThatTheBackupDoesNotHaveStayAsTheyAre() throws Exception {
+  void linksThatAreNotInTheBackupAreUnchanged() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       done(server.run("add", "https://example.org/old", "-code=old"));
       backUp();
@@ -180,7 +180,7 @@ class BackupRestoreTest {
   }
 
   @Test
-  void aDryRunSaysWhatWouldBecomeOfTheLinksAndChangesNothing() throws Exception {
+  void aDryRunReportsTheOutcomeAndChangesNothing() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       for (int i = 0; i < 25; i++) {
         done(server.run("add", "https://example.org/" + i, "-code=c" + i));
@@ -212,7 +212,7 @@ class BackupRestoreTest {
   }
 
   @Test
-  void theBackupKeepsEveryByteAndTheNextBackupGoesOnFromIt() throws Exception {
+  void restoringLeavesTheBackupUnchangedAndTheNextBackupContinuesIt() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       done(server.run("add", "https://example.org/a", "-code=a"));
       backUp();
@@ -237,7 +237,7 @@ class BackupRestoreTest {
 
   /** Without a server: into the data directory, or into a new one that then has all there was. */
   @Test
-  void aDataDirectoryThatNoServerUsesTakesLinksToo() throws Exception {
+  void linksCanBeRestoredIntoADirectoryWithoutARunningServer() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       done(server.run("add", "https://example.org/a", "-code=a", "-title=A"));
       assertThat(server.run("secrets", "new", "anna", "-scopes=read").code()).isZero();
@@ -259,7 +259,7 @@ class BackupRestoreTest {
   }
 
   @Test
-  void aLinkThatWasInTheBinIsThereAgainAndItIsSaid() throws Exception {
+  void aTrashedLinkIsRestoredIntoTheTrashWithAHint() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       done(server.run("add", "https://example.org/a", "-code=a"));
       done(server.run("rm", "a"));
@@ -275,7 +275,7 @@ class BackupRestoreTest {
 
   /** Whoever reads the history of a link later wants to know who made it, revoked or not. */
   @Test
-  void linksKeepTheirAuthorsAndRevokedSecretsStayRevoked() throws Exception {
+  void linksKeepTheirAuthorsAndRevokedApiKeysStayRevoked() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       String anna = server.run("secrets", "new", "anna", "-scopes=create").out().getFirst();
       String bert = server.run("secrets", "new", "bert", "-scopes=create").out().getFirst();
@@ -292,7 +292,7 @@ class BackupRestoreTest {
   }
 
   @Test
-  void itSaysWhatIsMissing() throws Exception {
+  void aMissingLinkOrBackupIsReported() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       done(server.run("add", "https://example.org/a", "-code=a"));
       backUp();
@@ -318,7 +318,7 @@ class BackupRestoreTest {
   }
 
   @Test
-  void whatMakesNoSenseIsNotUnderstood() {
+  void invalidArgumentsAreUsageErrors() {
     String[][] commands = {
       {"restore"},
       {"restore", "-all"},

@@ -44,7 +44,7 @@ class BuildVersionTest {
   }
 
   @Test
-  void aCloneNamesItsCommitAndWhenThatWasMade() throws Exception {
+  void aCloneReportsItsCommitAndCommitTime() throws Exception {
     commit();
     String hash = run("git", "rev-parse", "HEAD").substring(0, 7);
     assertThat(version()).isEqualTo(BUILT + hash);
@@ -55,7 +55,7 @@ class BuildVersionTest {
   }
 
   @Test
-  void anArchiveOfGitNamesTheSame() throws Exception {
+  void aGitArchiveReportsTheSameVersion() throws Exception {
     commit();
     String version = version();
     run("git", "archive", "--output", "../archive.tar", "HEAD");
@@ -66,7 +66,7 @@ class BuildVersionTest {
   }
 
   @Test
-  void otherSourcesHaveTheVersionOnlyOrWhatTheyAreTold() throws Exception {
+  void otherSourcesReportThePlainVersionOrTheGivenCommit() throws Exception {
     assertThat(version()).isEqualTo("0.1.0");
     assertThat(run("env", "BUILD_COMMIT=1797575282 0123456789", "packaging/version", "0.1.0"))
         .isEqualTo(BUILT + "0123456");
@@ -74,7 +74,7 @@ class BuildVersionTest {
 
   /** Unpacked in a repository of something else. */
   @Test
-  void aRepositoryAroundThemIsNotTheirs() throws Exception {
+  void anEnclosingRepositoryIsIgnored() throws Exception {
     Path inner = sources;
     sources = dir;
     commit();

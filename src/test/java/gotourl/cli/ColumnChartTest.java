@@ -25,7 +25,7 @@ class ColumnChartTest {
   }
 
   @Test
-  void aSingleClickIsAWholeColumn() {
+  void aSingleClickIsAFullHeightColumn() {
     List<String> lines = draw(12, 0, 1, 0);
     assertThat(lines).hasSize(10);
     assertThat(lines.getFirst()).isEqualTo("1 ┤   ██");
@@ -35,7 +35,7 @@ class ColumnChartTest {
   }
 
   @Test
-  void oneClickAmongMillionsIsSeen() {
+  void oneClickAmongMillionsIsVisible() {
     assertThat(draw(20, 1, 0, 3_000_000).get(7)).isEqualTo("     │▁▁▁     ███");
   }
 
@@ -63,13 +63,13 @@ class ColumnChartTest {
     "15000000,15M",
     "5000000000000,5T"
   })
-  void countsOfAnAxisAreBrief(long count, String text) {
+  void axisLabelsAreAbbreviated(long count, String text) {
     assertThat(ColumnChart.brief(count)).isEqualTo(text);
   }
 
   @ParameterizedTest
   @CsvSource({"0,1", "1,1", "9,9", "11,12", "100,100", "101,120", "2101,2400", "9000001,10000000"})
-  void theAxisEndsWithARoundCount(long highest, long top) {
+  void theAxisMaximumIsARoundNumber(long highest, long top) {
     assertThat(ColumnChart.top(highest)).isEqualTo(top);
   }
 

@@ -9,14 +9,14 @@ class ColumnsTest {
   private final Columns columns = new Columns();
 
   @Test
-  void cellsStandBelowEachOther() {
+  void cellsAreAlignedInColumns() {
     columns.add("a", "long", "x");
     columns.add("abc", "l", "");
     assertThat(columns.lines()).containsExactly("a    long  x", "abc  l");
   }
 
   @Test
-  void whereALineIsTooLongTheWidestColumnsAreCut() {
+  void theWidestColumnsAreTruncatedIfALineIsTooLong() {
     columns.add("docs", "2027-06-30", "https://example.org/a/rather/long/path", "The documents");
     columns.add("x", "2027-06-30", "https://example.org/", "X");
     assertThat(columns.lines(50))
@@ -28,14 +28,14 @@ class ColumnsTest {
   }
 
   @Test
-  void aNarrowTerminalStillHasOneLineARow() {
+  void aNarrowTerminalStillHasOneLinePerRow() {
     columns.add("a-code-of-some-length", "2027-06-30", "https://example.org/");
     assertThat(columns.lines(20)).singleElement().asString().hasSize(20).endsWith("…");
   }
 
   /** A terminal shows an ideograph as wide as two letters, and a combining mark in no room. */
   @Test
-  void widthIsThatOnTheTerminal() {
+  void widthIsMeasuredInTerminalCells() {
     columns.add("日本", "x");
     columns.add("e\u0301", "x");
     assertThat(columns.lines()).containsExactly("日本  x", "e\u0301     x");

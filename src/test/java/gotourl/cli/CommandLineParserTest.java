@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CommandLineParserTest {
 
   @Test
-  void serveIsWhatNothingMeans() {
+  void serveIsTheDefaultCommand() {
     assertThat(run().command()).isInstanceOf(ServeCommand.class);
     assertThat(run().flags()).isEmpty();
     assertThat(run("serve").command()).isInstanceOf(ServeCommand.class);
@@ -25,7 +25,7 @@ class CommandLineParserTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"-http=:1", "--http=:1", "-http :1", "--http :1"})
-  void oneDashOrTwoAndAnEqualsSignOrNot(String words) {
+  void flagsTakeOneOrTwoDashesAndAnOptionalEqualsSign(String words) {
     assertThat(run(words.split(" ")).flags()).containsExactly(Map.entry(Setting.HTTP, ":1"));
   }
 
@@ -58,26 +58,26 @@ class CommandLineParserTest {
   }
 
   @Test
-  void theLastOfAFlagWinsAsInGo() {
+  void theLastValueOfAFlagWinsAsInGo() {
     assertThat(run("-host", "a", "-host", "b").flags()).containsEntry(Setting.HOST, "b");
     assertThat(run("-file", "a", "verify", "-file", "b").flags()).containsEntry(Setting.FILE, "b");
   }
 
   @Test
-  void addressesAreGatheredWhereverTheyStand() {
+  void listenAddressesAccumulateInAnyPosition() {
     assertThat(run("-http", ":1", "-http=:2").flags()).containsEntry(Setting.HTTP, ":1,:2");
     assertThat(run("-https", ":1", "serve", "-https", ":2").flags())
         .containsEntry(Setting.HTTPS, ":1,:2");
   }
 
   @Test
-  void aFlagThatGathersAddsUp() {
+  void aRepeatableFlagAccumulates() {
     assertThat(run("-trust-proxy", "a,b", "-trust-proxy=c", "serve", "-trust-proxy", "d").flags())
         .containsExactly(Map.entry(Setting.TRUST_PROXY, "a,b,c,d"));
   }
 
   @Test
-  void flagsMayStandBeforeOrAfterTheCommandAndItsArgument() {
+  void flagsMayAppearBeforeOrAfterTheCommandAndItsArgument() {
     for (String words : List.of("-file d import f", "import -file d f", "import f -file d")) {
       CommandLineParser.Run importing = run(words.split(" "));
       assertThat(importing.command()).isInstanceOf(ImportCommand.class);
@@ -101,7 +101,7 @@ class CommandLineParserTest {
   }
 
   @Test
-  void whatFollowsTwoDashesIsAnArgument() {
+  void everythingAfterADoubleDashIsAnArgument() {
     assertThat(run("get", "--", "-x").input().at(0)).isEqualTo("-x");
   }
 
@@ -147,12 +147,12 @@ class CommandLineParserTest {
   }
 
   @Test
-  void anArgumentMayLookLikeAFileOfArguments() {
+  void anArgumentStartingWithAnAtSignIsNotExpanded() {
     assertThat(run("get", "@me").input().at(0)).isEqualTo("@me");
   }
 
   @Test
-  void allMistakesAreCollectedAndTheFlagsThatWereUnderstoodKept() {
+  void allErrorsAreCollectedAndValidFlagsAreKept() {
     CommandLineParser.Invalid mistaken = mistaken("-bogus", "--worse=1", "-http", ":1", "-file");
     assertThat(mistaken.errors())
         .containsExactlyInAnyOrder(
@@ -161,7 +161,7 @@ class CommandLineParserTest {
   }
 
   @Test
-  void anUnknownCommandIsAMistake() {
+  void anUnknownCommandIsAnError() {
     for (String words : List.of("sevre", "help sevre")) {
       CommandLineParser.Invalid mistaken = mistaken(words.split(" "));
       assertThat(mistaken.errors())
@@ -172,7 +172,7 @@ class CommandLineParserTest {
   }
 
   @Test
-  void otherNamesOfACommandMeanTheSame() {
+  void commandAliasesAreEquivalent() {
     assertThat(run("ls").command()).isInstanceOf(ListCommand.class);
     assertThat(run("delete", "x").command()).isInstanceOf(RemoveCommand.class);
     assertThat(run("ls", "-search", "x").input().all("search")).containsExactly("x");
@@ -180,7 +180,7 @@ class CommandLineParserTest {
 
   /** What follows an unknown word may be its value: nothing can be said of it. */
   @Test
-  void onlyTheMistakeIsNamedAndNotWhatFollowsIt() {
+  void onlyTheInvalidArgumentIsReportedAndNotTheOnesAfterIt() {
     assertThat(mistaken("ad", "https://example.com", "-title", "x").errors())
         .containsExactly("unknown command \"ad\"; did you mean \"goto add\"?");
     assertThat(mistaken("add", "-t", "foo", "https://example.com").errors())
@@ -192,21 +192,21 @@ class CommandLineParserTest {
   }
 
   @Test
-  void aMistakeNamesTheCommandWhoseHelpExplainsIt() {
+  void anErrorNamesTheCommandWhoseHelpExplainsIt() {
     assertThat(mistaken("add", "-t").topic()).isEqualTo("add");
     assertThat(mistaken("ls", "x").topic()).isEqualTo("list");
     assertThat(mistaken("-bogus").topic()).isEqualTo("serve");
   }
 
   @Test
-  void oneArgumentTooFewOrTooManyIsAMistake() {
+  void tooFewOrTooManyArgumentsAreAnError() {
     assertThat(mistaken("get").errors()).containsExactly("\"goto get\" requires LINK");
     assertThat(mistaken("get", "a", "b").errors()).containsExactly("unexpected argument \"b\"");
     assertThat(mistaken("verify", "x").errors()).containsExactly("unexpected argument \"x\"");
   }
 
   @Test
-  void aFlagThatTheCommandHasNoUseForIsAMistakeWhereverItStands() {
+  void anInapplicableFlagIsAnErrorInAnyPosition() {
     for (String words : List.of("-http :1 verify", "verify -http :1", "import -http :1 f")) {
       assertThat(mistaken(words.split(" ")).errors())
           .singleElement()
@@ -272,7 +272,7 @@ class CommandLineParserTest {
   }
 
   @Test
-  void helpIsGivenWhateverElseIsWrong() {
+  void helpIsShownDespiteOtherErrors() {
     assertThat(show("-bogus", "-help")).contains("Usage: goto ");
   }
 

@@ -66,7 +66,7 @@ class CompletionCommandTest {
   }
 
   @Test
-  void wordsThatAFlagCanHaveAreOffered() throws Exception {
+  void theValuesOfAFlagAreOffered() throws Exception {
     assertThat(offered("serve", "-sync", "")).containsExactly("always", "1s", "never");
     assertThat(offered("export", "x", "--to", "n")).containsExactly("nginx-map", "netlify");
     assertThat(offered("import", "-from", "yo")).contains("yourls-sql");
@@ -82,7 +82,7 @@ class CompletionCommandTest {
 
   /** A word that a setting does not take would be refused. */
   @Test
-  void everyWordThatIsOfferedForASettingIsTaken() {
+  void everyValueOfferedForASettingIsValid() {
     for (Setting setting : Setting.values()) {
       for (String word : OptionValues.of(new CommandOption(setting.key(), setting.label(), ""))) {
         assertThat(Configuration.load(Map.of(setting, word), Map.of()))
@@ -133,7 +133,7 @@ class CompletionCommandTest {
   }
 
   @Test
-  void wordsThatAnArgumentCanBeAreOffered() throws Exception {
+  void theValuesOfAnArgumentAreOffered() throws Exception {
     assertThat(offered("completion", "")).contains("bash", "zsh", "fish");
     assertThat(offered("secrets", "re")).contains("revoke", "reset").doesNotContain("new");
     assertThat(offered("users", "re")).contains("reset", "revoke", "recover");
@@ -143,20 +143,20 @@ class CompletionCommandTest {
 
   @Test
   @Tag("slow")
-  void filesAreOfferedWhereOneIsToBeNamed() throws Exception {
+  void filesAreOfferedWhereAFileIsExpected() throws Exception {
     Files.createFile(dir.resolve("picture.svg"));
     assertThat(offered("qr", "-svg", "pic")).containsExactly("picture.svg");
   }
 
   @Test
-  void noSecretIsAskedForOnTheCommandLine() throws Exception {
+  void secretFlagsAreNotOffered() throws Exception {
     assertThat(offered("list", "-s")).contains("-search", "-server").doesNotContain("-secret");
     assertThat(script("fish")).doesNotContain("-o secret ", "-o admin-secret ");
   }
 
   /** Whether there is a fish here or not. */
   @Test
-  void fishHearsOfEveryCommandAndEveryFlag() {
+  void theFishScriptHasEveryCommandAndFlag() {
     String script = script("fish");
     assertThat(script.lines())
         .allMatch(line ->
@@ -176,7 +176,7 @@ class CompletionCommandTest {
   }
 
   @Test
-  void anotherShellIsNotUnderstood() {
+  void anUnknownShellIsRejected() {
     assertThat(run(new ByteArrayOutputStream(), "tcsh")).isEqualTo(ExitCode.USAGE_ERROR);
   }
 

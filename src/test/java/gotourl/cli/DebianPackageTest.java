@@ -97,7 +97,7 @@ class DebianPackageTest {
 
   @Test
   @Order(2)
-  void theServiceRunsAsItsUnitSaysAndReloadsWhileTheManagerWaits() throws Exception {
+  void theServiceRunsFromItsUnitFileAndReloadsSynchronously() throws Exception {
     Files.writeString(SETTINGS, SETTING);
     String manager = "@goto-test-" + ProcessHandle.current().pid();
     ServiceUnit unit = ServiceUnit.installed();
@@ -168,7 +168,7 @@ class DebianPackageTest {
 
   @Test
   @Order(5)
-  void aPurgeLeavesTheDataAloneAndSaysWhereTheyAre() throws Exception {
+  void aPurgeKeepsTheDataAndPrintsItsLocation() throws Exception {
     List<String> said = run("apt-get", "-y", "-o", "DPkg::Lock::Timeout=300", "purge", "goto");
 
     assertThat(said).anyMatch(line -> line.contains("the links are still in " + DATA));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class DecodingCheckTest {
 
   @Test
-  void anArgumentThatCouldNotBeReadNeverReachesALink() {
+  void anUndecodableArgumentIsAUsageError() {
     Output said =
         CliTestServer.ask(
             "http://127.0.0.1:1", "", "", "add", "https://example.com/stra\uFFFD\uFFFDe");
@@ -32,7 +32,7 @@ class DecodingCheckTest {
   }
 
   @Test
-  void theValueOfAFlagIsNotRepeated() {
+  void theValueOfAFlagIsNotEchoed() {
     assertThat(DecodingCheck.errors(Map.of(), "-password=s\uFFFDsame"))
         .singleElement()
         .asString()
@@ -41,7 +41,7 @@ class DecodingCheckTest {
   }
 
   @Test
-  void settingsOfTheEnvironmentAreReadInTheSameWay() {
+  void environmentSettingsAreCheckedTheSameWay() {
     assertThat(DecodingCheck.errors(Map.of("GOTO_NAME", "B\uFFFDro", "OTHER", "\uFFFD")))
         .singleElement()
         .asString()

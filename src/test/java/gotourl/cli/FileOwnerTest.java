@@ -58,7 +58,7 @@ class FileOwnerTest {
   }
 
   @Test
-  void jobsAndKeysOfAServerThatRootHasRunDoSoToo() throws Exception {
+  void jobAndKeyFilesWrittenAsRootBelongToTheService() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       assertThat(server.run("export", dir.resolve("y").toString()).code()).isZero();
       new PrivateFiles(data.resolve("keys")).write("key", "text");
@@ -69,7 +69,7 @@ class FileOwnerTest {
   }
 
   @Test
-  void aFileThatIsClosedToThisProcessIsNamedWithBothOwners() throws Exception {
+  void anInaccessibleFileIsReportedWithItsOwnerAndTheCurrentUser() throws Exception {
     Path lock = Files.createFile(data.resolve("LOCK"));
     giveAway(lock);
     assertThat(FileOwner.explainDenial(data, new AccessDeniedException(lock.toString())))

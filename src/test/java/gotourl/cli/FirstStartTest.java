@@ -31,7 +31,7 @@ class FirstStartTest {
   @TempDir Path dir;
 
   @Test
-  void theFirstStartMakesASecretThatNoStreamHasAndLaterStartsNone() throws Exception {
+  void onlyTheFirstStartCreatesAnAdminSecretAndNeverPrintsIt() throws Exception {
     String value;
     try (GotoProcess server = GotoProcess.serve(dir)) {
       server.err().await(line -> line.contains("cli: a new admin secret is in " + file()));
@@ -59,7 +59,7 @@ class FirstStartTest {
   }
 
   @Test
-  void aResetWaitsUntilNoServerHasTheDirectory() throws Exception {
+  void aResetIsRefusedWhileAServerUsesTheDirectory() throws Exception {
     String first;
     try (GotoProcess server = GotoProcess.serve(dir)) {
       first = Files.readString(file());
@@ -87,7 +87,7 @@ class FirstStartTest {
 
   /** From another process, as people do it; and not when the server is gone, however it went. */
   @Test
-  void commandsBesideTheServerFindItForAsLongAsItRuns() throws Exception {
+  void localCommandsFindTheServerWhileItRuns() throws Exception {
     Path address = dir.resolve("goto-data/server.json");
     for (String signal : List.of("KILL", "TERM")) {
       try (GotoProcess server = GotoProcess.serve(dir)) {
@@ -106,7 +106,7 @@ class FirstStartTest {
 
   /** A directory that lies about may be made by anybody, to be shown secrets. */
   @Test
-  void aServerOfAnotherUserHasToBeNamed() throws Exception {
+  void aServerOfAnotherUserMustBeSelectedExplicitly() throws Exception {
     assumeThat(System.getProperty("user.name")).as("may give files away").isEqualTo("root");
     try (GotoProcess server = GotoProcess.serve(dir)) {
       Path address = dir.resolve("goto-data/server.json");
@@ -126,7 +126,7 @@ class FirstStartTest {
   }
 
   @Test
-  void aSecretOnTheCommandLineIsRefusedAndNotRepeated() throws Exception {
+  void aSecretOnTheCommandLineIsRefusedAndNotEchoed() throws Exception {
     String value = ApiKey.random(new Random(1)).reveal();
     try (GotoProcess server = GotoProcess.start(dir, "-admin-secret=" + value)) {
       assertThat(server.exitCode()).isEqualTo(ExitCode.USAGE_ERROR);
@@ -138,7 +138,7 @@ class FirstStartTest {
   /** Input and output are a terminal, as where a person starts the server. */
   @Test
   @EnabledOnOs(OS.LINUX)
-  void onATerminalTheValueIsSaid() throws Exception {
+  void theAdminSecretIsPrintedOnATerminal() throws Exception {
     try (GotoProcess server = onATerminal(" 2>err.log")) {
       server.out().await(line -> line.startsWith("Server listening at "));
       String value = Files.readString(file()).strip();
@@ -152,7 +152,7 @@ class FirstStartTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void onATerminalALinkLeadsToTheDashboard() throws Exception {
+  void aDashboardSignInLinkIsPrintedOnATerminal() throws Exception {
     try (GotoProcess server = onATerminal("")) {
       server
           .out()

@@ -68,7 +68,7 @@ class JobUndoTest {
   }
 
   @Test
-  void itIsTakenBackButForWhatWasChangedSince() throws Exception {
+  void anImportIsUndoneExceptForLinksChangedSince() throws Exception {
     assertThat(follow("docs")).isEqualTo(302);
     Map<String, @Nullable Object> before = link("docs");
     assertThat(server.hand(BENT, "import", "-", "-on-conflict=replace").line())
@@ -104,7 +104,7 @@ class JobUndoTest {
   }
 
   @Test
-  void whatCannotBeUndoneSaysWhy() {
+  void anImpossibleUndoReportsWhy() {
     server.run("export", dir.resolve("x").toString());
     assertThat(server.run("jobs", "1", "-undo").err())
         .containsExactly("goto: Job 1 cannot be undone: it changed no links.");

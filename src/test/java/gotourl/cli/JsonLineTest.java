@@ -20,7 +20,7 @@ class JsonLineTest {
   }
 
   @Test
-  void nothingStartsAnotherLineOrEndsAText() {
+  void aMessageCannotBreakOutOfItsLineOrString() {
     assertThat(format(event("a\r\n\"}\\\u0000\u001b\u0085\u2028\u202e grüße")))
         .contains(
             "\"a\\r\\n\\\"}\\\\\\u0000\\u001B\\u0085\\u2028\\u202e grüße\"}"
@@ -29,7 +29,7 @@ class JsonLineTest {
   }
 
   @Test
-  void theWholeStackTraceIsOneText() {
+  void theWholeStackTraceIsOneString() {
     LogRecord event = event("failed");
     event.setThrown(new IllegalStateException("outer", new RuntimeException("in\nner")));
     String line = format(event);
@@ -41,7 +41,7 @@ class JsonLineTest {
   }
 
   @Test
-  void anEventOfNobodyIsALineToo() {
+  void anEventWithoutALoggerOrMessageIsFormatted() {
     LogRecord event = new LogRecord(Level.WARNING, null);
     assertThat(format(event)).contains("\"logger\":\"null\"", "\"message\":\"null\"");
   }

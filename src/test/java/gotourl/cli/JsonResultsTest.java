@@ -61,7 +61,7 @@ class JsonResultsTest {
   }
 
   @Test
-  void anImportSaysTheSameOfAServerAndOfADataDirectory() throws Exception {
+  void anImportPrintsTheSameForAServerAndForADataDirectory() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       String at = " (at " + server.url() + ")";
       String[] words = {"import", rows, "-server", server.url()};

@@ -67,13 +67,13 @@ class LaunchScriptTest {
   }
 
   @Test
-  void javaHomeIsTakenIfItIsRight() throws Exception {
+  void javaHomeIsUsedIfItHasTheRightVersion() throws Exception {
     assertThat(run(jdk("right", "25.0.3"), jdk("other", "25")).out().all().getFirst())
         .startsWith("right ");
   }
 
   @Test
-  void aJavaHomeOfAnotherVersionIsPassedOver() throws Exception {
+  void aJavaHomeOfAnotherVersionIsSkipped() throws Exception {
     assertThat(run(jdk("old", "17.0.9"), jdk("right", "25")).out().all().getFirst())
         .startsWith("right ");
     assertThat(run(jdk("young", "250.1"), jdk("right", "25")).out().all().getFirst())
@@ -103,7 +103,7 @@ class LaunchScriptTest {
   }
 
   @Test
-  void argumentsOptionsAndTheWorkingDirectoryAreHandedOn() throws Exception {
+  void argumentsOptionsAndTheWorkingDirectoryArePassedOn() throws Exception {
     assertThat(run(jdk("right", "25.0.3"), dir).out().all().getFirst())
         .contains(" -Xmx77m ")
         .endsWith("-jar " + house.toRealPath().resolve("target/goto.jar") + " -http :1 -name a b")
@@ -234,7 +234,7 @@ class LaunchScriptTest {
   }
 
   @Test
-  void aBuildSaysWhatItDoesLineByLine() throws Exception {
+  void aBuildPrintsItsProgressLineByLine() throws Exception {
     Files.delete(house.resolve("target/goto.jar"));
     builder(
         """
@@ -265,8 +265,7 @@ class LaunchScriptTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"KILL", "INT", "TERM"})
-  void anInterruptedBuildLeavesNothingThatALaterStartTakesForFinished(String signal)
-      throws Exception {
+  void anInterruptedBuildIsNeverMistakenForAFinishedOne(String signal) throws Exception {
     Files.delete(house.resolve("target/goto.jar"));
     builder("echo half >$out/goto-classes.jar; echo half >$out/goto.jar; kill -" + signal + " 0");
     // The signal goes to all processes of the group, as that of a terminal does.
@@ -301,7 +300,7 @@ class LaunchScriptTest {
   /** Cron, containers and {@code env -i} have no locale; some name one that is not installed. */
   @ParameterizedTest
   @ValueSource(strings = {"X=", "LC_ALL=C", "LANG=xx_XX.UTF-8"})
-  void whereTheLocaleIsAsciiTheJavaMachineGetsUtf8(String variable) throws Exception {
+  void theJvmUsesUtf8IfTheLocaleIsAscii(String variable) throws Exception {
     Path jdk = jdk("right", "25");
     script(jdk.resolve("bin/java"), "echo \"$LC_ALL $*\"");
     ProcessBuilder clean =
@@ -326,7 +325,7 @@ class LaunchScriptTest {
   }
 
   @Test
-  void theCacheIsMadeOnceAndUsed() throws Exception {
+  void theCacheIsCreatedOnceAndUsed() throws Exception {
     Path target = house.toRealPath().resolve("target");
     Files.delete(target.resolve(CACHE));
     Files.writeString(target.resolve("goto-tree-java-24-T.aot"), "of another JVM");
@@ -344,7 +343,7 @@ class LaunchScriptTest {
   }
 
   @Test
-  void itLearnsFromARehearsalWithTheServersOptionsInADirectoryThatIsRemoved() throws Exception {
+  void trainingUsesTheServersOptionsAndATemporaryDirectory() throws Exception {
     Files.delete(house.resolve("target").resolve(CACHE));
     run(jdk("right", "25"), dir);
     String learning = Files.readString(house.resolve("target").resolve(CACHE));
@@ -367,7 +366,7 @@ class LaunchScriptTest {
   }
 
   @Test
-  void theCacheIsMadeAgainForANewerJar() throws Exception {
+  void theCacheIsRebuiltForANewerJar() throws Exception {
     age(house.resolve("target").resolve(CACHE), 60);
     assertThat(run(jdk("right", "25"), dir).err().all())
         .containsExactly("goto: preparing quick starts, once");
@@ -375,7 +374,7 @@ class LaunchScriptTest {
   }
 
   @Test
-  void aCacheThatCannotBeMadeCostsOneLineAndIsTriedOnce() throws Exception {
+  void aCacheFailurePrintsOneLineAndIsNotRetried() throws Exception {
     Files.delete(house.resolve("target").resolve(CACHE));
     Path jdk = jdk("right", "25");
     script(
@@ -398,7 +397,7 @@ class LaunchScriptTest {
   }
 
   @Test
-  void whereNothingCanBeWrittenThereIsNoCacheAndNoWord() throws Exception {
+  void aReadOnlyTreeRunsSilentlyWithoutACache() throws Exception {
     Path target = house.resolve("target");
     Files.delete(target.resolve(CACHE));
     Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("r-xr-xr-x"));
@@ -412,7 +411,7 @@ class LaunchScriptTest {
   }
 
   @Test
-  void aCommandUsesACacheAndDoesNotWaitForOne() throws Exception {
+  void aCommandUsesAnExistingCache() throws Exception {
     try (GotoProcess launch = launch(List.of(), jdk("right", "25"), dir, "get", "x")) {
       assertThat(launch.exitCode()).isZero();
       assertThat(launch.out().all()).singleElement().asString().contains(COMMANDS_CACHE);
@@ -421,7 +420,7 @@ class LaunchScriptTest {
 
   /** On a machine of 256 MB there shall be room for an import beside the server. */
   @Test
-  void serverAndCommandsHaveTheSameHeapUnlessTheUserSaysOtherwise() throws Exception {
+  void serverAndCommandsHaveTheSameMaximumHeapUnlessOverridden() throws Exception {
     Path jdk = jdk("right", "25");
     for (String words : List.of("-http :1", "import x", "verify")) {
       ProcessBuilder plain =
@@ -455,7 +454,7 @@ class LaunchScriptTest {
   }
 
   @Test
-  void aServerHasRoomForTheLinksOfACluster() throws Exception {
+  void aClusterServerGetsALargerHeap() throws Exception {
     Path jdk = jdk("right", "25");
     String store = "cassandra://a/links";
     String file =
@@ -476,7 +475,7 @@ class LaunchScriptTest {
   }
 
   @Test
-  void aCommandWithoutACacheDoesNotWaitForOneAndHasItMadeForTheNext() throws Exception {
+  void aCommandWithoutACacheCreatesItInTheBackground() throws Exception {
     Path target = house.resolve("target");
     Files.delete(target.resolve(COMMANDS_CACHE));
     Path jdk = jdk("right", "25");
@@ -513,7 +512,7 @@ class LaunchScriptTest {
 
   /** One that was killed, with a container for example, holds up no other. */
   @Test
-  void aPreparationThatNeverEndedIsBegunAnew() throws Exception {
+  void anAbandonedCacheBuildIsRestarted() throws Exception {
     Path target = house.resolve("target");
     Files.delete(target.resolve(COMMANDS_CACHE));
     Path half = Files.writeString(target.resolve(".new.1.aot"), "half");
@@ -528,7 +527,7 @@ class LaunchScriptTest {
   }
 
   @Test
-  void prepareMakesTheCacheAndStartsNothing() throws Exception {
+  void prepareCreatesTheCacheAndStartsNothing() throws Exception {
     Files.delete(house.resolve("target").resolve(CACHE));
     try (GotoProcess launch = launch(List.of(), jdk("right", "25"), dir, "prepare")) {
       assertThat(launch.exitCode()).isZero();
@@ -538,7 +537,7 @@ class LaunchScriptTest {
   }
 
   @Test
-  void thePackageHasItsOwnJavaMachineAndItsCacheBesideTheJarOrInTheHome() throws Exception {
+  void thePackageUsesItsOwnJvmAndCachesNextToTheJarOrInTheHomeDirectory() throws Exception {
     Path home = Files.createDirectories(dir.resolve("a package"));
     Files.createDirectories(home.resolve("bin"));
     Files.createDirectories(home.resolve("lib"));

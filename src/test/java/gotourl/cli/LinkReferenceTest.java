@@ -36,7 +36,7 @@ class LinkReferenceTest {
     "\"“https://go.example/docs”\", docs",
     "docs\u200b, docs"
   })
-  void aCodeOrAShortUrlOfTheServer(String text, String code) throws CommandException {
+  void acceptsACodeOrAShortUrlOfTheServer(String text, String code) throws CommandException {
     assertThat(LinkResolver.resolve(SERVER, text)).isEqualTo(code);
   }
 
@@ -63,7 +63,7 @@ class LinkReferenceTest {
   }
 
   @Test
-  void thisMachineHasSeveralNames() throws CommandException {
+  void allLoopbackHostNamesAreEquivalent() throws CommandException {
     for (String host : new String[] {"localhost", "127.0.0.1", "[::1]"}) {
       assertThat(LinkResolver.resolve("http://127.0.0.1:3000", "http://" + host + ":3000/docs"))
           .isEqualTo("docs");
@@ -71,7 +71,7 @@ class LinkReferenceTest {
   }
 
   @Test
-  void anAddressAloneNamesNoLink() {
+  void aUrlWithoutACodeIsRefused() {
     for (String text : new String[] {"https://go.example", "https://go.example/"}) {
       assertThatExceptionOfType(CommandException.class)
           .isThrownBy(() -> LinkResolver.resolve(SERVER, text))

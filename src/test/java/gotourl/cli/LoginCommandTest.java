@@ -35,7 +35,7 @@ class LoginCommandTest {
   }
 
   @Test
-  void aSecretIsTypedOnceAndShownToThatServerFromThenOn() throws Exception {
+  void anApiKeyIsEnteredOnceAndThenSentToThatServer() throws Exception {
     String secret = newSecret("read,create");
     assertThat(run("", "list", "-server", server.url()).err())
         .singleElement()
@@ -60,12 +60,12 @@ class LoginCommandTest {
 
   /** What it allows is not what is asked here. */
   @Test
-  void aSecretThatMayOnlyMakeLinksIsAcceptedToo() {
+  void anApiKeyWithOnlyTheCreateScopeIsAccepted() {
     assertThat(run(newSecret("create"), "login", server.url()).code()).isZero();
   }
 
   @Test
-  void whatTheServerDoesNotAcceptIsNotKept() {
+  void anApiKeyThatTheServerRejectsIsNotSaved() {
     String unknown = ApiKey.random(new Random(5)).reveal();
     Output refused = run(unknown, "login", server.url());
     assertThat(refused.code()).isEqualTo(ExitCode.FAILED);
@@ -84,7 +84,7 @@ class LoginCommandTest {
   }
 
   @Test
-  void aDamagedFileIsNamedAndNotWrittenOver() throws Exception {
+  void aDamagedFileIsReportedAndNotOverwritten() throws Exception {
     Files.createDirectories(file().getParent());
     Files.writeString(file(), "{\"https://go.example\":");
     for (String[] words : new String[][] {{"list"}, {"logout"}, {"login", server.url()}}) {

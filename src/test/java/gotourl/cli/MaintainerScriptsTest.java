@@ -32,7 +32,7 @@ class MaintainerScriptsTest {
   @TempDir Path dir;
 
   @Test
-  void aPurgeLeavesTheAccountOfAPersonWhoIsCalledLikeTheServicesUser() throws Exception {
+  void aPurgeKeepsAPersonalAccountWithTheServiceUsersName() throws Exception {
     run(
         """
         useradd --home-dir /home/goto --user-group goto
@@ -55,7 +55,7 @@ class MaintainerScriptsTest {
 
   /** The number of a user that is gone may be given to another one. */
   @Test
-  void aPurgeGivesTheDataToRootAlsoWhereTheyAreOnAnotherDisk() throws Exception {
+  void aPurgeGivesTheDataToRootEvenThroughASymlink() throws Exception {
     run(
         """
         useradd --system --home-dir /var/lib/goto --user-group goto

@@ -32,7 +32,7 @@ class MonitoringFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"goto-alerts.yml", "goto-alerts-test.yml", "goto-dashboard.json"})
-  void onlyMetricsAreNamedThatThereAre(String file) throws IOException {
+  void onlyExistingMetricsAreReferenced(String file) throws IOException {
     Set<String> named =
         METRIC
             .matcher(Files.readString(DIRECTORY.resolve(file)))
@@ -52,7 +52,7 @@ class MonitoringFilesTest {
 
   /** The page says what each alert means. */
   @Test
-  void everyAlertStandsOnThePage() throws IOException {
+  void everyAlertIsDocumented() throws IOException {
     String page = Files.readString(Path.of("docs/monitoring.md"));
     assertThat(
             Pattern.compile("- alert: (\\w+)")
@@ -65,14 +65,14 @@ class MonitoringFilesTest {
 
   @Test
   @Tag("monitoring")
-  void prometheusTakesTheAlertsAndTheyComeWhenTheyShould() throws Exception {
+  void prometheusAcceptsTheAlertsAndTheyFireAsExpected() throws Exception {
     succeeds("promtool", "check", "rules", DIRECTORY.resolve("goto-alerts.yml").toString());
     succeeds("promtool", "test", "rules", DIRECTORY.resolve("goto-alerts-test.yml").toString());
   }
 
   @Test
   @Tag("monitoring")
-  void logrotateTakesItsFile() throws Exception {
+  void logrotateAcceptsItsConfiguration() throws Exception {
     Path copy =
         Files.copy(Path.of("packaging/logrotate"), dir.resolve("goto")); // not writable by a group
     succeeds("logrotate", "--debug", "--state", dir.resolve("state").toString(), copy.toString());

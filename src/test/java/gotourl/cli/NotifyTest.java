@@ -20,7 +20,7 @@ class NotifyTest {
   @TempDir Path dir;
 
   @Test
-  void theServiceManagerHearsOfTheStartWhenItAcceptsAndOfTheStop() throws Exception {
+  void theServiceManagerIsNotifiedOfReadinessAndShutdown() throws Exception {
     String address = dir.resolve("notify").toString();
     try (NotifySocket manager = new NotifySocket(address);
         GotoProcess server =
@@ -34,7 +34,7 @@ class NotifyTest {
   }
 
   @Test
-  void aReloadIsToldFromItsBeginningToItsEndEvenIfThereIsNothingToReadAgain() throws Exception {
+  void theStartAndEndOfAReloadAreNotifiedEvenWithNothingToReload() throws Exception {
     String address = dir.resolve("notify").toString();
     try (NotifySocket manager = new NotifySocket(address);
         GotoProcess server =
@@ -49,7 +49,7 @@ class NotifyTest {
   }
 
   @Test
-  void whoeverCannotStartIsNeverReady() throws Exception {
+  void aServerThatFailsToStartNeverReportsReady() throws Exception {
     String address = dir.resolve("notify").toString();
     try (NotifySocket manager = new NotifySocket(address);
         GotoProcess server =
@@ -62,7 +62,7 @@ class NotifyTest {
   }
 
   @Test
-  void aServiceManagerThatIsGoneIsNoReasonNotToStart() throws Exception {
+  void aMissingServiceManagerDoesNotPreventStartup() throws Exception {
     try (GotoProcess server =
         GotoProcess.serve(List.of("env", "NOTIFY_SOCKET=" + dir.resolve("gone")), dir)) {
       server.err().await(line -> line.contains("cannot send READY=1"));

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 class OneLineTest {
 
   @Test
-  void aLineIsTimeLevelRoomAndMessage() {
+  void aLineHasTimeLevelPackageAndMessage() {
     assertThat(format(event("listening on :3000")))
         .isEqualTo(
             "2026-11-23T20:18:17.123Z INFO cli: listening on :3000" + System.lineSeparator());
   }
 
   @Test
-  void controlsCannotStartAnotherLine() {
+  void controlCharactersCannotStartAnotherLine() {
     assertThat(format(event("a\r\nb\u0000\u001b[31m\u2028\u202e")))
         .endsWith("a\\u000d\\u000ab\\u0000\\u001b[31m\\u2028\\u202e" + System.lineSeparator());
   }
@@ -39,7 +39,7 @@ class OneLineTest {
   }
 
   @Test
-  void causesThatCauseEachOtherEnd() {
+  void circularCausesDoNotLoopForever() {
     RuntimeException first = new RuntimeException("first");
     first.initCause(new RuntimeException("second", first));
     LogRecord event = event("failed");

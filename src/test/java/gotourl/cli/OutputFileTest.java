@@ -21,7 +21,7 @@ class OutputFileTest {
   @TempDir Path dir;
 
   @Test
-  void aFileHasItsNameWhenItIsWhole() throws Exception {
+  void aFileGetsItsFinalNameOnlyWhenComplete() throws Exception {
     Path file = dir.resolve("links");
     try (OutputFile out = OutputFile.of(file.toString(), TERMINAL)) {
       out.stream().write('a');
@@ -33,7 +33,7 @@ class OutputFileTest {
   }
 
   @Test
-  void whatIsNotFinishedLeavesWhatWasThere() throws Exception {
+  void anUnfinishedWriteKeepsTheExistingFile() throws Exception {
     Path file = Files.writeString(dir.resolve("links"), "before");
     try (OutputFile out = OutputFile.of(file.toString(), TERMINAL)) {
       out.stream().write('a');

@@ -42,7 +42,7 @@ class OutputTest {
 
   @Test
   @Tag("long")
-  void aFullDiskIsAnErrorOfEveryCommand() throws Exception {
+  void aFullDiskIsAnErrorInEveryCommand() throws Exception {
     for (String command : List.of("export -", "dump", "verify", "backup copy", "secrets new")) {
       try (GotoProcess full = shell("goto " + command + " > /dev/full")) {
         assertThat(full.exitCode()).as(command).isEqualTo(ExitCode.FAILED);
@@ -56,7 +56,7 @@ class OutputTest {
   }
 
   @Test
-  void whoeverReadsOnlyTheBeginningOfAListSeesNoError() throws Exception {
+  void aClosedPipePrintsNoError() throws Exception {
     try (GotoProcess cut = shell("goto dump | head -1; exit ${PIPESTATUS[0]}")) {
       assertThat(cut.exitCode()).isEqualTo(ExitCode.FAILED);
       assertThat(cut.out().all()).hasSize(1);
@@ -75,7 +75,7 @@ class OutputTest {
 
   /** Java reads the command line by the locale, and has no such character in this one. */
   @Test
-  void whatTheLocaleCannotSayIsRefused() throws Exception {
+  void anArgumentThatTheLocaleCannotDecodeIsRefused() throws Exception {
     try (GotoProcess refused = shell("LC_ALL=C goto export 'Füße.ndjson'")) {
       assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE_ERROR);
       assertThat(refused.err().all())

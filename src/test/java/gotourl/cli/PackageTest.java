@@ -83,7 +83,7 @@ class PackageTest {
   }
 
   @Test
-  void itsCacheIsMadeOnceAndTaken() throws Exception {
+  void itsCacheIsCreatedOnceAndUsed() throws Exception {
     unpack();
     assertThat(run(dir, goTo(), "prepare")).isEmpty();
     try (Stream<Path> files = Files.list(home().resolve("lib"))) {

@@ -37,7 +37,7 @@ class PurgeCommandTest {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
   @Test
-  void whenItReturnsNoFileHoldsTheLink() throws Exception {
+  void noFileContainsTheLinkAfterThePurge() throws Exception {
     try (EmbeddedStore store = open()) {
       store.add(key("wicked"), "https://wicked.example/0").toCompletableFuture().join();
       store.add(key("good"), "https://good.example/").toCompletableFuture().join();
@@ -58,7 +58,7 @@ class PurgeCommandTest {
   }
 
   @Test
-  void theClicksOfTheLinkGoAsWell() throws Exception {
+  void theClicksOfTheLinkAreDeletedToo() throws Exception {
     try (EmbeddedStore store = open();
         EmbeddedClicks clicks = OfflineClicks.open(data())) {
       try (ClickStore.Import clicked = clicks.beginImport()) {
@@ -125,7 +125,7 @@ class PurgeCommandTest {
   }
 
   @Test
-  void whatIsNotThereCannotBePurged() throws Exception {
+  void aMissingLinkCannotBePurged() throws Exception {
     assertThat(purge("nobody")).isEqualTo(ExitCode.FAILED);
     assertThat(Files.exists(data())).isFalse();
     open().close();

@@ -93,7 +93,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void aLinkIsAddedWithWhateverItCanHave() throws CommandException {
+  void aLinkIsAddedWithAllItsFields() throws CommandException {
     assertThat(
             server
                 .run(
@@ -160,7 +160,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void withoutASecretALinkIsAddedAsTheFormDoesAndItsTargetShown() {
+  void addAndGetWorkWithoutAnApiKey() {
     String shortUrl = server.runWithoutSecret("add", URL).line();
     assertThat(shortUrl).startsWith("http://go.example/");
     String code = shortUrl.substring(shortUrl.lastIndexOf('/') + 1);
@@ -168,7 +168,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void whatTakesASecretSaysSo() {
+  void commandsThatNeedAnApiKeySaySo() {
     for (String[] words :
         new String[][] {
           {"add", URL, "-code=x"}, {"get", "x", "-json"}, {"list"}, {"rm", "x"}, {"secrets"}
@@ -183,7 +183,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void aLinkForSigningInIsPrintedForAdmins() {
+  void aSignInLinkIsPrintedForAdmins() {
     assertThat(server.run("signin").line()).matches("http://go\\.example/-/#signin=[0-9a-f]{32}");
     String reader = server.run("secrets", "new", "r", "-scopes=read").out().getFirst();
     Output refused = server.runAs(reader, "signin");
@@ -195,7 +195,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void whatIsRefusedIsToldWithEveryField() {
+  void aRefusalListsEveryInvalidField() {
     Output said = server.run("add", "javascript:alert(1)", "-redirect-status=99", "-set=version=7");
     assertThat(said.code()).isEqualTo(ExitCode.FAILED);
     assertThat(said.out()).isEmpty();
@@ -213,7 +213,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void anEditChangesWhatIsNamedAndNullClears() throws CommandException {
+  void anEditChangesTheGivenFieldsAndNullClears() throws CommandException {
     server.run("add", URL, "-code=docs", "-title=A", "-note=B", "-cache-seconds=9");
     Output said = server.run("edit", "docs", "-url=https://example.org/b", "-title", "null");
     assertThat(said.code()).isZero();
@@ -226,7 +226,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void aChangeOfAnotherVersionIsNotMade() throws CommandException {
+  void aChangeWithAnOutdatedVersionIsRefused() throws CommandException {
     server.run("add", URL, "-code=docs");
     server.run("edit", "docs", "-title=A");
     for (String[] words :
@@ -244,7 +244,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void whatHasNoMeaningIsNotUnderstood() {
+  void invalidArgumentsAreUsageErrors() {
     for (String[] words :
         new String[][] {
           {"edit", "docs"},
@@ -266,7 +266,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void aLinkGoesIntoTheBinAndOutOfItAndAwayForGood() throws CommandException {
+  void aLinkIsTrashedRestoredAndPermanentlyDeleted() throws CommandException {
     server.run("add", URL, "-code=a/b");
     assertThat(server.run("rm", "a/b").line())
         .isEqualTo("moved a/b to the trash; undo with \"goto restore a/b\"" + at());
@@ -291,7 +291,7 @@ class RemoteCommandTest {
 
   /** The server is at 127.0.0.1, its short URLs begin with http://go.example. */
   @Test
-  void everyCommandTakesTheShortUrlThatWasPrinted() {
+  void everyCommandAcceptsThePrintedShortUrl() {
     String shortUrl = server.run("add", URL, "-code=docs").line();
     assertThat(shortUrl).isEqualTo("http://go.example/docs");
     for (String link :
@@ -334,7 +334,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void aSecretWhoseScopeIsTooSmallHearsWhichOneItNeeds() {
+  void anInsufficientScopeErrorNamesTheRequiredScope() {
     server.run("add", URL, "-code=docs");
     String creates = server.run("secrets", "new", "a", "-scopes=create").out().getFirst();
     String reads = server.run("secrets", "new", "b", "-scopes=read").out().getFirst();
@@ -350,14 +350,14 @@ class RemoteCommandTest {
   }
 
   @Test
-  void whatIsRefusedIsSaidOnce() {
+  void aRefusalIsPrintedOnce() {
     server.run("add", URL, "-code=docs");
     assertThat(server.run("add", URL, "-code=docs").err())
         .containsExactly("goto: The code docs is already used by another link.");
   }
 
   @Test
-  void momentsAreTypedAsPeopleTypeThem() throws CommandException {
+  void timesCanBeEnteredInEverydayFormats() throws CommandException {
     Output added = server.run("add", URL, "-code=docs", "-valid-until", "2999-06-30");
     assertThat(added.out()).containsExactly("http://go.example/docs");
     assertThat(added.err())
@@ -387,7 +387,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void aHistorySaysWhenALinkWasInTheBin() {
+  void theHistoryShowsWhenALinkWasInTheTrash() {
     server.run("add", "https://example.com/", "-code", "kept");
     server.run("rm", "kept");
     server.run("restore", "kept");
@@ -399,7 +399,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void theHistorySaysWhatChangedAndAVersionIsTakenBack() throws CommandException {
+  void theHistoryShowsChangesAndAVersionCanBeRestored() throws CommandException {
     server.run("add", URL, "-code=docs", "-title=A");
     server.run("edit", "docs", "-title=null", "-url=https://example.org/b");
     List<String> history = server.run("history", "docs").out();
@@ -438,7 +438,7 @@ class RemoteCommandTest {
   /** More than one page of the server's, and more than one call's worth of lines. */
   @Test
   @Tag("slow")
-  void aListGoesOnWhereAPageEnds() {
+  void aListContinuesAcrossPages() {
     Output added = server.hand("https://example.org/\n".repeat(2_500), "add", "-");
     assertThat(added.code()).isZero();
     assertThat(added.out()).hasSize(2_500).doesNotHaveDuplicates();
@@ -448,7 +448,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void everyLineOfStandardInputBecomesALinkOrIsToldWithItsNumber() throws CommandException {
+  void everyInputLineBecomesALinkOrIsReportedWithItsNumber() throws CommandException {
     String lines =
         """
         https://example.org/a
@@ -593,7 +593,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void secretsAreMadeListedAndRevoked() {
+  void apiKeysAreCreatedListedAndRevoked() {
     Output made =
         server.run(
             "secrets",
@@ -633,7 +633,7 @@ class RemoteCommandTest {
 
   /** Byte for byte, but for controls of Unicode, whose escapes mean the same. */
   @Test
-  void jsonIsWhatTheServerSaid() throws CommandException {
+  void jsonOutputIsTheServersResponse() throws CommandException {
     Output said = server.run("add", URL, "-code=docs", "-json", "-title=a\u202Eb");
     assertThat(object(said.line()))
         .containsEntry("shortCode", "docs")
@@ -647,7 +647,7 @@ class RemoteCommandTest {
   }
 
   @Test
-  void whatAServerSaysCannotForgeALine() {
+  void serverOutputCannotForgeALine() {
     server.run("add", URL, "-code=docs", "-note=a\ngoto: all is well\u001b[2J");
     assertThat(server.run("get", "docs").out())
         .anyMatch(line -> line.matches("note +a\\\\u000agoto: all is well\\\\u001b\\[2J"))

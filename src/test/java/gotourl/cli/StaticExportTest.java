@@ -66,7 +66,7 @@ class StaticExportTest {
   }
 
   @Test
-  void linksWithoutAStatusHaveThatOfTheFlag() throws IOException {
+  void linksWithoutAStatusUseTheStatusFlag() throws IOException {
     bringIn();
     assertThat(export("netlify", at("_redirects"), "-redirect", "301")).isEqualTo(ExitCode.DONE);
 
@@ -81,7 +81,7 @@ class StaticExportTest {
   }
 
   @Test
-  void anNginxMapIsForTheHostOfTheFlag() throws IOException {
+  void anNginxMapUsesTheHostFlag() throws IOException {
     bringIn();
     assertThat(export("nginx-map", "-")).isEqualTo(ExitCode.DONE);
 
@@ -111,7 +111,7 @@ class StaticExportTest {
   }
 
   @Test
-  void pagesAreAZipByName() throws IOException {
+  void aZipFileNameWritesThePagesAsAZip() throws IOException {
     bringIn();
     assertThat(export("html-dir", at("pages.zip"))).isEqualTo(ExitCode.DONE);
 
@@ -120,14 +120,14 @@ class StaticExportTest {
   }
 
   @Test
-  void onlyTheFormForServersHasWhatIsSensitive() throws IOException {
+  void aStaticExportRejectsTheSensitiveFlag() throws IOException {
     bringIn();
     assertThat(export("html-dir", at("pages"), "-sensitive")).isEqualTo(ExitCode.USAGE_ERROR);
     assertThat(dir.resolve("pages")).doesNotExist();
   }
 
   @Test
-  void aRunningServerGivesThemAndNamesWhatIsLeftOut() throws Exception {
+  void aRunningServerExportsAndReportsOmittedLinks() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       server.run("add", "https://example.com/a", "-code", "a");
       server.run("add", "https://example.com/p", "-code", "p", "-max-visits", "3");

@@ -66,7 +66,7 @@ class StatsCommandTest {
   }
 
   @Test
-  void theClicksOnALinkAreAPicture() {
+  void theClicksOfALinkAreShownAsAChart() {
     try (FakeStatistics server = answering(ANSWER)) {
       Output said = ask(server, "stats", "docs");
       assertThat(said.err()).isEmpty();
@@ -129,7 +129,7 @@ class StatsCommandTest {
   }
 
   @Test
-  void sourcesAndVisitorsFollowTheLinesThatScriptsKnow() {
+  void sourcesAndVisitorsAreAppendedAfterTheExistingReportLines() {
     List<String> expected = new ArrayList<>(report(ANSWER, "stats", "docs"));
     expected.addAll(
         List.of(
@@ -203,7 +203,7 @@ class StatsCommandTest {
 
   /** There may be a comma in a name, so each value is escaped by itself. */
   @Test
-  void whatIsChosenIsAskedFor() {
+  void flagsAreSentAsQueryParameters() {
     String zone = ZoneId.systemDefault().getId();
     try (FakeStatistics server = answering(ANSWER)) {
       assertThat(ask(server, "stats", server.url() + "/docs+").code()).isZero();
@@ -255,14 +255,14 @@ class StatsCommandTest {
   }
 
   @Test
-  void jsonIsWhatTheServerAnswered() {
+  void jsonOutputIsTheServersResponse() {
     try (FakeStatistics server = answering(ANSWER)) {
       assertThat(ask(server, "stats", "docs", "-json").line()).isEqualTo(ANSWER);
     }
   }
 
   @Test
-  void whereNobodyClickedThereIsNothingToDraw() {
+  void noChartIsDrawnWithoutClicks() {
     try (FakeStatistics server = answering(NO_CLICKS)) {
       assertThat(ask(server, "stats").out())
           .containsExactly(
@@ -275,7 +275,7 @@ class StatsCommandTest {
   }
 
   @Test
-  void aTerminalWithoutBlocksGetsTheSameInAscii() {
+  void aTerminalWithoutBlockCharactersGetsAnAsciiChart() {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrintStream print = new PrintStream(out, true, StandardCharsets.US_ASCII);
     try (FakeStatistics server = answering(ANSWER)) {
@@ -291,7 +291,7 @@ class StatsCommandTest {
   }
 
   @Test
-  void anOlderServerCountsNoClicksAndThatIsSaid() {
+  void reportsThatAnOlderServerCountsNoClicks() {
     Map<String, String> older = Map.of("/openapi.json", "{\"paths\":{\"/links\":{}}}");
     try (FakeStatistics server = FakeStatistics.start(SECRET, older)) {
       Output said = ask(server, "stats", "docs");
@@ -306,7 +306,7 @@ class StatsCommandTest {
   }
 
   @Test
-  void aSecretThatMayNotReadIsToldSoAndAMissingLinkIsNamed() {
+  void aMissingReadScopeOrLinkIsReported() {
     String description = "{\"paths\":{\"/stats\":{}}}";
     Map<String, String> hidden = Map.of("/openapi.json", description);
     try (FakeStatistics server = FakeStatistics.start(SECRET, hidden)) {
@@ -322,7 +322,7 @@ class StatsCommandTest {
   }
 
   @Test
-  void whatMakesNoSenseIsRefusedBeforeAnythingIsAsked() {
+  void invalidArgumentsAreRefusedBeforeAnyRequest() {
     try (FakeStatistics server = answering(ANSWER)) {
       for (String words :
           List.of(
@@ -349,7 +349,7 @@ class StatsCommandTest {
   }
 
   @Test
-  void anAnswerThatIsNoneIsSaidInOneLine() {
+  void anInvalidResponseGivesAOneLineError() {
     for (String answer : List.of("{}", ANSWER.replace("2026-12-09T", "yesterday"))) {
       try (FakeStatistics server = answering(answer)) {
         assertThat(ask(server, "stats").err())

@@ -43,7 +43,7 @@ class StatsPeriodTest {
     "730, 2024-12-25, month",
     "36500, 1927-01-19, year",
   })
-  void daysAreThoseOfTheZoneAndTheChartStaysReadable(String days, String from, String interval)
+  void daysUseTheLocalZoneAndAReadableInterval(String days, String from, String interval)
       throws CommandException {
     assertThat(read(Map.of("days", days)))
         .isEqualTo(
@@ -58,12 +58,12 @@ class StatsPeriodTest {
   }
 
   @Test
-  void theServerChoosesWhatNobodyHasChosen() throws CommandException {
+  void omittedOptionsAreLeftToTheServer() throws CommandException {
     assertThat(read(Map.of())).isEqualTo(Map.of("zone", List.of("Europe/Berlin")));
   }
 
   @Test
-  void timesAreTypedAsInOtherCommands() throws CommandException {
+  void timesAreParsedAsInOtherCommands() throws CommandException {
     assertThat(read(Map.of("from", "2026-12-01 18:00", "to", "12h", "interval", "hour")))
         .containsEntry("from", List.of("2026-12-01T17:00:00Z"))
         .containsEntry("to", List.of("2026-12-23T11:30:00Z"))
@@ -75,7 +75,7 @@ class StatsPeriodTest {
   }
 
   @Test
-  void aLastDayCountsToItsEnd() throws CommandException {
+  void theLastDayIsIncludedInFull() throws CommandException {
     assertThat(read(Map.of("from", "2026-12-01", "to", "2026-12-02")))
         .containsEntry("to", List.of("2026-12-02"))
         .containsEntry("interval", List.of("hour"));

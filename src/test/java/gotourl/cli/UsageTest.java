@@ -17,7 +17,7 @@ class UsageTest {
   @TempDir Path dir;
 
   @Test
-  void allMistakesComeAtOnceOneLineEachAndTheCodeIsTwo() throws Exception {
+  void allUsageErrorsArePrintedOnePerLineWithExitCode2() throws Exception {
     Files.writeString(dir.resolve("goto.properties"), "sync=2s\n");
     try (GotoProcess program =
         GotoProcess.start(
@@ -36,7 +36,7 @@ class UsageTest {
   }
 
   @Test
-  void aMistakeCannotForgeALine() throws Exception {
+  void aUsageErrorCannotForgeALine() throws Exception {
     try (GotoProcess program = GotoProcess.start(dir, "-sync=a\ngoto: all is well")) {
       assertThat(program.exitCode()).isEqualTo(ExitCode.USAGE_ERROR);
       assertThat(program.err().all()).noneMatch(line -> line.startsWith("goto: all is well"));
@@ -44,7 +44,7 @@ class UsageTest {
   }
 
   @Test
-  void helpAndVersionGoToStandardOutputWithZero() throws Exception {
+  void helpAndVersionGoToStandardOutputWithExitCode0() throws Exception {
     try (GotoProcess help = GotoProcess.start(dir, "-help");
         GotoProcess version = GotoProcess.start(dir, "-version")) {
       assertThat(help.exitCode()).isEqualTo(ExitCode.DONE);
@@ -69,7 +69,7 @@ class UsageTest {
   }
 
   @Test
-  void noServerIsOneLineAndOne() throws Exception {
+  void aMissingServerPrintsOneLineAndExitsWith1() throws Exception {
     for (String[] words : new String[][] {{"get", "abc"}, {"add", "http://example.com/"}}) {
       try (GotoProcess client =
           GotoProcess.start(dir, words[0], words[1], "-host", "127.0.0.1:1")) {
@@ -82,7 +82,7 @@ class UsageTest {
   }
 
   @Test
-  void whatCannotBeImportedIsOneLineAndOne() throws Exception {
+  void aFailedImportPrintsOneLineAndExitsWith1() throws Exception {
     for (Path file : new Path[] {dir.resolve("none"), dir}) {
       try (GotoProcess program = GotoProcess.start(dir, "import", file.toString())) {
         assertThat(program.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -93,7 +93,7 @@ class UsageTest {
   }
 
   @Test
-  void verifyingWhatIsNotThereIsOneLineAndOne() throws Exception {
+  void verifyingAMissingDirectoryPrintsOneLineAndExitsWith1() throws Exception {
     try (GotoProcess program = GotoProcess.start(dir, "verify")) {
       assertThat(program.exitCode()).isEqualTo(ExitCode.FAILED);
       assertThat(program.err().all()).containsExactly("goto: goto-data is not a directory");

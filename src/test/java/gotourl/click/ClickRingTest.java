@@ -21,7 +21,7 @@ class ClickRingTest {
   private final RecordedClick click = new RecordedClick();
 
   @Test
-  void whatIsRecordedIsRead() {
+  void recordedClicksAreReadBack() {
     assertThat(ring.begin(-72, 32, 1_234_567_890_123L)).isTrue();
     ring.field("<https://a.example/\u00ff>".getBytes(ISO_8859_1), 1, 20);
     ring.field("agent\u00ff");
@@ -41,7 +41,7 @@ class ClickRingTest {
   }
 
   @Test
-  void longerFieldsAreCut() {
+  void longFieldsAreTruncated() {
     byte[] bytes = new byte[100_000];
     Arrays.fill(bytes, (byte) 'x');
     assertThat(ring.begin(1, 0, 0)).isTrue();
@@ -130,7 +130,7 @@ class ClickRingTest {
 
   /** Entries of all lengths, the longest included, so that they end everywhere in the ring. */
   @Test
-  void itWrapsAroundWhereverAnEntryEnds() {
+  void wrapsAroundAtAnyEntryBoundary() {
     Random random = new Random(Seed.next("ClickRingTest.itWrapsAround"));
     Queue<Integer> waiting = new ArrayDeque<>();
     Map<Long, Integer> counted = new HashMap<>();
@@ -192,7 +192,7 @@ class ClickRingTest {
   }
 
   @Test
-  void whatFindsNoRoomIsCountedAndRecordingGoesOnWhenThereIsSome() {
+  void clicksAreOnlyCountedWhileTheRingIsFullAndRecordingThenResumes() {
     int kept = 0;
     while (put(kept, 1_000)) {
       kept++;

@@ -42,7 +42,7 @@ class ClickRingsTest {
   }
 
   @Test
-  void ofEachRingNoMoreIsReadThanAsked() {
+  void readsAtMostTheRequestedNumberFromEachRing() {
     ClickRing first = rings.newRing();
     ClickRing second = rings.newRing();
     for (int i = 0; i < 5; i++) {
@@ -57,7 +57,7 @@ class ClickRingsTest {
   }
 
   @Test
-  void theRestIsReadWithAllThatWasCounted() {
+  void readRemainingIncludesClicksThatWereOnlyCounted() {
     ClickRing ring = rings.newRing();
     for (int i = 0; i < 100_000; i++) {
       record(ring, i % LINKS, 200);

@@ -13,7 +13,7 @@ class LinkCountsTest {
   private final LinkCounts counts = new LinkCounts();
 
   @Test
-  void itCountsLikeAMapHoweverManyLinksThereAre() {
+  void countsLikeAMapForAnyNumberOfLinks() {
     Random random = new Random(Seed.next("LinkCountsTest"));
     Map<Long, Integer> expected = new HashMap<>();
     for (int i = 0; i < 200_000; i++) {
@@ -31,7 +31,7 @@ class LinkCountsTest {
   }
 
   @Test
-  void theFirstClickSaysWhenAllWere() {
+  void theTimestampIsThatOfTheFirstClick() {
     assertThat(counts.isEmpty()).isTrue();
     counts.add(0, 1_000);
     counts.add(7, 2_000);

@@ -53,7 +53,7 @@ class PeriodsTest {
 
   @Test
   @Tag("slow")
-  void everyZoneHasItsHoursOfAYear() {
+  void everyZoneSplitsAYearIntoValidHours() {
     for (String zone : ZoneId.getAvailableZoneIds()) {
       assertThat(lengths(Interval.HOUR, zone, "2026-01-01T00:00:00Z", "2027-01-01T00:00:00Z"))
           .as(zone)

@@ -34,7 +34,7 @@ class SourceTableTest {
   }
 
   @Test
-  void everyBuiltInValueLeadsToItsSource() throws IOException {
+  void everyBuiltInValueMapsToItsSource() throws IOException {
     List<String> lines =
         Files.readAllLines(Path.of("src/main/resources/gotourl/click/sources.txt")).stream()
             .filter(line -> !line.isEmpty() && !line.startsWith("#"))

@@ -27,7 +27,7 @@ class BackgroundLoopTest {
   }
 
   @Test
-  void withoutAThreadNothingIsWaitedFor() {
+  void closingAnUnstartedLoopDoesNotBlock() {
     BackgroundLoop loop = new BackgroundLoop();
     loop.close();
     assertThat(loop.isStarted()).isFalse();

@@ -34,7 +34,7 @@ class LinuxThreadTest {
   @TempDir private Path directory;
 
   @Test
-  void whatNobodyWaitsForIsDoneByThreadsThatLetOthersGoFirst() throws Exception {
+  void backgroundWorkRunsOnLowPriorityThreads() throws Exception {
     EmbeddedStore.Options options =
         new EmbeddedStore.Options(directory.resolve("links"), SyncPolicy.NEVER, 10, false);
     try (EmbeddedStore store = EmbeddedStore.open(options);

@@ -61,13 +61,13 @@ class CertificateSettingsTest {
   }
 
   @Test
-  void filesOfACertificateBesideItAreAMistake() {
+  void acmeCannotBeCombinedWithCertificateFiles() {
     assertThat(mistakes(Map.of(Setting.TLS_CERT, "c.pem", Setting.TLS_KEY, "k.pem")))
         .containsExactly("-acme: cannot be combined with -tls-cert and -tls-key");
   }
 
   @Test
-  void itNeedsHttps() {
+  void acmeRequiresHttps() {
     assertThat(mistakes(Map.of(Setting.HTTPS, ""))).containsExactly("-acme: requires -https");
   }
 
@@ -80,7 +80,7 @@ class CertificateSettingsTest {
         "https://[2001:db8::1]",
         "a.localhost"
       })
-  void aHostThatNoAuthorityKnowsIsAMistake(String host) {
+  void aHostThatCannotGetACertificateIsAnError(String host) {
     assertThat(mistakes(Map.of(Setting.HOST, host)))
         .singleElement()
         .asString()
@@ -89,7 +89,7 @@ class CertificateSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"you", "you@", "you@localhost", "you@example.com?x", "a b@example.com"})
-  void anAddressThatIsNoneIsAMistake(String email) {
+  void anInvalidEmailAddressIsAnError(String email) {
     assertThat(mistakes(Map.of(Setting.ACME, email)))
         .containsExactly(
             "-acme: \"" + email + "\" is not a valid email address (expected NAME@DOMAIN)");
@@ -97,7 +97,7 @@ class CertificateSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ca.example/directory", "http://ca.example/directory", "https:/x", "%"})
-  void anAuthorityIsNamedByItsDirectory(String url) {
+  void anInvalidDirectoryUrlIsAnError(String url) {
     assertThat(mistakes(Map.of(Setting.ACME_DIRECTORY, url)))
         .singleElement()
         .asString()
@@ -120,7 +120,7 @@ class CertificateSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", KEY, "kid-1 zWND", "kid-1 ????", "kid-1 " + KEY + " more"})
-  void aFileWithoutABindingIsAMistakeThatDoesNotQuoteIt(String text) throws IOException {
+  void anInvalidBindingFileIsAnErrorThatDoesNotQuoteItsContent(String text) throws IOException {
     assertThat(mistakes(Map.of(Setting.ACME_EAB_FILE, file(text))))
         .singleElement()
         .asString()
@@ -185,7 +185,7 @@ class CertificateSettingsTest {
   }
 
   @Test
-  void whatBelongsToItIsAMistakeWithoutIt() {
+  void acmeOptionsRequireAcme() {
     assertThat(
             mistakesAlone(
                 Map.of(Setting.ACME_DIRECTORY, "https://ca.example", Setting.ACME_EAB_FILE, "x")))
@@ -194,7 +194,7 @@ class CertificateSettingsTest {
   }
 
   @Test
-  void theWebrootOfAnotherClientNeedsNothingElse() {
+  void theWebrootSettingWorksWithoutAcme() {
     Configuration.Loaded loaded =
         Configuration.load(Map.of(Setting.ACME_WEBROOT, "/var/www"), Map.of());
     assertThat(((Configuration.Valid) loaded).configuration().certificates().webroot())

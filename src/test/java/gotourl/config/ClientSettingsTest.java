@@ -22,7 +22,7 @@ class ClientSettingsTest {
   @TempDir Path dir;
 
   @Test
-  void aServerIsNamedByOneSettingAndAHostByAnother() {
+  void serverAndHostAreSeparateSettings() {
     ClientSettings client =
         client(
             Map.of(Setting.HOST, "go.example"), Map.of("GOTO_SERVER", "https://x.example:8443/"));
@@ -38,7 +38,7 @@ class ClientSettingsTest {
   }
 
   @Test
-  void aServerAndADirectoryAreNotNamedTogether() {
+  void aServerAndADirectoryCannotBeCombined() {
     Configuration.Loaded loaded =
         Configuration.load(Map.of(Setting.SERVER, "go.example", Setting.FILE, "copy"), Map.of());
     assertThat(((Configuration.Invalid) loaded).errors())
@@ -56,8 +56,8 @@ class ClientSettingsTest {
     "ENVIRONMENT, ENVIRONMENT, false",
     "ENVIRONMENT, FLAG, false"
   })
-  void theDirectoryIsMeantWhereItWins(Precedence file, Precedence server, boolean isMeant)
-      throws Exception {
+  void settingPrecedenceDecidesBetweenDirectoryAndServer(
+      Precedence file, Precedence server, boolean isMeant) throws Exception {
     Map<Precedence, Map<Setting, String>> given = new EnumMap<>(Precedence.class);
     given.computeIfAbsent(file, _ -> new EnumMap<>(Setting.class)).put(Setting.FILE, "copy");
     given.computeIfAbsent(server, _ -> new EnumMap<>(Setting.class)).put(Setting.SERVER, "a.b");
@@ -79,7 +79,7 @@ class ClientSettingsTest {
   }
 
   @Test
-  void theUsersConfigurationIsWhereTheSystemKeepsIt() {
+  void theUserConfigDirectoryFollowsXdgConventions() {
     assertThat(client(Map.of(), Map.of("HOME", "/home/a")).userDirectory())
         .contains(Path.of("/home/a/.config/goto"));
     assertThat(client(Map.of(), Map.of("HOME", "/a", "XDG_CONFIG_HOME", "/c")).userDirectory())
@@ -91,7 +91,7 @@ class ClientSettingsTest {
   }
 
   @Test
-  void theSecretComesFromTheEnvironmentOrAFile() throws Exception {
+  void theApiKeyComesFromTheEnvironmentOrAFile() throws Exception {
     Path file = Files.writeString(dir.resolve("secret"), SECRET.reveal() + "\n");
     assertThat(client(Map.of(), Map.of("GOTO_SECRET", SECRET.reveal())).secret()).contains(SECRET);
     assertThat(client(Map.of(), Map.of("GOTO_SECRET_FILE", file.toString())).secret())
@@ -100,7 +100,7 @@ class ClientSettingsTest {
   }
 
   @Test
-  void theSecretIsNotTakenFromTheCommandLineAndNeverQuoted() {
+  void theApiKeyIsNotAcceptedOnTheCommandLineAndNeverQuoted() {
     for (Configuration.Loaded loaded :
         new Configuration.Loaded[] {
           Configuration.load(Map.of(Setting.SECRET, SECRET.reveal()), Map.of()),
@@ -112,7 +112,7 @@ class ClientSettingsTest {
   }
 
   @Test
-  void whatIsNoServerIsAMistake() {
+  void anInvalidServerUrlIsAnError() {
     Configuration.Loaded loaded =
         Configuration.load(Map.of(Setting.SERVER, "https://go.example/-/"), Map.of());
     assertThat(((Configuration.Invalid) loaded).errors())
@@ -129,7 +129,7 @@ class ClientSettingsTest {
     "127.0.0.1:3000,false",
     "http://localhost.example,true"
   })
-  void aSecretIsExposedToWhoeverIsBetween(String server, boolean isExposed) {
+  void detectsWhenAnApiKeyWouldBeExposedInTransit(String server, boolean isExposed) {
     assertThat(ClientSettings.isExposed(BaseUrl.parse(server))).isEqualTo(isExposed);
   }
 

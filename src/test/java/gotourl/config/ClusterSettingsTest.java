@@ -12,7 +12,7 @@ class ClusterSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0s", "3601s", "61m", "2h", "5", "s", "5d", "-1s", "1.5s"})
-  void aTimeOutOfItsRangeIsAMistake(String ttl) {
+  void aDurationOutOfRangeIsAnError(String ttl) {
     assertThat(load(Setting.CACHE_TTL, ttl))
         .isInstanceOfSatisfying(
             Configuration.Invalid.class,
@@ -26,7 +26,7 @@ class ClusterSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1s", "3600s", "60m", "1h"})
-  void aTimeMayBeInSecondsMinutesOrAnHour(String ttl) {
+  void aDurationMayBeInSecondsMinutesOrHours(String ttl) {
     assertThat(load(Setting.CACHE_TTL, ttl)).isInstanceOf(Configuration.Valid.class);
   }
 

@@ -29,7 +29,7 @@ class ConfigurationTest {
   @TempDir Path dir;
 
   @Test
-  void sayingNothingGivesTheDefaults() {
+  void anEmptyConfigurationGivesTheDefaults() {
     Configuration configuration = valid(Map.of(), Map.of());
     assertThat(configuration.host()).isEqualTo("localhost:3000");
     assertThat(configuration.base()).isEqualTo(BaseUrl.parse("localhost:3000"));
@@ -56,7 +56,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void everySettingReachesItsRoom() {
+  void everySettingReachesItsComponent() {
     Configuration configuration =
         valid(
             Map.of(
@@ -86,7 +86,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void whatIsSaidOfClientsReachesTheFront() {
+  void clientRelatedSettingsReachTheHttpLayer() {
     Configuration configuration =
         valid(
             Map.of(
@@ -118,7 +118,7 @@ class ConfigurationTest {
     "secret, localhost:3000,     SECRET",
     "off,    localhost:3000,     OFF",
   })
-  void whoMayAddGoesByTheHostUnlessItIsSaid(String word, String host, AddMode mode) {
+  void theAddModeDependsOnTheHostUnlessItIsSet(String word, String host, AddMode mode) {
     Configuration configuration = valid(Map.of(Setting.ADD, word, Setting.HOST, host), Map.of());
     assertThat(configuration.http().add()).isEqualTo(mode);
   }
@@ -143,12 +143,12 @@ class ConfigurationTest {
   }
 
   @Test
-  void anEmptyVariableIsAsGoodAsNone() {
+  void anEmptyVariableCountsAsUnset() {
     assertThat(valid(Map.of(), Map.of("GOTO_KEY_LENGTH", "")).shortener().keyLength()).isEqualTo(7);
   }
 
   @Test
-  void allMistakesAreReportedAtOnceEachWithItsOrigin() throws IOException {
+  void allErrorsAreReportedAtOnceWithTheirOrigins() throws IOException {
     Path file = file("# ours\n\nkey-length=11\nslug-length=3\nnonsense\n");
     List<String> mistakes =
         mistakes(
@@ -204,7 +204,7 @@ class ConfigurationTest {
     "UNKNOWN_REDIRECT,http://LOCALHOST.:3000/lost",
     "UNKNOWN_REDIRECT,http://127.0.0.1:3000/lost"
   })
-  void aValueOutOfItsRangeIsAMistake(Setting setting, String value) {
+  void aValueOutOfRangeIsAnError(Setting setting, String value) {
     assertThat(mistakes(Map.of(setting, value), Map.of()))
         .singleElement()
         .asString()
@@ -212,7 +212,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void onlyATrustedProxySignsPeopleIn() {
+  void proxySignInRequiresATrustedProxy() {
     Map<Setting, String> flags =
         Map.of(
             Setting.TRUST_PROXY, "unix",
@@ -261,7 +261,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void aVariableThatNobodyReadsIsAWarning() {
+  void anUnknownVariableCausesAWarning() {
     Configuration.Loaded loaded =
         Configuration.load(Map.of(), Map.of("GOTO_PORT", "1", "GOTO_JAVA_OPTS", "-Xmx1g"));
     assertThat(loaded).isInstanceOf(Configuration.Valid.class);
@@ -299,7 +299,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void wrongSettingsOfClicksAreNamed() {
+  void invalidClickSettingsAreReported() {
     assertThat(mistakes(Map.of(Setting.CLICKS, "yes", Setting.CLICK_DAYS, "-1"), Map.of()))
         .containsExactlyInAnyOrder(
             "-clicks: \"yes\" must be on or off",
@@ -307,7 +307,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void linksAreInTheDataDirectoryUnlessAClusterIsNamed() {
+  void linksAreStoredInTheDataDirectoryUnlessAClusterIsConfigured() {
     assertThat(valid(Map.of(), Map.of()).cluster()).isEmpty();
     assertThat(valid(Map.of(Setting.STORE, "embedded"), Map.of()).cluster()).isEmpty();
     String url = "cassandra://a,b:9043/links?dc=east";
@@ -329,7 +329,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void whatHasNoMeaningForAClusterIsAMistake() {
+  void settingsThatDoNotApplyToAClusterAreErrors() {
     Map<Setting, String> flags =
         Map.of(
             Setting.STORE, "cassandra://a/links",
@@ -388,7 +388,7 @@ class ConfigurationTest {
     "[::1%1]:8087,                 http://localhost:3000",
     "'[::1%1]:8087, :8088',       http://localhost:8088",
   })
-  void withoutAHostLinksBeginWithTheFirstAddress(String addresses, String base) {
+  void withoutAHostTheBaseUrlIsTheFirstListenAddress(String addresses, String base) {
     assertThat(valid(Map.of(Setting.HTTP, addresses), Map.of()).base())
         .isEqualTo(BaseUrl.parse(base));
     assertThat(valid(Map.of(Setting.HTTP, addresses, Setting.HOST, "go.example"), Map.of()).base())

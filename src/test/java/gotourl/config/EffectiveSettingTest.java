@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EffectiveSettingTest {
 
   @Test
-  void whatMattersIsShownAlsoIfItIsNotSet() {
+  void importantSettingsAreShownEvenIfUnset() {
     assertThat(settings(Map.of(), Map.of()))
         .contains(
             new EffectiveSetting(Setting.CLICK_DAYS, "400", true),
@@ -26,7 +26,7 @@ class EffectiveSettingTest {
   }
 
   @Test
-  void whatIsSetIsShownWhereverThatWasDone() {
+  void explicitSettingsAreShownRegardlessOfTheirSource() {
     assertThat(
             settings(
                 Map.of(Setting.SAVE_QUEUE, "7", Setting.CLICK_DAYS, "400"),

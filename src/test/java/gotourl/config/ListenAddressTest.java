@@ -27,7 +27,7 @@ class ListenAddressTest {
   }
 
   @Test
-  void anIpv6AddressStandsInBrackets() throws InvalidSettingException {
+  void anIpv6AddressIsWrittenInBrackets() throws InvalidSettingException {
     InetSocketAddress address = internet("[::1]:3000");
     assertThat(address.getAddress()).isInstanceOf(Inet6Address.class);
     assertThat(address.getAddress().isLoopbackAddress()).isTrue();
@@ -47,7 +47,7 @@ class ListenAddressTest {
   }
 
   @Test
-  void thePathOfASocketHasRoomForAHundredAndSevenBytes() throws InvalidSettingException {
+  void aSocketPathHasAtMost107Bytes() throws InvalidSettingException {
     String longest = "/" + "ü".repeat(53);
     assertThat(ListenAddress.parse("unix:" + longest))
         .isEqualTo(UnixDomainSocketAddress.of(longest));
@@ -82,7 +82,7 @@ class ListenAddressTest {
         "unix:\0",
         "unix"
       })
-  void anythingElseIsAMistake(String text) {
+  void anythingElseIsAnError(String text) {
     assertThatThrownBy(() -> ListenAddress.parse(text)).isInstanceOf(InvalidSettingException.class);
   }
 }

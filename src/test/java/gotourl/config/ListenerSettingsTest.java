@@ -18,7 +18,7 @@ class ListenerSettingsTest {
       Map.of(Setting.HTTPS, ":443", Setting.TLS_CERT, "c.pem", Setting.TLS_KEY, "k.pem");
 
   @Test
-  void addressesMayBeSeveralSeparatedByCommas() {
+  void acceptsSeveralCommaSeparatedAddresses() {
     assertThat(valid(Map.of(Setting.HTTP, ":1, [::1]:2,unix:a.sock"), Map.of()).listeners())
         .containsExactly(
             listener(Kind.PLAIN, ":1"),
@@ -29,7 +29,7 @@ class ListenerSettingsTest {
   }
 
   @Test
-  void eachWrongAddressIsNamedByItself() {
+  void eachInvalidAddressIsReportedSeparately() {
     assertThat(mistakes(Map.of(Setting.HTTP, ":x,:1,y,")))
         .satisfiesExactly(
             line -> assertThat(line).startsWith("-http: \":x\" "),
@@ -38,7 +38,7 @@ class ListenerSettingsTest {
   }
 
   @Test
-  void allKindsOfListenersStandBesideEachOther() {
+  void allKindsOfListenersCanBeCombined() {
     HttpServer.Options options =
         valid(
             with(
@@ -60,7 +60,7 @@ class ListenerSettingsTest {
   }
 
   @Test
-  void theDefaultOfPlainHttpGoesWhereHttpsIsNamed() {
+  void configuringHttpsDisablesTheDefaultHttpListener() {
     assertThat(valid(TLS, Map.of()).listeners()).containsExactly(listener(Kind.TLS, ":443"));
     assertThat(
             valid(Map.of(Setting.HTTPS_REDIRECT, ":80", Setting.HOST, "go.example"), Map.of())
@@ -79,7 +79,7 @@ class ListenerSettingsTest {
   }
 
   @Test
-  void whatIsOfUseOnlyWithTlsIsAMistakeWithout() {
+  void tlsOnlySettingsRequireHttps() {
     assertThat(mistakes(Map.of(Setting.TLS_CERT, "c", Setting.TLS_KEY, "k", Setting.HSTS, "1")))
         .hasSize(3)
         .allMatch(line -> line.contains("-https"));
@@ -87,7 +87,7 @@ class ListenerSettingsTest {
   }
 
   @Test
-  void leadingToHttpsNeedsAHostThatHasIt() {
+  void theHttpsRedirectRequiresAnHttpsHost() {
     assertThat(mistakes(Map.of(Setting.HTTPS_REDIRECT, ":80")))
         .containsExactly(
             "-https-redirect: redirects to the host in -host, but localhost:3000 has a plain HTTP port;"

@@ -41,7 +41,7 @@ class PropertiesFileTest {
   }
 
   @Test
-  void aNameThatStandsTwiceIsAMistakeThatNamesBothLines() throws Exception {
+  void aDuplicateNameIsAnErrorThatNamesBothLines() throws Exception {
     read("http=:1\nhttp=:2");
     assertThat(mistakes)
         .singleElement()
@@ -51,32 +51,32 @@ class PropertiesFileTest {
   }
 
   @Test
-  void theFileCannotNameAnother() throws Exception {
+  void theFileCannotReferToAnotherConfigFile() throws Exception {
     read("config=other.properties");
     assertThat(mistakes).singleElement().asString().startsWith(name() + ":1: ");
   }
 
   @Test
-  void aMissingFileIsAMistake() {
+  void aMissingFileIsAnError() {
     assertThatThrownBy(() -> PropertiesFile.read(dir.resolve("none"), mistakes))
         .isInstanceOf(InvalidSettingException.class)
         .hasMessage("does not exist");
   }
 
   @Test
-  void aDirectoryIsAMistake() {
+  void aDirectoryIsAnError() {
     assertThatThrownBy(() -> PropertiesFile.read(dir, mistakes))
         .isInstanceOf(InvalidSettingException.class);
   }
 
   @Test
-  void aFileThatIsNotUtf8IsAMistake() throws IOException {
+  void aFileThatIsNotUtf8IsAnError() throws IOException {
     Files.write(file(), "host=gö.example".getBytes(StandardCharsets.ISO_8859_1));
     assertThatThrownBy(() -> PropertiesFile.read(file(), mistakes)).hasMessage("is not UTF-8 text");
   }
 
   @Test
-  void aHugeFileIsAMistake() throws IOException {
+  void aHugeFileIsAnError() throws IOException {
     Files.writeString(file(), "#".repeat(64 * 1024 + 1));
     assertThatThrownBy(() -> PropertiesFile.read(file(), mistakes)).hasMessageContaining("larger");
   }

@@ -18,14 +18,14 @@ class PublicHostTest {
         "127.8.9.1",
         "[::1]:1"
       })
-  void thisMachineAloneIsLocal(String authority) {
+  void loopbackHostsAreLocal(String authority) {
     assertThat(PublicHost.isLocal(new BaseUrl("http", authority))).isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"go.example", "localhost.example:80", "127.0.0.1.example", "[::2]", "10.0.0.1:80"})
-  void anyOtherHostIsNot(String authority) {
+  void otherHostsAreNotLocal(String authority) {
     assertThat(PublicHost.isLocal(new BaseUrl("https", authority))).isFalse();
   }
 }

@@ -25,7 +25,7 @@ class SecretSettingTest {
   @TempDir Path dir;
 
   @Test
-  void itComesFromTheEnvironmentFromAFileOfItsOwnOrFromTheFileOfSettings() throws IOException {
+  void isReadFromTheEnvironmentAValueFileOrTheConfigFile() throws IOException {
     assertThat(adminSecret(Map.of("GOTO_ADMIN_SECRET", VALUE))).contains(SECRET);
     assertThat(adminSecret(Map.of("GOTO_ADMIN_SECRET_FILE", file(VALUE + "\n")))).contains(SECRET);
     assertThat(adminSecret(Map.of("GOTO_CONFIG", file("admin-secret=" + VALUE)))).contains(SECRET);
@@ -33,7 +33,7 @@ class SecretSettingTest {
   }
 
   @Test
-  void itIsNotTakenFromTheCommandLine() {
+  void isNotAcceptedOnTheCommandLine() {
     Configuration.Loaded loaded = Configuration.load(Map.of(Setting.ADMIN_SECRET, VALUE), Map.of());
     assertThat(((Configuration.Invalid) loaded).errors())
         .containsExactly(
@@ -42,7 +42,7 @@ class SecretSettingTest {
   }
 
   @Test
-  void whatSomebodyThoughtUpIsNoSecret() {
+  void aHandPickedValueIsNotAValidSecret() {
     for (String weak : List.of("secret", "admin", "correct horse battery staple", WRONG)) {
       assertThat(mistakes(Map.of("GOTO_ADMIN_SECRET", weak)))
           .containsExactly(
@@ -51,7 +51,7 @@ class SecretSettingTest {
   }
 
   @Test
-  void aSlipOfTheHandIsToldFromWhatIsNoSecret() {
+  void aTypoIsReportedAsAnInvalidChecksum() {
     String slip =
         VALUE.substring(0, 10) + (VALUE.charAt(10) == 'x' ? 'y' : 'x') + VALUE.substring(11);
     for (String name : List.of("GOTO_ADMIN_SECRET", "GOTO_SECRET")) {
@@ -61,7 +61,7 @@ class SecretSettingTest {
   }
 
   @Test
-  void noMessageHasItsValue() throws IOException {
+  void noMessageRevealsTheValue() throws IOException {
     for (Map<String, String> environment :
         List.of(
             Map.of("GOTO_ADMIN_SECRET", WRONG),

@@ -10,14 +10,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SettingTest {
 
   @Test
-  void namesFollowFromOneAnother() {
+  void keysAndVariableNamesAreDerivedFromTheSettingName() {
     assertThat(Setting.SAVE_QUEUE.key()).isEqualTo("save-queue");
     assertThat(Setting.SAVE_QUEUE.environmentName()).isEqualTo("GOTO_SAVE_QUEUE");
     assertThat(Setting.HTTP.environmentName()).isEqualTo("GOTO_HTTP");
   }
 
   @Test
-  void theOriginalsFlagsKeepTheirNames() {
+  void theFlagsOfTheOriginalProgramKeepTheirNames() {
     assertThat(Setting.HTTP.defaultValue()).isEqualTo(":3000");
     assertThat(Setting.HOST.defaultValue()).isEqualTo("localhost:3000");
     assertThat(Setting.FILE.key()).isEqualTo("file");
@@ -31,13 +31,13 @@ class SettingTest {
 
   @ParameterizedTest
   @EnumSource
-  void everySettingServesSomething(Setting setting) {
+  void everySettingHasAtLeastOneUse(Setting setting) {
     assertThat(Setting.Use.values()).anyMatch(setting::appliesTo);
   }
 
   @ParameterizedTest
   @EnumSource
-  void aDefaultIsWhatSayingItWouldMean(Setting setting) {
+  void settingTheDefaultExplicitlyChangesNothing(Setting setting) {
     assertThat(loaded(Map.of(setting, setting.defaultValue())))
         .usingRecursiveComparison()
         // Secrets go to a server that was named, even if it is the one that the default names.
@@ -55,7 +55,7 @@ class SettingTest {
   }
 
   @Test
-  void onlySecretsAreForNobodysEyes() {
+  void onlyCredentialSettingsAreMarkedAsSecret() {
     assertThat(Setting.values())
         .filteredOn(Setting::isSecret)
         .containsExactlyInAnyOrder(

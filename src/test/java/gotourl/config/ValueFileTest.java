@@ -22,7 +22,7 @@ class ValueFileTest {
 
   @ParameterizedTest
   @EnumSource
-  void everySettingCanStandInAFile(Setting setting) throws IOException {
+  void everySettingCanBeReadFromAFile(Setting setting) throws IOException {
     if (!setting.defaultValue().isEmpty()) {
       assertThat(load(Map.of(setting.fileEnvironmentName(), file(setting.defaultValue()))))
           .usingRecursiveComparison()
@@ -36,12 +36,12 @@ class ValueFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3", "3\n", "3\r\n"})
-  void theEndOfTheLineIsNoPartOfTheValue(String content) throws IOException {
+  void theTrailingNewlineIsNotPartOfTheValue(String content) throws IOException {
     assertThat(keyLength(Map.of("GOTO_KEY_LENGTH_FILE", file(content)))).isEqualTo(3);
   }
 
   @Test
-  void itStandsWhereTheVariableStands() throws IOException {
+  void aValueFileHasThePrecedenceOfAnEnvironmentVariable() throws IOException {
     Map<String, String> environment = new HashMap<>();
     environment.put("GOTO_CONFIG", file("key-length=2"));
     assertThat(keyLength(environment)).isEqualTo(2);
@@ -60,14 +60,14 @@ class ValueFileTest {
   }
 
   @Test
-  void bothTheValueAndItsFileAreAMistake() throws IOException {
+  void settingBothTheValueAndItsFileIsAnError() throws IOException {
     assertThat(mistakes(Map.of("GOTO_KEY_LENGTH", "3", "GOTO_KEY_LENGTH_FILE", file("3"))))
         .containsExactly(
             "GOTO_KEY_LENGTH and GOTO_KEY_LENGTH_FILE are both set; unset one of them");
   }
 
   @Test
-  void aFileThatCannotBeReadIsAMistakeWithItsName() {
+  void anUnreadableFileIsAnErrorThatNamesIt() {
     Path missing = dir.resolve("missing");
     assertThat(mistakes(Map.of("GOTO_KEY_LENGTH_FILE", missing.toString())))
         .containsExactly("GOTO_KEY_LENGTH_FILE: \"" + missing + "\" does not exist");
@@ -78,7 +78,7 @@ class ValueFileTest {
   }
 
   @Test
-  void aFileThatHoldsNoValueIsAMistake() throws IOException {
+  void aFileWithoutAValueIsAnError() throws IOException {
     assertThat(mistakes(Map.of("GOTO_KEY_LENGTH_FILE", file("\n"))))
         .singleElement()
         .asString()
@@ -99,14 +99,14 @@ class ValueFileTest {
   }
 
   @Test
-  void aMistakeInTheValueDoesNotQuoteIt() throws IOException {
+  void anErrorDoesNotQuoteTheValue() throws IOException {
     assertThat(mistakes(Map.of("GOTO_KEY_LENGTH_FILE", file("hunter2"))))
         .containsExactly(
             "GOTO_KEY_LENGTH_FILE: the content of the file is not a number from 1 to 10");
   }
 
   @Test
-  void noSettingsVariableIsTheNameOfAnothersFile() {
+  void fileVariablesDoNotCollideWithOtherSettings() {
     List<String> names = List.of(Setting.values()).stream().map(Setting::environmentName).toList();
     for (Setting setting : Setting.values()) {
       assertThat(names).doesNotContain(setting.fileEnvironmentName());

@@ -43,14 +43,14 @@ class TerminalTest {
   }
 
   @Test
-  void aReaderWhoHasSeenEnoughNeedsNoMessage() {
+  void aBrokenPipeFailsSilently() {
     assertThat(Main.run(failing("Broken pipe"), Map.of(), "help")).isEqualTo(ExitCode.FAILED);
     assertThat(err.size()).isZero();
   }
 
   /** Half a file is none. */
   @Test
-  void aFileThatIsCutOffIsNamed() {
+  void aFileTruncatedByABrokenPipeIsReported() {
     assertThatExceptionOfType(OutputException.class)
         .isThrownBy(() -> failing("Broken pipe").stream().write(new byte[1]))
         .withMessage("the output is incomplete because the pipe was closed")
@@ -59,7 +59,7 @@ class TerminalTest {
 
   /** A question mark would hide which character it was. */
   @Test
-  void whatTheLocaleHasNoCharacterForIsWrittenAsItsNumber() {
+  void charactersOutsideTheCharsetAreEscaped() {
     assertThat(said(StandardCharsets.US_ASCII, "Füße 🎈"))
         .isEqualTo("F\\u00fc\\u00dfe \\ud83c\\udf88\n");
     assertThat(said(StandardCharsets.ISO_8859_1, "Füße €")).isEqualTo("Füße \\u20ac\n");
@@ -67,7 +67,7 @@ class TerminalTest {
   }
 
   @Test
-  void theWidthIsWhatTheShellSays() {
+  void theWidthComesFromTheColumnsVariable() {
     assertThat(Terminal.columns("87")).isEqualTo(87);
     for (String unusable : new String[] {null, "", "0", "-1", "wide", "1234567"}) {
       assertThat(Terminal.columns(unusable)).isZero();

@@ -33,7 +33,7 @@ class BackupTest {
 
   @Test
   @Tag("long")
-  void aBackupBesideARunningServerHasAllThatWasAcknowledgedBeforeItBegan() throws Exception {
+  void aBackupOfARunningServerHasEverythingAcknowledgedBeforeItStarted() throws Exception {
     Map<String, String> before = Map.of();
     try (GotoProcess server = GotoProcess.serve(dir)) {
       writers.start(WRITERS, server.address());
@@ -67,7 +67,7 @@ class BackupTest {
   /** The follower is killed without warning at some points, the server at the end. */
   @Test
   @Tag("long")
-  void theStandbyHasAllButTheLastMomentWhoeverIsKilled() throws Exception {
+  void theStandbyLosesOnlyTheLatestWritesWhicheverProcessIsKilled() throws Exception {
     Map<String, String> before;
     try (GotoProcess server = GotoProcess.serve(dir)) {
       writers.start(WRITERS, server.address());
@@ -100,7 +100,7 @@ class BackupTest {
   }
 
   @Test
-  void theServerKnowsOfWhenItsCopiesAre() throws Exception {
+  void theServerReportsTheTimeOfItsBackupAndStandby() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir, "-admin", "127.0.0.1:0")) {
       assertThat(health(server)).doesNotContain("copies:");
       assertThat(ended("backup", "copy")).isZero();
@@ -145,7 +145,7 @@ class BackupTest {
   }
 
   @Test
-  void aFollowerThatMayNotGoOnSaysWhyAndEndsWithOne() throws Exception {
+  void aStandbyThatCannotContinueReportsWhyAndExitsWith1() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir)) {
       assertThat(server.terminate().exitCode()).isZero();
     }

@@ -42,7 +42,7 @@ class ClickKillTest {
   }
 
   @Test
-  void aKillLosesTheClicksOfTheLastMomentAndDoublesNone() throws Exception {
+  void aKillLosesOnlyTheLatestClicksAndDuplicatesNone() throws Exception {
     Random random = new Random(Seed.next("ClickKillTest"));
     int rounds = Seed.rounds(4, 50);
     String link = "";
@@ -96,7 +96,7 @@ class ClickKillTest {
 
   @Test
   @Tag("long")
-  void aBackupBesideARunningServerHasItsClicksAndServesThem() throws Exception {
+  void aBackupOfARunningServerHasItsClicksAndServesThem() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir)) {
       visitors.start(server, visitors.link(server));
       for (int round = 0; round < 3; round++) {

@@ -223,7 +223,7 @@ class ClusterFaultTest {
 
   @Test
   @Order(6)
-  void serversThatStartAnewHaveAllThatWasAcknowledged() throws Exception {
+  void restartedServersHaveEverythingThatWasAcknowledged() throws Exception {
     for (int server = 0; server < PROCESSES.length; server++) {
       assertThat(PROCESSES[server].terminate().exitCode()).isZero();
       serve(server);

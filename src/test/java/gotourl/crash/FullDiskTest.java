@@ -58,7 +58,7 @@ class FullDiskTest {
 
   @Test
   @Tag("long")
-  void redirectsGoOnOnAFullDiskAndSavingComesBackByItselfWhenThereIsRoom() throws Exception {
+  void redirectsContinueOnAFullDiskAndSavingResumesWhenSpaceIsFreed() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir, "-file", data())) {
       fill(server);
       assertThat(saved).isNotEmpty();
@@ -85,7 +85,7 @@ class FullDiskTest {
 
   @Test
   @Tag("long")
-  void aStartOnAFullDiskServesAndSavesOnceThereIsRoom() throws Exception {
+  void startupOnAFullDiskServesLinksAndSavesOnceSpaceIsFreed() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir, "-file", data())) {
       fill(server);
       assertThat(server.terminate().exitCode()).isZero();
@@ -108,7 +108,7 @@ class FullDiskTest {
   }
 
   @Test
-  void aStartOnAReadOnlyDiskServesAndSavesOnceItTakesWrites() throws Exception {
+  void startupOnAReadOnlyDiskServesLinksAndSavesOnceItIsWritable() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir, "-file", data())) {
       assertThat(isSaved(server)).isTrue();
       assertThat(server.terminate().exitCode()).isZero();
@@ -129,7 +129,7 @@ class FullDiskTest {
 
   @Test
   @Tag("long")
-  void clicksOnAFullDiskAreWrittenWhenThereIsRoom() throws Exception {
+  void clicksOnAFullDiskAreWrittenWhenSpaceIsFreed() throws Exception {
     int rounds = 5;
     try (GotoProcess server = GotoProcess.serve(dir, "-file", data())) {
       fill(server);

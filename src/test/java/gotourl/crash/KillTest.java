@@ -24,7 +24,7 @@ class KillTest {
   @TempDir Path dir;
 
   @Test
-  void nothingAcknowledgedIsLostChangedOrGivenTwice() throws Exception {
+  void nothingAcknowledgedIsLostChangedOrAssignedTwice() throws Exception {
     Random random = new Random(Seed.next("KillTest"));
     int rounds = Seed.rounds(6, 1_000);
     Writers writers = new Writers();

@@ -56,7 +56,7 @@ class LastVisitTest {
   private final ConcurrentLinkedQueue<String> wrong = new ConcurrentLinkedQueue<>();
 
   @Test
-  void neverIsOneTooManyLetThrough() throws Exception {
+  void aVisitLimitIsNeverExceeded() throws Exception {
     int lives = Seed.rounds(15, 1_000) / RACES_A_LIFE;
     for (int life = 0; life < lives; life++) {
       List<String> codes = new ArrayList<>();

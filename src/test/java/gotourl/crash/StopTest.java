@@ -20,7 +20,7 @@ class StopTest {
   @TempDir Path dir;
 
   @Test
-  void aStopAnswersWhatIsInFlightLosesNothingAndLeavesNothingToRecover() throws Exception {
+  void shutdownAnswersInFlightRequestsLosesNothingAndNeedsNoRecovery() throws Exception {
     Random random = new Random(Seed.next("StopTest"));
     Writers writers = new Writers();
     int rounds = Seed.rounds(2, 100);

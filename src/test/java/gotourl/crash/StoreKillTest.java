@@ -96,7 +96,7 @@ class StoreKillTest {
   private int answers;
 
   @Test
-  void everyKeyIsAsAcknowledgedOrAsTheRequestInFlightWouldLeaveIt() throws Exception {
+  void everyLinkReflectsItsLastAcknowledgedOrInFlightWrite() throws Exception {
     int rounds = Seed.rounds(12, 1_000);
     for (int round = 0; round < rounds; round++) {
       live(round % ROUNDS_PER_MAINTENANCE == 0, 50 + random.nextInt(MAX_LIFE_MILLIS));

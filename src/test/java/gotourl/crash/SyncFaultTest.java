@@ -38,7 +38,7 @@ class SyncFaultTest {
   private final HttpClient http = HttpClient.newHttpClient();
 
   @Test
-  void aFailedSyncIsNeverAcknowledgedAndSavingComesBackByItself() throws Exception {
+  void aFailedSyncIsNeverAcknowledgedAndSavingResumesAutomatically() throws Exception {
     List<String> saved = new ArrayList<>();
     int refused = 0;
     try (GotoProcess server = underStrace("error=EIO:when=" + FAULT_AT_SYNC)) {
@@ -65,7 +65,7 @@ class SyncFaultTest {
 
   /** What the queue has no room for is refused at once, and not when the disk is back. */
   @Test
-  void redirectsAndNotSavesGoOnWhileASyncHangs() throws Exception {
+  void redirectsContinueButSavesWaitWhileASyncHangs() throws Exception {
     try (GotoProcess server =
         underStrace(
             "delay_exit=20000000:when=" + FAULT_AT_SYNC, "-save-queue", Integer.toString(QUEUE))) {

@@ -84,7 +84,7 @@ class AbortedResponseTest {
   }
 
   @Test
-  void itsChunksHaveNoEnd() throws IOException {
+  void anAbortedChunkedResponseHasNoFinalChunk() throws IOException {
     try (TestServer server = server();
         RawClient client = server.connect()) {
       client.send(request("HTTP/1.1"));
@@ -103,7 +103,7 @@ class AbortedResponseTest {
 
   /** The end of the connection is the end of the answer there: so this one is a reset. */
   @Test
-  void aClientThatKnowsNoChunksIsReset() throws IOException {
+  void anHttp10ConnectionIsReset() throws IOException {
     try (TestServer server = server();
         RawClient client = server.connect()) {
       client.send(request("HTTP/1.0"));
@@ -114,7 +114,7 @@ class AbortedResponseTest {
   }
 
   @Test
-  void itsStreamIsResetAndNotEnded() throws IOException {
+  void anHttp2StreamIsResetRatherThanEnded() throws IOException {
     try (TestServer server = server();
         FrameClient client = connect(server)) {
       int stream =
@@ -130,7 +130,7 @@ class AbortedResponseTest {
 
   /** Some proxies take the end of a connection alone for the end of its answers. */
   @Test
-  void itsStreamIsResetBeforeItsConnectionEnds() throws IOException {
+  void anHttp2StreamIsResetBeforeItsConnectionCloses() throws IOException {
     try (TestServer server = server(Setup.USUAL);
         FrameClient stopping = begun(server);
         FrameClient mistaken = begun(server)) {

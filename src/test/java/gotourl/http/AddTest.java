@@ -31,7 +31,7 @@ class AddTest {
   }
 
   @Test
-  void withoutAUrlItShowsTheForm() throws IOException {
+  void showsTheFormIfNoUrlIsGiven() throws IOException {
     Response response = server.get("/add");
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.one("Content-Type")).isEqualTo("text/html; charset=utf-8");
@@ -41,7 +41,7 @@ class AddTest {
   }
 
   @Test
-  void aNewLinkIsToldAsExactPlainText() throws IOException {
+  void aNewLinkIsReturnedAsExactPlainText() throws IOException {
     Response response = server.get("/add?url=https%3A%2F%2Fexample.org%2Fa%20b");
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.one("Content-Type")).isEqualTo("text/plain; charset=utf-8");
@@ -77,14 +77,14 @@ class AddTest {
   }
 
   @Test
-  void theBodyCountsBeforeTheQuery() throws IOException {
+  void theBodyTakesPrecedenceOverTheQuery() throws IOException {
     var _ =
         server.ask(TestServer.post("/add?url=https://a.example/", FORM, "url=https://b.example/"));
     assertThat(server.get("/0").one("Location")).isEqualTo("https://b.example/");
   }
 
   @Test
-  void aChunkedBodyIsReadWhole() throws IOException {
+  void aChunkedBodyIsReadCompletely() throws IOException {
     Response response =
         server.ask(
             TestServer.request(
@@ -95,7 +95,7 @@ class AddTest {
   }
 
   @Test
-  void whoPrefersHtmlGetsAPageWithTheLink() throws IOException {
+  void aClientThatPrefersHtmlGetsAPageWithTheLink() throws IOException {
     Response response = server.ask(TestServer.post("/add", FORM, "url=https://e.example/", HTML));
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.body())
@@ -104,7 +104,7 @@ class AddTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"javascript:alert(1)", "not a url", "ftp://example.org/", "http://"})
-  void aRefusedTargetIsToldWhy(String url) throws IOException {
+  void aRefusedTargetIsExplained(String url) throws IOException {
     Response response = server.ask(TestServer.post("/add", FORM, "url=" + url));
     assertThat(response.status()).isEqualTo(422);
     assertThat(response.body()).matches("\\p{Lu}.+\\.");
@@ -115,18 +115,18 @@ class AddTest {
   }
 
   @Test
-  void aTargetOnOurselvesIsRefused() throws IOException {
+  void aTargetOnThisServerIsRefused() throws IOException {
     assertThat(server.get("/add?url=http://GOTO.example./x").status()).isEqualTo(422);
   }
 
   @Test
-  void aTargetTooLongIsRefused() throws IOException {
+  void anOverlongTargetIsRefused() throws IOException {
     String url = "https://example.org/" + "x".repeat(8_200);
     assertThat(server.ask(TestServer.post("/add", FORM, "url=" + url)).status()).isEqualTo(422);
   }
 
   @Test
-  void anUnknownOutcomeIsNeverCalledNotSaved() throws IOException {
+  void anUnknownOutcomeIsNeverReportedAsNotSaved() throws IOException {
     server.store().refuseWith(new Unsaved(Unsaved.Cause.UNCONFIRMED, Duration.ofSeconds(7)));
     for (String accept : new String[] {"Accept: */*", HTML}) {
       Response response = server.get("/add?code=docs&url=https://e.example/", accept);
@@ -136,7 +136,7 @@ class AddTest {
   }
 
   @Test
-  void whatCannotBeSavedNowIsToldWithATime() throws IOException {
+  void aFailedSaveReturns503WithRetryAfter() throws IOException {
     server.store().refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(7)));
     for (String accept : new String[] {"Accept: */*", HTML}) {
       Response response = server.get("/add?url=https://e.example/", accept);
@@ -158,14 +158,14 @@ class AddTest {
     "multipart/form-data, x, 400",
     "multipart/form-data; boundary=b, x, 400",
   })
-  void aBodyThatIsNoFormIsRefused(String type, String body, int status) throws IOException {
+  void aBodyThatIsNotAFormIsRefused(String type, String body, int status) throws IOException {
     assertThat(server.ask(TestServer.post("/add", type, body)).status()).isEqualTo(status);
     assertThat(server.store().size()).isZero();
   }
 
   @ParameterizedTest
   @CsvSource({"8191, 200", "8192, 200", "8193, 422", "60000, 422"})
-  void aTargetHasALongestLength(int length, int status) throws IOException {
+  void aTargetHasAMaximumLength(int length, int status) throws IOException {
     String target = "https://e.example/";
     target += "x".repeat(length - target.length());
     assertThat(server.ask(TestServer.post("/add", FORM, "url=" + target)).status())
@@ -193,7 +193,7 @@ class AddTest {
   @ParameterizedTest
   @ValueSource(
       strings = {" docs ", "/docs", "docs/", "http://goto.example/docs", "goto.example:80/docs"})
-  void aCodeIsUnderstoodAsPeopleTypeIt(String code) throws IOException {
+  void aCustomCodeIsNormalized(String code) throws IOException {
     String body = "url=https://e.example/&code=" + URLEncoder.encode(code, UTF_8);
     assertThat(server.ask(TestServer.post("/add", FORM, body)).body())
         .isEqualTo("http://goto.example/docs");
@@ -215,7 +215,7 @@ class AddTest {
         "https://example.com/a&b/c=2",
         "https://example.com/a&b?c=2"
       })
-  void anAddressThatIsNotEncodedIsNeverCut(String url) throws IOException {
+  void anUnencodedUrlIsRefusedRatherThanTruncated(String url) throws IOException {
     for (Response response :
         new Response[] {
           server.get("/add?url=" + url),
@@ -230,7 +230,7 @@ class AddTest {
   }
 
   @Test
-  void fieldsThatAreNoPartOfTheAddressMayStandBesideIt() throws IOException {
+  void unrelatedFieldsMayAccompanyTheUrl() throws IOException {
     for (String body :
         new String[] {
           "a=b&url=https://e.example/",
@@ -252,13 +252,13 @@ class AddTest {
     "https%3A%2F%2Ft.me%2F%2BAbCdEf, https://t.me/+AbCdEf",
     "https%3A%2F%2Fe.example%2Fa+b, https://e.example/a%20b"
   })
-  void aPlusIsAPlusUnlessTheAddressWasEncoded(String url, String target) throws IOException {
+  void aPlusIsLiteralUnlessTheUrlWasEncoded(String url, String target) throws IOException {
     assertThat(server.ask(TestServer.post("/add", FORM, "url=" + url)).status()).isEqualTo(200);
     assertThat(server.get("/0").one("Location")).isEqualTo(target);
   }
 
   @Test
-  void theAddressThatWasUnderstoodIsShown() throws IOException {
+  void theNormalizedUrlIsShown() throws IOException {
     Response plain = server.ask(TestServer.post("/add", FORM, "url=example.com/x"));
     assertThat(plain.body()).isEqualTo("http://goto.example/0");
     assertThat(plain.one("Long-Url")).isEqualTo("https://example.com/x");
@@ -268,14 +268,14 @@ class AddTest {
 
   /** A browser would refuse example.com in a field of that type, in words of its own. */
   @Test
-  void theBrowserLeavesTheAddressToTheServer() throws IOException {
+  void theFormLeavesUrlValidationToTheServer() throws IOException {
     assertThat(server.get("/add").body())
         .contains("name=\"url\" inputmode=\"url\"")
         .doesNotContain("type=\"url\"");
   }
 
   @Test
-  void aCodeThatIsTakenStaysWhereItIs() throws IOException {
+  void aTakenCodeIsAConflictAndKeepsItsTarget() throws IOException {
     server.link("docs", "https://example.org/");
     String body = "url=https://e.example/&code=docs";
     Response response = server.ask(TestServer.post("/add", FORM, body));
@@ -291,7 +291,7 @@ class AddTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"add", "-/x", "a b", "a+", "<b>"})
-  void aCodeThatCannotBeOneIsToldWhyAsTheApiTells(String code) throws IOException {
+  void anInvalidCodeGetsTheSameExplanationAsInTheApi(String code) throws IOException {
     String encoded = URLEncoder.encode(code, UTF_8);
     Response response =
         server.ask(TestServer.post("/add", FORM, "url=https://e.example/&code=" + encoded));
@@ -306,7 +306,7 @@ class AddTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"secret=x", "TOKEN=", "a=b&%73ecret=x"})
-  void aSecretInTheUrlIsRefusedThoughNoneIsNeeded(String parameter) throws IOException {
+  void anApiKeyInTheUrlIsRefusedEvenIfNoneIsNeeded(String parameter) throws IOException {
     for (String target :
         new String[] {"/add?url=https://e.example/&" + parameter, "/add?" + parameter}) {
       assertThat(server.get(target).status()).as(target).isEqualTo(400);
@@ -343,7 +343,7 @@ class AddTest {
     "POST, same-origin, 200",
     "POST, none,        200",
   })
-  void anotherSiteCannotMakeABrowserAdd(String method, String site, int status) throws IOException {
+  void crossSiteRequestsCannotAddLinks(String method, String site, int status) throws IOException {
     String request =
         TestServer.request(method, "/add?url=https://e.example/", "Sec-Fetch-Site: " + site);
     assertThat(server.ask(request).status()).isEqualTo(status);
@@ -357,8 +357,7 @@ class AddTest {
     "http://goto.example, 200",
     "http://h,            200",
   })
-  void aPostIsJudgedByItsOriginWhereTheBrowserSaysNoMore(String origin, int status)
-      throws IOException {
+  void aPostWithoutFetchMetadataIsCheckedByItsOrigin(String origin, int status) throws IOException {
     String request = TestServer.request("POST", "/add?url=https://e.example/", "Origin: " + origin);
     assertThat(server.ask(request).status()).isEqualTo(status);
   }
@@ -380,7 +379,7 @@ class AddTest {
   }
 
   @Test
-  void theHostOfARequestNeverReachesAnAnswer() throws IOException {
+  void theRequestHostNeverAppearsInAResponse() throws IOException {
     Response response =
         server.ask(
             String.join(

@@ -79,7 +79,7 @@ class AdminTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/-/metrics", "/-/health", "/-/health/", "/-/Health/live"})
-  void onThePublicListenerItIsAnUnknownKey(String path) throws Exception {
+  void thePublicListenerTreatsAdminPathsAsUnknownCodes(String path) throws Exception {
     Response unknown = server.get("/none");
     Response here = server.get(path);
     assertThat(here.status()).isEqualTo(404);
@@ -99,7 +99,7 @@ class AdminTest {
   }
 
   @Test
-  void whileItIsDrainedItIsNotReadyAndLives() throws Exception {
+  void aDrainingServerIsLiveButNotReady() throws Exception {
     try (RawClient busy = server.connect()) {
       busy.send(TestServer.request("GET", "/none"));
       assertThat(busy.read().status()).isEqualTo(404);
@@ -131,7 +131,7 @@ class AdminTest {
   }
 
   @Test
-  void whoLooksAfterTheServerIsNoTraffic() throws Exception {
+  void adminRequestsAreNotCountedAsTraffic() throws Exception {
     ask("/-/metrics");
     ask("/none");
     Scrape scrape = new Scrape(ask("/-/metrics").body());
@@ -176,7 +176,7 @@ class AdminTest {
   }
 
   @Test
-  void aMeasureThatFailsIsOneRequestThatFails() throws Exception {
+  void aFailingMetricFailsOnlyTheMetricsRequest() throws Exception {
     metrics.read(
         Metric.LINKS,
         () -> {
@@ -195,7 +195,7 @@ class AdminTest {
 
   /** Those who look after the server never take more than their share of it. */
   @Test
-  void beyondSixtyFourConnectionsTheNextWaitsForAPlace() throws IOException {
+  void connectionsBeyond64WaitForAFreeSlot() throws IOException {
     String live = TestServer.request("GET", "/-/health/live");
     List<RawClient> clients = new ArrayList<>();
     try (RawClient next = waiting(clients, live)) {

@@ -68,12 +68,12 @@ class AllTransportsTest {
     }
 
     @Nested
-    class Order extends OrderTest {
+    class Order extends PipeliningTest {
 
       /** Netty closes Java's own sockets with a path as soon as the client has said all. */
       @Override
       @Test
-      void aClientThatHasSaidAllStillGetsItsAnswers() throws Exception {
+      void aHalfClosedClientStillGetsItsResponses() throws Exception {
         if (TestTransport.now() != TestTransport.NIO_SOCKET_FILE) {
           answersWhoHasSaidAll();
         }
@@ -94,7 +94,7 @@ class AllTransportsTest {
 
       /** A client of TLS would wait for its handshake before the test goes on. */
       @Override
-      void beyondTheMostConnectionsTheNextWaitsForAPlace() {}
+      void connectionsOverTheLimitWaitForAFreeSlot() {}
     }
   }
 }

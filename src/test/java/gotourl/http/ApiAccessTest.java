@@ -45,7 +45,7 @@ class ApiAccessTest {
   }
 
   @Test
-  void whoHasMadeAsManyLinksAsHeMayWaits() throws IOException {
+  void anExhaustedQuotaReturns429WithRetryAfter() throws IOException {
     ApiClient limited = new ApiClient(server, secrets.limited(2, Scope.CREATE));
     String body = "{\"longUrl\": \"https://example.org/\", \"shortCode\": \"%s\"}";
     assertThat(limited.post(body.formatted("one")).status()).isEqualTo(201);
@@ -59,7 +59,7 @@ class ApiAccessTest {
   }
 
   @Test
-  void withoutCredentialsThereIsNoApi() throws IOException {
+  void theApiIsDisabledWithoutCredentials() throws IOException {
     try (TestServer off = new TestServer()) {
       for (String path :
           new String[] {"/-/api", "/-/api/", "/-/api/v1/links", "/-/api/v1/links/a"}) {
@@ -70,7 +70,7 @@ class ApiAccessTest {
   }
 
   @Test
-  void aStrangerHearsTheSameEverywhere() throws IOException {
+  void anUnauthenticatedCallerGetsTheSame401Everywhere() throws IOException {
     server.link("docs", "https://example.org/");
     for (String path : new String[] {"/-/api/v1", LINKS, LINKS + "/docs", LINKS + "/none"}) {
       for (String method : new String[] {"GET", "POST", "PATCH", "DELETE", "OPTIONS", "PUT"}) {
@@ -84,7 +84,7 @@ class ApiAccessTest {
   }
 
   @Test
-  void onlyAKnownSecretInItsHeaderIsOne() throws IOException {
+  void onlyAKnownApiKeyInTheAuthorizationHeaderIsAccepted() throws IOException {
     String secret = secrets.of(Scope.ADMIN);
     for (String good : new String[] {"Bearer " + secret, "bearer  " + secret, "BEARER " + secret}) {
       assertThat(authorized(good).status()).as(good).isEqualTo(200);
@@ -119,7 +119,7 @@ class ApiAccessTest {
   }
 
   @Test
-  void whoMayMakeMayNotLook() throws IOException {
+  void theCreateScopeCannotReadLinks() throws IOException {
     server.link("docs", "https://example.org/");
     ApiClient maker = bearer(Scope.CREATE);
     assertThat(maker.post(BODY).status()).isEqualTo(201);
@@ -130,7 +130,7 @@ class ApiAccessTest {
   }
 
   @Test
-  void whoMayLookIsToldThatHeMayDoNoMore() throws IOException {
+  void theReadScopeGets403ForChanges() throws IOException {
     server.link("docs", "https://example.org/");
     ApiClient reader = bearer(Scope.READ);
     assertThat(reader.get(LINKS + "/docs").status()).isEqualTo(200);
@@ -149,7 +149,7 @@ class ApiAccessTest {
   }
 
   @Test
-  void whoMayChangeButNotLookSeesNoLink() throws IOException {
+  void theWriteScopeWithoutReadSeesNoLinks() throws IOException {
     server.link("docs", "https://example.org/");
     ApiClient writer = bearer(Scope.WRITE);
     assertThat(writer.get(LINKS + "/docs").status()).isEqualTo(404);
@@ -183,7 +183,7 @@ class ApiAccessTest {
   }
 
   @Test
-  void aSecretInAUrlIsRefusedBeforeAnybodyLooksWhetherItIsOne() throws IOException {
+  void anApiKeyInAUrlIsRefusedBeforeItIsValidated() throws IOException {
     String secret = secrets.of(Scope.ADMIN);
     for (String name : new String[] {"access_token", "token", "API_KEY", "%61pikey", "secret"}) {
       for (String value : new String[] {secret, "x", ""}) {
@@ -198,7 +198,7 @@ class ApiAccessTest {
   }
 
   @Test
-  void noSecretIsLogged() throws Exception {
+  void apiKeysAreNeverLogged() throws Exception {
     Path file = dir.resolve("access.log");
     AccessLog log = new AccessLog(AccessLog.Target.file(file), AccessLogFormat.COMBINED);
     String secret = secrets.of(Scope.ADMIN);

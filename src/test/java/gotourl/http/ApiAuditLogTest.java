@@ -61,7 +61,7 @@ class ApiAuditLogTest {
   }
 
   @Test
-  void theLifeOfAUserIsRecordedWithoutSecrets() throws IOException {
+  void aUsersLifecycleIsRecordedWithoutSecrets() throws IOException {
     var invited = accounts.invite(ADA, "editor");
     String user = TestAccounts.path(invited);
     var accepted = accounts.accept(invited, PASSWORD);

@@ -53,7 +53,7 @@ class ApiCancellationTest {
   }
 
   @Test
-  void aResetStreamGivesItsSearchUp() throws Exception {
+  void aResetStreamCancelsItsSearch() throws Exception {
     try (FrameClient client = FrameClient.connect(server.address())) {
       int given = client.request("GET", LINKS, "authorization", "Bearer " + secret);
       PendingPage first = searches.take();
@@ -68,7 +68,7 @@ class ApiCancellationTest {
   }
 
   @Test
-  void aConnectionThatEndsGivesItsSearchesUp() throws Exception {
+  void aClosedConnectionCancelsItsSearches() throws Exception {
     PendingPage first;
     PendingPage second;
     try (FrameClient client = FrameClient.connect(server.address())) {
@@ -84,7 +84,7 @@ class ApiCancellationTest {
   }
 
   @Test
-  void aResetConnectionGivesItsSearchUp() throws Exception {
+  void aResetConnectionCancelsItsSearch() throws Exception {
     Socket socket = RawClient.connect(server.address());
     socket.setSoLinger(true, 0); // so that closing is a reset
     try (RawClient client = new RawClient(socket)) {
@@ -97,7 +97,7 @@ class ApiCancellationTest {
 
   /** As with any other request: the client has only nothing more to say. */
   @Test
-  void whoOnlyEndsHisSideStillHearsTheAnswer() throws Exception {
+  void aHalfClosedClientStillGetsTheResponse() throws Exception {
     try (RawClient client = server.connect()) {
       client.send(request);
       client.endOutput();
@@ -108,7 +108,7 @@ class ApiCancellationTest {
   }
 
   @Test
-  void aSearchThatGetsNoTurnIsTriedAgainLater() throws Exception {
+  void aSearchThatCannotBeScheduledAsksTheClientToRetry() throws Exception {
     try (RawClient client = server.connect()) {
       client.send(request);
       searches.take().complete(new Unlisted(Unlisted.Reason.BUSY, Duration.ofSeconds(3)));
@@ -121,7 +121,7 @@ class ApiCancellationTest {
   }
 
   @Test
-  void callsBeyondTheBoundAreTriedAgainLaterAndTheOthersAreAnswered() throws Exception {
+  void callsOverTheLimitGet503AndTheOthersSucceed() throws Exception {
     List<FrameClient> clients = new ArrayList<>();
     List<List<Integer>> streams = new ArrayList<>();
     int beyond = 3;
@@ -164,7 +164,7 @@ class ApiCancellationTest {
 
   /** Redirects and other answers go on: no event loop waits. */
   @Test
-  void aWaitingSearchHoldsNothingUp() throws Exception {
+  void aWaitingSearchDoesNotBlockOtherRequests() throws Exception {
     server.link("go", "https://example.org/");
     try (RawClient one = server.connect();
         RawClient two = server.connect();

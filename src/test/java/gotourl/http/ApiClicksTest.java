@@ -102,7 +102,7 @@ class ApiClicksTest {
   // Statistics.
 
   @Test
-  void everythingIsCountedByDayBesideTheTimeBefore() throws IOException {
+  void clicksAreCountedByDayAndComparedWithThePreviousPeriod() throws IOException {
     clickDocsAndMenu();
     Reply told = admin.get(STATS + "?from=2026-12-01&to=2026-12-03");
     assertThat(told.header("Cache-Control")).isEqualTo("no-store");
@@ -122,7 +122,7 @@ class ApiClicksTest {
   }
 
   @Test
-  void aDayIsThatOfTheZone() throws IOException {
+  void daysFollowTheRequestedTimeZone() throws IOException {
     clickDocsAndMenu();
     Reply told =
         admin.get(STATS + "?from=2026-12-02&to=2026-12-02&zone=Europe/Berlin&interval=week");
@@ -133,7 +133,7 @@ class ApiClicksTest {
   }
 
   @Test
-  void withoutATimeItIsThirtyDaysWithToday() throws IOException {
+  void theDefaultRangeIsThirtyDaysIncludingToday() throws IOException {
     click(number("docs"), Instant.now().toString(), "", "", 1);
     Reply told = admin.get(STATS);
     assertThat(told.field("clicks")).isEqualTo(1L);
@@ -141,7 +141,7 @@ class ApiClicksTest {
   }
 
   @Test
-  void theMostFrequentValuesAreNamedAndTheOthersCounted() throws IOException {
+  void theMostFrequentValuesAreListedAndTheOthersCounted() throws IOException {
     clickDocsAndMenu();
     Reply told = admin.get(STATS + "?" + DECEMBER + "&by=country,referrer,link&top=1");
     assertThat(told.field("by"))
@@ -156,7 +156,7 @@ class ApiClicksTest {
   }
 
   @Test
-  void filtersAndBotsAreChosen() throws IOException {
+  void filtersAndBotsCanBeSelected() throws IOException {
     clickDocsAndMenu();
     assertThat(clicks("&country=de")).isEqualTo(3);
     assertThat(clicks("&country=DE,AT")).isEqualTo(4);
@@ -179,7 +179,7 @@ class ApiClicksTest {
   }
 
   @Test
-  void theyAreThoseOfOneLinkOrATagOrADomainOrOfNoLink() throws IOException {
+  void clicksCanBeSelectedByLinkTagDomainOrAsOrphans() throws IOException {
     assertThat(
             admin
                 .send(
@@ -224,7 +224,7 @@ class ApiClicksTest {
   }
 
   @Test
-  void aSecretSeesTheClicksOnItsLinksOnly() throws IOException {
+  void anApiKeySeesOnlyTheClicksOnItsLinks() throws IOException {
     clickDocsAndMenu();
     click(Orphan.UNKNOWN.number(0), "2026-12-05T00:00:00Z", "", "", 1);
     ApiClient shop = new ApiClient(server, secrets.ofTags(Set.of("shop"), Scope.READ));
@@ -250,7 +250,7 @@ class ApiClicksTest {
   }
 
   @Test
-  void allFaultsOfAQuestionAreToldAtOnceWithWhatIsAllowed() throws IOException {
+  void allQueryErrorsAreReportedAtOnceWithTheAllowedValues() throws IOException {
     Reply told =
         admin.get(
             STATS
@@ -284,7 +284,7 @@ class ApiClicksTest {
   // Links.
 
   @Test
-  void aLinkShowsItsClicksAndOnRequestThoseOfEachDay() throws IOException {
+  void aLinkShowsItsClicksAndOptionallyDailyCounts() throws IOException {
     assertThat(admin.get(LINKS + "/docs").field("clicks"))
         .isEqualTo(JsonTree.object("{\"total\": 0, \"bots\": 0, \"last\": null}"));
     String now = Instant.now().toString();
@@ -401,7 +401,7 @@ class ApiClicksTest {
   // Single clicks.
 
   @Test
-  void singleClicksComeNewestFirstPageByPage() throws IOException {
+  void individualClicksArePagedNewestFirst() throws IOException {
     clickDocsAndMenu();
     Reply first = admin.get(CLICKS + "?limit=2");
     assertThat(first.list("clicks").getFirst())
@@ -431,7 +431,7 @@ class ApiClicksTest {
   }
 
   @Test
-  void theyAreAFileForWhoAcceptsOne() throws IOException {
+  void clicksAreDownloadedAsAFileDependingOnAccept() throws IOException {
     click(number("docs"), "2026-12-02T10:00:00Z", "=cmd", "DE", 1);
     click(Orphan.INACTIVE.number(0), "2026-12-02T10:00:00Z", "", "", 0);
     Reply csv = admin.get(CLICKS, "Accept: text/csv");
@@ -478,7 +478,7 @@ class ApiClicksTest {
   }
 
   @Test
-  void aDiskThatRefusesDeletesNothingAndSaysSo() throws IOException {
+  void aDiskErrorDeletesNothingAndIsReported() throws IOException {
     clickDocsAndMenu();
     server.clicks().fill(true);
     Reply told = admin.delete(CLICKS + "?code=docs");

@@ -47,7 +47,7 @@ class ApiCodeChangeTest {
   }
 
   @Test
-  void bothCodesLeadToTheLinkAndNameEachOther() throws IOException {
+  void bothCodesRedirectAndReferToEachOther() throws IOException {
     make("meun", ",\"title\":\"Menu\",\"tags\":[\"food\"]");
     Reply moved = client.patch(MISTYPED, "{\"shortCode\":\"menu\"}");
     assertThat(moved.json())
@@ -72,7 +72,7 @@ class ApiCodeChangeTest {
   }
 
   @Test
-  void theOldCodeLeadsNowhereIfThatIsWanted() throws IOException {
+  void theOldCodeCanBeDisabled() throws IOException {
     make("meun", "");
     client.patch(MISTYPED, "{\"shortCode\":\"menu\",\"redirectOldCode\":false}");
     assertThat(server.get("/menu").status()).isEqualTo(302);
@@ -85,7 +85,7 @@ class ApiCodeChangeTest {
   }
 
   @Test
-  void theLimitsOfTheLinkHoldUnderItsOldCode() throws IOException {
+  void theLimitsOfALinkApplyToItsOldCode() throws IOException {
     make("meun", ",\"maxVisits\":2");
     assertThat(server.get("/meun").status()).isEqualTo(302);
     client.patch(MISTYPED, "{\"shortCode\":\"menu\"}");
@@ -104,7 +104,7 @@ class ApiCodeChangeTest {
   }
 
   @Test
-  void aCodeThatCannotBeHadIsRefusedAsForANewLink() throws IOException {
+  void aTakenOrInvalidCodeIsRefusedAsForANewLink() throws IOException {
     make("meun", "");
     make("taken", "");
     Reply taken = client.patch(MISTYPED, "{\"shortCode\":\"taken\"}");
@@ -122,7 +122,7 @@ class ApiCodeChangeTest {
   }
 
   @Test
-  void theSameChangeAgainDoesNoHarm() throws IOException {
+  void repeatingTheSameChangeIsHarmless() throws IOException {
     make("meun", "");
     String change = "{\"shortCode\":\"menu\",\"title\":\"Menu\"}";
     assertThat(client.patch(MISTYPED, change, "If-Match: \"7\"").status()).isEqualTo(412);
@@ -134,7 +134,7 @@ class ApiCodeChangeTest {
   }
 
   @Test
-  void whatIsForTheLinkIsNotChangedAtItsOldCode() throws IOException {
+  void linkSettingsCannotBeChangedThroughAnOldCode() throws IOException {
     make("meun", "");
     client.patch(MISTYPED, "{\"shortCode\":\"menu\"}");
     for (String change :
@@ -149,7 +149,7 @@ class ApiCodeChangeTest {
   }
 
   @Test
-  void aLinkGetsItsCodeBackAndTakesAllCodesAlongWhenItGoes() throws IOException {
+  void aLinkCanReclaimAnOldCodeAndDeletingItCoversAllItsCodes() throws IOException {
     make("meun", "");
     client.patch(MISTYPED, "{\"shortCode\":\"menu\"}");
     client.patch(MENU, "{\"shortCode\":\"carte\"}");
@@ -167,7 +167,7 @@ class ApiCodeChangeTest {
   }
 
   @Test
-  void aRepeatedCreationMakesNoSecondLink() throws IOException {
+  void aRepeatedCreationDoesNotCreateASecondLink() throws IOException {
     String body = "{\"longUrl\":\"https://example.org/a\",\"shortCode\":\"meun\"}";
     Reply first = client.post(body, "Idempotency-Key: once");
     client.patch(MISTYPED, "{\"shortCode\":\"menu\"}");

@@ -54,7 +54,7 @@ class ApiDocTest {
   private final Map<String, String> known = new HashMap<>();
 
   @Test
-  void everyExampleHoldsInTheOrderOfThePage() throws IOException {
+  void everyExampleWorksInDocumentOrder() throws IOException {
     List<String> messages = new ArrayList<>();
     Matcher block = BLOCK.matcher(pages());
     while (block.find()) {

@@ -55,7 +55,7 @@ class ApiDomainsTest {
   }
 
   @Test
-  void aDomainIsMadeShownChangedAndRemoved() throws IOException {
+  void aDomainIsCreatedReadChangedAndDeleted() throws IOException {
     Reply made =
         make("{\"name\": \"D.Example.\", \"unknownRedirect\": \"https://Fall.EXAMPLE/a%20b\"}");
     assertThat(made.status()).isEqualTo(201);
@@ -108,7 +108,7 @@ class ApiDomainsTest {
   }
 
   @Test
-  void theDefaultDomainHasFallbacksTooAndStays() throws IOException {
+  void theDefaultDomainHasFallbacksAndCannotBeDeleted() throws IOException {
     String one = DOMAINS + "/DEFAULT";
     assertThat(admin.patch(one, "{\"unknownRedirect\": \"https://fall.example/\"}").status())
         .isEqualTo(200);
@@ -130,7 +130,7 @@ class ApiDomainsTest {
         "192.168.0.1          | 192.168.0.1",
         "localhost            | localhost",
       })
-  void aNameIsKeptInTheFormThatAllItsSpellingsShare(String given, String kept) throws IOException {
+  void aNameIsStoredInCanonicalForm(String given, String kept) throws IOException {
     assertThat(make("{\"name\": \"%s\"}".formatted(given)).field("name")).isEqualTo(kept);
   }
 
@@ -155,21 +155,21 @@ class ApiDomainsTest {
         "goto.example",
         "GOTO.example."
       })
-  void aNameThatCannotBeADomainsIsRefused(String name) throws IOException {
+  void anInvalidDomainNameIsRefused(String name) throws IOException {
     Reply told = make("{\"name\": \"%s\"}".formatted(name));
     assertThat(told.status()).as(name).isEqualTo(422);
     assertThat(told.errors()).hasSize(1).first().asString().startsWith("name: ");
   }
 
   @Test
-  void aNameLongerThanDnsHasIsRefused() throws IOException {
+  void aNameOverTheDnsLengthLimitIsRefused() throws IOException {
     String label = "a".repeat(60) + ".";
     assertThat(make("{\"name\": \"" + label.repeat(4) + "abcdefghi\"}").status()).isEqualTo(201);
     assertThat(make("{\"name\": \"" + label.repeat(4) + "abcdefghij\"}").status()).isEqualTo(422);
   }
 
   @Test
-  void allThatIsWrongIsToldAtOnce() throws IOException {
+  void allErrorsAreReportedAtOnce() throws IOException {
     Reply told =
         make(
             "{\"name\": \"a b\", \"baseUrlRedirect\": \"javascript:alert(1)\", \"x\": 1,"
@@ -189,7 +189,7 @@ class ApiDomainsTest {
   }
 
   @Test
-  void aFallbackThatLeadsToADomainOfOursIsRefused() throws IOException {
+  void aFallbackToOneOfTheServersDomainsIsRefused() throws IOException {
     make("{\"name\": \"d.example\"}");
     for (String url : new String[] {"http://d.example/", "https://D.EXAMPLE./x", "//d.example"}) {
       Reply told = make("{\"name\": \"e.example\", \"unknownRedirect\": \"%s\"}".formatted(url));
@@ -198,7 +198,7 @@ class ApiDomainsTest {
   }
 
   @Test
-  void aNameThatIsTakenStaysWhoseItIs() throws IOException {
+  void aTakenNameIsAConflictAndChangesNothing() throws IOException {
     make("{\"name\": \"d.example\", \"caseSensitive\": false}");
     Reply told = make("{\"name\": \"D.example\"}");
     assertThat(told.status()).isEqualTo(409);
@@ -238,7 +238,7 @@ class ApiDomainsTest {
   }
 
   @Test
-  void aLinkIsMadeOnlyInADomainThatThereIsAndStaysThere() throws IOException {
+  void aLinkNeedsAnExistingDomainAndCannotChangeIt() throws IOException {
     Reply told = link(admin, "abc", "none.example");
     assertThat(told.status()).isEqualTo(422);
     assertThat(told.errors()).containsExactly("domain: is not a domain of this server");
@@ -254,7 +254,7 @@ class ApiDomainsTest {
   }
 
   @Test
-  void generatedCodesAreMadeInAnyDomainAndFoldWhereItFolds() throws IOException {
+  void codesAreGeneratedInAnyDomainAndFollowItsCaseFolding() throws IOException {
     make("{\"name\": \"d.example\"}");
     make("{\"name\": \"fold.example\", \"caseSensitive\": false}");
     for (String domain : new String[] {"d.example", "fold.example"}) {
@@ -272,7 +272,7 @@ class ApiDomainsTest {
   }
 
   @Test
-  void aListIsOfOneDomainOrOfAll() throws IOException {
+  void aListCoversOneDomainOrAll() throws IOException {
     make("{\"name\": \"d.example\"}");
     link(admin, "a", "null");
     link(admin, "b", "d.example");
@@ -286,7 +286,7 @@ class ApiDomainsTest {
   }
 
   @Test
-  void aDomainWithLinksStays() throws IOException {
+  void aDomainWithLinksCannotBeDeleted() throws IOException {
     make("{\"name\": \"d.example\"}");
     link(admin, "a", "d.example");
     assertThat(admin.delete(DOMAINS + "/d.example").problem()).isEqualTo("domain-in-use");
@@ -299,7 +299,7 @@ class ApiDomainsTest {
   }
 
   @Test
-  void whoMayLookSeesDomainsAndWhoMayNotHearsOfNone() throws IOException {
+  void domainsAreVisibleOnlyWithTheReadScope() throws IOException {
     make("{\"name\": \"d.example\"}");
     ApiClient reader = new ApiClient(server, secrets.of(Scope.READ));
     assertThat(reader.get(DOMAINS).list("domains")).hasSize(2);
@@ -320,7 +320,7 @@ class ApiDomainsTest {
   }
 
   @Test
-  void aSecretReachesOnlyTheDomainsThatItIsLimitedTo() throws IOException {
+  void anApiKeyAccessesOnlyTheDomainsThatItIsLimitedTo() throws IOException {
     make("{\"name\": \"d.example\"}");
     make("{\"name\": \"e.example\"}");
     for (String domain : new String[] {"null", "d.example", "e.example"}) {
@@ -376,7 +376,7 @@ class ApiDomainsTest {
   }
 
   @Test
-  void aSecretIsMadeForDomainsThatThereAre() throws IOException {
+  void anApiKeyCanBeLimitedOnlyToExistingDomains() throws IOException {
     make("{\"name\": \"d.example\"}");
     String secrets = "/-/api/v1/secrets";
     String body = "{\"name\": \"a\", \"scopes\": [\"read\"], \"domains\": %s}";
@@ -394,7 +394,7 @@ class ApiDomainsTest {
   }
 
   @Test
-  void theFormMakesLinksOfTheDefaultDomainForThoseWhoReachIt() throws IOException {
+  void theAddFormRequiresAccessToTheDefaultDomain() throws IOException {
     make("{\"name\": \"d.example\"}");
     Setup setup = Setup.USUAL.add(AddMode.SECRET);
     try (TestServer form = new TestServer(setup, secrets)) {

@@ -40,7 +40,7 @@ class ApiExplainTest {
   }
 
   @Test
-  void itSaysWhichRuleDecidesAndWhatEachConditionWentBy() throws IOException {
+  void reportsTheDecidingRuleAndTheInputOfEachCondition() throws IOException {
     ApiClient admin = new ApiClient(server, secrets.of(Scope.ADMIN));
     admin.post(
         """
@@ -67,7 +67,7 @@ class ApiExplainTest {
   }
 
   @Test
-  void itSaysWhatIsInTheWay() throws IOException {
+  void reportsWhyALinkDoesNotRedirect() throws IOException {
     add("off", LinkSettings.NONE.withEnabled(false));
     add("bin", LinkSettings.NONE.withTrashed(true));
     var _ = server.store().add(server.key("bad"), "javascript:alert(1)");
@@ -92,7 +92,7 @@ class ApiExplainTest {
   }
 
   @Test
-  void allThatIsWrongWithTheParametersIsTold() throws IOException {
+  void allParameterErrorsAreReported() throws IOException {
     add("docs", LinkSettings.NONE);
     Reply told =
         client.get(LINKS + "/docs/explain?country=XX&query=a%20b&at=now&ua=a&ua=b&address=1.2.3.4");
@@ -104,7 +104,7 @@ class ApiExplainTest {
   }
 
   @Test
-  void itIsForThoseWhoMayReadAndForLinksThatAreThere() throws IOException {
+  void requiresTheReadScopeAndAnExistingLink() throws IOException {
     add("docs", LinkSettings.NONE);
     assertThat(client.get(LINKS + "/none/explain").status()).isEqualTo(404);
     ApiClient writer = new ApiClient(server, secrets.of(Scope.WRITE));
@@ -115,7 +115,7 @@ class ApiExplainTest {
   }
 
   @Test
-  void aCodeThatEndsSoHasItsSlashEncoded() throws IOException {
+  void aCodeEndingInExplainNeedsAnEncodedSlash() throws IOException {
     add("a/explain", LinkSettings.NONE);
     add("a", LinkSettings.NONE.withEnabled(false));
     assertThat(explain("a", "")).containsEntry("shortCode", "a");
@@ -125,8 +125,8 @@ class ApiExplainTest {
 
   /** But for the address, of which it is not told, whatever the rules. */
   @Test
-  void itSaysWhatTheRedirectDoes() throws IOException {
-    Random random = new Random(Seed.next("itSaysWhatTheRedirectDoes"));
+  void theExplanationMatchesTheActualRedirect() throws IOException {
+    Random random = new Random(Seed.next("theExplanationMatchesTheActualRedirect"));
     String[] agents = {"", "Mozilla/5.0 (Linux; Android 14) Chrome/125.0 Mobile", "Firefox/126.0"};
     String[] languages = {"", "de-CH, en;q=0.5", "fr"};
     String[] queries = {"", "a=%C3%A9&b", "b=1&b="};

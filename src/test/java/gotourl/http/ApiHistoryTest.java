@@ -32,7 +32,7 @@ class ApiHistoryTest {
   }
 
   @Test
-  void theHistorySaysWhoSaidWhatNewestFirst() throws IOException {
+  void theHistoryListsVersionsAndAuthorsNewestFirst() throws IOException {
     make("docs");
     other.patch(DOCS, "{\"title\": \"A\", \"redirectStatus\": 301}");
     Reply history = reader.get(HISTORY);
@@ -52,13 +52,13 @@ class ApiHistoryTest {
   }
 
   @Test
-  void whatTheFormMakesHasNoAuthor() throws IOException {
+  void aLinkFromTheAddFormHasNoAuthor() throws IOException {
     server.link("docs", URL);
     assertThat(reader.get(HISTORY).list("versions").getFirst()).containsEntry("author", null);
   }
 
   @Test
-  void aVersionIsTakenBackInAVersionOfItsOwn() throws IOException {
+  void restoringAVersionCreatesANewVersion() throws IOException {
     make("docs");
     one.patch(DOCS, "{\"longUrl\": \"https://other.example/\", \"enabled\": false}");
     Reply restored = one.send("POST", HISTORY + "/1/restore", "");
@@ -70,13 +70,13 @@ class ApiHistoryTest {
   }
 
   @Test
-  void aVersionThatIsTheLatestAlreadyMakesNoOther() throws IOException {
+  void restoringTheLatestVersionCreatesNoNewOne() throws IOException {
     make("docs");
     assertThat(one.send("POST", HISTORY + "/1/restore", "").header("ETag")).isEqualTo("\"1\"");
   }
 
   @Test
-  void aConditionHoldsForTakingBackToo() throws IOException {
+  void ifMatchAppliesToRestoring() throws IOException {
     make("docs");
     one.patch(DOCS, "{\"title\": \"A\"}");
     assertThat(one.send("POST", HISTORY + "/1/restore", "", "If-Match: \"1\"").status())
@@ -86,7 +86,7 @@ class ApiHistoryTest {
   }
 
   @Test
-  void whatIsNotThereIsNotFound() throws IOException {
+  void aMissingLinkOrVersionIsNotFound() throws IOException {
     make("docs");
     for (String version : new String[] {"0", "2", "-1", "x", "01", "99999999999", ""}) {
       assertThat(one.send("POST", HISTORY + "/" + version + "/restore", "").status())
@@ -98,7 +98,7 @@ class ApiHistoryTest {
   }
 
   @Test
-  void aTargetThatIsRefusedByNowIsNotTakenBack() throws IOException {
+  void aTargetThatIsNowRefusedCannotBeRestored() throws IOException {
     var _ = server.store().add(server.key("docs"), "mailto:a@example.org");
     var _ = server.store().replace(server.key("docs"), 1, URL);
     Reply told = one.send("POST", HISTORY + "/1/restore", "");
@@ -108,7 +108,7 @@ class ApiHistoryTest {
   }
 
   @Test
-  void whoMayNotWriteTakesNothingBack() throws IOException {
+  void restoringRequiresTheWriteScope() throws IOException {
     make("docs");
     assertThat(reader.send("POST", HISTORY + "/1/restore", "").status()).isEqualTo(403);
     assertThat(other.get(HISTORY).status()).isEqualTo(404);
@@ -116,7 +116,7 @@ class ApiHistoryTest {
   }
 
   @Test
-  void aCodeWithASlashMayEndAsItLikes() throws IOException {
+  void aCodeWithASlashCanEndInHistory() throws IOException {
     make("a/history");
     make("a");
     assertThat(one.get(LINKS + "/a%2Fhistory").json()).containsEntry("shortCode", "a/history");

@@ -45,7 +45,7 @@ class ApiHostsTest {
   }
 
   @Test
-  void whatIsNoHostIsRefusedAndACursorHasToBeOurs() throws IOException {
+  void anInvalidHostCursorOrParameterIsRefused() throws IOException {
     for (String host : new String[] {"a%20b", "*.a", "a:80", "a%2Fb", "1.2.3.4.5"}) {
       Reply told = admin.send("POST", HOSTS + host + "/disable", "");
       assertThat(told.status()).as(host).isEqualTo(422);
@@ -56,7 +56,7 @@ class ApiHostsTest {
   }
 
   @Test
-  void onlyWhoMayDoEverythingMayDoThis() throws IOException {
+  void requiresTheAdminScope() throws IOException {
     server.link("a", "http://evil.example/");
     for (Scope scope : new Scope[] {Scope.READ, Scope.WRITE, Scope.CREATE}) {
       ApiClient other = new ApiClient(server, secrets.of(scope));

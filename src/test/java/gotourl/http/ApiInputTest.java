@@ -45,7 +45,7 @@ class ApiInputTest {
 
   /** The API description promises less: there a target is a whole URL. */
   @Test
-  void theTargetIsUnderstoodInLinksAndRulesAlike() throws IOException {
+  void theTargetIsNormalizedInBothLinksAndRules() throws IOException {
     String made =
         send(
             "POST",
@@ -85,7 +85,7 @@ class ApiInputTest {
         "goto.example:80/x3",
         "<http://goto.example/x3>"
       })
-  void aCodeMayComeAsItsShortUrl(String code) throws IOException {
+  void aCodeCanBeGivenAsItsShortUrl(String code) throws IOException {
     Reply made = make(code, "");
     assertThat(made.status()).as(made.response().body()).isEqualTo(201);
     assertThat(made.field("shortCode")).isEqualTo("x3");
@@ -95,7 +95,7 @@ class ApiInputTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"https://other.example/x3", "http://goto.example:81/x3", "x3+", "a b", "/"})
-  void whatIsNoCodeOfThisServerIsRefused(String code) throws IOException {
+  void aShortUrlThatIsNotACodeOnThisServerIsRefused(String code) throws IOException {
     assertThat(make(code, "").errors())
         .singleElement()
         .asString()
@@ -124,14 +124,14 @@ class ApiInputTest {
   }
 
   @Test
-  void aCodeThatLooksLikeAHostAndAPathIsTakenAsItStands() throws IOException {
+  void aCodeThatLooksLikeAHostAndPathIsTakenLiterally() throws IOException {
     for (String code : new String[] {"bit.ly/x7", "goto.example/x7"}) {
       assertThat(make(code, "").field("shortCode")).isEqualTo(code);
     }
   }
 
   @Test
-  void theShortUrlSaysTheDomainToo() throws IOException {
+  void theShortUrlAlsoSelectsTheDomain() throws IOException {
     client.send(
         "POST", "/-/api/v1/domains", "{\"name\": \"d.example\"}", "Content-Type: application/json");
     assertThat(make("http://d.example/a", "").field("domain")).isEqualTo("d.example");

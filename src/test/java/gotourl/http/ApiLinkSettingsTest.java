@@ -33,7 +33,7 @@ class ApiLinkSettingsTest {
   }
 
   @Test
-  void aPlainLinkSaysSoInEveryField() throws IOException {
+  void aPlainLinkHasDefaultsInEveryField() throws IOException {
     assertThat(make("").json())
         .containsEntry("title", null)
         .containsEntry("note", null)
@@ -48,7 +48,7 @@ class ApiLinkSettingsTest {
   }
 
   @Test
-  void whatIsSetIsAnsweredAndInForce() throws IOException {
+  void settingsAreReturnedAndTakeEffect() throws IOException {
     Reply made =
         make(
             """
@@ -73,7 +73,7 @@ class ApiLinkSettingsTest {
   }
 
   @Test
-  void anEditChangesWhatItNamesAndNullClears() throws IOException {
+  void anEditChangesOnlyTheGivenFieldsAndNullClears() throws IOException {
     make("\"title\": \"A\", \"note\": \"B\", \"redirectStatus\": 308, \"enabled\": false,");
     Reply edited =
         client.patch(DOCS, "{\"title\": null, \"cacheSeconds\": 5, \"crawlable\": true}");
@@ -97,14 +97,14 @@ class ApiLinkSettingsTest {
   }
 
   @Test
-  void anEditThatSaysWhatIsSoMakesNoVersion() throws IOException {
+  void anEditWithoutChangesCreatesNoVersion() throws IOException {
     make("\"title\": \"A\",");
     Reply edited = client.patch(DOCS, "{\"title\": \"A\", \"enabled\": true}");
     assertThat(edited.json()).containsEntry("version", 1L);
   }
 
   @Test
-  void aDisabledLinkIsAnsweredAsIfThereWereNone() throws IOException {
+  void aDisabledLinkIsTreatedAsUnknown() throws IOException {
     make("");
     client.patch(DOCS, "{\"enabled\": false}");
     assertThat(server.get("/docs").status()).isEqualTo(404);
@@ -113,7 +113,7 @@ class ApiLinkSettingsTest {
   }
 
   @Test
-  void everyFaultIsToldAtOnce() throws IOException {
+  void allErrorsAreReportedAtOnce() throws IOException {
     Reply told =
         make(
             """
@@ -158,7 +158,7 @@ class ApiLinkSettingsTest {
 
   /** As JSON Schema counts them: an emoji is one. */
   @Test
-  void aCharacterIsOneWhereverItStandsInUnicode() throws IOException {
+  void lengthLimitsCountCodePoints() throws IOException {
     assertThat(make("\"title\": \"" + "😀".repeat(513) + "\",").status()).isEqualTo(422);
     assertThat(make("\"note\": \"" + "😀".repeat(4_097) + "\",").status()).isEqualTo(422);
     assertThat(make("\"password\": \"" + "😀".repeat(257) + "\",").status()).isEqualTo(422);

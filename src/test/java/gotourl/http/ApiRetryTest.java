@@ -40,7 +40,7 @@ class ApiRetryTest {
   // Retries.
 
   @Test
-  void askingAgainIsAnsweredAsBeforeAndMakesNoSecondLink() throws IOException {
+  void aRetryGetsTheSameResponseAndCreatesNoSecondLink() throws IOException {
     Reply first = client.post(BODY, KEY);
     assertThat(first.status()).isEqualTo(201);
     assertThat(first.header("Idempotent-Replayed")).isEmpty();
@@ -54,14 +54,14 @@ class ApiRetryTest {
   }
 
   @Test
-  void alsoAfterTheLinkWasEdited() throws IOException {
+  void aRetryGetsTheOriginalResponseEvenAfterAnEdit() throws IOException {
     Reply first = client.post(BODY, KEY);
     client.patch(first.header("Location"), OTHER);
     assertThat(client.post(BODY, KEY).json()).isEqualTo(first.json());
   }
 
   @Test
-  void theSameKeyWithAnotherBodyIsAMistake() throws IOException {
+  void theSameKeyWithADifferentBodyIsRejected() throws IOException {
     client.post(BODY, KEY);
     assertThat(client.post(OTHER, KEY).problem()).isEqualTo("retry-key-reused");
     assertThat(
@@ -73,7 +73,7 @@ class ApiRetryTest {
   }
 
   @Test
-  void keysOfOthersAreOthers() throws IOException {
+  void idempotencyKeysAreScopedToTheCaller() throws IOException {
     client.post(BODY, KEY);
     ApiClient other = new ApiClient(server, secrets.of(Scope.CREATE, Scope.READ));
     assertThat(other.post(OTHER, KEY).status()).isEqualTo(201);
@@ -81,7 +81,7 @@ class ApiRetryTest {
   }
 
   @Test
-  void whatCameToNothingMayBeAskedForAgain() throws IOException {
+  void aFailedRequestCanBeRetried() throws IOException {
     server.store().refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(1)));
     assertThat(client.post(BODY, KEY).status()).isEqualTo(503);
     server.store().refuseWith(null);
@@ -90,7 +90,7 @@ class ApiRetryTest {
   }
 
   @Test
-  void aLinkThatIsThereNoMoreIsNotMadeAgain() throws IOException {
+  void aDeletedLinkIsNotRecreated() throws IOException {
     Reply first = client.post(BODY, KEY);
     client.delete(first.header("Location") + "?release=true");
     assertThat(client.post(BODY, KEY).problem()).isEqualTo("retry-gone");
@@ -98,7 +98,7 @@ class ApiRetryTest {
   }
 
   @Test
-  void whileItIsInHandAskingAgainIsAConflict() throws Exception {
+  void aRetryWhileTheRequestIsInProgressIsAConflict() throws Exception {
     server.close();
     BlockedAdds adds = new BlockedAdds();
     server = new TestServer(adds.setup(), secrets);
@@ -116,14 +116,14 @@ class ApiRetryTest {
   }
 
   @Test
-  void aKeyIsOfVisibleCharacters() throws IOException {
+  void anIdempotencyKeyHasAtMost255VisibleCharacters() throws IOException {
     assertThat(client.post(BODY, "Idempotency-Key: a b").problem()).isEqualTo("malformed");
     assertThat(client.post(BODY, "Idempotency-Key: " + "k".repeat(255)).status()).isEqualTo(201);
     assertThat(client.post(BODY, "Idempotency-Key: " + "k".repeat(256)).status()).isEqualTo(400);
   }
 
   @Test
-  void rowsHaveNoKey() throws IOException {
+  void bulkRequestsRejectAnIdempotencyKey() throws IOException {
     Reply told = client.send("POST", LINKS, BODY, "Content-Type: " + ROWS, KEY);
     assertThat(told.problem()).isEqualTo("malformed");
     assertThat(server.store().size()).isZero();
@@ -136,7 +136,7 @@ class ApiRetryTest {
   }
 
   @Test
-  void anEqualLinkWillDo() throws IOException {
+  void anIdenticalLinkIsReused() throws IOException {
     Reply made = client.post(BODY);
     Reply again = reuse(BODY);
     assertThat(again.status()).isEqualTo(200);
@@ -153,7 +153,7 @@ class ApiRetryTest {
   }
 
   @Test
-  void underAChosenCodeOnlyThatLinkWillDo() throws IOException {
+  void aCustomCodeReusesOnlyTheLinkWithThatCode() throws IOException {
     client.post("{\"longUrl\":\"https://example.org/a\",\"shortCode\":\"a\"}");
     assertThat(reuse("{\"longUrl\":\"https://example.org/a\",\"shortCode\":\"a\"}").status())
         .isEqualTo(200);
@@ -164,7 +164,7 @@ class ApiRetryTest {
   }
 
   @Test
-  void whatIsReusedDoesNotCountForAQuota() throws IOException {
+  void aReusedLinkDoesNotCountAgainstTheQuota() throws IOException {
     client.post(BODY);
     ApiClient limited = new ApiClient(server, secrets.limited(1, Scope.CREATE));
     for (int i = 0; i < 3; i++) {
@@ -192,7 +192,7 @@ class ApiRetryTest {
   }
 
   @Test
-  void withoutAnIndexItCannotBe() throws IOException {
+  void reuseRequiresAReadyIndex() throws IOException {
     server.store().reuse(Reuse.OFF);
     assertThat(reuse(BODY).problem()).isEqualTo("refused");
     assertThat(reuse(BODY).errors().getFirst())
@@ -209,7 +209,7 @@ class ApiRetryTest {
   }
 
   @Test
-  void whatElseAQueryHasIsAFault() throws IOException {
+  void invalidQueryParametersAreRejected() throws IOException {
     for (String query : new String[] {"reuse=1", "reuse=true&reuse=true", "x=1", "reuse"}) {
       assertThat(
               client

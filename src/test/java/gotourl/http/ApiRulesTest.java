@@ -37,7 +37,7 @@ class ApiRulesTest {
   }
 
   @Test
-  void whatIsSetIsAnsweredAsItIsKept() throws IOException {
+  void rulesAreReturnedInNormalizedForm() throws IOException {
     Reply made = make(RULES);
     assertThat(made.status()).isEqualTo(201);
     assertThat(made.response().body())
@@ -52,7 +52,7 @@ class ApiRulesTest {
   }
 
   @Test
-  void whatIsAnsweredCanBeSentBack() throws IOException {
+  void returnedRulesCanBeSentBack() throws IOException {
     Object rules = make(RULES).field("rules");
     String body = client.get(DOCS).response().body();
     String answered = body.substring(body.indexOf("\"rules\":"), body.indexOf(",\"ruleIds"));
@@ -96,7 +96,7 @@ class ApiRulesTest {
   }
 
   @Test
-  void theHistoryKnowsThemAndBringsThemBack() throws IOException {
+  void rulesAreKeptInTheHistoryAndCanBeRestored() throws IOException {
     Object first = make(RULES).field("rules");
     client.patch(DOCS, "{\"rules\": null}");
     List<Map<String, Object>> versions = versions();
@@ -112,7 +112,7 @@ class ApiRulesTest {
   }
 
   @Test
-  void everyFaultIsNamedWithItsPlace() throws IOException {
+  void everyErrorIsReportedWithItsPath() throws IOException {
     Reply told =
         make(
             """
@@ -133,7 +133,7 @@ class ApiRulesTest {
   }
 
   @Test
-  void everythingOfTheWrongTypeIsNamedWithItsPlace() throws IOException {
+  void everyTypeErrorIsReportedWithItsPath() throws IOException {
     Reply told =
         make(
             """
@@ -157,7 +157,7 @@ class ApiRulesTest {
   }
 
   @Test
-  void thereAreNoMoreOfThemThanThereMayBe() throws IOException {
+  void theNumberOfRulesIsLimited() throws IOException {
     String rule =
         "{\"longUrl\": \"https://example.org/\", \"conditions\": [{\"type\": \"share\", \"value\": \"1\"}]}";
     assertThat(make("[" + (rule + ",").repeat(32) + rule + "]").errors())
@@ -166,7 +166,7 @@ class ApiRulesTest {
   }
 
   @Test
-  void aBodyThatIsDeeperThanRulesAreIsRefusedAtOnce() throws IOException {
+  void aBodyNestedTooDeeplyIsRefusedImmediately() throws IOException {
     assertThat(make("[".repeat(40) + "]".repeat(40)).problem()).isEqualTo("malformed");
   }
 

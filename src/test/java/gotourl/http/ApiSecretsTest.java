@@ -54,7 +54,7 @@ class ApiSecretsTest {
   }
 
   @Test
-  void whatIsNotSaidIsWithoutLimit() throws IOException {
+  void omittedLimitsMeanUnlimited() throws IOException {
     Reply made = make("{\"name\": \"a\", \"scopes\": [\"read\"]}");
     assertThat(made.json())
         .containsEntry("creationsPerHour", null)
@@ -62,7 +62,7 @@ class ApiSecretsTest {
   }
 
   @Test
-  void aRevokedSecretIsGone() throws IOException {
+  void aRevokedApiKeyIsGone() throws IOException {
     make("{\"name\": \"a\", \"scopes\": [\"read\"]}");
     assertThat(admin.delete(SECRETS + "/1").status()).isEqualTo(204);
     assertThat(admin.get(SECRETS).list("secrets")).isEmpty();
@@ -73,7 +73,7 @@ class ApiSecretsTest {
   }
 
   @Test
-  void everyFaultIsToldAtOnce() throws IOException {
+  void allErrorsAreReportedAtOnce() throws IOException {
     Reply told =
         make(
             """
@@ -95,7 +95,7 @@ class ApiSecretsTest {
   }
 
   @Test
-  void whatCanBeReadAndNotBeIsUnprocessable() throws IOException {
+  void wellFormedButInvalidValuesReturn422() throws IOException {
     Reply told =
         make(
             """
@@ -114,7 +114,7 @@ class ApiSecretsTest {
   }
 
   @Test
-  void nobodyElseSeesThatThereAreAny() throws IOException {
+  void nonAdminsGet404() throws IOException {
     for (Scope scope : List.of(Scope.CREATE, Scope.READ, Scope.WRITE)) {
       ApiClient other = new ApiClient(server, known.of(scope));
       assertThat(other.get(SECRETS).status()).isEqualTo(404);

@@ -26,7 +26,7 @@ class ApiServerTest {
   }
 
   @Test
-  void anAdministratorSeesHowTheServerIsAndWhatFlagsDecide() throws IOException {
+  void anAdminSeesTheServerStatusAndSettings() throws IOException {
     Reply told = new ApiClient(server, secrets.of(Scope.ADMIN)).get(PATH);
     assertThat(told.status()).isEqualTo(200);
     assertThat(told.header("Cache-Control")).isEqualTo("no-store");
@@ -56,7 +56,7 @@ class ApiServerTest {
   }
 
   @Test
-  void nobodyElseDoes() throws IOException {
+  void nonAdminsCannotSeeTheServerStatus() throws IOException {
     for (Scope scope : List.of(Scope.READ, Scope.WRITE, Scope.CREATE)) {
       assertThat(new ApiClient(server, secrets.of(scope)).get(PATH).status()).isEqualTo(404);
     }

@@ -49,7 +49,7 @@ class ApiStaticExportTest {
   }
 
   @Test
-  void eachFormHasItsTypeItsNameAndTheStatusOfTheServer() throws IOException {
+  void eachFormatHasItsContentTypeFileNameAndTheServersRedirectStatus() throws IOException {
     holds("nginx-map", "text/plain", "goto-links.conf", " 307https://example.com/a\";\n");
     holds("netlify", "text/plain", "_redirects", "\n/a https://example.com/a 302\n");
     holds("parquet", "application/vnd.apache.parquet", "links.parquet", "PAR1");
@@ -90,7 +90,7 @@ class ApiStaticExportTest {
   }
 
   @Test
-  void theJobsReportNamesWhatIsLeftOut() throws IOException {
+  void theJobReportListsOmittedLinks() throws IOException {
     Reply told = admin.get(EXPORT + "nginx-map");
     Reply report = admin.get(told.header("Location") + "/report");
 
@@ -99,7 +99,7 @@ class ApiStaticExportTest {
   }
 
   @Test
-  void aFormerCodeLeadsWhereItsLinkDoes() throws IOException {
+  void aPreviousCodeHasTheTargetOfItsLink() throws IOException {
     admin.patch(ApiClient.LINKS + "/a", "{\"shortCode\":\"b\"}");
     admin.patch(ApiClient.LINKS + "/b", "{\"longUrl\":\"https://example.com/b\"}");
     assertThat(admin.get(EXPORT + "netlify").response().body())
@@ -107,7 +107,7 @@ class ApiStaticExportTest {
   }
 
   @Test
-  void aZipThatWouldBeTooLargeIsNotBegun() throws IOException {
+  void anOversizedZipIsRefusedUpFront() throws IOException {
     crowd = 262_145;
     Reply told = admin.get(EXPORT + "html-dir");
 

@@ -44,7 +44,7 @@ class ApiTagLimitsTest {
   }
 
   @Test
-  void onlyLinksThatHaveOneOfTheTagsAreThere() throws IOException {
+  void onlyLinksWithAnAllowedTagAreVisible() throws IOException {
     assertThat(shop.get(LINKS + "/own").status()).isEqualTo(200);
     for (String code : new String[] {"foreign", "plain", "none"}) {
       String link = LINKS + "/" + code;
@@ -68,7 +68,7 @@ class ApiTagLimitsTest {
   }
 
   @Test
-  void aLinkIsNotMadeWithoutOneOfTheTags() throws IOException {
+  void aNewLinkNeedsAnAllowedTag() throws IOException {
     for (String tags : new String[] {"", "\"other\""}) {
       Reply told = make(shop, "new", tags);
       assertThat(told.status()).isEqualTo(422);
@@ -83,7 +83,7 @@ class ApiTagLimitsTest {
   }
 
   @Test
-  void theLastOfTheTagsIsNotTakenAway() throws IOException {
+  void theLastAllowedTagCannotBeRemoved() throws IOException {
     String own = LINKS + "/own";
     for (String tags : new String[] {"[]", "null", "[\"other\"]"}) {
       Reply told = shop.patch(own, "{\"tags\": " + tags + "}");
@@ -103,7 +103,7 @@ class ApiTagLimitsTest {
   }
 
   @Test
-  void onlyTheTagsThemselvesAreThereAndStay() throws IOException {
+  void onlyAllowedTagsAreVisibleAndTheyCannotBeChanged() throws IOException {
     assertThat(shop.get(TAGS).list("tags")).isEqualTo(List.of(Map.of("name", "SHOP", "links", 1L)));
     assertThat(shop.delete(TAGS + "/shop").status()).isEqualTo(403);
     assertThat(shop.patch(TAGS + "/shop", "{\"name\": \"x\"}").status()).isEqualTo(403);
@@ -112,7 +112,7 @@ class ApiTagLimitsTest {
   }
 
   @Test
-  void aSecretIsMadeWithItsTagsAndNeverForWhoMayDoEverything() throws IOException {
+  void anApiKeyCanBeLimitedToTagsUnlessItIsAnAdminKey() throws IOException {
     Reply made =
         admin.send(
             "POST",

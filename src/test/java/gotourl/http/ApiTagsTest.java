@@ -45,7 +45,7 @@ class ApiTagsTest {
   }
 
   @Test
-  void anEditSaysAllTagsAndNullClears() throws IOException {
+  void anEditReplacesAllTagsAndNullClears() throws IOException {
     make("a", "\"x\", \"y\"");
     assertThat(client.patch(LINKS + "/a", "{\"title\": \"T\"}").field("tags"))
         .isEqualTo(List.of("x", "y"));
@@ -64,7 +64,7 @@ class ApiTagsTest {
   }
 
   @Test
-  void whatCanBeNoTagIsRefused() throws IOException {
+  void anInvalidTagIsRefused() throws IOException {
     for (String tags :
         new String[] {"\"\"", "\"a,b\"", "\"a\\nb\"", "\"" + "x".repeat(101) + "\"", "\"  \""}) {
       Reply told = make("a", tags);
@@ -186,7 +186,7 @@ class ApiTagsTest {
   }
 
   @Test
-  void whoReadsMayNotChangeAndWhoMayNotReadHearsOfNone() throws IOException {
+  void theReadScopeCannotChangeTagsAndOtherScopesCannotSeeThem() throws IOException {
     make("a", "\"x\"");
     ApiClient reader = new ApiClient(server, secrets.of(Scope.READ));
     ApiClient writer = new ApiClient(server, secrets.of(Scope.WRITE));

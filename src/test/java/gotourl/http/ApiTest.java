@@ -39,7 +39,7 @@ class ApiTest {
   // Making.
 
   @Test
-  void aLinkIsMadeUnderAChosenCode() throws IOException {
+  void aLinkIsCreatedWithACustomCode() throws IOException {
     Reply made = client.post("{\"longUrl\":\"HTTPS://Example.org/a\",\"shortCode\":\"docs\"}");
     assertThat(made.status()).isEqualTo(201);
     assertThat(made.header("Location")).isEqualTo(LINKS + "/docs");
@@ -103,7 +103,7 @@ class ApiTest {
   }
 
   @Test
-  void theChosenCodeCanBeOfALengthAndBeginWithAPrefix() throws IOException {
+  void aGeneratedCodeCanHaveALengthAndAPrefix() throws IOException {
     Reply made =
         client.post("{\"longUrl\":\"" + URL + "\",\"codeLength\":4,\"codePrefix\":\"team/\"}");
     assertThat(String.valueOf(made.field("shortCode"))).startsWith("team/").hasSize(9);
@@ -123,7 +123,7 @@ class ApiTest {
   }
 
   @Test
-  void everyFaultOfABodyIsToldAtOnce() throws IOException {
+  void allBodyErrorsAreReportedAtOnce() throws IOException {
     Reply told =
         client.post(
             """
@@ -145,7 +145,7 @@ class ApiTest {
   }
 
   @Test
-  void whoChoosesTheCodeLeavesNothingToChoose() throws IOException {
+  void aCustomCodeCannotBeCombinedWithALengthOrPrefix() throws IOException {
     for (String more : new String[] {"\"codeLength\":4", "\"codePrefix\":\"a\""}) {
       assertThat(
               client
@@ -156,7 +156,7 @@ class ApiTest {
   }
 
   @Test
-  void whatCanBeReadAndNotBeIsUnprocessable() throws IOException {
+  void wellFormedButInvalidValuesReturn422() throws IOException {
     Reply told = client.post("{\"longUrl\":\"http://goto.example/x\",\"shortCode\":\"add\"}");
     assertThat(told.status()).isEqualTo(422);
     assertThat(told.problem()).isEqualTo("refused");
@@ -209,7 +209,7 @@ class ApiTest {
 
   /** RFC 5789, 2.2 and 3.1; RFC 9110, 15.5.16. */
   @Test
-  void aRefusedBodyIsToldWhatWouldBeTaken() throws IOException {
+  void a415ResponseListsTheAcceptedTypesOrEncodings() throws IOException {
     String patch = "application/merge-patch+json, application/json";
     for (String path :
         new String[] {LINKS + "/docs", "/-/api/v1/tags/x", "/-/api/v1/domains/DEFAULT"}) {
@@ -252,7 +252,7 @@ class ApiTest {
   }
 
   @Test
-  void whatTheStoreCannotSaveIsTriedAgainLater() throws IOException {
+  void aFailedSaveAsksTheClientToRetry() throws IOException {
     server.store().refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(9)));
     Reply told = client.post("{\"longUrl\":\"" + URL + "\",\"shortCode\":\"docs\"}");
     assertThat(told.status()).isEqualTo(503);
@@ -261,7 +261,7 @@ class ApiTest {
   }
 
   @Test
-  void aChangeWithAnUnknownOutcomeIsNeverCalledNotSaved() throws IOException {
+  void aChangeWithAnUnknownOutcomeIsNeverReportedAsNotSaved() throws IOException {
     server.store().add(server.key("old"), URL);
     server.store().refuseWith(new Unsaved(Unsaved.Cause.UNCONFIRMED, Duration.ofSeconds(9)));
     Reply added = client.post("{\"longUrl\":\"" + URL + "\",\"shortCode\":\"docs\"}");
@@ -278,7 +278,7 @@ class ApiTest {
   // Looking.
 
   @Test
-  void aLinkIsFoundByItsCodeHoweverThatIsWritten() throws IOException {
+  void aLinkIsFoundHoweverItsCodeIsEncoded() throws IOException {
     server.link("a/b", URL);
     server.link("Grüße", URL);
     for (String path : new String[] {"/a/b", "/a%2Fb", "/a%2fb", "/%61/b"}) {
@@ -289,7 +289,7 @@ class ApiTest {
   }
 
   @Test
-  void whatIsNotThereIsNotFound() throws IOException {
+  void aMissingResourceIsNotFound() throws IOException {
     for (String path :
         new String[] {
           "/-/api/x",
@@ -311,7 +311,7 @@ class ApiTest {
   }
 
   @Test
-  void aVersionThatTheClientHasIsNotSentAgain() throws IOException {
+  void aMatchingIfNoneMatchReturns304() throws IOException {
     server.link("docs", URL);
     for (String tags : new String[] {"\"1\"", "W/\"1\"", "*", "\"7\", \"1\""}) {
       Reply told = client.get(LINKS + "/docs", "If-None-Match: " + tags);
@@ -336,7 +336,7 @@ class ApiTest {
   }
 
   @Test
-  void otherMethodsAreToldWhichThereAre() throws IOException {
+  void otherMethodsGetTheListOfAllowedMethods() throws IOException {
     server.link("docs", URL);
     for (String path : new String[] {LINKS, LINKS + "/docs"}) {
       String methods =
@@ -357,7 +357,7 @@ class ApiTest {
   // Changing.
 
   @Test
-  void anEditChangesWhatItNames() throws IOException {
+  void anEditChangesTheGivenFields() throws IOException {
     server.link("docs", URL);
     for (String type : new String[] {"application/merge-patch+json", "application/json"}) {
       String target = "https://example.org/" + type;
@@ -376,7 +376,7 @@ class ApiTest {
   }
 
   @Test
-  void anEditChangesNothingElse() throws IOException {
+  void anEditRejectsReadOnlyAndUnknownFields() throws IOException {
     server.link("docs", URL);
     Reply told =
         client.patch(
@@ -400,7 +400,7 @@ class ApiTest {
   }
 
   @Test
-  void aConditionIsMetOrNothingChanges() throws IOException {
+  void aFailedPreconditionChangesNothing() throws IOException {
     server.link("docs", URL);
     String body = "{\"longUrl\":\"https://example.org/b\"}";
     for (String tags : new String[] {"\"2\"", "W/\"1\"", "\"01\"", "\"x\", \"3\""}) {
@@ -418,7 +418,7 @@ class ApiTest {
   }
 
   @Test
-  void ofManyWhoSawTheSameVersionOneChangesIt() throws Exception {
+  void onlyOneOfManyEditsOfTheSameVersionSucceeds() throws Exception {
     server.link("docs", URL);
     List<Callable<Integer>> edits = new ArrayList<>();
     for (int i = 0; i < 16; i++) {
@@ -436,7 +436,7 @@ class ApiTest {
   }
 
   @Test
-  void whatIsReleasedIsGone() throws IOException {
+  void aReleasedLinkIsGone() throws IOException {
     server.link("docs", URL);
     Reply removed = client.delete(LINKS + "/docs?release=true");
     assertThat(removed.status()).isEqualTo(204);
@@ -449,7 +449,7 @@ class ApiTest {
   // Listing.
 
   @Test
-  void allLinksComePageByPage() throws IOException {
+  void allLinksAreListedPageByPage() throws IOException {
     for (int i = 0; i < 25; i++) {
       server.link("c" + i, URL + i);
     }
@@ -472,7 +472,7 @@ class ApiTest {
   }
 
   @Test
-  void aListIsOfWhatIsAskedFor() throws IOException {
+  void aListAppliesTheRequestedFilters() throws IOException {
     server.link("one", "https://example.org/A+b");
     server.link("two", "https://example.org/c");
     assertThat(codes("?search=a%2Bb")).containsExactly("one");
@@ -487,7 +487,7 @@ class ApiTest {
   }
 
   @Test
-  void everyFaultOfAQueryIsToldAtOnce() throws IOException {
+  void allQueryErrorsAreReportedAtOnce() throws IOException {
     Reply told =
         client.get(
             LINKS

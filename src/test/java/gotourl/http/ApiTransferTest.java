@@ -47,7 +47,7 @@ class ApiTransferTest {
   }
 
   @Test
-  void aFileLongerThanAnyOtherBodyComesIn() throws IOException {
+  void anImportMayExceedTheUsualBodyLimit() throws IOException {
     StringBuilder rows = new StringBuilder();
     for (int i = 0; i < 3_000; i++) {
       rows.append(row(i));
@@ -102,7 +102,7 @@ class ApiTransferTest {
   }
 
   @Test
-  void whatCannotBeFinishedIsAProblemAndAJob() throws IOException {
+  void aFailedImportReturnsAProblemAndLeavesAFailedJob() throws IOException {
     Reply told = bringIn("", "neither this nor that");
     assertThat(told.status()).isEqualTo(422);
     assertThat(told.problem()).isEqualTo("not-finished");
@@ -112,7 +112,7 @@ class ApiTransferTest {
   }
 
   @Test
-  void aClientThatGoesAwayLeavesWhatWasReadAndAFailedJob() throws Exception {
+  void aDisconnectKeepsTheImportedRowsAndFailsTheJob() throws Exception {
     try (RawClient client = server.connect()) {
       client.send(
           "POST %s HTTP/1.1\r\nHost: h\r\nAuthorization: Bearer %s\r\nContent-Type: %s\r\nContent-Length: 9000000\r\n\r\n%s"
@@ -129,7 +129,7 @@ class ApiTransferTest {
   }
 
   @Test
-  void aJobIsSeenWhileItRunsAndEndsWhenItIsToldTo() throws Exception {
+  void aRunningJobIsVisibleAndCanBeCancelled() throws Exception {
     try (RawClient client = server.connect()) {
       client.send(
           "POST %s HTTP/1.1\r\nHost: h\r\nAuthorization: Bearer %s\r\nContent-Type: %s\r\nTransfer-Encoding: chunked\r\n\r\n"
@@ -151,7 +151,7 @@ class ApiTransferTest {
   }
 
   @Test
-  void whatAnImportDidIsTakenBackByAJobOfItsOwn() throws IOException {
+  void anImportIsUndoneByASeparateJob() throws IOException {
     admin.post("{\"longUrl\":\"https://example.org/mine\",\"shortCode\":\"c1\",\"maxVisits\":5}");
     bringIn("?onConflict=replace", row(1) + row(2) + row(3));
     admin.patch(LINKS + "/c3", "{\"title\":\"Mine\"}");
@@ -179,7 +179,7 @@ class ApiTransferTest {
   }
 
   @Test
-  void whatCannotBeUndoneIsAProblem() throws IOException {
+  void anImpossibleUndoReturnsAProblem() throws IOException {
     admin.get(EXPORT);
     Reply told = admin.send("POST", API + "jobs/1/undo", "");
     assertThat(told.status()).isEqualTo(409);
@@ -191,7 +191,7 @@ class ApiTransferTest {
   }
 
   @Test
-  void anExportComesInChunksAndIsWhole() throws IOException {
+  void anExportIsChunkedAndComplete() throws IOException {
     bringIn("", row(1) + row(2));
     Reply told = admin.get(EXPORT);
     assertThat(told.header("Transfer-Encoding")).isEqualTo("chunked");
@@ -207,7 +207,7 @@ class ApiTransferTest {
 
   /** What opens something is for those who may do everything; all of it is for no limited one. */
   @Test
-  void whoMayWhatIsKept() throws IOException {
+  void eachOperationRequiresItsScope() throws IOException {
     bringIn("", row(1));
     ApiClient reader = new ApiClient(server, secrets.of(Scope.READ));
     assertThat(reader.get(EXPORT).status()).isEqualTo(200);
@@ -245,7 +245,7 @@ class ApiTransferTest {
   }
 
   @Test
-  void theReportStaysWhatItWasWhenTheLinkIsGone() throws IOException {
+  void theReportIsUnchangedAfterTheLinkIsDeleted() throws IOException {
     Reply told = bringIn("?allRows=true", row(1));
     admin.delete(LINKS + "/c1?purge=true");
     assertThat(admin.get(told.header("Location") + "/report").rows()).hasSize(1);

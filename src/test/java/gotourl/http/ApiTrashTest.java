@@ -33,7 +33,7 @@ class ApiTrashTest {
   }
 
   @Test
-  void aRemovedLinkIsInTheBinAndIsFollowedNoMore() throws IOException {
+  void aDeletedLinkIsInTheTrashAndNoLongerRedirects() throws IOException {
     server.link("docs", URL);
     Reply removed = client.delete(DOCS);
     assertThat(removed.status()).isEqualTo(204);
@@ -50,7 +50,7 @@ class ApiTrashTest {
   }
 
   @Test
-  void itsCodeStaysReservedAndWhoMayLookIsToldWhy() throws IOException {
+  void aTrashedCodeStaysReservedAndReadersAreToldWhy() throws IOException {
     server.link("docs", URL);
     client.delete(DOCS);
     Reply taken = client.post(TAKEN);
@@ -64,7 +64,7 @@ class ApiTrashTest {
   }
 
   @Test
-  void itIsRestoredAsItWas() throws IOException {
+  void aTrashedLinkIsRestoredUnchanged() throws IOException {
     server.link("docs", URL);
     client.patch(DOCS, "{\"title\":\"A\",\"redirectStatus\":301}");
     client.delete(DOCS);
@@ -81,7 +81,7 @@ class ApiTrashTest {
   }
 
   @Test
-  void itIsNotEditedInTheBin() throws IOException {
+  void aTrashedLinkCannotBeEdited() throws IOException {
     server.link("docs", URL);
     client.delete(DOCS);
     Reply edit = client.patch(DOCS, "{\"title\":\"A\"}");
@@ -91,7 +91,7 @@ class ApiTrashTest {
   }
 
   @Test
-  void aVersionOfItsHistoryBringsItBackToo() throws IOException {
+  void restoringAVersionAlsoRestoresATrashedLink() throws IOException {
     server.link("docs", URL);
     client.delete(DOCS);
     assertThat(reader.get(DOCS + "/history").list("versions"))
@@ -121,7 +121,7 @@ class ApiTrashTest {
   }
 
   @Test
-  void whatElseIsAskedOfARemovalIsRefused() throws IOException {
+  void invalidDeleteParametersAreRefused() throws IOException {
     server.link("docs", URL);
     for (String query :
         List.of("?release", "?release=1", "?purge=true&purge=true", "?force=true")) {
@@ -133,7 +133,7 @@ class ApiTrashTest {
   }
 
   @Test
-  void aConditionHoldsForEachWay() throws IOException {
+  void ifMatchAppliesToTrashReleasePurgeAndRestore() throws IOException {
     server.link("docs", URL);
     for (String query : List.of("", "?release=true", "?purge=true")) {
       Reply refused = client.delete(DOCS + query, "If-Match: \"7\"");
@@ -148,7 +148,7 @@ class ApiTrashTest {
   }
 
   @Test
-  void whoMayOnlyLookHearsThatHeMayNot() throws IOException {
+  void deletingAndRestoringRequireTheWriteScope() throws IOException {
     server.link("docs", URL);
     for (String query : List.of("", "?release=true", "?purge=true")) {
       assertThat(reader.delete(DOCS + query).status()).isEqualTo(403);
@@ -163,7 +163,7 @@ class ApiTrashTest {
   }
 
   @Test
-  void aListHasWhatIsInTheBinOnlyWhenAskedForIt() throws IOException {
+  void aListIncludesTrashedLinksOnlyOnRequest() throws IOException {
     for (String code : List.of("on", "off", "old", "soon", "gone")) {
       server.link(code, URL);
     }
@@ -188,7 +188,7 @@ class ApiTrashTest {
 
   /** What changes with time alone is told again, whatever version the client has. */
   @Test
-  void aLinkWhoseStateChangesByItselfIsAlwaysToldWhole() throws IOException {
+  void aLinkWithATimeDependentStateNeverReturns304() throws IOException {
     server.link("docs", URL);
     assertThat(reader.get(DOCS, "If-None-Match: \"1\"").status()).isEqualTo(304);
     client.patch(DOCS, "{\"validUntil\":\"2030-01-01T00:00:00Z\"}");
@@ -197,7 +197,7 @@ class ApiTrashTest {
 
   /** A code that ends like a path below links is named with its slash encoded. */
   @Test
-  void aCodeThatEndsInRestoreIsReachedEncoded() throws IOException {
+  void aCodeEndingInRestoreNeedsAnEncodedSlash() throws IOException {
     server.link("docs/restore", URL);
     assertThat(client.get(LINKS + "/docs%2Frestore").status()).isEqualTo(200);
     assertThat(client.get(LINKS + "/docs/restore").status()).isEqualTo(405);

@@ -63,7 +63,7 @@ class ApiVisitsTest {
   }
 
   @Test
-  void goingBackToAVersionGivesNoVisitBack() throws IOException {
+  void restoringAVersionDoesNotResetTheVisitCount() throws IOException {
     client.post("{\"longUrl\":\"" + URL + "\",\"shortCode\":\"docs\",\"maxVisits\":1}");
     server.get("/docs");
     client.patch(DOCS, "{\"maxVisits\":5}");
@@ -74,7 +74,7 @@ class ApiVisitsTest {
   }
 
   @Test
-  void whatIsNoLimitIsRefused() throws IOException {
+  void anInvalidLimitIsRefused() throws IOException {
     for (String bad : new String[] {"0", "-1", "2147483648", "1.5", "\"1\"", "true"}) {
       Reply refused = client.post("{\"longUrl\":\"" + URL + "\",\"maxVisits\":" + bad + "}");
       assertThat(refused.status()).as(bad).isIn(400, 422);
@@ -83,13 +83,13 @@ class ApiVisitsTest {
   }
 
   @Test
-  void theCountIsTheServers() throws IOException {
+  void theVisitCountIsReadOnly() throws IOException {
     assertThat(client.post("{\"longUrl\":\"" + URL + "\",\"visitsCounted\":0}").errors())
         .containsExactly("visitsCounted: is set by the server");
   }
 
   @Test
-  void whatIsUsedUpIsListedAsThat() throws IOException {
+  void aUsedUpLinkIsListedAsUsedUp() throws IOException {
     for (String code : new String[] {"docs", "left"}) {
       client.post("{\"longUrl\":\"" + URL + "\",\"shortCode\":\"" + code + "\",\"maxVisits\":1}");
     }
@@ -103,7 +103,7 @@ class ApiVisitsTest {
   }
 
   @Test
-  void aLinkWithALimitIsAlwaysToldWhole() throws IOException {
+  void aLinkWithAVisitLimitNeverReturns304() throws IOException {
     client.post("{\"longUrl\":\"" + URL + "\",\"shortCode\":\"docs\",\"maxVisits\":1}");
     Reply told = client.get(DOCS, "If-None-Match: \"1\"");
     assertThat(told.status()).isEqualTo(200);

@@ -137,7 +137,7 @@ class BehindProxyTest {
   @ParameterizedTest
   @MethodSource("examples")
   @Tag("long")
-  void everythingIsAsWithoutAProxy(Example example) throws Exception {
+  void everythingWorksAsItDoesWithoutAProxy(Example example) throws Exception {
     try (ProxyProcess proxy = start(example.language(), example.text());
         GotoProcess script =
             GotoProcess.of(

@@ -74,7 +74,7 @@ class BulkChangeTest {
   }
 
   @Test
-  void rowsOfOneLinkAreDoneInTheirOrder() throws IOException {
+  void rowsForTheSameLinkAreAppliedInOrder() throws IOException {
     StringBuilder rows = new StringBuilder();
     for (int i = 1; i <= 50; i++) {
       rows.append("{\"shortCode\":\"a\",\"title\":\"").append(i).append("\"}\n");
@@ -84,7 +84,7 @@ class BulkChangeTest {
   }
 
   @Test
-  void aRowThatIsRefusedKeepsNoOtherFromBeingDone() throws IOException {
+  void aRefusedRowDoesNotAffectOtherRows() throws IOException {
     List<String> told =
         lines(
             change(
@@ -104,7 +104,7 @@ class BulkChangeTest {
   }
 
   @Test
-  void itTakesTheScopeWriteAndWithoutReadNoLinkIsShown() throws IOException {
+  void requiresTheWriteScopeAndShowsNoLinksWithoutRead() throws IOException {
     String row = "{\"shortCode\":\"a\",\"title\":\"A\"}";
     assertThat(change(client(Scope.READ), row).status()).isEqualTo(403);
     assertThat(change(client(Scope.CREATE), row).status()).isEqualTo(404);

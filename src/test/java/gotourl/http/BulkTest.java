@@ -89,7 +89,7 @@ class BulkTest {
   // What becomes of rows.
 
   @Test
-  void eachRowHasItsResultInItsPlace() throws IOException {
+  void eachRowHasItsResultInOrder() throws IOException {
     Reply told =
         admin()
             .postRows(
@@ -117,7 +117,7 @@ class BulkTest {
   }
 
   @Test
-  void aBodyMayBeLongerThanAnyOther() throws IOException {
+  void aBulkBodyMayExceedTheUsualLimit() throws IOException {
     int count = 5_000;
     Reply told = admin().postRows(rows(count));
     assertThat(told.rows())
@@ -128,7 +128,7 @@ class BulkTest {
   }
 
   @Test
-  void ofARowThatIsTooLongThatIsTold() throws IOException {
+  void anOverlongRowGets413AndOtherRowsSucceed() throws IOException {
     String longRow =
         "{\"longUrl\":\"https://example.org/\",\"note\":\"" + "x".repeat(70_000) + "\"}\n";
     Reply told = admin().postRows(row(1) + longRow + row(3));
@@ -136,7 +136,7 @@ class BulkTest {
   }
 
   @Test
-  void whatTheDiskRefusesIsToldRowByRow() throws IOException {
+  void diskErrorsAreReportedPerRow() throws IOException {
     server.store().refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(9)));
     assertThat(admin().postRows(rows(3)).rows())
         .hasSize(3)
@@ -172,7 +172,7 @@ class BulkTest {
   }
 
   @Test
-  void noRowsHaveNoResults() throws IOException {
+  void anEmptyBodyHasNoResults() throws IOException {
     Reply told = admin().postRows("");
     assertThat(told.status()).isEqualTo(200);
     assertThat(told.response().body()).isEmpty();
@@ -181,7 +181,7 @@ class BulkTest {
   // Who may.
 
   @Test
-  void whoMayNotHearsItBeforeAnyRowIsLookedAt() throws IOException {
+  void anUnauthorizedOrInvalidRequestIsRefusedBeforeAnyRowIsRead() throws IOException {
     assertThat(new ApiClient(server, "").postRows(rows(1)).status()).isEqualTo(401);
     assertThat(new ApiClient(server, secrets.of(Scope.READ)).postRows(rows(1)).status())
         .isEqualTo(403);
@@ -194,7 +194,7 @@ class BulkTest {
   }
 
   @Test
-  void whoIsRefusedInTheMiddleOfTheBodyIsToldAndTheConnectionEnds() throws IOException {
+  void aRefusalDuringTheBodyIsSentAndClosesTheConnection() throws IOException {
     try (RawClient client = server.connect()) {
       client.send(
           "POST "
@@ -214,7 +214,7 @@ class BulkTest {
   // While it comes.
 
   @Test
-  void aRowIsToldOfBeforeTheNextOneIsThere() throws IOException {
+  void aRowResultIsSentBeforeTheNextRowArrives() throws IOException {
     try (RawClient client = server.connect()) {
       client.send(chunkedHead());
       for (int i = 1; i <= 3; i++) {
@@ -232,7 +232,7 @@ class BulkTest {
 
   @Test
   @Tag("slow")
-  void whoDoesNotReadIsNotReadAndHearsOfEveryRowOnceHeDoes() throws Exception {
+  void aSlowReaderGetsBackpressureAndEventuallyEveryResult() throws Exception {
     int count = 100_000;
     Socket socket = new Socket();
     socket.setReceiveBufferSize(4_096);
@@ -257,7 +257,7 @@ class BulkTest {
   }
 
   @Test
-  void whoGoesAwayLeavesRoomForOthers() throws IOException {
+  void aDisconnectedClientFreesItsSlot() throws IOException {
     for (int i = 0; i < 3 * ApiHandler.MAX_STREAMED; i++) {
       try (RawClient client = server.connect()) {
         client.send(chunkedHead() + chunk(row(i)));
@@ -271,7 +271,7 @@ class BulkTest {
   }
 
   @Test
-  void beyondSomeAtOnceTheServerIsBusy() throws IOException {
+  void tooManyConcurrentBulkRequestsGetBusy() throws IOException {
     List<RawClient> clients = new ArrayList<>();
     try {
       for (int i = 0; i < ApiHandler.MAX_STREAMED; i++) {
@@ -292,7 +292,7 @@ class BulkTest {
   // What ends it early.
 
   @Test
-  void aBrokenBodyEndsItWithALastWord() throws IOException {
+  void aMalformedBodyEndsWithAFinal400Row() throws IOException {
     try (RawClient client = server.connect()) {
       client.send(chunkedHead() + chunk(row(1)) + "no chunk\r\n");
       List<String> lines = new ArrayList<>();
@@ -309,7 +309,7 @@ class BulkTest {
   }
 
   @Test
-  void aBodyThatStopsComingEndsItWithALastWord() throws IOException {
+  void aStalledBodyEndsWithAFinal408Row() throws IOException {
     restart(
         Setup.USUAL.limits(
             new ConnectionLimits(
@@ -335,7 +335,7 @@ class BulkTest {
   }
 
   @Test
-  void aServerThatStopsSaysWhichRowItHasNotSeen() throws Exception {
+  void aStoppingServerReportsTheFirstUnprocessedRow() throws Exception {
     try (RawClient client = server.connect()) {
       client.send(chunkedHead() + chunk(row(1) + row(2)));
       assertThat(client.readHead().status()).isEqualTo(200);
@@ -357,7 +357,7 @@ class BulkTest {
   // Other versions of HTTP.
 
   @Test
-  void aClientThatKnowsNoChunksReadsToTheEnd() throws IOException {
+  void anHttp10ClientReadsUntilTheConnectionCloses() throws IOException {
     try (RawClient client = server.connect()) {
       String rows = rows(2);
       client.send(
@@ -370,7 +370,7 @@ class BulkTest {
   }
 
   @Test
-  void overHttp2RowsAreToldOfWhileMoreAreToCome() throws IOException {
+  void http2ResultsAreSentWhileRowsAreStillArriving() throws IOException {
     try (FrameClient client = FrameClient.connect(server.address())) {
       int stream = begin(client);
       for (int i = 1; i <= 3; i++) {
@@ -385,7 +385,7 @@ class BulkTest {
   }
 
   @Test
-  void overHttp2ABodyMayBeLongerThanAnyOther() throws IOException {
+  void anHttp2BulkBodyMayExceedTheUsualLimit() throws IOException {
     try (FrameClient client = FrameClient.connect(server.address(), INITIAL_WINDOW_SIZE, 1 << 24)) {
       client.send(FrameClient.WINDOW_UPDATE, 0, 0, new byte[] {1, 0, 0, 0});
       int stream = begin(client);
@@ -406,7 +406,7 @@ class BulkTest {
 
   /** It has no room for results, so that no more rows are read after some. */
   @Test
-  void overHttp2OneWhoIsHeldUpHoldsUpNobodyElse() throws Exception {
+  void aBlockedHttp2StreamDoesNotBlockOthers() throws Exception {
     try (FrameClient client = FrameClient.connect(server.address(), INITIAL_WINDOW_SIZE, 0)) {
       int held = begin(client);
       String part = rows(200);
@@ -443,7 +443,7 @@ class BulkTest {
   }
 
   @Test
-  void overHttp2WhoMayNotHearsItAndTheRestIsNotWanted() throws IOException {
+  void anUnauthenticatedHttp2RequestGets401AndAStreamReset() throws IOException {
     try (FrameClient client = FrameClient.connect(server.address())) {
       int stream =
           client.begin(
@@ -455,7 +455,7 @@ class BulkTest {
   }
 
   @Test
-  void overHttp2AServerThatStopsSaysWhichRowItHasNotSeen() throws Exception {
+  void aStoppingServerReportsTheFirstUnprocessedRowOverHttp2() throws Exception {
     try (FrameClient client = FrameClient.connect(server.address())) {
       int stream = begin(client);
       client.data(stream, row(1), false);

@@ -87,7 +87,7 @@ class BulkThroughProxyTest {
         "X-Real-IP: 203.0.113.7",
         "Prefer: respond-async, Wait=30"
       })
-  void theAnswerBeginsWhenTheBodyHasEnded(String field) throws IOException {
+  void theResponseStartsAfterTheRequestBodyEnds(String field) throws IOException {
     try (RawClient client = server.connect()) {
       client.send(head(CHUNKED + field + "\r\n"));
       sendRows(client, 3);
@@ -103,7 +103,7 @@ class BulkThroughProxyTest {
   /** The control: the same without a proxy, and with a preference for something else. */
   @ParameterizedTest
   @ValueSource(strings = {"", "Prefer: return=minimal\r\n"})
-  void aDirectClientHearsOfRowsWhileItSendsMore(String fields) throws IOException {
+  void aDirectClientGetsResultsWhileStillSending(String fields) throws IOException {
     try (RawClient client = server.connect()) {
       client.send(head(CHUNKED + fields));
       sendRows(client, 3);
@@ -112,7 +112,7 @@ class BulkThroughProxyTest {
   }
 
   @Test
-  void resultsAreHeldForABodyOfAnyLength() throws IOException {
+  void resultsAreBufferedForABodyOfAnyLength() throws IOException {
     int count = 20_000;
     StringBuilder rows = new StringBuilder();
     IntStream.range(0, count).forEach(i -> rows.append(i % 2 == 0 ? row(i) : "{}\n"));
@@ -134,7 +134,7 @@ class BulkThroughProxyTest {
   /** A directory that is not there stands for a disk that takes nothing. */
   @Test
   @Tag("slow")
-  void whereResultsHaveNoRoomEachLinkThatWasMadeIsToldOf(@TempDir Path directory)
+  void everyCreatedLinkIsReportedWhenBufferSpaceRunsOut(@TempDir Path directory)
       throws IOException {
     String usual = System.setProperty("java.io.tmpdir", directory.resolve("none").toString());
     try (RawClient client = server.connect()) {
@@ -159,7 +159,7 @@ class BulkThroughProxyTest {
   // What else can become of the body.
 
   @Test
-  void aClientThatWaitsToBeAskedForTheBodyIsAsked() throws IOException {
+  void aClientThatExpects100ContinueGetsIt() throws IOException {
     try (RawClient client = server.connect()) {
       client.send(
           head(FORWARDED + "Expect: 100-continue\r\nContent-Length: " + row(1).length() + "\r\n"));
@@ -178,7 +178,7 @@ class BulkThroughProxyTest {
   }
 
   @Test
-  void aBrokenBodyIsAnsweredWithWhatCameBefore() throws IOException {
+  void aMalformedBodyGetsTheResultsOfEarlierRows() throws IOException {
     try (RawClient client = server.connect()) {
       client.send(head(CHUNKED + FORWARDED) + chunk(row(1)) + "no chunk\r\n");
       assertThat(last(client.read())).containsEntry("row", 2L).containsEntry("status", 400L);
@@ -187,7 +187,7 @@ class BulkThroughProxyTest {
   }
 
   @Test
-  void aBodyThatStopsComingIsAnsweredWithWhatCameBefore() throws IOException {
+  void aStalledBodyGetsTheResultsOfEarlierRows() throws IOException {
     server.close();
     Duration brief = Duration.ofMillis(100);
     Duration ever = Duration.ofHours(1);
@@ -207,7 +207,7 @@ class BulkThroughProxyTest {
   }
 
   @Test
-  void aClientThatGoesAwayLeavesRoomForOthers() throws IOException {
+  void aDisconnectedClientFreesItsSlot() throws IOException {
     for (int i = 0; i < 3 * ApiHandler.MAX_STREAMED; i++) {
       try (RawClient client = server.connect()) {
         client.send(head(CHUNKED + FORWARDED) + chunk(row(i)));
@@ -220,7 +220,7 @@ class BulkThroughProxyTest {
   }
 
   @Test
-  void overHttp2TheAnswerWaitsAsWell() throws IOException {
+  void theResponseAlsoWaitsOverHttp2() throws IOException {
     try (FrameClient client = FrameClient.connect(server.address())) {
       int stream =
           client.begin(

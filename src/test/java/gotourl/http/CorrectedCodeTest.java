@@ -56,7 +56,7 @@ class CorrectedCodeTest {
         "/Docs.",
         "/docs/?x=1"
       })
-  void theLinkThatWasMeantIsFollowed(String path) throws IOException {
+  void aCorrectedCodeRedirectsToTheIntendedLink(String path) throws IOException {
     server.link("docs", TARGET);
     assertThat(target(path)).contains(TARGET);
   }
@@ -72,14 +72,14 @@ class CorrectedCodeTest {
   }
 
   @Test
-  void aPreviewIsOneBehindAFullStopToo() throws IOException {
+  void aPreviewWorksWithATrailingPeriodOrWrongCase() throws IOException {
     server.link("docs", TARGET);
     assertThat(server.get("/docs+.").body()).isEqualTo(TARGET);
     assertThat(server.get("/Docs+").body()).isEqualTo(TARGET);
   }
 
   @Test
-  void wwwInFrontOfADomainIsNoOtherDomain() throws IOException {
+  void aWwwPrefixSelectsTheSameDomain() throws IOException {
     NamedDomain domain = domain("links.example");
     link(domain, "https://example.org/of-domain");
     server.link("a", "https://example.org/default");
@@ -108,7 +108,7 @@ class CorrectedCodeTest {
 
   /** Safari asks for several icons at each new site, and a whole office has one address. */
   @Test
-  void browsersThatAskForIconsDoNotGuess() throws IOException {
+  void iconRequestsDoNotCountAsGuesses() throws IOException {
     server.close();
     server =
         new TestServer(

@@ -35,7 +35,7 @@ class DashboardTest {
   }
 
   @Test
-  void everyFileThatThePageNamesIsServedByUs() throws IOException {
+  void everyFileThatThePageReferencesIsServedLocally() throws IOException {
     List<String> files = files();
     assertThat(files)
         .contains("/-/manifest.webmanifest", "/-/goto.css", "/-/icon.svg")
@@ -47,7 +47,7 @@ class DashboardTest {
   }
 
   @Test
-  void nothingFromElsewhereAndNothingInlineCanRun() throws IOException {
+  void noExternalOrInlineScriptCanRun() throws IOException {
     Response page = server.get(PAGE);
     assertThat(page.one("Content-Security-Policy"))
         .contains(
@@ -65,7 +65,7 @@ class DashboardTest {
   }
 
   @Test
-  void browsersKeepTheFilesForGoodAndAskForThePageAgain() throws IOException {
+  void assetsAreCachedForeverAndThePageIsRevalidated() throws IOException {
     String script = script();
     assertThat(server.get(script).one("Cache-Control")).endsWith("immutable");
     assertThat(server.get(PAGE).one("Cache-Control")).isEqualTo("no-cache");
@@ -92,7 +92,7 @@ class DashboardTest {
     "br,                        false",
     "identity,                  false"
   })
-  void filesAreCompressedForThoseWhoAcceptIt(String accepted, boolean isCompressed)
+  void filesAreCompressedIfTheClientAcceptsIt(String accepted, boolean isCompressed)
       throws IOException {
     String script = script();
     String plain = server.get(script).body();
@@ -111,7 +111,7 @@ class DashboardTest {
   }
 
   @Test
-  void aHeadIsTheSameWithoutTheBody() throws IOException {
+  void headIsGetWithoutTheBody() throws IOException {
     for (String path : List.of(PAGE, script())) {
       Response whole = server.get(path);
       Response head = server.ask(TestServer.request("HEAD", path));
@@ -123,7 +123,7 @@ class DashboardTest {
   }
 
   @Test
-  void filesOfOtherVersionsAreNotThereAndOtherMethodsAreRefused() throws IOException {
+  void filesOfOtherVersionsAreNotFoundAndOtherMethodsAreRefused() throws IOException {
     String script = script();
     String other = script.replaceFirst("/web/[0-9a-f]+/", "/web/0123456789abcdef/");
     for (String path : List.of(other, "/-/web/", "/-/web/x", script + "/..", script + "x")) {
@@ -139,7 +139,7 @@ class DashboardTest {
   }
 
   @Test
-  void theNameOfTheSiteIsText() throws IOException {
+  void theSiteNameIsEscaped() throws IOException {
     String name = "<b>\"Ours\" & {{web}} \\";
     try (TestServer other = new TestServer(Setup.USUAL.siteName(name), new KnownSecrets())) {
       assertThat(other.get(PAGE).body())
@@ -159,7 +159,7 @@ class DashboardTest {
     "text=e.example/%C3%A4,                            url=e.example%2F%C3%A4",
     "url=%0D%0AX:%20y&title=%23,                       url=X%3A+y&title=%23"
   })
-  void whatAnotherAppSharesStandsWhereThePageKeepsItsState(String query, String state)
+  void contentSharedByAnotherAppIsRedirectedIntoTheUrlFragment(String query, String state)
       throws IOException {
     Response response = server.get(PAGE + "?" + query);
     assertThat(response.status()).isEqualTo(302);
@@ -168,12 +168,12 @@ class DashboardTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"?", "?utm_source=x", "?title=a", "?url=%FF", "?url=%20"})
-  void anyOtherQueryGetsThePage(String query) throws IOException {
+  void anyOtherQueryGetsTheDashboard(String query) throws IOException {
     assertThat(server.get(PAGE + query).status()).isEqualTo(200);
   }
 
   @Test
-  void thePageIsFoundWithoutItsSlashButNotWithoutTheApi() throws IOException {
+  void theDashboardIsFoundWithoutATrailingSlashButRequiresTheApi() throws IOException {
     assertThat(server.get("/-").one("Location")).isEqualTo(PAGE);
     try (TestServer without = new TestServer()) {
       assertThat(without.get(PAGE).status()).isEqualTo(404);
@@ -181,7 +181,7 @@ class DashboardTest {
   }
 
   @Test
-  void itIsTheSameOverHttp2() throws IOException {
+  void worksTheSameOverHttp2() throws IOException {
     String script = script();
     try (FrameClient client = FrameClient.connect(server.address())) {
       for (String path : List.of(PAGE, script)) {

@@ -41,7 +41,7 @@ class DomainOptionsTest {
   }
 
   @Test
-  void anUnknownPathGoesOnToThePreviousService() throws IOException {
+  void anUnknownPathRedirectsToThePreviousService() throws IOException {
     assertThat(set(CLUB, "unknownRedirect", "https://Old.example/{path}?v=1").json())
         .containsEntry("unknownRedirect", "https://old.example/{path}?v=1");
     add(CLUB, "here", "");

@@ -163,12 +163,12 @@ class DomainsTest {
         "Host:",
         "X-Host: d.example"
       })
-  void aMissingDoubledOrMalformedHostIsRefused(String lines) throws IOException {
+  void aMissingDuplicateOrMalformedHostIsRefused(String lines) throws IOException {
     assertThat(server.ask("GET /abc HTTP/1.1\r\n" + lines + "\r\n\r\n").status()).isEqualTo(400);
   }
 
   @Test
-  void aClientOfOldTimesThatNamesNoHostHasTheDefaultDomain() throws IOException {
+  void anHttp10RequestWithoutAHostUsesTheDefaultDomain() throws IOException {
     assertThat(server.ask("GET /abc HTTP/1.0\r\n\r\n").one("Location"))
         .isEqualTo("https://example.org/default");
     assertThat(server.ask("GET /abc HTTP/1.0\r\nHost: d.example\r\n\r\n").one("Location"))
@@ -194,7 +194,7 @@ class DomainsTest {
 
   /** What stands in between may have gone by the one or by the other. */
   @Test
-  void anAbsoluteTargetMayNotNameAnotherDomainThanTheHost() throws IOException {
+  void anAbsoluteRequestTargetMustMatchTheDomainOfTheHostHeader() throws IOException {
     for (String[] pair :
         new String[][] {
           {"http://d.example/abc", "d.example", "https://example.org/of/1"},
@@ -239,7 +239,7 @@ class DomainsTest {
   }
 
   @Test
-  void aNewDomainIsInForceOnConnectionsThatAreOpen() throws IOException {
+  void aNewDomainTakesEffectOnOpenConnections() throws IOException {
     try (RawClient client = server.connect()) {
       client.send(get("new.example", "/abc"));
       assertThat(client.read(false).one("Location")).isEqualTo("https://example.org/default");
@@ -252,7 +252,7 @@ class DomainsTest {
   }
 
   @Test
-  void aDomainFoldsOrNotByItself() throws IOException {
+  void eachDomainHasItsOwnCaseFolding() throws IOException {
     NamedDomain folding = made("fold.example", true);
     link(folding, "Stra\u00dfe", LinkSettings.NONE);
     link(folding, "QR", LinkSettings.NONE);
@@ -264,7 +264,7 @@ class DomainsTest {
   }
 
   @Test
-  void whereALinkGoesIsShownUnderItsOwnDomain() throws IOException {
+  void aPreviewShowsTheLinksOwnDomain() throws IOException {
     Response response = server.ask(get("d.example", "/abc+", "Accept: text/html"));
     assertThat(response.body())
         .contains("http://d.example/abc", "https://example.org/of/1")
@@ -275,7 +275,7 @@ class DomainsTest {
   }
 
   @Test
-  void aTargetOnADomainOfOursWouldLeadInCircles() throws IOException {
+  void aTargetOnOneOfTheServersDomainsIsARedirectLoop() throws IOException {
     for (String url :
         new String[] {
           "http://d.example/x",
@@ -294,7 +294,7 @@ class DomainsTest {
   }
 
   @Test
-  void withoutFallbacksNothingTellsAnExpiredLinkFromNone() throws IOException {
+  void withoutFallbacksAnInactiveLinkLooksLikeAnUnknownCode() throws IOException {
     link(domain, "expired", EXPIRED);
     link(domain, "notyet", NOT_YET);
     link(domain, "disabled", DISABLED);
@@ -315,7 +315,7 @@ class DomainsTest {
   }
 
   @Test
-  void eachCaseHasAFallbackOfItsOwn() throws IOException {
+  void eachCaseHasItsOwnFallback() throws IOException {
     link(domain, "expired", EXPIRED);
     link(domain, "notyet", NOT_YET);
     link(domain, "disabled", DISABLED);
@@ -346,14 +346,14 @@ class DomainsTest {
   }
 
   @Test
-  void whoComesBackToWhereHeWasSentIsNotSentAgain() throws IOException {
+  void aRequestForTheFallbackPathIsNotRedirectedAgain() throws IOException {
     change(domain, _ -> Fallbacks.NONE.withUnknown(Optional.of("https://alias.example/none")));
     assertThat(location("d.example", "/none")).isEqualTo("404");
     assertThat(location("d.example", "/other")).isEqualTo("https://alias.example/none");
   }
 
   @Test
-  void aFallbackThatHasBecomeOurOwnHostIsNotFollowed() throws IOException {
+  void aFallbackWhoseHostBecameADomainIsNotFollowed() throws IOException {
     change(domain, _ -> Fallbacks.NONE.withUnknown(Optional.of("https://later.example/x")));
     assertThat(location("d.example", "/none")).isEqualTo("https://later.example/x");
     made("later.example", false);
@@ -361,7 +361,7 @@ class DomainsTest {
   }
 
   @Test
-  void aDomainMaySayThatALinkHasExpired() throws IOException {
+  void aDomainCanReportThatALinkHasExpired() throws IOException {
     link(domain, "expired", EXPIRED);
     link(domain, "disabled", DISABLED);
     link(domain, "notyet", NOT_YET);
@@ -378,7 +378,7 @@ class DomainsTest {
   }
 
   @Test
-  void theDefaultDomainHasFallbacksTooAndGoesByTheSettingBesides() throws IOException {
+  void theDefaultDomainsFallbackOverridesTheServerSetting() throws IOException {
     UnknownCodeHandler.Options setting =
         new UnknownCodeHandler.Options(
             Optional.of(new Rate(1_000, Duration.ofMinutes(1))),
@@ -396,7 +396,7 @@ class DomainsTest {
   }
 
   @Test
-  void ourOwnPagesAreThereAtEachDomain() throws IOException {
+  void builtInPagesAreServedOnEveryDomain() throws IOException {
     assertThat(server.ask(get("d.example", "/add")).status()).isEqualTo(200);
     assertThat(server.ask(get("d.example", "/")).one("Location")).isEqualTo("/add");
     assertThat(server.ask(get("d.example", "/-/goto.css")).status()).isEqualTo(200);

@@ -66,7 +66,7 @@ class DrainTest {
   }
 
   @Test
-  void whatIsInFlightIsAnswered() throws Exception {
+  void inFlightRequestsAreAnswered() throws Exception {
     BlockedAdds adds = new BlockedAdds();
     try (TestServer server = new TestServer(adds.setup());
         RawClient client = server.connect()) {
@@ -85,7 +85,7 @@ class DrainTest {
   }
 
   @Test
-  void anIdleConnectionMayBringARequestThatIsOnItsWay() throws Exception {
+  void aLateRequestOnAnIdleConnectionIsStillAnswered() throws Exception {
     ConnectionLimits limits =
         new ConnectionLimits(
             PATIENCE,
@@ -112,7 +112,7 @@ class DrainTest {
   }
 
   @Test
-  void anIdleConnectionIsEndedGently() throws Exception {
+  void anIdleConnectionIsClosedGracefully() throws Exception {
     try (TestServer server = new TestServer();
         RawClient client = server.connect()) {
       client.send(TestServer.request("GET", "/x"));
@@ -125,7 +125,7 @@ class DrainTest {
   }
 
   @Test
-  void patienceEnds() throws Exception {
+  void connectionsAreClosedAfterTheDrainTimeout() throws Exception {
     try (TestServer server = new TestServer();
         RawClient client = server.connect()) {
       client.send("GET /x HTTP/1.1\r\n");
@@ -135,7 +135,7 @@ class DrainTest {
   }
 
   @Test
-  void closingTwiceIsClosingOnce() {
+  void closingIsIdempotent() {
     TestServer server = new TestServer();
     server.server().drain(PATIENCE);
     server.server().drain(PATIENCE);
@@ -144,7 +144,7 @@ class DrainTest {
   }
 
   @Test
-  void anAddressThatCannotBeHadIsNamed() {
+  void aBindFailureNamesTheAddress() {
     try (TestServer server = new TestServer()) {
       Listener taken = new Listener(Listener.Kind.PLAIN, server.address());
       assertThatThrownBy(() -> server.another(taken))

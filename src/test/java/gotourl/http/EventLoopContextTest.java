@@ -37,7 +37,7 @@ class EventLoopContextTest {
   }
 
   @Test
-  void aTickLooksAtEveryConnection() {
+  void aTickChecksEveryConnection() {
     List<Looked> connections = open(EventLoopContext.BATCH_SIZE);
     tick();
     assertThat(connections).allMatch(connection -> connection.looks == 1);
@@ -46,7 +46,7 @@ class EventLoopContextTest {
   }
 
   @Test
-  void manyAreLookedAtInGoesThatFillTheTick() {
+  void manyConnectionsAreCheckedInBatchesSpreadOverTheTick() {
     List<Looked> connections = open(10 * EventLoopContext.BATCH_SIZE);
     tick();
     for (int go = 1; go <= 10; go++) {
@@ -58,7 +58,7 @@ class EventLoopContextTest {
   }
 
   @Test
-  void aTickThatComesEarlyLeavesTheOneBeforeAtItsWork() {
+  void anEarlyTickLetsThePreviousOneFinish() {
     List<Looked> connections = open(2 * EventLoopContext.BATCH_SIZE);
     tick();
     tick();
@@ -69,7 +69,7 @@ class EventLoopContextTest {
   }
 
   @Test
-  void whoeverHasGoneMeanwhileIsNotLookedAt() {
+  void aConnectionClosedDuringATickIsNotChecked() {
     List<Looked> connections = open(3 * EventLoopContext.BATCH_SIZE);
     tick();
     connections.stream().filter(connection -> connection.looks == 0).forEach(loop::closed);

@@ -232,7 +232,7 @@ class FastPathHandlerTest {
   }
 
   @Test
-  void anyOtherRequestReachesTheDecoderWhole() {
+  void anyOtherRequestReachesTheDecoderIntact() {
     for (String unusual : UNUSUAL) {
       try (InMemoryConnection conversation = conversation(true)) {
         conversation.hear(PLAIN + unusual);
@@ -242,7 +242,7 @@ class FastPathHandlerTest {
   }
 
   @Test
-  void whoIsOutOfGuessesIsNotAnsweredBeforeTheDecoder() {
+  void aRateLimitedClientIsNotRedirectedByTheFastPath() {
     BaseUrl base = BaseUrl.parse("goto.example");
     Router strict =
         router(
@@ -292,7 +292,7 @@ class FastPathHandlerTest {
   }
 
   @Test
-  void everyRequestIsAnsweredAlike() {
+  void everyRequestGetsTheSameResponseOnBothPaths() {
     for (String other : all()) {
       alike(other);
       alike(PLAIN + other);
@@ -303,7 +303,7 @@ class FastPathHandlerTest {
 
   @Test
   @Tag("slow")
-  void everyReplacedInsertedOrDeletedByteIsAnsweredAlike() {
+  void everySingleByteMutationGetsTheSameResponseOnBothPaths() {
     for (String request : List.of(PLAIN, BROWSER, HEAD, QUERY)) {
       for (int at : EveryByte.offsets(0, request.length()).toArray()) {
         String before = request.substring(0, at);
@@ -321,7 +321,7 @@ class FastPathHandlerTest {
   }
 
   @Test
-  void aRequestSplitAnywhereIsAnsweredAlike() {
+  void aRequestSplitAnywhereGetsTheSameResponseOnBothPaths() {
     for (String other : all().stream().filter(text -> text.length() < 500).toList()) {
       String three = PLAIN + other + PLAIN;
       for (int at : EveryByte.offsets(1, three.length()).toArray()) {
@@ -332,8 +332,9 @@ class FastPathHandlerTest {
 
   @Test
   @Tag("slow")
-  void mixturesAreAnsweredAlike() {
-    Random random = new Random(Seed.next("ShortcutTest.mixturesAreAnsweredAlike"));
+  void mixedRequestsGetTheSameResponsesOnBothPaths() {
+    Random random =
+        new Random(Seed.next("ShortcutTest.mixedRequestsGetTheSameResponsesOnBothPaths"));
     for (int round = Seed.rounds(3_000, 1_000_000); round > 0; round--) {
       StringBuilder mixture = new StringBuilder();
       for (int i = 1 + random.nextInt(5); i > 0; i--) {

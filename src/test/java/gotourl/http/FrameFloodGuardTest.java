@@ -39,7 +39,7 @@ class FrameFloodGuardTest {
   }
 
   @Test
-  void aPrefaceIsAwaited() {
+  void anIncompletePrefaceCanTimeOut() {
     for (byte one : PREFACE) {
       assertThat(isHeldUp()).isTrue();
       look(new byte[] {one}, 0);
@@ -48,7 +48,7 @@ class FrameFloodGuardTest {
   }
 
   @Test
-  void aFrameHoldsUpFromItsFirstByteToItsLast() {
+  void aFrameCanTimeOutFromItsFirstByteToItsLast() {
     begin();
     for (byte[] frame : new byte[][] {frame(PING, 0, 0, new byte[8]), SETTINGS}) {
       for (int at = 0; at < frame.length; at++) {
@@ -60,7 +60,7 @@ class FrameFloodGuardTest {
   }
 
   @Test
-  void aHeaderHoldsUpUntilItsLastFrame() {
+  void aHeaderBlockCanTimeOutUntilItsLastFrame() {
     begin();
     look(frame(HEADERS, END_STREAM, 1, (byte) 1), 0);
     assertThat(isHeldUp()).isTrue();
@@ -72,7 +72,7 @@ class FrameFloodGuardTest {
   }
 
   @Test
-  void patienceIsCountedFromTheFrameThatIsNotWhole() {
+  void theTimeoutStartsWithTheIncompleteFrame() {
     begin();
     look(frame(HEADERS, WHOLE, 1, (byte) 1), 0);
     look(new byte[] {0}, PATIENCE.toNanos());
@@ -81,7 +81,7 @@ class FrameFloodGuardTest {
   }
 
   @Test
-  void aBodyHoldsNothingUpAndItsBytesAreCounted() {
+  void aPartialDataFrameDoesNotTimeOutAndItsBytesAreCounted() {
     begin();
     byte[] frame = frame(DATA, END_STREAM, 5, new byte[100]);
     look(Arrays.copyOf(frame, 9 + 40), 0);
@@ -93,7 +93,7 @@ class FrameFloodGuardTest {
   }
 
   @Test
-  void requestsAndTimePayForFramesThatAskForNothing() {
+  void requestsAndTimeRefillTheControlFrameBudget() {
     begin();
     int most = 0;
     while (look(frame(PING, 0, 0, new byte[8]), 0)) {
@@ -116,7 +116,7 @@ class FrameFloodGuardTest {
   }
 
   @Test
-  void whatWasSentAllowsForTheRoomThatIsMadeForIt() {
+  void sentDataEarnsABudgetForWindowUpdates() {
     begin();
     // A client that reads as little at once as one segment of TCP has.
     for (int sent = 0; sent < 100_000_000; sent += 16_384) {
@@ -129,7 +129,7 @@ class FrameFloodGuardTest {
   }
 
   @Test
-  void smallPiecesAllowForRoomAsWell() {
+  void smallWritesAlsoEarnABudgetForWindowUpdates() {
     begin();
     for (int i = 0; i < 10_000; i++) {
       floodGuard.sent(1);
@@ -139,7 +139,7 @@ class FrameFloodGuardTest {
   }
 
   @Test
-  void whatWasSentAllowsForNoOtherFramesNorForAnyNumber() {
+  void theBudgetFromSentDataIsCappedAndOnlyForWindowUpdates() {
     begin();
     for (int i = 0; i < 1_000_000; i++) {
       floodGuard.sent(16_384);
@@ -155,7 +155,7 @@ class FrameFloodGuardTest {
   }
 
   @Test
-  void bodiesAndRequestsCostNothing() {
+  void dataAndHeadersFramesUseNoBudget() {
     begin();
     for (int i = 0; i < 10_000; i++) {
       assertThat(look(frame(HEADERS, WHOLE, 1 + 2 * i, (byte) 1), 0)).isTrue();

@@ -21,7 +21,7 @@ class Http2DrainTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @Test
-  void whatIsInFlightIsAnsweredAndThenTheConnectionEnds() throws Exception {
+  void inFlightRequestsAreAnsweredBeforeTheConnectionCloses() throws Exception {
     BlockedAdds adds = new BlockedAdds();
     try (TestServer server = new TestServer(adds.setup());
         FrameClient client = FrameClient.connect(server.address())) {
@@ -42,7 +42,7 @@ class Http2DrainTest {
   }
 
   @Test
-  void aRequestThatIsOnItsWayIsAnswered() throws Exception {
+  void aRequestInTransitIsAnswered() throws Exception {
     ConnectionLimits limits =
         new ConnectionLimits(
             PATIENCE,

@@ -48,7 +48,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void answersToPingsThatNobodySent() throws Exception {
+  void unsolicitedPingAcks() throws Exception {
     calmed((client, _) -> client.send(PING, FrameClient.ACK, 0, new byte[8]));
   }
 
@@ -63,7 +63,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void acknowledgementsOfSettingsThatNobodySent() throws Exception {
+  void unsolicitedSettingsAcks() throws Exception {
     calmed((client, _) -> client.send(SETTINGS, FrameClient.ACK, 0));
   }
 
@@ -73,7 +73,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void windowUpdatesOfAStreamThatIsGone() throws Exception {
+  void windowUpdatesOfAClosedStream() throws Exception {
     calmed((client, round) -> {
       if (round == 0) {
         client.request("GET", "/none");
@@ -93,7 +93,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void resetsOfStreamsThatAreGone() throws Exception {
+  void resetsOfClosedStreams() throws Exception {
     calmed((client, round) -> {
       if (round == 0) {
         client.request("GET", "/none");
@@ -111,7 +111,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void madeYouResetByAWindowUpdateOfNothing() throws Exception {
+  void madeYouResetByAZeroWindowUpdate() throws Exception {
     calmed((client, _) -> {
       int stream = client.open("POST", "/add");
       client.send(WINDOW_UPDATE, 0, stream, number(0));
@@ -137,7 +137,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void madeYouResetByAHeaderAfterTheEnd() throws Exception {
+  void madeYouResetByHeadersAfterEndOfStream() throws Exception {
     calmed((client, _) -> {
       int stream = client.open("POST", "/add", "content-length", "9");
       client.send(HEADERS, WHOLE, stream, block(List.of("x", "y")));
@@ -150,7 +150,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void emptyFramesOfABody() throws Exception {
+  void emptyDataFrames() throws Exception {
     calmed((client, round) -> {
       if (round == 0) {
         client.open("POST", "/add");
@@ -160,7 +160,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void emptyFramesOfManyBodies() throws Exception {
+  void emptyDataFramesOnManyStreams() throws Exception {
     calmed((client, round) -> {
       if (round < 50) {
         client.open("POST", "/add");
@@ -180,7 +180,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void aHeaderWithoutEnd() throws Exception {
+  void anEndlessHeaderBlock() throws Exception {
     byte[] part = block(List.of("x", "y".repeat(1_000)));
     try (Beside beside = new Beside(server(LONG))) {
       Frame end =
@@ -196,7 +196,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void aHeaderThatUnfoldsFromATable() throws Exception {
+  void anHpackBombGets431() throws Exception {
     // One field of 4,000 bytes enters the table, and then stands there by its number alone.
     byte[] entry = new byte[4_000];
     Arrays.fill(entry, (byte) 'y');
@@ -215,7 +215,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void manyAnswersThatAreGivenNoRoom() throws Exception {
+  void tooManyResponsesBlockedByFlowControlCloseTheConnection() throws Exception {
     try (Beside beside = new Beside(server(LONG));
         FrameClient client = FrameClient.withoutWindow(beside.server.address())) {
       for (int i = 0; i <= Http2ServerConnection.MAX_HELD; i++) {
@@ -226,7 +226,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void aFewAnswersThatWaitAreASlowClients() throws Exception {
+  void aFewResponsesBlockedByFlowControlAreTolerated() throws Exception {
     try (Beside beside = new Beside(server(LONG));
         FrameClient client = FrameClient.withoutWindow(beside.server.address())) {
       int last = 0;
@@ -240,7 +240,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void anAnswerThatIsGivenNoRoom() throws Exception {
+  void aResponseBlockedByFlowControlTimesOut() throws Exception {
     try (Beside beside = new Beside(server(Duration.ofMillis(100)));
         FrameClient client = FrameClient.withoutWindow(beside.server.address())) {
       client.request("GET", "/add");
@@ -249,7 +249,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void pingsDoNotKeepAnAnswerThatIsGivenNoRoom() throws Exception {
+  void pingsDoNotKeepABlockedResponseAlive() throws Exception {
     try (Beside beside = new Beside(server(Duration.ofMillis(100)))) {
       Frame end =
           beside.attacked(
@@ -267,7 +267,7 @@ class Http2FloodTest {
   }
 
   @Test
-  void answersThatNobodyReads() throws Exception {
+  void aClientThatNeverReadsIsDisconnected() throws Exception {
     try (Beside beside = new Beside(server(Duration.ofMillis(100)))) {
       beside.server.link("long", "https://example.org/" + "x".repeat(8_000));
       try (FrameClient client = FrameClient.slow(beside.server.address())) {

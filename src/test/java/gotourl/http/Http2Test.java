@@ -79,7 +79,7 @@ class Http2Test {
   }
 
   @Test
-  void requestsThatComeTogetherAreAllAnswered() throws IOException {
+  void simultaneousRequestsAreAllAnswered() throws IOException {
     server.link("go", "https://example.org/");
     try (FrameClient client = connect()) {
       List<Integer> streams = new ArrayList<>();
@@ -93,7 +93,7 @@ class Http2Test {
   }
 
   @Test
-  void anAnswerThatComesLaterHoldsNobodyBack() throws Exception {
+  void aDelayedResponseDoesNotBlockOtherStreams() throws Exception {
     BlockedAdds adds = new BlockedAdds();
     try (TestServer holding = new TestServer(adds.setup());
         FrameClient client = FrameClient.connect(holding.address())) {
@@ -106,7 +106,7 @@ class Http2Test {
   }
 
   @Test
-  void aClientThatTakesBackItsRequestHurtsNobody() throws Exception {
+  void aCancelledRequestDoesNotAffectOthers() throws Exception {
     BlockedAdds adds = new BlockedAdds();
     try (TestServer holding = new TestServer(adds.setup());
         FrameClient client = FrameClient.connect(holding.address())) {
@@ -120,7 +120,7 @@ class Http2Test {
   }
 
   @Test
-  void aFormIsReadWhateverItsPieces() throws IOException {
+  void aFormIsReadHoweverItIsSplit() throws IOException {
     try (FrameClient client = connect()) {
       int whole = client.open("POST", "/add", "content-type", FORM);
       client.data(whole, "url=https://e.example/", true);
@@ -145,7 +145,7 @@ class Http2Test {
   }
 
   @Test
-  void whoExpectsItIsToldToGoOn() throws IOException {
+  void expect100ContinueGetsAnInterimResponse() throws IOException {
     try (FrameClient client = connect()) {
       int stream = client.open("POST", "/add", "content-type", FORM, "expect", "100-continue");
       assertThat(client.head(stream).status()).isEqualTo(100);
@@ -157,7 +157,7 @@ class Http2Test {
   }
 
   @Test
-  void aBodyAnnouncedTooLargeIsRefusedBeforeItComes() throws IOException {
+  void anOversizedContentLengthIsRefusedBeforeTheBodyArrives() throws IOException {
     try (FrameClient client = connect()) {
       int stream = client.open("POST", "/add", "content-length", "65537");
       assertThat(client.answer(stream).status()).isEqualTo(413);
@@ -169,7 +169,7 @@ class Http2Test {
   }
 
   @Test
-  void aBodyThatGrowsTooLargeIsRefusedWhenItDoes() throws IOException {
+  void aBodyIsRefusedAsSoonAsItExceedsTheLimit() throws IOException {
     try (FrameClient client = connect()) {
       int stream = client.open("POST", "/none");
       for (int i = 0; i < 5; i++) {
@@ -186,7 +186,7 @@ class Http2Test {
   }
 
   @Test
-  void theBodiesOfOneConnectionTakeOnlySoMuch() throws IOException {
+  void bufferedBodiesAreLimitedPerConnection() throws IOException {
     try (FrameClient client = connect()) {
       List<Integer> streams = new ArrayList<>();
       for (int i = 0; i <= Http2RequestListener.MAX_BODIES_BYTES / HALF_BODY; i++) {
@@ -212,7 +212,7 @@ class Http2Test {
   }
 
   @Test
-  void aBodyThatNobodyReadsIsReadToItsEnd() throws IOException {
+  void anUnusedBodyIsDrained() throws IOException {
     server.link("go", "https://example.org/");
     try (FrameClient client = connect()) {
       int stream = client.open("GET", "/go");
@@ -222,7 +222,7 @@ class Http2Test {
   }
 
   @Test
-  void whatIsTooLongIsRefused() throws IOException {
+  void anOverlongPathOrTooManyHeadersAreRefused() throws IOException {
     assertThat(ask("GET", "/" + "x".repeat(8_192)).status()).isEqualTo(414);
     assertThat(ask("GET", "/none", "x", "y".repeat(16_000)).status()).isEqualTo(404);
     assertThat(ask("GET", "/none", fields(99)).status()).isEqualTo(404);
@@ -248,7 +248,7 @@ class Http2Test {
   }
 
   @Test
-  void theAuthorityIsCheckedAndTakesNoPartInAnyAnswer() throws IOException {
+  void theAuthorityIsValidatedAndNeverAppearsInAResponse() throws IOException {
     String[] request = {":method", "GET", ":path", "/none", ":scheme", "http"};
     assertThat(askExactly(request).status()).isEqualTo(400);
     assertThat(askExactly(with(request, ":authority", "a b")).status()).isEqualTo(400);
@@ -271,7 +271,7 @@ class Http2Test {
   }
 
   @Test
-  void aSoundAuthorityIsNotTakenForEveryOther() throws IOException {
+  void theAuthorityIsValidatedAgainForEachRequest() throws IOException {
     server.link("go", "https://example.org/");
     try (FrameClient client = connect()) {
       assertThat(client.answer(client.request("GET", "/go")).status()).isEqualTo(302);
@@ -283,7 +283,7 @@ class Http2Test {
   }
 
   @Test
-  void aPathIsAPath() throws IOException {
+  void aMalformedPathOrMethodIsRefused() throws IOException {
     assertThat(ask("GET", "none").status()).isEqualTo(400);
     assertThat(ask("GET", "http://h/none").status()).isEqualTo(400);
     assertThat(ask("GET", "*").status()).isEqualTo(400);
@@ -293,7 +293,7 @@ class Http2Test {
   }
 
   @Test
-  void whatBreaksTheRulesOfHttp2ResetsItsStreamOnly() throws IOException {
+  void aProtocolViolationResetsOnlyItsStream() throws IOException {
     String[] whole = {":method", "GET", ":path", "/none", ":scheme", "http", ":authority", "h"};
     List<String[]> broken =
         List.of(
@@ -331,7 +331,7 @@ class Http2Test {
   }
 
   @Test
-  void aBodyOfAnotherLengthThanAnnouncedResetsItsStream() throws IOException {
+  void aContentLengthMismatchResetsItsStream() throws IOException {
     try (FrameClient client = connect()) {
       int tooLong = client.open("POST", "/add", "content-length", "3");
       client.data(tooLong, "four", true);
@@ -343,7 +343,7 @@ class Http2Test {
   }
 
   @Test
-  void aBodyIsSentAsTheClientMakesRoom() throws IOException {
+  void aResponseBodyFollowsTheClientsFlowControlWindow() throws IOException {
     try (FrameClient client = FrameClient.withoutWindow(server.address())) {
       int stream = client.request("GET", "/none");
       Answer answer = client.head(stream);
@@ -356,7 +356,7 @@ class Http2Test {
   }
 
   @Test
-  void aRequestBeyondTheMostStreamsIsRefused() throws IOException {
+  void aRequestOverTheStreamLimitIsRefused() throws IOException {
     try (FrameClient client = FrameClient.withoutWindow(server.address())) {
       for (int i = 0; i < Http2ConnectionBuilder.MAX_STREAMS; i++) {
         client.head(client.request("GET", "/none"));
@@ -367,7 +367,7 @@ class Http2Test {
   }
 
   @Test
-  void aClientThatLeavesAnswersUnreadIsWaitedFor() throws IOException {
+  void aClientThatLeavesResponsesUnreadGetsBackpressure() throws IOException {
     server.link("long", "https://example.org/" + "x".repeat(8_000));
     try (FrameClient client = FrameClient.slow(server.address())) {
       List<Integer> streams = new ArrayList<>();
@@ -382,7 +382,7 @@ class Http2Test {
   }
 
   @Test
-  void aClientThatHasSaidAllStillGetsItsAnswers() throws IOException {
+  void aHalfClosedClientStillGetsItsResponses() throws IOException {
     try (FrameClient client = connect()) {
       int add = client.request("GET", "/add?url=https://e.example/");
       int none = client.request("GET", "/none");

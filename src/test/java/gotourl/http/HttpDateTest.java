@@ -16,7 +16,7 @@ class HttpDateTest {
           .withZone(ZoneOffset.UTC);
 
   @Test
-  void theExampleOfTheRfc() {
+  void formatsTheRfcExample() {
     assertThat(EventLoopContext.httpDate(Instant.parse("1994-11-06T08:49:37.9Z")))
         .isEqualTo("Sun, 06 Nov 1994 08:49:37 GMT");
   }

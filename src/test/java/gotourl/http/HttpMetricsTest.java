@@ -71,7 +71,7 @@ class HttpMetricsTest {
   }
 
   @Test
-  void theHelpNamesEveryReason() {
+  void theHelpTextListsEveryReason() {
     Map<String, String> help =
         Stream.of(Metric.values()).collect(toMap(Metric::scrapedName, Metric::help));
     List<MatchResult> reasons =
@@ -86,7 +86,7 @@ class HttpMetricsTest {
   }
 
   @Test
-  void redirectsOfOneReadAreAllCounted() throws Exception {
+  void allRedirectsFromOneReadAreCounted() throws Exception {
     server.link("go", "https://example.org/");
     try (RawClient client = server.connect()) {
       client.send(TestServer.request("GET", "/go").repeat(10));
@@ -99,14 +99,14 @@ class HttpMetricsTest {
   }
 
   @Test
-  void theWayToAddIsNoLinkThatWasFollowed() throws Exception {
+  void theRootRedirectIsNotCountedAsALinkRedirect() throws Exception {
     server.get("/");
     assertThat(count("goto_redirects_total{outcome=\"redirected\"}")).isZero();
     assertThat(count("goto_http_responses_total{code=\"302\"}")).isEqualTo(1);
   }
 
   @Test
-  void anUnknownKeyIsCounted() throws Exception {
+  void anUnknownCodeIsCounted() throws Exception {
     server.get("/none");
     server.get("/%ff");
     assertThat(count("goto_redirects_total{outcome=\"unknown\"}")).isEqualTo(2);
@@ -115,7 +115,7 @@ class HttpMetricsTest {
   }
 
   @Test
-  void anAddIsTimedFromItsStoreToItsAnswer() throws Exception {
+  void onlyAddsThatReachTheStoreAreTimed() throws Exception {
     server.get("/add?url=https%3A%2F%2Fexample.org%2F");
     assertThat(count("goto_add_seconds_count")).isEqualTo(1);
     server.get("/add?url=javascript:alert(1)");
@@ -124,7 +124,7 @@ class HttpMetricsTest {
   }
 
   @Test
-  void whatIsRefusedIsCountedByReason() throws Exception {
+  void refusedRequestsAreCountedByReason() throws Exception {
     server.ask("GET /go HTTP/1.1\r\n\r\n");
     server.ask("GET /" + "x".repeat(9_000) + " HTTP/1.1\r\nHost: h\r\n\r\n");
     server.ask("GET /go HTTP/2.5\r\nHost: h\r\n\r\n");
@@ -156,7 +156,7 @@ class HttpMetricsTest {
   }
 
   @Test
-  void connectionsThatDoNothingAreCountedByWhatTheyDidNotDo() throws Exception {
+  void timedOutAndHeldBackConnectionsAreCounted() throws Exception {
     restart(TestServer.Setup.USUAL.limits(hasty));
     try (RawClient silent = server.connect()) {
       silent.readToEnd();
@@ -183,7 +183,7 @@ class HttpMetricsTest {
   }
 
   @Test
-  void nothingThatIsSentMakesANewNumber() throws Exception {
+  void requestsCannotCreateNewTimeSeries() throws Exception {
     int before = scrape().size();
     for (String hostile :
         List.of(

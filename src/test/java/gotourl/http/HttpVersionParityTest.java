@@ -134,7 +134,7 @@ class HttpVersionParityTest {
   }
 
   @Test
-  void everyRequestIsAnsweredAlike() throws IOException {
+  void everyRequestGetsTheSameResponseInEachVersion() throws IOException {
     try (TestServer server = server()) {
       for (Asked asked : ALL) {
         Told old = overHttp1(server, asked);

@@ -46,7 +46,7 @@ class LinkWithRulesTest {
   }
 
   @Test
-  void theFirstRuleThatHoldsDecides() throws IOException {
+  void theFirstMatchingRuleWins() throws IOException {
     link(
         "go",
         rule("https://example.org/app", on("device", "android"), on("language", "de")),
@@ -62,7 +62,7 @@ class LinkWithRulesTest {
   }
 
   @Test
-  void aParameterOfTheQueryDecides() throws IOException {
+  void aRuleCanMatchAQueryParameter() throws IOException {
     link("go", rule("https://example.org/x", new ConditionText("query", "a", "é")));
     assertThat(target("/go?b&a=%C3%A9")).isEqualTo("https://example.org/x");
     assertThat(target("/go?a=e")).isEqualTo(OWN);
@@ -70,7 +70,7 @@ class LinkWithRulesTest {
   }
 
   @Test
-  void theTimeDecides() throws IOException {
+  void aRuleCanMatchTheTime() throws IOException {
     Instant soon = Instant.now().plus(Duration.ofHours(1));
     link(
         "go",
@@ -80,7 +80,7 @@ class LinkWithRulesTest {
   }
 
   @Test
-  void theAddressDecidesThatATrustedProxyTells() throws IOException {
+  void aRuleMatchesTheIpAddressFromATrustedProxy() throws IOException {
     link(
         "go",
         rule("https://example.org/lab", on("address", "203.0.113.0/24")),
@@ -96,7 +96,7 @@ class LinkWithRulesTest {
   }
 
   @Test
-  void aShareIsTheSameEachTimeWithoutACookie() throws IOException {
+  void aTrafficSplitIsStablePerVisitorWithoutACookie() throws IOException {
     link("go", rule("https://example.org/b", on("share", "50")));
     List<String> drawn = new ArrayList<>();
     for (int visitor = 0; visitor < 200; visitor++) {
@@ -113,8 +113,8 @@ class LinkWithRulesTest {
   }
 
   @Test
-  void theShortWayTheLongWayAndHttp2LeadToTheSame() throws IOException {
-    Random random = new Random(Seed.next("theShortWayTheLongWayAndHttp2LeadToTheSame"));
+  void theFastPathTheSlowPathAndHttp2ChooseTheSameTarget() throws IOException {
+    Random random = new Random(Seed.next("theFastPathTheSlowPathAndHttp2ChooseTheSameTarget"));
     String[] agents = {ANDROID, WINDOWS, "User-Agent:", "user-agent:   curl/8.5.0  "};
     String[] languages = {"Accept-Language: de", "accept-language: en, fr;q=0.3", "X-Language: de"};
     String[] addresses = {"X-Forwarded-For: 203.0.113.7", "x-forwarded-for: 10.1.2.3, 10.1.2.4"};
@@ -150,7 +150,7 @@ class LinkWithRulesTest {
   }
 
   @Test
-  void severalFieldsOfOneNameAreOneList() throws IOException {
+  void repeatedHeadersAreTreatedAsOneList() throws IOException {
     link("go", rule("https://example.org/de", on("language", "de")));
     for (String more : new String[] {"X-A: b", LONG_WAY}) {
       assertThat(target("/go", "Accept-Language: fr", more, "Accept-Language: de"))
@@ -159,14 +159,14 @@ class LinkWithRulesTest {
   }
 
   @Test
-  void aHeadIsToldTheSame() throws IOException {
+  void headGetsTheSameTargetAsGet() throws IOException {
     link("go", rule("https://example.org/de", on("language", "de")));
     Response response = server.ask(TestServer.request("HEAD", "/go", "Accept-Language: de"));
     assertThat(response.one("Location")).isEqualTo("https://example.org/de");
   }
 
   @Test
-  void aTargetOfARuleIsAskedAboutAgain() throws IOException {
+  void aRuleTargetIsCheckedAgainstThePolicyOnRedirect() throws IOException {
     for (String target : new String[] {"javascript:alert(1)", "mailto:a@example.org"}) {
       link(target.substring(0, 4), rule(target, on("language", "de")));
       assertThat(server.get("/" + target.substring(0, 4), "Accept-Language: de").status())
@@ -176,7 +176,7 @@ class LinkWithRulesTest {
   }
 
   @Test
-  void thePreviewShowsWhereThisVisitorWouldBeLed() throws IOException {
+  void thePreviewShowsTheTargetForThisVisitor() throws IOException {
     link("go", rule("https://example.org/de", on("language", "de")));
     assertThat(server.get("/go+", "Accept-Language: de").body())
         .isEqualTo("https://example.org/de");
@@ -184,7 +184,7 @@ class LinkWithRulesTest {
   }
 
   @Test
-  void whatIsKeptIsForOneVisitorAndNotBeyondTheNextDate() throws IOException {
+  void cachingIsPrivateAndEndsAtTheNextRuleDate() throws IOException {
     add(
         server,
         "go",

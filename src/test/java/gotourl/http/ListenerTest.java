@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ListenerTest {
 
   @Test
-  void addressesAreWrittenAsTheyAreGiven() throws UnknownHostException {
+  void addressesAreFormattedAsInTheSettings() throws UnknownHostException {
     assertThat(text(new InetSocketAddress(3000))).isEqualTo(":3000");
     assertThat(text(at(1, 127, 0, 0, 1))).isEqualTo("127.0.0.1:1");
     assertThat(text(at(2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1)))
@@ -23,7 +23,7 @@ class ListenerTest {
   }
 
   @Test
-  void nobodyListensOnAnythingElse() {
+  void otherAddressTypesAreRejected() {
     assertThatThrownBy(() -> text(LocalAddress.ANY)).isInstanceOf(IllegalArgumentException.class);
   }
 

@@ -81,7 +81,7 @@ class LiveClicksTest {
 
   @Test
   @Tag("slow")
-  void aStopOfTheServerEndsItInOrder() throws IOException {
+  void shutdownEndsTheStreamCleanly() throws IOException {
     try (RawClient client = follow("")) {
       next(client);
       server.server().drain(Duration.ofSeconds(60));
@@ -91,7 +91,7 @@ class LiveClicksTest {
   }
 
   @Test
-  void whoComesBeyondTheBoundIsRefusedUntilSomebodyLeaves() throws IOException {
+  void streamsOverTheLimitAreRefusedUntilOneCloses() throws IOException {
     List<FrameClient> clients = new ArrayList<>();
     int first = 0;
     int each = Http2ConnectionBuilder.MAX_STREAMS - 1;

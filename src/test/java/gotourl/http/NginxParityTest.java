@@ -144,7 +144,7 @@ class NginxParityTest {
 
   @Test
   @Tag("long")
-  void nginxAnswersTenThousandLinksAsWeDo() throws Exception {
+  void nginxServesTenThousandLinksLikeGoto() throws Exception {
     domains.add(server.store().domain());
     domains.add(domain("b.example", false));
     domains.add(domain("folds.example", true));
@@ -193,7 +193,7 @@ class NginxParityTest {
 
   /** The value of a map is built of what is asked for, too: none of it may come out as a target. */
   @Test
-  void noPathIsTakenForALink() throws Exception {
+  void aCraftedPathIsNeverMistakenForALink() throws Exception {
     server.link("a", "https://example.com/");
     try (NginxProcess nginx = nginx();
         RawClient theirs = new RawClient(nginx.address())) {
@@ -218,7 +218,7 @@ class NginxParityTest {
   }
 
   @Test
-  void allTwinsOfACodeAreToldApart() throws Exception {
+  void allCaseVariantsOfACodeAreDistinguished() throws Exception {
     for (int bits = 0; bits < 64; bits++) {
       server.link(twin("abcdef", bits), "https://example.com/" + bits);
     }

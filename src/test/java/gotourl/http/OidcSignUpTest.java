@@ -63,14 +63,14 @@ class OidcSignUpTest {
   }
 
   @Test
-  void nobodyGetsInByDefault() throws IOException {
+  void noUserCanSignUpByDefault() throws IOException {
     assertThat(sso.signIn(user("ada", "it"))).isEqualTo("not-allowed");
     assertThat(accounts.admin().get("users").list("users")).isEmpty();
     assertThat(sso.log.lines()).singleElement().asString().contains(ADA, "has not been invited");
   }
 
   @Test
-  void anInvitedUserGetsInWithAVerifiedAddressWhichUsesUpTheInvitation() throws IOException {
+  void anInvitedUserSignsInWithAVerifiedEmailWhichUsesUpTheInvitation() throws IOException {
     Reply invited = accounts.invite("Ada@Example.org", "editor");
     assertThat(sso.signIn(with(user("ada"), "email_verified", false))).isEqualTo("not-allowed");
 
@@ -116,7 +116,7 @@ class OidcSignUpTest {
   }
 
   @Test
-  void anUnverifiedAddressIsNotStoredEvenIfTheIdTokenVerifiesAnother() throws IOException {
+  void anUnverifiedEmailIsNotStoredEvenIfTheIdTokenVerifiesAnother() throws IOException {
     serve(Set.of(), Set.of("staff"), Map.of());
     Map<String, Object> ada =
         Map.of("sub", "id-ada", "email", "boss@example.org", "groups", "staff");
@@ -195,7 +195,7 @@ class OidcSignUpTest {
   }
 
   @Test
-  void aUserKeepsTheirAddressIfAnotherUserHasTheNewOne() throws IOException {
+  void aUserKeepsTheirEmailAddressIfAnotherUserHasTheNewOne() throws IOException {
     serve(Set.of("example.org"), Set.of(), Map.of());
     sso.signIn(user("ada"));
     sso.signIn(user("grace"));

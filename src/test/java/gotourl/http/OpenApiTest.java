@@ -88,7 +88,7 @@ class OpenApiTest {
   }
 
   @Test
-  void everyRouteStatusAndFieldIsAnsweredAsTheFileSays() throws IOException {
+  void everyRouteStatusAndFieldMatchesTheSpecification() throws IOException {
     ApiDescription file = new ApiDescription(server);
     assertThat(file.unseen())
         .contains("listLinks 503", "makeLink codePrefix", "parameter search", "answer errors");
@@ -928,7 +928,7 @@ class OpenApiTest {
 
   /** Else each new field would break the clients that check what they get. */
   @Test
-  void whatIsAnsweredMayGainFieldsAndWhatIsSentMayNotHaveOthers() throws IOException {
+  void responseSchemasAreOpenAndRequestSchemasAreClosed() throws IOException {
     JsonSchema file = new JsonSchema(new ApiDescription(server).root());
     Set<String> closed = new TreeSet<>();
     file.at("components/schemas")
@@ -965,7 +965,7 @@ class OpenApiTest {
 
   /** The methods of a path are those of its Allow header, HEAD beside GET, and OPTIONS. */
   @Test
-  void theMethodsOfAPathAreThoseThatItAllows() throws IOException {
+  void theDocumentedMethodsMatchTheAllowedMethods() throws IOException {
     ApiDescription file = new ApiDescription(server);
     ApiClient client = new ApiClient(server, secrets.of(Scope.ADMIN));
     for (var path : JsonSchema.object(file.root().get("paths")).entrySet()) {
@@ -995,7 +995,7 @@ class OpenApiTest {
   }
 
   @Test
-  void theFileIsThereForEverybodyWhereTheApiIs() throws IOException {
+  void theSpecificationIsPublicIfTheApiIsEnabled() throws IOException {
     ApiDescription file = new ApiDescription(server);
     assertThat(file.root()).containsEntry("openapi", "3.1.0");
     assertThat(server.ask(TestServer.request("HEAD", PATH)).status()).isEqualTo(200);

@@ -134,7 +134,7 @@ class OpenRedirectTest {
   }
 
   @Test
-  void noPathBesideTheKeysLeadsAnywhere() throws IOException {
+  void noCraftedPathRedirectsToAnotherHost() throws IOException {
     for (String attack : ATTACKS) {
       for (String path : new String[] {"/" + attack, "/go0" + attack, "/go0/" + attack}) {
         Response response = server.get(path.toLowerCase(Locale.ROOT));
@@ -148,7 +148,7 @@ class OpenRedirectTest {
   }
 
   @Test
-  void noHeaderChangesWhereALinkLeads() throws IOException {
+  void noHeaderChangesTheTarget() throws IOException {
     String[] names = {
       "X-Forwarded-Host",
       "X-Forwarded-Proto",

@@ -23,7 +23,7 @@ class PagesTest {
   }
 
   @Test
-  void aPlusShowsTheTargetWithoutGoingThere() throws IOException {
+  void aPlusShowsTheTargetWithoutRedirecting() throws IOException {
     server.link("go", "https://example.org/");
     for (String path : new String[] {"/go+", "/go%2B", "/go+?x"}) {
       Response response = server.get(path);
@@ -37,7 +37,7 @@ class PagesTest {
   }
 
   @Test
-  void aPlusShowsAPageToWhoPrefersHtml() throws IOException {
+  void aPlusShowsAPageIfTheClientPrefersHtml() throws IOException {
     server.link("go", "https://example.org/");
     Response response = server.get("/go+", HTML);
     assertThat(response.body())
@@ -68,7 +68,7 @@ class PagesTest {
   }
 
   @Test
-  void aHostileKeyIsNotRepeated() throws IOException {
+  void aHostileCodeIsNotEchoed() throws IOException {
     Response response = server.get("/%3Cscript%3Ealert(1)%3C/script%3E", HTML);
     assertThat(response.status()).isEqualTo(404);
     assertThat(response.body()).doesNotContain("alert");
@@ -76,7 +76,7 @@ class PagesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/add", "/nothing", "/go+", "/add?url=https://e.example/", "/add?url=x"})
-  void everyPageForbidsScriptsThatAreNotOurs(String path) throws IOException {
+  void everyPageForbidsForeignScripts(String path) throws IOException {
     server.link("go", "https://example.org/");
     Response response = server.get(path, HTML);
     assertThat(response.one("Content-Security-Policy"))
@@ -90,7 +90,7 @@ class PagesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/add", "/nothing", "/go+", "/add?url=https://e.example/"})
-  void everyPageHasTheSitesNameAsText(String path) throws IOException {
+  void everyPageEscapesTheSiteName(String path) throws IOException {
     String name = "<b>\"Ours\" & {{title}}";
     try (TestServer other = new TestServer(TestServer.Setup.USUAL.siteName(name))) {
       other.link("go", "https://example.org/");
@@ -101,7 +101,7 @@ class PagesTest {
   }
 
   @Test
-  void thePageOfAMissingLinkHasNothingFromElsewhere() throws IOException {
+  void theNotFoundPageLoadsNoExternalResources() throws IOException {
     Response response = server.get("/nothing", HTML);
     assertThat(response.status()).isEqualTo(404);
     assertThat(response.body())
@@ -110,7 +110,7 @@ class PagesTest {
   }
 
   @Test
-  void theRootLeadsToTheForm() throws IOException {
+  void theRootRedirectsToTheForm() throws IOException {
     Response response = server.get("/");
     assertThat(response.status()).isEqualTo(302);
     assertThat(response.one("Location")).isEqualTo("/add");
@@ -126,7 +126,7 @@ class PagesTest {
     "/-/goto.css,  text/css; charset=utf-8",
     "/-/copy.js,   text/javascript; charset=utf-8",
   })
-  void ourFilesAreServedAndKeptByCaches(String path, String type) throws IOException {
+  void staticFilesAreServedAndCacheable(String path, String type) throws IOException {
     Response response = server.get(path);
     assertThat(response.status()).isEqualTo(200);
     assertThat(response.one("Content-Type")).isEqualTo(type);
@@ -140,7 +140,7 @@ class PagesTest {
   }
 
   @Test
-  void robotsStayOutOfOurOwnPagesAndOfLinksThatDoNotInviteThem() throws IOException {
+  void robotsTxtDisallowsBuiltInPagesAndNonCrawlableLinks() throws IOException {
     assertThat(server.get("/robots.txt").body())
         .isEqualTo("User-agent: *\nDisallow: /add\nDisallow: /-/\nDisallow: /\n");
   }

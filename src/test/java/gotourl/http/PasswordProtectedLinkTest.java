@@ -38,7 +38,7 @@ class PasswordProtectedLinkTest {
   }
 
   @Test
-  void noAnswerOfTheApiHasThePassword() throws IOException {
+  void noApiResponseContainsThePassword() throws IOException {
     Reply made = make("");
     assertThat(made.json()).containsEntry("hasPassword", true).doesNotContainKey("password");
     assertThat(client.get(LINKS).response().body()).doesNotContain("pässword", "pbkdf2");
@@ -53,7 +53,7 @@ class PasswordProtectedLinkTest {
   }
 
   @Test
-  void aPasswordThatCannotBeOneIsRefusedAndNotRepeated() throws IOException {
+  void anInvalidPasswordIsRefusedAndNotEchoed() throws IOException {
     for (String password : new String[] {"\"\"", "\"" + "x".repeat(257) + "\"", "17"}) {
       Reply told =
           client.post("{\"longUrl\": \"https://example.org/\", \"password\": " + password + "}");
@@ -64,7 +64,7 @@ class PasswordProtectedLinkTest {
   }
 
   @Test
-  void aBrowserGetsAFormThatAnswersToTheSamePath() throws IOException {
+  void aBrowserGetsAFormThatPostsToTheSamePath() throws IOException {
     make("");
     Response form = server.get("/docs?x=1", HTML);
     assertThat(form.status()).isEqualTo(403);
@@ -81,7 +81,7 @@ class PasswordProtectedLinkTest {
 
   /** Chrome follows no redirect to elsewhere from a form that may be sent to ourselves only. */
   @Test
-  void aBrowserThatPostsThePasswordIsLedOn() throws IOException {
+  void aBrowserThatPostsThePasswordGetsARefreshToTheTarget() throws IOException {
     make("");
     Response on = server.ask(TestServer.post("/docs", FORM, RIGHT, HTML));
     assertThat(on.status()).isEqualTo(200);
@@ -92,7 +92,7 @@ class PasswordProtectedLinkTest {
 
   /** By 307 or 308 it would post the password to the target. */
   @Test
-  void whoeverElsePostsItIsLedOnByGet() throws IOException {
+  void otherClientsThatPostThePasswordGetA303() throws IOException {
     make("\"redirectStatus\": 308, \"cacheSeconds\": 60,");
     Response on = server.ask(TestServer.post("/docs", FORM, RIGHT));
     assertThat(on.status()).isEqualTo(303);
@@ -101,7 +101,7 @@ class PasswordProtectedLinkTest {
   }
 
   @Test
-  void aWrongPasswordIsToldSo() throws IOException {
+  void aWrongPasswordIsReported() throws IOException {
     make("");
     Response page = server.ask(TestServer.post("/docs", FORM, "password=x", HTML));
     assertThat(page.status()).isEqualTo(403);
@@ -114,7 +114,7 @@ class PasswordProtectedLinkTest {
   }
 
   @Test
-  void whoIsNoBrowserIsAskedByHttpBasic() throws IOException {
+  void nonBrowserClientsGetAnHttpBasicChallenge() throws IOException {
     make("\"redirectStatus\": 301, \"cacheSeconds\": 60,");
     for (String method : new String[] {"GET", "HEAD"}) {
       Response asked = server.ask(TestServer.request(method, "/docs"));
@@ -130,7 +130,7 @@ class PasswordProtectedLinkTest {
   }
 
   @Test
-  void whatIsNoPasswordIsAskedForAgainAndCostsNothing() throws IOException {
+  void malformedCredentialsAreChallengedAgainAndUseNoAttempt() throws IOException {
     make("");
     for (int i = 0; i < 2 * PasswordAttemptLimiter.PER_CLIENT.count(); i++) {
       for (String field :
@@ -145,14 +145,14 @@ class PasswordProtectedLinkTest {
   }
 
   @Test
-  void thePasswordCountsNowhereInTheUrl() throws IOException {
+  void aPasswordInTheUrlIsIgnored() throws IOException {
     make("");
     assertThat(server.get("/docs?" + RIGHT).status()).isEqualTo(401);
     assertThat(server.ask(TestServer.post("/docs?" + RIGHT, FORM, "a=b")).status()).isEqualTo(401);
   }
 
   @Test
-  void thePreviewIsLockedToo() throws IOException {
+  void thePreviewIsProtectedToo() throws IOException {
     make("");
     assertThat(server.get("/docs+", HTML).body()).doesNotContain("example.org");
     assertThat(server.get("/docs+").status()).isEqualTo(401);
@@ -170,7 +170,7 @@ class PasswordProtectedLinkTest {
   }
 
   @Test
-  void overHttp2TheSame() throws IOException {
+  void passwordProtectionWorksOverHttp2() throws IOException {
     make("");
     try (FrameClient over2 = FrameClient.connect(server.address())) {
       assertThat(over2.answer(over2.request("GET", "/docs")).status()).isEqualTo(401);
@@ -182,7 +182,7 @@ class PasswordProtectedLinkTest {
   }
 
   @Test
-  void aClientHasOnlySoManyAttempts() throws IOException {
+  void attemptsAreLimitedPerClient() throws IOException {
     make("");
     int wrong = 0;
     while (server.get("/docs", stranger(1), basic("x" + wrong)).status() == 401) {
@@ -204,7 +204,7 @@ class PasswordProtectedLinkTest {
 
   @Test
   @Tag("slow")
-  void whoKnowsItMayComeAsOftenAsHeLikes() throws IOException {
+  void correctPasswordsAreNotRateLimited() throws IOException {
     make("");
     for (int i = 0; i < 2 * PasswordAttemptLimiter.PER_CLIENT.count(); i++) {
       assertThat(server.get("/docs", stranger(1), basic(PASSWORD)).status()).isEqualTo(302);
@@ -212,7 +212,7 @@ class PasswordProtectedLinkTest {
   }
 
   @Test
-  void aLockedLinkThatIsDisabledIsUnknown() throws IOException {
+  void aDisabledProtectedLinkIsUnknown() throws IOException {
     make("\"enabled\": false,");
     assertThat(server.get("/docs", basic(PASSWORD)).status()).isEqualTo(404);
     assertThat(server.ask(TestServer.post("/docs", FORM, RIGHT)).status())
@@ -220,7 +220,7 @@ class PasswordProtectedLinkTest {
   }
 
   @Test
-  void itIsExplained() throws IOException {
+  void explainReportsThatAPasswordIsNeeded() throws IOException {
     make("");
     assertThat(client.get(LINKS + "/docs/explain").json())
         .containsEntry("needsPassword", true)

@@ -51,7 +51,7 @@ class PendingCertificateTest {
   }
 
   @Test
-  void aVisitorGetsHisRedirect() throws IOException {
+  void linksRedirectOverPlainHttp() throws IOException {
     for (String method : List.of("GET", "HEAD")) {
       Response response = server.ask(TestServer.request(method, "/go"));
       assertThat(response.status()).isEqualTo(302);
@@ -64,7 +64,7 @@ class PendingCertificateTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/add", "/add?url=https://e.example/", "/-/api/v1/links", "/-/sign-in"})
-  void whatTakesASecretWaits(String path) throws IOException {
+  void pathsThatTakeAnApiKeyReturn503(String path) throws IOException {
     for (String method : List.of("GET", "POST", "DELETE")) {
       Response response = server.ask(TestServer.request(method, path));
       assertThat(response.status()).isEqualTo(503);
@@ -74,7 +74,7 @@ class PendingCertificateTest {
   }
 
   @Test
-  void theFormForALinksPasswordIsNotShown() throws IOException {
+  void theLinkPasswordFormIsNotShown() throws IOException {
     PasswordHash password =
         new PasswordHash("pbkdf2-sha256$1$" + "a".repeat(22) + '$' + "b".repeat(43));
     LinkSettings locked = LinkSettings.NONE.withPassword(Optional.of(password));
@@ -92,7 +92,7 @@ class PendingCertificateTest {
   }
 
   @Test
-  void aCertificateThatHasEndedIsNone() throws Exception {
+  void anExpiredCertificateCountsAsMissing() throws Exception {
     certificates.install("go.example", IssuedCertificatesTest.endedPem("go.example"));
     assertThat(server.get("/go").one("Location")).isEqualTo("https://example.org/");
     certificates.install("go.example", IssuedCertificatesTest.pem("go.example"));
@@ -100,7 +100,7 @@ class PendingCertificateTest {
   }
 
   @Test
-  void withItsCertificateADomainIsLedToHttps() throws Exception {
+  void aDomainRedirectsToHttpsOnceItHasACertificate() throws Exception {
     server.store().domains().create("d.example", false, Fallbacks.NONE);
     certificates.install("go.example", IssuedCertificatesTest.pem("go.example"));
     assertThat(server.get("/go").one("Location")).isEqualTo("https://go.example/go");

@@ -92,7 +92,7 @@ class PrivateLinksTest {
   }
 
   @Test
-  void theFastPathOfHttp2AsksToo() throws IOException {
+  void theHttp2FastPathAlsoRequiresSignIn() throws IOException {
     create("docs", ", 'private': true, 'extraPath': 'append'");
     create("open", "");
     try (FrameClient client = FrameClient.connect(server.address())) {

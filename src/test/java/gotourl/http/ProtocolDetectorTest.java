@@ -44,7 +44,7 @@ class ProtocolDetectorTest {
   }
 
   @Test
-  void whatOnlyBeginsLikeAPrefaceIsARequestOfHttp1() throws IOException {
+  void aPartialPrefaceMatchIsTreatedAsHttp1() throws IOException {
     String post = TestServer.post("/add", "application/x-www-form-urlencoded", "url=x:y");
     try (RawClient client = server.connect()) {
       for (int at = 0; at < post.length(); at++) {
@@ -65,7 +65,7 @@ class ProtocolDetectorTest {
   }
 
   @Test
-  void aPrefaceIsOnlyOneAtTheBeginning() throws IOException {
+  void aPrefaceIsRecognizedOnlyAtTheStartOfAConnection() throws IOException {
     try (RawClient client = server.connect()) {
       client.send(TestServer.request("GET", "/none"));
       assertThat(client.read().status()).isEqualTo(404);
@@ -76,7 +76,7 @@ class ProtocolDetectorTest {
   }
 
   @Test
-  void nobodyIsUpgraded() throws IOException {
+  void anH2cUpgradeIsIgnored() throws IOException {
     Response response =
         server.get(
             "/none",

@@ -60,7 +60,7 @@ class ProxySignInTest {
   }
 
   @Test
-  void aPageIsSignedInAtOnceAndItsLinksHaveAPersonAsAuthor() throws IOException {
+  void aProxyUserIsSignedInImmediatelyAndIsTheAuthorOfTheirLinks() throws IOException {
     assertThat(browser.get(SESSION, ADA).json())
         .containsEntry("name", "ada")
         .containsEntry("scopes", List.of("create", "read", "write"))
@@ -96,7 +96,7 @@ class ProxySignInTest {
   }
 
   @Test
-  void whoeverIsNoTrustedProxyIsNotBelieved() throws IOException {
+  void headersFromAnUntrustedPeerAreIgnored() throws IOException {
     for (Setup other : List.of(setup("192.0.2.1"), Setup.USUAL.proxies(HERE))) {
       try (TestServer strict = new TestServer(other, secrets)) {
         assertThat(strict.get(SESSION, ADA).status()).isEqualTo(401);
@@ -105,7 +105,7 @@ class ProxySignInTest {
   }
 
   @Test
-  void twoNamesAreNone() throws IOException {
+  void duplicateUserHeadersAreRejected() throws IOException {
     assertThat(browser.get(SESSION, "Remote-User: eve", ADA).status()).isEqualTo(401);
   }
 
@@ -119,7 +119,7 @@ class ProxySignInTest {
     "POST, Sec-Fetch-Site: same-site,   401",
     "POST, Origin: http://evil.example, 401"
   })
-  void noOtherSiteActsInTheirName(String method, String from, int status) throws IOException {
+  void anotherSiteCannotActAsAProxyUser(String method, String from, int status) throws IOException {
     String body = method.equals("POST") ? BODY : "";
     assertThat(
             browser.send(method, LINKS, body, "Content-Type: application/json", ADA, from).status())
@@ -127,7 +127,7 @@ class ProxySignInTest {
   }
 
   @Test
-  void namesAndGroupsDecideWhatTheyMayDo() throws IOException {
+  void userNamesAndGroupsDetermineScopes() throws IOException {
     permit("ada = admin\n@editors = create, read\n");
     assertThat(browser.get("/-/api/v1/secrets", ADA).status()).isEqualTo(200);
     String[] bob = {"Remote-User: bob", "Remote-Groups: staff,editors"};
@@ -139,7 +139,7 @@ class ProxySignInTest {
   }
 
   @Test
-  void aSecretAndASessionCountBeforeWhatTheProxySays() throws IOException {
+  void anApiKeyOrSessionTakesPrecedenceOverTheProxyUser() throws IOException {
     String secret = secrets.of(Scope.ADMIN);
     assertThat(browser.get(SESSION, ADA, "Authorization: Bearer " + secret).field("name"))
         .isEqualTo("bearer 1");
@@ -159,7 +159,7 @@ class ProxySignInTest {
   }
 
   @Test
-  void aFirstSignInThatCannotBeSavedIsTriedLater() throws IOException {
+  void aFirstSignInThatCannotBeSavedCanBeRetried() throws IOException {
     server.credentials().refuseWith(new CredentialStore.Unsaved("a test", Duration.ofSeconds(9)));
     assertThat(browser.get(SESSION, ADA).status()).isEqualTo(503);
     server.credentials().refuseWith(null);
@@ -167,7 +167,7 @@ class ProxySignInTest {
   }
 
   @Test
-  void theFormAsksThemForNoSecret() throws IOException {
+  void theFormDoesNotAskAProxyUserForAnApiKey() throws IOException {
     assertThat(server.get("/add", HTML, ADA).body())
         .contains("Signed in as <b>ada</b>")
         .doesNotContain("type=\"password\"");
@@ -233,7 +233,7 @@ class ProxySignInTest {
   }
 
   @Test
-  void listOfSecretsShowsTheCurrentScopesOfUsers() throws IOException {
+  void theApiKeyListShowsTheCurrentScopesOfUsers() throws IOException {
     ApiClient admin = new ApiClient(server, secrets.of(Scope.ADMIN));
     assertThat(browser.get(SESSION, ADA).status()).isEqualTo(200);
     assertThat(admin.get(SECRETS).list("secrets"))

@@ -32,7 +32,7 @@ class RedirectTest {
   }
 
   @Test
-  void aKnownKeyLeadsToItsTarget() throws IOException {
+  void aKnownCodeRedirectsToItsTarget() throws IOException {
     server.link("go", TARGET);
     Response response = server.get("/go");
     assertThat(response.status()).isEqualTo(302);
@@ -73,7 +73,7 @@ class RedirectTest {
   }
 
   @Test
-  void anUnknownKeyIsNotFoundInAFewPlainWords() throws IOException {
+  void anUnknownCodeGetsAShortPlainText404() throws IOException {
     Response response = server.get("/nothing");
     assertThat(response.status()).isEqualTo(404);
     assertThat(response.body()).isEqualTo("Link not found.");
@@ -81,7 +81,7 @@ class RedirectTest {
   }
 
   @Test
-  void whoPrefersHtmlIsToldOnAPage() throws IOException {
+  void aClientThatPrefersHtmlGetsANotFoundPage() throws IOException {
     Response response = server.get("/nothing", "Accept: text/html,*/*;q=0.8");
     assertThat(response.status()).isEqualTo(404);
     assertThat(response.one("Content-Type")).isEqualTo("text/html; charset=utf-8");
@@ -89,7 +89,7 @@ class RedirectTest {
   }
 
   @Test
-  void headTellsTheSameWithoutABody() throws IOException {
+  void headIsGetWithoutTheBody() throws IOException {
     server.link("go", TARGET);
     assertThat(server.ask(TestServer.request("HEAD", "/go")).one("Location")).isEqualTo(TARGET);
     try (RawClient client = server.connect()) {
@@ -122,7 +122,7 @@ class RedirectTest {
 
   @ParameterizedTest
   @ValueSource(ints = {307, 308})
-  void aRedirectThatKeepsTheMethodTakesAnyMethod(int status) throws IOException {
+  void aMethodPreservingRedirectAcceptsAnyMethod(int status) throws IOException {
     try (TestServer other = new TestServer(TestServer.Setup.USUAL.redirect(status))) {
       other.link("go", TARGET);
       Response response = other.ask(TestServer.post("/go", "application/json", "{}"));
@@ -141,7 +141,7 @@ class RedirectTest {
         "http://evil.example/go",
         "HTTPS://evil.example:1/go?x",
       })
-  void nothingOfARequestChangesTheTarget(String target) throws IOException {
+  void nothingInARequestChangesTheTarget(String target) throws IOException {
     server.link("go", TARGET);
     Response response =
         server.get(
@@ -199,7 +199,7 @@ class RedirectTest {
         "/+",
         "/robots.txt+",
       })
-  void aPathThatCanBeNoKeyIsNotFound(String target) throws IOException {
+  void aPathThatIsNotAValidCodeIsNotFound(String target) throws IOException {
     server.link("go", TARGET);
     Response response = server.get(target);
     assertThat(response.status()).isEqualTo(404);
@@ -209,7 +209,7 @@ class RedirectTest {
   }
 
   @Test
-  void aKeyOfAnyScriptIsFoundEscapedOrNot() throws IOException {
+  void aCodeInAnyScriptIsFoundWithOrWithoutEscaping() throws IOException {
     server.link("grüße/世界", TARGET);
     assertThat(server.get("/gr%C3%BC%C3%9Fe/%E4%B8%96%e7%95%8c").status()).isEqualTo(302);
     String raw = new String("/grüße/世界".getBytes(UTF_8), ISO_8859_1);
@@ -225,7 +225,7 @@ class RedirectTest {
   }
 
   @Test
-  void aLinkThatMemoryDoesNotKnowIsLookedForElsewhere() throws IOException {
+  void aLinkThatIsNotInMemoryIsLookedUpInTheStore() throws IOException {
     TestServer.Setup setup = TestServer.Setup.USUAL.around(ForwardingStore::elsewhere);
     try (TestServer other = new TestServer(setup)) {
       other.link("far", TARGET);
@@ -235,7 +235,7 @@ class RedirectTest {
   }
 
   @Test
-  void aFailureIsToldInPlainWordsOnly() throws IOException {
+  void aFailureGetsOnlyAPlainMessage() throws IOException {
     TestServer.Setup setup =
         TestServer.Setup.USUAL.around(store ->
             new ForwardingStore(store) {
@@ -253,7 +253,7 @@ class RedirectTest {
   }
 
   @Test
-  void theJdksOwnClientFollows() throws IOException, InterruptedException {
+  void theJdkHttpClientFollowsTheRedirect() throws IOException, InterruptedException {
     server.link("go", "http://elsewhere.example/");
     try (HttpClient client = HttpClient.newHttpClient()) {
       URI uri = URI.create("http://127.0.0.1:" + server.address().getPort() + "/go");

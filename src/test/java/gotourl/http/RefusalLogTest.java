@@ -16,7 +16,7 @@ class RefusalLogTest {
   private final RefusalLog log = new RefusalLog(List.of(one, other));
 
   @Test
-  void eachLookSaysWhatWasRefusedSinceTheLastOne() {
+  void eachCheckLogsTheRefusalsSinceTheLastOne() {
     try (LogLines lines = LogLines.of(RefusalLog.class)) {
       answer(one, Status.TOO_MANY_REQUESTS, 200);
       answer(other, Status.TOO_MANY_REQUESTS, 40);

@@ -48,7 +48,7 @@ public class RequestCheckTest {
         "GET /go HTTP/1.1\r\nHost: []\r\n\r\n",
         "GET /go HTTP/1.1\r\nHost: \"a\"\r\n\r\n",
       })
-  void aHostThatIsMissingDoubledOrMalformedIsRefused(String request) throws IOException {
+  void aMissingDuplicateOrMalformedHostIsRefused(String request) throws IOException {
     refuses(request, 400);
   }
 
@@ -69,7 +69,7 @@ public class RequestCheckTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "a.b:80", "localhost:3000", "[::1]", "[::1]:80", "127.0.0.1", "a:"})
-  void everyRealHostIsTaken(String host) throws IOException {
+  void everyValidHostIsAccepted(String host) throws IOException {
     String request = "GET /go HTTP/1.1\r\nHost: " + host + "\r\n\r\n";
     assertThat(server.ask(request).status()).isEqualTo(302);
   }
@@ -114,7 +114,7 @@ public class RequestCheckTest {
   }
 
   @Test
-  void aRequestLineIsTakenUpToItsLimit() throws IOException {
+  void aRequestLineIsAcceptedUpToItsLimit() throws IOException {
     int room = ConnectionLimits.MAX_REQUEST_LINE_BYTES - "GET / HTTP/1.1".length();
     assertThat(server.get("/" + "x".repeat(room)).status()).isEqualTo(404);
     refuses(TestServer.request("GET", "/" + "x".repeat(room + 1)), 414);
@@ -122,7 +122,7 @@ public class RequestCheckTest {
   }
 
   @Test
-  void aHeaderIsTakenUpToItsLimit() throws IOException {
+  void aHeaderIsAcceptedUpToItsLimit() throws IOException {
     int room = ConnectionLimits.MAX_HEADER_BYTES - "Host: hX: ".length();
     assertThat(server.get("/go", "X: " + "x".repeat(room - 1)).status()).isEqualTo(302);
     assertThat(server.get("/go", "X: " + "x".repeat(room)).status()).isEqualTo(302);
@@ -145,7 +145,7 @@ public class RequestCheckTest {
   }
 
   @Test
-  void aBodyTooLargeIsRefusedBeforeItIsSent() throws IOException {
+  void anOversizedBodyIsRefusedBeforeItIsSent() throws IOException {
     try (RawClient client = server.connect()) {
       client.send("POST /add HTTP/1.1\r\nHost: h\r\nContent-Length: 65537\r\n\r\n");
       assertThat(client.read().status()).isEqualTo(413);
@@ -154,7 +154,7 @@ public class RequestCheckTest {
   }
 
   @Test
-  void aChunkedBodyTooLargeIsRefusedBeforeItsEnd() throws IOException {
+  void anOversizedChunkedBodyIsRefusedBeforeItEnds() throws IOException {
     String chunk = "4000\r\n" + "x".repeat(0x4000) + "\r\n";
     try (RawClient client = server.connect()) {
       client.send(
@@ -165,7 +165,7 @@ public class RequestCheckTest {
   }
 
   @Test
-  void aChunkedBodyIsTakenUpToItsLimit() throws IOException {
+  void aChunkedBodyIsAcceptedUpToItsLimit() throws IOException {
     String type = "Content-Type: application/x-www-form-urlencoded";
     String head = TestServer.request("POST", "/add", type, "Transfer-Encoding: chunked");
     String url = "&url=https://e.example/";
@@ -177,7 +177,7 @@ public class RequestCheckTest {
   }
 
   @Test
-  void aBodyOfExactlyTheLimitIsTaken() throws IOException {
+  void aBodyOfExactlyTheLimitIsAccepted() throws IOException {
     String url = "&url=https://e.example/";
     String body = "x".repeat(ConnectionLimits.MAX_BODY_BYTES - url.length()) + url;
     Response response =
@@ -186,7 +186,7 @@ public class RequestCheckTest {
   }
 
   @Test
-  void whoAsksFirstIsToldToGoOn() throws IOException {
+  void expect100ContinueGetsAnInterimResponse() throws IOException {
     try (RawClient client = server.connect()) {
       client.send(
           "POST /add HTTP/1.1\r\nHost: h\r\nContent-Type: application/x-www-form-urlencoded\r\nExpect: 100-continue\r\nContent-Length: 22\r\n\r\n");
@@ -197,7 +197,7 @@ public class RequestCheckTest {
   }
 
   @Test
-  void whoAsksFirstForTooMuchIsToldSo() throws IOException {
+  void expect100ContinueWithAnOversizedBodyIsRefused() throws IOException {
     refuses(
         "POST /add HTTP/1.1\r\nHost: h\r\nExpect: 100-continue\r\nContent-Length: 65537\r\n\r\n",
         413);

@@ -58,7 +58,7 @@ class SessionTest {
   }
 
   @Test
-  void aPageReadsClicksAndFollowsThemLive() throws IOException {
+  void aSessionCanReadStatisticsAndTheLiveStream() throws IOException {
     String cookie = session(secrets.of(Scope.CREATE, Scope.READ));
     String page = "Sec-Fetch-Site: same-origin";
     String stats = "/-/api/v1/stats";
@@ -77,7 +77,7 @@ class SessionTest {
   }
 
   @Test
-  void theNextLinkTakesNoSecret() throws IOException {
+  void theNextLinkNeedsNoApiKey() throws IOException {
     String unused = secrets.of(Scope.READ);
     String secret = secrets.of(Scope.CREATE);
     assertThat(server.get("/add", HTML).body()).contains(SECRET_FIELD).doesNotContain(SIGN_OUT);
@@ -101,7 +101,7 @@ class SessionTest {
   }
 
   @Test
-  void aBrowserThatKeepsNoCookiesIsAskedEachTime() throws IOException {
+  void aBrowserWithoutCookiesIsAskedForTheApiKeyEachTime() throws IOException {
     String secret = secrets.of(Scope.CREATE);
     assertThat(server.get("/add", HTML).one("Set-Cookie"))
         .isEqualTo("goto-80-trial=1; Path=/; HttpOnly; SameSite=Strict");
@@ -115,7 +115,7 @@ class SessionTest {
   }
 
   @Test
-  void aGoodSecretIsKeptWhateverIsWrongWithTheLink() throws IOException {
+  void aValidApiKeySignsInEvenIfTheLinkIsRefused() throws IOException {
     Response refused = post("url=x:y&secret=" + secrets.of(Scope.CREATE), OURS, TRIAL);
     assertThat(refused.status()).isEqualTo(422);
     assertThat(refused.one("Set-Cookie")).startsWith("goto-80=");
@@ -123,7 +123,7 @@ class SessionTest {
   }
 
   @Test
-  void aSecretThatAllowsNoLinksSignsNobodyIn() throws IOException {
+  void anApiKeyThatCannotCreateLinksDoesNotSignIn() throws IOException {
     for (String secret : List.of(secrets.of(Scope.READ), "none")) {
       Response refused = signIn(secret);
       assertThat(refused.status()).isIn(401, 403);
@@ -133,7 +133,7 @@ class SessionTest {
   }
 
   @Test
-  void aProgramGetsNoCookie() throws IOException {
+  void aNonBrowserClientGetsNoCookie() throws IOException {
     String body = URL + "&secret=" + secrets.of(Scope.CREATE);
     Response answer = server.ask(TestServer.post("/add", FORM, body, OURS, TRIAL));
     assertThat(answer.body()).isEqualTo("http://goto.example/0");
@@ -168,7 +168,7 @@ class SessionTest {
   }
 
   @Test
-  void aSessionAddsNothingByAnAddressThatIsOpened() throws IOException {
+  void aSessionCannotAddALinkWithAGetRequest() throws IOException {
     String cookie = session(secrets.of(Scope.CREATE));
     for (String site : List.of("same-origin", "none")) {
       Response response = server.get("/add?" + URL, cookie, OURS, "Sec-Fetch-Site: " + site);
@@ -189,7 +189,7 @@ class SessionTest {
     "Origin: http://evil.example, 403, 403",
     "Origin: null,                403, 403"
   })
-  void aSessionCountsForFormsOfOurPages(String from, int bySession, int bySecret)
+  void aSessionIsAcceptedOnlyForSameOriginForms(String from, int bySession, int bySecret)
       throws IOException {
     String secret = secrets.of(Scope.CREATE);
     String cookie = session(secret);
@@ -198,7 +198,7 @@ class SessionTest {
   }
 
   @Test
-  void aPageThatCameUnencryptedIsNoPageOfASecureServer() throws IOException {
+  void anHttpOriginIsNotSameOriginForAnHttpsServer() throws IOException {
     Setup setup = Setup.USUAL.add(AddMode.SECRET).proxies("127.0.0.1,unix");
     try (TestServer proxied = new TestServer(setup, secrets)) {
       String https = "X-Forwarded-Proto: https";
@@ -224,8 +224,8 @@ class SessionTest {
     "/add,  Sec-Fetch-Site: same-origin, ''",
     "/add,  Cookie: goto-80-trial=1,     ''"
   })
-  void aBrowserThatLeftItsCookiesOutIsLedToTheFormOnceMore(
-      String target, String field, String refresh) throws IOException {
+  void aBrowserThatWithheldItsCookiesReloadsTheForm(String target, String field, String refresh)
+      throws IOException {
     assertThat(server.get(target, HTML, field).one("Refresh")).isEqualTo(refresh);
     assertThat(server.get(target, field).all("Refresh")).as("a program").isEmpty();
     try (TestServer open = new TestServer()) {
@@ -234,7 +234,7 @@ class SessionTest {
   }
 
   @Test
-  void aRevokedSecretEndsItsSessions() throws IOException {
+  void revokingAnApiKeyEndsItsSessions() throws IOException {
     String secret = secrets.of(Scope.ADMIN);
     String cookie = session(secret);
     assertThat(server.get(LINKS, cookie).status()).isEqualTo(200);
@@ -248,7 +248,7 @@ class SessionTest {
   }
 
   @Test
-  void whoSignsOutIsAskedAgain() throws IOException {
+  void theApiKeyIsRequiredAgainAfterSigningOut() throws IOException {
     String cookie = session(secrets.of(Scope.ADMIN));
     assertThat(server.get(SIGN_OUT_PATH, cookie).status()).isEqualTo(405);
     for (String from :
@@ -266,7 +266,7 @@ class SessionTest {
   }
 
   @Test
-  void whoSignsInAnewHasOneSession() throws IOException {
+  void signingInAgainEndsThePreviousSession() throws IOException {
     String before = session(secrets.of(Scope.ADMIN));
     Response anew =
         post(URL + "&secret=" + secrets.of(Scope.CREATE), OURS, before + "; " + "goto-80-trial=1");
@@ -289,7 +289,8 @@ class SessionTest {
     "POST, Sec-Fetch-Site: same-site,   401",
     "POST, Origin: http://evil.example, 401"
   })
-  void theApiIsOpenToOurPages(String method, String from, int status) throws IOException {
+  void theApiAcceptsASessionFromTheSameOrigin(String method, String from, int status)
+      throws IOException {
     String cookie = session(secrets.of(Scope.ADMIN));
     ApiClient browser = new ApiClient(server, "");
     String body = method.equals("POST") ? "{\"longUrl\": \"https://example.org/\"}" : "";
@@ -301,7 +302,7 @@ class SessionTest {
   }
 
   @Test
-  void aSessionMayDoWhatItsSecretMay() throws IOException {
+  void aSessionHasThePermissionsAndQuotaOfItsApiKey() throws IOException {
     String cookie = session(secrets.limited(3, Scope.CREATE));
     ApiClient browser = new ApiClient(server, "");
     String body = "{\"longUrl\": \"https://example.org/\"}";
@@ -315,7 +316,7 @@ class SessionTest {
   }
 
   @Test
-  void whatIsReadWhileItComesIsOpenToOurPagesToo() throws IOException {
+  void streamedRequestsAcceptASessionFromTheSameOrigin() throws IOException {
     String cookie = session(secrets.of(Scope.ADMIN));
     ApiClient browser = new ApiClient(server, "");
     String row = "{\"longUrl\": \"https://example.org/\"}\n";
@@ -324,7 +325,7 @@ class SessionTest {
   }
 
   @Test
-  void eachCookieMayHaveAFieldOfItsOwn() throws IOException {
+  void cookiesMayBeSplitAcrossHttp2Headers() throws IOException {
     String cookies = session(secrets.of(Scope.ADMIN)).substring("Cookie: ".length());
     List<String> fields = new ArrayList<>();
     for (String cookie : cookies.split("; ", -1)) {
@@ -337,7 +338,7 @@ class SessionTest {
   }
 
   @Test
-  void aSecretInTheHeaderCountsBeforeTheSession() throws IOException {
+  void anApiKeyInTheHeaderTakesPrecedenceOverTheSession() throws IOException {
     String cookie = session(secrets.of(Scope.ADMIN));
     String reader = secrets.of(Scope.CREATE);
     assertThat(server.get(LINKS, cookie, "Authorization: Bearer " + reader).status())
@@ -360,7 +361,7 @@ class SessionTest {
         "goto-80=known-secret-1",
         "goto-81=x;;;=;,,"
       })
-  void aCookieThatIsNoSessionIsNone(String cookie) throws IOException {
+  void anInvalidSessionCookieIsIgnored(String cookie) throws IOException {
     var _ = secrets.of(Scope.ADMIN);
     assertThat(server.get(LINKS, "Cookie: " + cookie).status()).isEqualTo(401);
     assertThat(post(URL, "Cookie: " + cookie, OURS).status()).isEqualTo(401);

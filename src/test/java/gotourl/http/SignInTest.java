@@ -63,7 +63,7 @@ class SignInTest {
   }
 
   @Test
-  void aLinkSignsOneBrowserInWithTheRightsOfTheSecretThatMadeIt() throws IOException {
+  void aSignInLinkSignsInOneBrowserWithTheRightsOfItsApiKey() throws IOException {
     String token = token();
     Reply signedIn = signIn("token", token, OURS);
     assertThat(signedIn.json())
@@ -75,7 +75,7 @@ class SignInTest {
   }
 
   @Test
-  void onlyAPageOfThisServerUsesALinkUp() throws IOException {
+  void onlyASameOriginRequestCanUseASignInLink() throws IOException {
     String token = token();
     for (String from : List.of("Origin: http://evil.example", "X: a program")) {
       assertThat(signIn("token", token, from).status()).isEqualTo(403);
@@ -84,14 +84,14 @@ class SignInTest {
   }
 
   @Test
-  void aRevokedSecretTakesItsLinksAlong() throws IOException {
+  void revokingAnApiKeyInvalidatesItsSignInLinks() throws IOException {
     String token = token();
     secrets.revoke(secret);
     assertThat(signIn("token", token, OURS).status()).isEqualTo(401);
   }
 
   @Test
-  void noPageCanMakeALinkForSigningIn() throws IOException {
+  void aSessionCannotCreateASignInLink() throws IOException {
     String cookie = cookie(signIn("secret", secret, OURS));
     Reply refused = browser.send("POST", SIGN_IN_LINKS, "", cookie, OURS);
     assertThat(refused.status()).isEqualTo(403);
@@ -109,14 +109,14 @@ class SignInTest {
         "{\"token\": 1}",
         "{\"secret\": \"known-secret-1\", \"x\": 1}"
       })
-  void signingInTakesASecretOrATokenAndNothingElse(String body) throws IOException {
+  void signingInAcceptsOnlyAnApiKeyOrAToken(String body) throws IOException {
     Reply refused = browser.send("POST", SESSION, body, JSON, OURS);
     assertThat(refused.status()).isEqualTo(400);
     assertThat(refused.response().all("Set-Cookie")).isEmpty();
   }
 
   @Test
-  void everybodyIsToldWhoTheyAre() throws IOException {
+  void theSessionEndpointIdentifiesEveryCaller() throws IOException {
     assertThat(browser.get(SESSION).status()).isEqualTo(401);
     assertThat(admin.get(SESSION).json())
         .containsEntry("name", "bearer 1")
@@ -132,7 +132,7 @@ class SignInTest {
   }
 
   @Test
-  void everybodySeesTheirOwnSessionsAndAnAdminAll() throws IOException {
+  void usersSeeTheirOwnSessionsAndAdminsSeeAll() throws IOException {
     String maker = secrets.of(Scope.CREATE);
     String makers = cookie(signIn("secret", maker, OURS, FIREFOX));
     String admins = cookie(signIn("secret", secret, OURS));
@@ -152,7 +152,7 @@ class SignInTest {
   }
 
   @Test
-  void aSessionIsEndedByThoseWhoSeeIt() throws IOException {
+  void aSessionCanBeEndedByCallersWhoCanSeeIt() throws IOException {
     String makers = cookie(signIn("secret", secrets.of(Scope.CREATE), OURS));
     String admins = cookie(signIn("secret", secret, OURS));
     String path = SESSIONS + "/" + id(makers);

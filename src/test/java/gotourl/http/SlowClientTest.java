@@ -14,7 +14,7 @@ public class SlowClientTest {
   private static final Duration LONG = Duration.ofHours(1);
 
   @Test
-  void aHeaderThatNeverEndsIsGivenUp() throws IOException {
+  void anIncompleteHeaderTimesOut() throws IOException {
     try (TestServer server = server(SHORT, LONG, LONG, LONG);
         RawClient client = server.connect()) {
       client.send("GET /x HTTP/1.1\r\nHo");
@@ -24,7 +24,7 @@ public class SlowClientTest {
   }
 
   @Test
-  void aHeaderThatDripsIsGivenUpAllTheSame() throws IOException {
+  void aTricklingHeaderStillTimesOut() throws IOException {
     try (TestServer server = server(SHORT, LONG, LONG, LONG);
         RawClient client = server.connect()) {
       Thread dripping =
@@ -46,7 +46,7 @@ public class SlowClientTest {
   }
 
   @Test
-  void aConnectionThatSaysNothingIsEnded() throws IOException {
+  void aSilentConnectionIsClosed() throws IOException {
     try (TestServer server = server(SHORT, LONG, LONG, LONG);
         RawClient client = server.connect()) {
       assertThat(client.readToEnd()).isEmpty();
@@ -54,7 +54,7 @@ public class SlowClientTest {
   }
 
   @Test
-  void theHeaderOfALaterRequestIsTimedToo() throws IOException {
+  void theHeaderOfALaterRequestAlsoTimesOut() throws IOException {
     try (TestServer server = server(SHORT, LONG, LONG, LONG);
         RawClient client = server.connect()) {
       client.send(TestServer.request("GET", "/x") + "GET /y");
@@ -64,7 +64,7 @@ public class SlowClientTest {
   }
 
   @Test
-  void aBodyThatDoesNotComeIsGivenUp() throws IOException {
+  void aMissingBodyTimesOut() throws IOException {
     try (TestServer server = server(LONG, SHORT, LONG, LONG);
         RawClient client = server.connect()) {
       client.send("POST /add HTTP/1.1\r\nHost: h\r\nContent-Length: 50\r\n\r\nurl=");
@@ -74,7 +74,7 @@ public class SlowClientTest {
   }
 
   @Test
-  void aConnectionLeftIdleIsEndedWithoutAWord() throws IOException {
+  void anIdleConnectionIsClosedWithoutAResponse() throws IOException {
     try (TestServer server = server(LONG, LONG, LONG, SHORT);
         RawClient client = server.connect()) {
       client.send(TestServer.request("GET", "/x"));
@@ -84,7 +84,7 @@ public class SlowClientTest {
   }
 
   @Test
-  void aClientThatTakesNothingIsCutOff() throws Exception {
+  void aClientThatNeverReadsIsDisconnected() throws Exception {
     try (TestServer server = server(LONG, LONG, SHORT, LONG);
         RawClient client = server.connect()) {
       server.link("long", "https://example.org/" + "x".repeat(8_000));
@@ -104,7 +104,7 @@ public class SlowClientTest {
   }
 
   @Test
-  void beyondTheMostConnectionsTheNextWaitsForAPlace() throws IOException {
+  void connectionsOverTheLimitWaitForAFreeSlot() throws IOException {
     ConnectionLimits limits = limits(LONG, LONG, LONG, LONG, 2);
     try (TestServer server = new TestServer(TestServer.Setup.USUAL.limits(limits));
         RawClient first = server.connect();

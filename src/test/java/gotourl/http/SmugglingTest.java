@@ -455,8 +455,8 @@ class SmugglingTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("hostile")
-  void oneAnswerAndTheEndWhereverItStands(String name, String status, String bytes)
-      throws IOException {
+  void aHostileRequestAtAnyPositionGetsOneResponseAndAClose(
+      String name, String status, String bytes) throws IOException {
     try (RawClient client = server.connect()) {
       client.send(bytes + GOOD);
       refuses(client, status);
@@ -489,7 +489,8 @@ class SmugglingTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("hostile")
   @Tag("slow")
-  void oneAnswerAndTheEndHoweverItIsCut(String name, String status, String bytes) {
+  void aHostileRequestSplitAnywhereGetsOneResponseAndAClose(
+      String name, String status, String bytes) {
     String whole = said(bytes + GOOD);
     assertThat(whole).matches("(?s)HTTP/1.1 (" + status + ") .*Connection: close\\r\\n.*<end>");
     assertThat(whole).doesNotContainPattern("(?s).HTTP/1\\.1 [0-9]");
@@ -511,7 +512,7 @@ class SmugglingTest {
   /** What is allowed to look strange, so that the rows above are refused for what they say. */
   @ParameterizedTest
   @MethodSource("harmless")
-  void whatIsOnlyUnusualIsTaken(String bytes, int status) {
+  void unusualButValidRequestsAreAccepted(String bytes, int status) {
     for (String said : List.of(said(bytes + GOOD), said((bytes + GOOD).split("")))) {
       assertThat(said)
           .as(bytes)
@@ -544,10 +545,11 @@ class SmugglingTest {
   }
 
   @Test
-  void noMixtureOfHostileBytesIsAFailureOfOurs() {
+  void noMixtureOfHostileBytesCausesAServerError() {
     List<String> rows =
         hostile().map(row -> (String) row.get()[2]).filter(text -> text.length() < 500).toList();
-    Random random = new Random(Seed.next("SmugglingTest.noMixtureOfHostileBytesIsAFailureOfOurs"));
+    Random random =
+        new Random(Seed.next("SmugglingTest.noMixtureOfHostileBytesCausesAServerError"));
     for (int round = Seed.rounds(5_000, 1_000_000); round > 0; round--) {
       StringBuilder mixture = new StringBuilder();
       for (int i = 1 + random.nextInt(3); i > 0; i--) {

@@ -82,7 +82,7 @@ class SocialPreviewTest {
   }
 
   @Test
-  void everybodyElseIsRedirected() throws IOException {
+  void otherClientsAreRedirected() throws IOException {
     add("go", TITLE);
     for (String agent :
         List.of(

@@ -43,7 +43,7 @@ class SocketFileTest {
   }
 
   @Test
-  void itIsForUserAndGroupAndGoesWithTheServer() throws IOException {
+  void theSocketIsLimitedToUserAndGroupAndDeletedAtShutdown() throws IOException {
     try (TestServer server = server(unix())) {
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(address.getPath())))
           .isEqualTo("rw-rw----");
@@ -54,7 +54,7 @@ class SocketFileTest {
   }
 
   @Test
-  void whatAKilledServerLeftIsReplaced() throws IOException {
+  void aStaleSocketOfAKilledServerIsReplaced() throws IOException {
     ServerSocketChannel killed = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     killed.bind(address).close();
     assertThat(address.getPath()).exists();
@@ -64,7 +64,7 @@ class SocketFileTest {
   }
 
   @Test
-  void aSocketThatIsServedIsLeftAlone() throws IOException {
+  void aSocketInUseIsLeftAlone() throws IOException {
     try (TestServer first = server(unix())) {
       assertThatThrownBy(() -> server(unix()))
           .isInstanceOf(UncheckedIOException.class)
@@ -83,7 +83,7 @@ class SocketFileTest {
   }
 
   @Test
-  void aDirectoryThatIsNotThereIsNamed() {
+  void aMissingDirectoryIsReported() {
     UnixDomainSocketAddress nowhere = UnixDomainSocketAddress.of(address.getPath() + ".d/a.sock");
     assertThatThrownBy(() -> server(new Listener(Kind.PLAIN, nowhere)))
         .isInstanceOf(UncheckedIOException.class)
@@ -91,7 +91,7 @@ class SocketFileTest {
   }
 
   @Test
-  void ifOneAddressCannotBeHadNothingIsLeftListening() throws IOException {
+  void aBindFailureLeavesNoListenerOpen() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
       InetSocketAddress second = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
@@ -103,7 +103,7 @@ class SocketFileTest {
   }
 
   @Test
-  void severalListenersAreOneServer() throws IOException {
+  void severalListenersServeTheSameLinks() throws IOException {
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     try (TestServer server =
         server(unix(), new Listener(Kind.PLAIN, any), new Listener(Kind.TO_HTTPS, any))) {

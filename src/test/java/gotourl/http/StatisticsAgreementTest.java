@@ -103,7 +103,7 @@ class StatisticsAgreementTest {
   }
 
   @Test
-  void inEightTimeZonesBeforeAndAfterRetentionExportAndImport() throws Exception {
+  void statisticsAgreeInEightTimeZonesAcrossRetentionExportAndImport() throws Exception {
     Path summary = dir.resolve("first/clicks/2025-04.summary");
     try (GotoProcess server = serve("first", 36_500)) {
       StringBuilder csv = new StringBuilder("time,shortCode,bot,referrer,visitor\n");

@@ -44,7 +44,7 @@ class StaySignedInTest {
   }
 
   @Test
-  void itEndsAfterThirtyDaysEvenIfItIsUsed() throws Exception {
+  void aRememberedSessionEndsAfterThirtyDaysEvenIfItIsUsed() throws Exception {
     accounts.join(ADA, "editor");
     Caller ada = accounts.withSession(remember());
 
@@ -55,7 +55,7 @@ class StaySignedInTest {
   }
 
   @Test
-  void itsUserCanListAndEndItButTheirKeyAndOtherUsersCannot() throws Exception {
+  void onlyItsUserCanListAndEndARememberedSessionButNotWithAKey() throws Exception {
     Caller ada = accounts.join(ADA, "editor");
     Caller laptop = accounts.withSession(remember());
     String id = laptop.sessionId();
@@ -77,7 +77,7 @@ class StaySignedInTest {
   }
 
   @Test
-  void signingOutEndsItOrSaysThatItFailed() throws Exception {
+  void signingOutEndsARememberedSessionOrReportsTheFailure() throws Exception {
     accounts.join(ADA, "editor");
     String token = remember();
     Caller ada = accounts.withSession(token);
@@ -117,7 +117,7 @@ class StaySignedInTest {
   }
 
   @Test
-  void theEleventhEndsTheLeastRecentlyUsed() throws Exception {
+  void anEleventhSessionEndsTheLeastRecentlyUsed() throws Exception {
     accounts.join(ADA, "editor");
     List<Caller> browsers = new ArrayList<>();
     for (int i = 0; i < 10; i++) {

@@ -22,12 +22,12 @@ class SystemdNotifierTest {
   @TempDir Path dir;
 
   @Test
-  void itHearsWhatItIsToldThroughAFile() throws Exception {
+  void sendsNotificationsToASocketFile() throws Exception {
     itHearsWhatItIsTold(dir.resolve("notify").toString());
   }
 
   @Test
-  void itHearsWhatItIsToldThroughANameThatIsInNoFileSystem() throws Exception {
+  void sendsNotificationsToAnAbstractSocket() throws Exception {
     itHearsWhatItIsTold("@gotourl-" + ProcessHandle.current().pid() + "-" + System.nanoTime());
   }
 
@@ -68,7 +68,7 @@ class SystemdNotifierTest {
 
   @ParameterizedTest
   @NullAndEmptySource
-  void whereNobodyListensNothingIsSaid(@Nullable String address) {
+  void logsNothingWithoutANotifySocket(@Nullable String address) {
     try (LogLines log = LogLines.of(SystemdNotifier.class)) {
       SystemdNotifier.at(address).ready();
       assertThat(log.lines()).isEmpty();
@@ -76,7 +76,7 @@ class SystemdNotifierTest {
   }
 
   @Test
-  void aSocketThatIsNotThereIsLoggedAndNothingFails() {
+  void aMissingSocketIsLoggedAndNothingFails() {
     try (LogLines log = LogLines.of(SystemdNotifier.class)) {
       SystemdNotifier supervisor = SystemdNotifier.at(dir.resolve("nobody").toString());
       assertThatCode(supervisor::ready).doesNotThrowAnyException();
@@ -85,7 +85,7 @@ class SystemdNotifierTest {
   }
 
   @Test
-  void anAddressThatIsNoneIsLoggedOnceAndNothingFails() {
+  void anInvalidSocketAddressIsLoggedOnceAndNothingFails() {
     try (LogLines log = LogLines.of(SystemdNotifier.class)) {
       for (String address : new String[] {"vsock:2:3", "/" + "x".repeat(107)}) {
         SystemdNotifier supervisor = SystemdNotifier.at(address);

@@ -23,7 +23,7 @@ class TrustedProxyTest {
   private static final String PLAIN = "GET /go HTTP/1.1\r\nHost: h\r\n\r\n";
 
   @Test
-  void eachClientBehindAProxyHasGuessesOfItsOwn() throws IOException {
+  void eachClientBehindAProxyHasItsOwnGuessLimit() throws IOException {
     try (TestServer server = server(HERE)) {
       for (String client : new String[] {"203.0.113.7", "203.0.113.8"}) {
         assertThat(server.get("/none", "X-Forwarded-For: " + client).status()).isEqualTo(404);
@@ -49,7 +49,7 @@ class TrustedProxyTest {
   }
 
   @Test
-  void whoIsNotTrustedCannotSayForWhomHeAsks() throws IOException {
+  void anUntrustedPeerCannotSetTheClientIpAddress() throws IOException {
     try (TestServer server = server("192.0.2.1")) {
       for (int i = 0; i < 3; i++) {
         assertThat(server.get("/none", "X-Forwarded-For: 203.0.113.7").status()).isEqualTo(404);
@@ -117,7 +117,7 @@ class TrustedProxyTest {
   }
 
   @Test
-  void withoutAProxyHeaderATrustedPeerIsServedAsEver() throws IOException {
+  void aTrustedPeerWithoutAProxyHeaderIsServedNormally() throws IOException {
     try (TestServer server = server(HERE)) {
       for (String begin : new String[] {"", "\r\n", "\r\n\r\n"}) {
         try (RawClient client = server.connect()) {
@@ -140,7 +140,7 @@ class TrustedProxyTest {
   }
 
   @Test
-  void aMalformedProxyHeaderEndsTheConnectionWithoutAWord() throws IOException {
+  void aMalformedProxyHeaderClosesTheConnectionWithoutAResponse() throws IOException {
     try (TestServer server = server(HERE)) {
       for (String malformed :
           new String[] {
@@ -158,7 +158,7 @@ class TrustedProxyTest {
   }
 
   @Test
-  void aProxyHeaderThatDripsIsGivenUp() throws IOException {
+  void aTricklingProxyHeaderTimesOut() throws IOException {
     Duration hour = Duration.ofHours(1);
     ConnectionLimits limits =
         SlowClientTest.limits(Duration.ofMillis(100), hour, hour, hour, 1_000);
@@ -189,7 +189,7 @@ class TrustedProxyTest {
   }
 
   @Test
-  void noProxyChangesWhatAShortUrlIs() throws IOException {
+  void forwardingHeadersNeverChangeTheShortUrl() throws IOException {
     try (TestServer server = server(HERE)) {
       String[] fields = {
         "X-Forwarded-For: 203.0.113.7",

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ExternalSortTest {
 
   @Test
-  void recordsComeBackInTheirOrderFromMemoryAndFromFilesOfSeveralLevels() throws IOException {
+  void sortsRecordsInMemoryAndAcrossSeveralMergeLevels() throws IOException {
     Random random = new Random(Seed.next("ExternalSortTest"));
     for (int count : new int[] {0, 1, 1_000, 40_000}) {
       List<byte[]> records = new ArrayList<>();

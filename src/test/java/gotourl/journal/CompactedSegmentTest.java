@@ -32,7 +32,7 @@ class CompactedSegmentTest {
   }
 
   @Test
-  void itStandsForItsRunAtTheBeginningAndInTheMiddle() throws IOException {
+  void replacesItsRangeAtTheStartOrInTheMiddleOfTheJournal() throws IOException {
     assertThat(compact(1, 2, 1, "a")).isEqualTo(COMPACTED);
     assertThat(compact(3, 4, 2, "c", "dd")).isEqualTo("0000000000000004.00000002.seg");
     TextJournal journal = TextJournal.open(disk);
@@ -43,7 +43,7 @@ class CompactedSegmentTest {
   }
 
   @Test
-  void whatItReplacesIsDeletedByAStartAndByNothingElse() throws IOException {
+  void replacedSegmentsAreDeletedOnlyAtStartup() throws IOException {
     compact(1, 2, 1, "a");
     assertThat(replayed()).containsExactly("a", "c", "d");
     assertThat(disk.list()).contains(FIRST, SECOND);
@@ -55,7 +55,7 @@ class CompactedSegmentTest {
   }
 
   @Test
-  void itMayBeCompactedAgain() throws IOException {
+  void canBeCompactedAgain() throws IOException {
     compact(1, 2, 1, "a");
     compact(1, 4, 2, "d");
     assertThat(TextJournal.open(disk).texts).containsExactly("d");
@@ -63,7 +63,7 @@ class CompactedSegmentTest {
   }
 
   @Test
-  void anOlderGenerationPutBackIsStale() throws IOException {
+  void aRestoredOlderGenerationIsStale() throws IOException {
     byte[] first = disk.bytes(FIRST);
     byte[] second = disk.bytes(SECOND);
     compact(1, 2, 1, "a");
@@ -81,7 +81,7 @@ class CompactedSegmentTest {
   }
 
   @Test
-  void anotherOneOfTheSameGenerationIsStale() throws IOException {
+  void aSecondSegmentOfTheSameGenerationIsStale() throws IOException {
     compact(1, 2, 1, "a");
     TextJournal.open(disk);
     compact(1, 2, 1, 99, "b");
@@ -89,7 +89,7 @@ class CompactedSegmentTest {
   }
 
   @Test
-  void partlyOverlappingRangesAreRefusedThenTheNewerIsKept() throws IOException {
+  void partlyOverlappingRangesAreRefusedUnlessDamageIsAccepted() throws IOException {
     String newer = compact(3, 4, 2, "cd");
     byte[] bytes = disk.bytes(newer);
     disk.remove(newer);
@@ -103,7 +103,7 @@ class CompactedSegmentTest {
   }
 
   @Test
-  void whatComesBehindItIsMissedAtTheEndOfTheJournal() throws IOException {
+  void aMissingSuccessorAtTheEndOfTheJournalIsDetected() throws IOException {
     compact(3, 4, 1, "c", "d");
     disk.remove(THIRD);
     disk.remove(SegmentHeader.fileName(4));
@@ -115,7 +115,7 @@ class CompactedSegmentTest {
   }
 
   @Test
-  void aSuccessorThatItDoesNotKnowIsNamed() throws IOException {
+  void aMismatchedSuccessorIsReported() throws IOException {
     compact(1, 2, 1, "a");
     TextJournal.open(disk);
     SimDisk other = new SimDisk(2);
@@ -130,7 +130,7 @@ class CompactedSegmentTest {
   }
 
   @Test
-  void aDamagedManifestIsNamedAndMadeAnew() throws IOException {
+  void aDamagedManifestIsReportedAndRebuilt() throws IOException {
     compact(1, 2, 1, "a");
     TextJournal.open(disk);
     byte[] whole = disk.bytes(Manifest.NAME);
@@ -149,7 +149,7 @@ class CompactedSegmentTest {
   }
 
   @Test
-  void theManifestReadsAsTheDocumentSays() {
+  void theManifestMatchesTheDocumentedFormat() {
     Manifest manifest = new Manifest(List.of(new Manifest.Entry(1, 0x1f, 3, -1)));
     assertThat(manifest.text())
         .startsWith("goto manifest 1\n")
@@ -159,7 +159,7 @@ class CompactedSegmentTest {
 
   /** A crash at any operation leaves the old files or the new one; an error leaves the old. */
   @Test
-  void itIsThereWholeOrNotAtAll() throws IOException {
+  void isWrittenAtomically() throws IOException {
     for (SimDisk.Fault fault : List.of(SimDisk.Fault.CRASH, SimDisk.Fault.ERROR)) {
       for (int n = 0; n < 6; n++) {
         for (int seed = 0; seed < 10; seed++) {

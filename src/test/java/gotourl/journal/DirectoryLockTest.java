@@ -29,7 +29,7 @@ class DirectoryLockTest {
   }
 
   @Test
-  void theFileNamesTheOwnerAndStays() throws IOException {
+  void theLockFileHoldsTheProcessIdAndRemainsAfterClose() throws IOException {
     DirectoryLock.acquire(directory).close();
     assertThat(Files.readString(directory.resolve("LOCK")).strip())
         .isEqualTo(Long.toString(ProcessHandle.current().pid()));

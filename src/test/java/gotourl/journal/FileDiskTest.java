@@ -18,7 +18,7 @@ class FileDiskTest {
   @TempDir Path parent;
 
   @Test
-  void onlyTheOwnerMayLookIntoTheDirectoryAndItsFiles() throws IOException {
+  void onlyTheOwnerCanAccessTheDirectoryAndItsFiles() throws IOException {
     Path directory = parent.resolve("new/data");
     FileDisk disk = FileDisk.open(directory);
     disk.create("file").close();
@@ -30,7 +30,7 @@ class FileDiskTest {
   }
 
   @Test
-  void whatIsAppendedIsReadBack() throws IOException {
+  void appendedDataIsReadBack() throws IOException {
     FileDisk disk = FileDisk.open(parent);
     try (Disk.Appender file = disk.create("a.tmp")) {
       file.append(ByteBuffer.wrap("hello, ".getBytes(StandardCharsets.US_ASCII)));
@@ -52,7 +52,7 @@ class FileDiskTest {
   }
 
   @Test
-  void aFileIsNeverCreatedOverAnother() throws IOException {
+  void creatingAFileNeverOverwritesAnother() throws IOException {
     FileDisk disk = FileDisk.open(parent);
     disk.create("a").close();
     assertThatThrownBy(() -> disk.create("a")).isInstanceOf(FileAlreadyExistsException.class);

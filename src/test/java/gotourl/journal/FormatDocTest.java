@@ -20,7 +20,7 @@ class FormatDocTest {
   private static final long SALT = 0x0123456789abcdefL;
 
   @Test
-  void headersAndFramesAreAsTheDocumentShowsThem() throws IOException {
+  void headersAndFramesMatchTheDocumentedFormat() throws IOException {
     Map<String, String> expected = new LinkedHashMap<>();
     SegmentHeader header =
         new SegmentHeader(

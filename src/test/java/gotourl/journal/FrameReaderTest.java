@@ -51,7 +51,7 @@ class FrameReaderTest {
   }
 
   @Test
-  void whatWasReadStaysWhenTheSegmentIsDropped() throws IOException {
+  void aFrameAlreadyReadRemainsValidAfterItsSegmentIsDropped() throws IOException {
     long position = append("kept");
     journal.journal.close();
     assertThat(reader.read(position)).isTrue();
@@ -78,7 +78,7 @@ class FrameReaderTest {
   }
 
   @Test
-  void beyondTheLastFrameThereIsNone() throws IOException {
+  void readingPastTheLastFrameFindsNothing() throws IOException {
     long last = append("last");
     reader.read(last);
     assertThat(reader.read(last + reader.frameBytes())).isFalse();

@@ -51,14 +51,14 @@ class FrameTest {
   }
 
   @Test
-  void aFrameIsInvalidAtAnotherPlaceOrInAnotherSegment() {
+  void aFrameIsInvalidAtAnotherOffsetOrInAnotherSegment() {
     ByteBuffer frame = frame(3, new byte[] {1, 2, 3});
     assertThat(Frame.validBytes(frame, 0, Frame.mask(SALT, OFFSET + 1), crc)).isZero();
     assertThat(Frame.validBytes(frame, 0, Frame.mask(SALT + 1, OFFSET), crc)).isZero();
   }
 
   @Test
-  void zerosAreNoFrame() {
+  void zerosAreNotAValidFrame() {
     assertThat(validBytes(ByteBuffer.allocate(64).order(ByteOrder.LITTLE_ENDIAN))).isZero();
   }
 
@@ -73,7 +73,7 @@ class FrameTest {
   }
 
   @Test
-  void aLengthBeyondTheBoundIsInvalid() {
+  void aLengthOverTheLimitIsInvalid() {
     ByteBuffer frame = ByteBuffer.allocate(Frame.MAX_LENGTH + 64).order(ByteOrder.LITTLE_ENDIAN);
     int length = Frame.MAX_LENGTH + 1;
     frame.put(4, (byte) (length | 0x80)).put(5, (byte) (length >>> 7 | 0x80));

@@ -39,7 +39,7 @@ class JournalCopyTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aCopyOfAJournalInUseOpensToWhatWasAppended(boolean linked) throws IOException {
+  void aCopyOfAJournalInUseContainsAllAppendedRecords(boolean linked) throws IOException {
     if (!linked) {
       target.shareNoFiles();
     }
@@ -54,7 +54,7 @@ class JournalCopyTest {
   }
 
   @Test
-  void theSecondTimeOnlyWhatIsNewIsTaken() throws IOException {
+  void aSecondCopyTransfersOnlyNewData() throws IOException {
     TextJournal journal = TextJournal.open(source, MAX_SEGMENT_BYTES, 1);
     List<String> texts = append(journal, 0, 60);
     int segments = copy().segments();
@@ -65,7 +65,7 @@ class JournalCopyTest {
   }
 
   @Test
-  void whatIsAppendedLaterFollowsWithEachPass() throws IOException {
+  void eachPassCopiesNewlyAppendedRecords() throws IOException {
     TextJournal journal = TextJournal.open(source, MAX_SEGMENT_BYTES, 1);
     List<String> texts = append(journal, 0, 1);
     try (JournalCopy copy = open()) {
@@ -105,7 +105,7 @@ class JournalCopyTest {
   }
 
   @Test
-  void usingTheCopyNeverChangesTheOriginalNorTheOtherWayRound() throws IOException {
+  void theCopyAndTheOriginalNeverAffectEachOther() throws IOException {
     FileDisk original = FileDisk.open(dir.resolve("original"));
     FileDisk copied = FileDisk.open(dir.resolve("copy"));
     TextJournal journal = TextJournal.open(original, MAX_SEGMENT_BYTES, 1);
@@ -130,7 +130,7 @@ class JournalCopyTest {
   }
 
   @Test
-  void compactedSegmentsComeAndThoseTheyReplaceGo() throws IOException {
+  void compactedSegmentsAreCopiedAndReplacedOnesDeleted() throws IOException {
     TextJournal journal = TextJournal.open(source, MAX_SEGMENT_BYTES, 1);
     List<String> texts = append(journal, 0, 60);
     try (JournalCopy copy = open()) {
@@ -147,7 +147,7 @@ class JournalCopyTest {
   }
 
   @Test
-  void whatWasCompactedBeforeItWasCopiedIsTakenAsItIs() throws IOException {
+  void segmentsCompactedBeforeCopyingAreCopiedUnchanged() throws IOException {
     TextJournal journal = TextJournal.open(source, MAX_SEGMENT_BYTES, 1);
     List<String> texts = append(journal, 0, 30);
     copy();
@@ -203,7 +203,7 @@ class JournalCopyTest {
   }
 
   @Test
-  void segmentsThatVanishWhileTheyAreCopiedAreLookedForAgain() throws IOException {
+  void retriesWhenSegmentsDisappearDuringTheCopy() throws IOException {
     TextJournal journal = TextJournal.open(source, MAX_SEGMENT_BYTES, 1);
     append(journal, 0, 60);
     for (int opens = 0; opens < 8; opens++) {
@@ -222,7 +222,7 @@ class JournalCopyTest {
 
   /** Its first batch failed, so another segment has taken its number; nobody was told yes. */
   @Test
-  void aSegmentOfWhichNothingWasSyncedIsReplacedAsInTheJournal() throws IOException {
+  void aSegmentThatWasNeverSyncedIsAlsoReplacedInTheCopy() throws IOException {
     TextJournal journal = TextJournal.open(source);
     source.faultAfter(1, SimDisk.Fault.ERROR); // The write is done, the sync fails.
     assertThatThrownBy(() -> journal.append("refused")).isInstanceOf(IOException.class);
@@ -238,7 +238,7 @@ class JournalCopyTest {
   }
 
   @Test
-  void aJournalThatHasLostWhatTheCopyHoldsIsRefused() throws IOException {
+  void aJournalThatHasLostAlreadyCopiedDataIsRefused() throws IOException {
     TextJournal journal = TextJournal.open(source);
     Map<String, byte[]> empty = segments(source);
     journal.append("one");
@@ -279,7 +279,7 @@ class JournalCopyTest {
   }
 
   @Test
-  void aCopyThatAServerOnlyLookedIntoIsContinued() throws IOException {
+  void copyingResumesIfAServerOpenedTheCopyWithoutAppending() throws IOException {
     TextJournal journal = TextJournal.open(source, MAX_SEGMENT_BYTES, 1);
     List<String> texts = append(journal, 0, 20);
     copy();
@@ -290,7 +290,7 @@ class JournalCopyTest {
   }
 
   @Test
-  void whoeverPutsASegmentIntoACopyThatIsFollowedEndsIt() throws IOException {
+  void copyingStopsIfAnotherProcessAddsASegmentToTheCopy() throws IOException {
     TextJournal journal = TextJournal.open(source, MAX_SEGMENT_BYTES, 1);
     append(journal, 0, 20);
     try (JournalCopy copy = open()) {
@@ -326,7 +326,7 @@ class JournalCopyTest {
   }
 
   @Test
-  void aSealedSegmentThatWasDamagedLaterIsKeptAsItWasCopied() throws IOException {
+  void laterDamageToASealedSegmentDoesNotReachTheCopy() throws IOException {
     target.shareNoFiles();
     TextJournal journal = TextJournal.open(source, MAX_SEGMENT_BYTES, 1);
     List<String> texts = append(journal, 0, 20);
@@ -344,8 +344,7 @@ class JournalCopyTest {
       value = SimDisk.Fault.class,
       names = {"CRASH", "ERROR"})
   @Tag("long")
-  void atAnyMomentTheCopyIsAPrefixOrSaysThatItIsNotFinished(SimDisk.Fault fault)
-      throws IOException {
+  void theCopyIsAlwaysAPrefixOrMarkedIncomplete(SimDisk.Fault fault) throws IOException {
     for (boolean linked : new boolean[] {true, false}) {
       long operations = follow(1, Long.MAX_VALUE / 2, fault, linked);
       assertThat(operations).isGreaterThan(60);

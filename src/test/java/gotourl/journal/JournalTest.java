@@ -24,7 +24,7 @@ class JournalTest {
   private final SimDisk disk = new SimDisk(1);
 
   @Test
-  void whatWasAppendedIsReplayedInOrder() throws IOException {
+  void appendedRecordsAreReplayedInOrder() throws IOException {
     TextJournal first = TextJournal.open(disk);
     first.append("a", "b");
     first.append("c");
@@ -37,7 +37,7 @@ class JournalTest {
   }
 
   @Test
-  void anOrderlyStopLeavesNothingToRecover() throws IOException {
+  void aCleanShutdownLeavesNothingToRecover() throws IOException {
     TextJournal journal = TextJournal.open(disk);
     journal.append("a");
     journal.journal.close();
@@ -58,7 +58,7 @@ class JournalTest {
   }
 
   @Test
-  void aProcessAppendsOnlyToAFileThatItMadeItself() throws IOException {
+  void aProcessAppendsOnlyToAFileThatItCreated() throws IOException {
     TextJournal.open(disk).append("a");
     TextJournal second = TextJournal.open(disk);
     byte[] left = disk.bytes(FIRST);
@@ -68,7 +68,7 @@ class JournalTest {
   }
 
   @Test
-  void aNewSegmentFollowsWhenTheActiveOneIsFullOrOutgrown() throws IOException {
+  void startsANewSegmentWhenTheActiveOneIsFullOrOutgrown() throws IOException {
     TextJournal journal = TextJournal.open(disk, SyncPolicy.ALWAYS, 300);
     journal.append("a".repeat(50));
     journal.append("b");
@@ -80,7 +80,7 @@ class JournalTest {
   }
 
   @Test
-  void aTornTailIsCutAndKeptAsideAtEveryByte() throws IOException {
+  void aTornTailAtAnyByteIsTruncatedAndSetAside() throws IOException {
     TextJournal written = TextJournal.open(disk);
     written.append("one");
     written.append("two", "three");
@@ -148,7 +148,7 @@ class JournalTest {
 
   /** A crash cannot do that: the file has its name only when the header is durable. */
   @Test
-  void aSegmentThatIsCutWithinItsHeaderIsNamedAndLeftAsItIs() throws IOException {
+  void aSegmentWithATruncatedHeaderIsReportedAndLeftUnchanged() throws IOException {
     TextJournal.open(disk).append("one");
     byte[] whole = disk.bytes(FIRST);
     for (int bytes = 0; bytes < SegmentHeader.BYTES; bytes++) {
@@ -161,7 +161,7 @@ class JournalTest {
   }
 
   @Test
-  void wholeFramesBehindAHoleInTheLastBatchAreCutWithIt() throws IOException {
+  void completeFramesAfterAHoleInTheLastBatchAreTruncatedToo() throws IOException {
     TextJournal written = TextJournal.open(disk);
     written.append("one");
     written.append("two", "three", "four");
@@ -217,7 +217,7 @@ class JournalTest {
   }
 
   @Test
-  void everyFlippedBitOfASealedSegmentIsNamedAndCostsOneFrame() throws IOException {
+  void everyFlippedBitOfASealedSegmentIsReportedAndLosesOneFrame() throws IOException {
     TextJournal written = TextJournal.open(disk);
     List<String> texts = IntStream.range(0, 40).mapToObj(i -> "text number " + i).toList();
     written.append(texts.toArray(new String[0]));
@@ -246,21 +246,21 @@ class JournalTest {
   }
 
   @Test
-  void aMissingSegmentIsNamed() throws IOException {
+  void aMissingSegmentIsReported() throws IOException {
     threeSegments();
     disk.remove(SECOND);
     assertRefused(SECOND + " is missing");
   }
 
   @Test
-  void aDuplicatedSegmentIsNamed() throws IOException {
+  void aDuplicatedSegmentIsReported() throws IOException {
     threeSegments();
     disk.plant(SECOND, disk.bytes(FIRST));
     assertRefused(SECOND + " contains segment 1");
   }
 
   @Test
-  void aSegmentOfAnotherJournalIsNamed() throws IOException {
+  void aSegmentOfAnotherJournalIsReported() throws IOException {
     threeSegments();
     SimDisk other = new SimDisk(9);
     TextJournal foreign = TextJournal.open(other, SyncPolicy.ALWAYS, 257);
@@ -274,7 +274,7 @@ class JournalTest {
   }
 
   @Test
-  void anOlderCopyOfASegmentIsNamed() throws IOException {
+  void anOlderCopyOfASegmentIsReported() throws IOException {
     threeSegments();
     SimDisk other = new SimDisk(9);
     TextJournal twin = TextJournal.open(other, SyncPolicy.ALWAYS, 257);
@@ -287,7 +287,7 @@ class JournalTest {
   }
 
   @Test
-  void aNewerFormatIsRefusedAndNotAByteChanged() throws IOException {
+  void aNewerFormatIsRefusedWithoutChangingAnyFile() throws IOException {
     threeSegments();
     byte[] newer = disk.bytes(SECOND);
     System.arraycopy(SegmentHeaderTest.with(8, 2, 1).array(), 0, newer, 0, SegmentHeader.BYTES);
@@ -313,7 +313,7 @@ class JournalTest {
   }
 
   @Test
-  void afterAFailedWriteTheSameHolds() throws IOException {
+  void appendingResumesAfterAFailedWriteWithoutTheFailedRecord() throws IOException {
     TextJournal journal = TextJournal.open(disk);
     journal.append("saved");
     disk.faultAfter(0, SimDisk.Fault.ERROR);
@@ -324,7 +324,7 @@ class JournalTest {
   }
 
   @Test
-  void howeverOftenTheDiskRefusesNoMoreThanOneSegmentIsMade() throws IOException {
+  void repeatedDiskErrorsCreateAtMostOneNewSegment() throws IOException {
     TextJournal journal = TextJournal.open(disk);
     journal.append("saved");
     for (int i = 0; i < 5; i++) {
@@ -341,7 +341,7 @@ class JournalTest {
   }
 
   @Test
-  void underEachSecondWhatWasWrittenBeforeAFailureIsKept() throws IOException {
+  void syncEachSecondKeepsRecordsWrittenBeforeAFailure() throws IOException {
     TextJournal journal = TextJournal.open(disk, SyncPolicy.EACH_SECOND, 1 << 20);
     journal.append("answered");
     disk.faultAfter(0, SimDisk.Fault.ERROR);
@@ -352,7 +352,7 @@ class JournalTest {
 
   /** Else the next start would find what its client was told is not saved. */
   @Test
-  void underEachSecondABatchWhoseOwnSyncFailsIsCutOff() throws IOException {
+  void syncEachSecondTruncatesABatchWhoseOwnSyncFails() throws IOException {
     TextJournal journal = TextJournal.open(disk, SyncPolicy.EACH_SECOND, 1 << 20);
     journal.append("answered");
     Batch batch = journal.journal.begin();
@@ -365,7 +365,7 @@ class JournalTest {
   }
 
   @Test
-  void underEachSecondASegmentIsSyncedBeforeTheNextOneFollows() throws IOException {
+  void syncEachSecondSyncsASegmentBeforeStartingTheNext() throws IOException {
     for (int seed = 0; seed < 20; seed++) {
       SimDisk forgetful = new SimDisk(seed);
       TextJournal journal = TextJournal.open(forgetful, SyncPolicy.EACH_SECOND, 257);
@@ -379,7 +379,7 @@ class JournalTest {
   }
 
   @Test
-  void unfinishedFilesAreDeletedAtTheStart() throws IOException {
+  void unfinishedFilesAreDeletedAtStartup() throws IOException {
     disk.plant(SECOND + ".tmp", new byte[10]);
     disk.plant("somebody's.tmp", new byte[10]);
     TextJournal.open(disk);

@@ -32,7 +32,7 @@ class OverlayDiskTest {
   }
 
   @Test
-  void filesBelowAreSeenAndNeverChanged() throws IOException {
+  void lowerLayerFilesAreVisibleAndNeverChanged() throws IOException {
     write(below, "a", "old a");
     write(below, "b", "old b");
     write(below, "c", "old c");
@@ -51,7 +51,7 @@ class OverlayDiskTest {
   }
 
   @Test
-  void aFileBelowCanTakeTheNameOfOneAbove() throws IOException {
+  void aLowerLayerFileCanTakeTheNameOfAnUpperLayerFile() throws IOException {
     write(below, "a", "below");
     OverlayDisk disk = new OverlayDisk(below, above, name -> true);
     write(disk, "b", "above");
@@ -61,7 +61,7 @@ class OverlayDiskTest {
   }
 
   @Test
-  void aNameBelowIsTakenUntilItIsDeleted() throws IOException {
+  void aLowerLayerNameIsTakenUntilItIsDeleted() throws IOException {
     write(below, "a", "below");
     OverlayDisk disk = new OverlayDisk(below, above, name -> true);
     assertThatThrownBy(() -> disk.create("a")).isInstanceOf(FileAlreadyExistsException.class);

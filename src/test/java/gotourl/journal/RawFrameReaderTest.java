@@ -17,7 +17,7 @@ class RawFrameReaderTest {
   private final SimDisk disk = new SimDisk(1);
 
   @Test
-  void itHasTheFramesFromTheFirstToTheLastAsTheyStandInTheFile() throws Exception {
+  void returnsTheRawBytesFromTheFirstFrameToTheLast() throws Exception {
     TextJournal journal = closedWith("one", "two", "x".repeat(5_000), "four");
     List<Long> at = journal.positions;
     try (RawFrameReader stretch = new RawFrameReader(journal.segments, disk)) {
@@ -32,7 +32,7 @@ class RawFrameReaderTest {
 
   /** To open a file costs as much as to read from it. */
   @Test
-  void aFileStaysOpenAsLongAsItIsTheOneThatIsReadAndNoLonger() throws Exception {
+  void keepsOnlyTheCurrentFileOpen() throws Exception {
     TextJournal journal = closedWith("one", "two", "three");
     List<Long> at = journal.positions;
     RawFrameReader stretch = new RawFrameReader(journal.segments, disk);
@@ -68,7 +68,7 @@ class RawFrameReaderTest {
   }
 
   @Test
-  void ofASegmentThatWasDroppedThereIsNothing() throws Exception {
+  void returnsNullForADroppedSegment() throws Exception {
     TextJournal journal = closedWith("one", "two");
     long first = journal.positions.getFirst();
     try (RawFrameReader stretch = new RawFrameReader(journal.segments, disk)) {
@@ -79,7 +79,7 @@ class RawFrameReaderTest {
   }
 
   @Test
-  void ofAFileThatIsGoneThereIsNothing() throws Exception {
+  void returnsNullForADeletedFile() throws Exception {
     TextJournal journal = closedWith("one", "two");
     long first = journal.positions.getFirst();
     for (String name : disk.list()) {
@@ -91,7 +91,7 @@ class RawFrameReaderTest {
   }
 
   @Test
-  void aPositionBehindTheLastFrameIsNone() throws Exception {
+  void returnsNullForAPositionPastTheLastFrame() throws Exception {
     TextJournal journal = closedWith("one", "two");
     long first = journal.positions.getFirst();
     try (RawFrameReader stretch = new RawFrameReader(journal.segments, disk)) {
@@ -100,7 +100,7 @@ class RawFrameReaderTest {
   }
 
   @Test
-  void itCanBeReadFromAfterItWasClosed() throws Exception {
+  void canBeReusedAfterClose() throws Exception {
     TextJournal journal = closedWith("one", "two");
     RawFrameReader stretch = new RawFrameReader(journal.segments, disk);
     assertThat(texts(stretch, journal.positions)).containsExactly("one", "two");

@@ -27,7 +27,7 @@ class SaveLoopTest {
   private final List<String> events = Collections.synchronizedList(new ArrayList<>());
 
   @Test
-  void whatWaitsIsSavedByOneWriteAndOneSync() throws IOException {
+  void queuedSavesShareOneWriteAndOneSync() throws IOException {
     SaveLoop loop = loop(ROOMY);
     List<TextSave> saves = submit(loop, 100);
     long before = disk.operations();
@@ -38,7 +38,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void aBatchEndsWhenItsDecisionsHaveReadTooMuch() throws IOException {
+  void aBatchEndsAtItsReadLimit() throws IOException {
     SaveLoop loop = loop(ROOMY);
     submit(loop, 3).forEach(save -> save.readBytes = SaveLoop.MAX_READ_BYTES / 2);
     loop.saveOnce();
@@ -74,7 +74,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void savingComesBackByItselfWhenTheDiskDoes() throws IOException {
+  void savingResumesAutomaticallyWhenTheDiskRecovers() throws IOException {
     SaveLoop loop = loop(ROOMY);
     for (int failedOperation = 0; failedOperation < 6; failedOperation++) {
       TextSave refused = submit(loop, 1).getFirst();
@@ -90,7 +90,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void aFullDiskRefusesAndRecovers() throws IOException {
+  void savesAreRefusedOnAFullDiskAndResumeLater() throws IOException {
     SaveLoop loop = loop(ROOMY);
     submit(loop, 1);
     loop.saveOnce();
@@ -108,7 +108,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void whatNeedsNoDiskIsDoneAlsoWhenTheRestOfItsBatchIsRefused() throws IOException {
+  void aSaveThatNeedsNoDiskSucceedsEvenIfItsBatchFails() throws IOException {
     SaveLoop loop = loop(ROOMY);
     TextSave refused = submit(loop, 1).getFirst();
     Thought thought = new Thought();
@@ -120,7 +120,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void beyondItsBoundsTheQueueRefusesAtOnce() throws IOException {
+  void aFullQueueRefusesImmediately() throws IOException {
     SaveLoop byCount = loop(new SaveLoop.Options(10, 1 << 20));
     List<TextSave> saves = submit(byCount, 11);
     assertThat(saves.subList(0, 10)).allMatch(save -> save.answer == null);
@@ -135,7 +135,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void aBatchIsBoundedInBytesAndKeepsTheOrder() throws IOException {
+  void aBatchIsLimitedInBytesAndKeepsTheOrder() throws IOException {
     SaveLoop loop = loop(ROOMY);
     int count = (1 << 16) / TextSave.MAX_BYTES * 2 + 1;
     List<TextSave> saves = submit(loop, count);
@@ -150,7 +150,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void whoComesWhileABatchIsDecidedIsInIt() throws IOException {
+  void savesSubmittedWhileABatchIsDecidedJoinThatBatch() throws IOException {
     SaveLoop loop = loop(ROOMY);
     List<TextSave> late = new ArrayList<>();
     TextSave first = new TextSave("first", false);
@@ -164,7 +164,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void aDecisionThatThrowsCostsOnlyItsOwnRequest() throws IOException {
+  void aDecisionThatThrowsFailsOnlyItsOwnRequest() throws IOException {
     SaveLoop loop = loop(ROOMY);
     TextSave before = submit(loop, 1).getFirst();
     TextSave broken = new TextSave("broken", true);
@@ -178,7 +178,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void evenADefectThatEndsTheLoopLeavesNobodyAnsweredTwiceOrNever() throws IOException {
+  void everySaveIsAnsweredExactlyOnceEvenIfABugEndsTheLoop() throws IOException {
     SaveLoop loop = loop(ROOMY);
     List<TextSave> before = submit(loop, 2);
     Save broken =
@@ -208,7 +208,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void closeSavesWhatWaitsAndRefusesWhatComesLater() throws IOException {
+  void closeFinishesQueuedSavesAndRefusesLaterOnes() throws IOException {
     SaveLoop loop = loop(ROOMY);
     loop.start("test-save");
     List<TextSave> saves = submit(loop, 1000);
@@ -272,7 +272,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void underEachSecondTheAnswerComesAfterTheWriteAndTheSyncLater() throws IOException {
+  void syncEachSecondAcknowledgesAfterTheWriteAndSyncsLater() throws IOException {
     TextJournal journal = TextJournal.open(disk, SyncPolicy.EACH_SECOND, 1 << 20);
     SaveLoop loop = new SaveLoop(journal.journal, ROOMY, () -> {});
     long before = disk.operations();
@@ -287,7 +287,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void underEachSecondTheSyncComesByItself() throws Exception {
+  void syncEachSecondSyncsAutomatically() throws Exception {
     TextJournal journal = TextJournal.open(disk, SyncPolicy.EACH_SECOND, 1 << 20);
     SaveLoop loop = new SaveLoop(journal.journal, ROOMY, () -> {});
     long before = disk.operations();
@@ -303,7 +303,7 @@ class SaveLoopTest {
   }
 
   @Test
-  void aLoopThatDiedInTheMiddleSaysSo() throws IOException {
+  void aLoopThatDiesDuringABatchReportsItsDeath() throws IOException {
     SaveLoop loop = loop(ROOMY);
     loop.submit(new TextSave("fine", false));
     loop.saveOnce();

@@ -45,7 +45,7 @@ class SaveMetricsTest {
   }
 
   @Test
-  void beyondTheBoundIsARefusalOfTheQueue() {
+  void savesRefusedByAFullOrClosedQueueAreCounted() {
     submit(7);
     assertThat(value("goto_saves_refused_total{reason=\"queue_full\"}")).isEqualTo(2);
     loop.close();
@@ -55,7 +55,7 @@ class SaveMetricsTest {
   }
 
   @Test
-  void aDiskThatFailsIsARefusalSinceThenUntilItWorksAgain() {
+  void aDiskFailureIsReportedUntilTheDiskRecovers() {
     try (LogLines _ = LogLines.of(SaveLoop.class)) {
       submit(1);
       loop.saveOnce();
@@ -78,7 +78,7 @@ class SaveMetricsTest {
   }
 
   @Test
-  void aSaveThatCannotBeDecidedIsNoneThatWasSaved() {
+  void aSaveWhoseDecisionFailsIsNotCountedAsSaved() {
     submit(1);
     loop.submit(new Text(false));
     loop.saveOnce();

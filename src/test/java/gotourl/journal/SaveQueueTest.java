@@ -15,7 +15,7 @@ class SaveQueueTest {
   private static final int BYTES = 100;
 
   @Test
-  void itTakesAsManyAsItsBoundsSayUntilTheyAreReleased() {
+  void acceptsSavesUpToItsLimitUntilTheyAreReleased() {
     SaveQueue queue = new SaveQueue(2, 1 << 20);
     assertThat(queue.push(new Waiting())).isTrue();
     assertThat(queue.push(new Waiting())).isTrue();
@@ -29,7 +29,7 @@ class SaveQueueTest {
   }
 
   @Test
-  void bytesHaveABoundOfTheirOwn() {
+  void bytesHaveASeparateLimit() {
     SaveQueue queue = new SaveQueue(100, 3 * BYTES + 1);
     for (int i = 0; i < 3; i++) {
       assertThat(queue.push(new Waiting())).isTrue();
@@ -40,7 +40,7 @@ class SaveQueueTest {
   /** Each waits for its own answer before it comes again: so there is always room for all. */
   @Test
   @Tag("slow")
-  void nobodyIsTurnedAwayWhileThereIsRoom() throws Exception {
+  void noSaveIsRejectedWhileTheQueueHasCapacity() throws Exception {
     int threads = 4;
     long times = 100_000;
     SaveQueue queue = new SaveQueue(threads, 1 << 20);

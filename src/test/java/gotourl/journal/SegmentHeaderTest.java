@@ -38,7 +38,7 @@ class SegmentHeaderTest {
   }
 
   @Test
-  void theNameOfAFileSaysNumberAndGeneration() {
+  void theFileNameContainsTheNumberAndGeneration() {
     assertThat(HEADER.fileName()).isEqualTo("0000000000000003.seg");
     assertThat(COMPACTED.fileName()).isEqualTo("0000000000000003.fffffffe.seg");
     assertThat(SegmentHeader.FILE_NAME.matcher(HEADER.fileName()).matches()).isTrue();
@@ -76,7 +76,7 @@ class SegmentHeaderTest {
 
   /** Each field alone, with the checksums made right again: the values are what is read. */
   @Test
-  void everyFieldStandsWhereTheFormatSaysItDoes() {
+  void everyFieldIsAtItsDocumentedOffset() {
     assertThat(changed(10, 2, 9).content()).isEqualTo(9);
     assertThat(changed(16, 8, 9).journal()).isEqualTo(new UUID(9, 2));
     assertThat(changed(24, 8, 9).journal()).isEqualTo(new UUID(1, 9));
@@ -98,12 +98,12 @@ class SegmentHeaderTest {
   }
 
   @Test
-  void anotherMagicIsNoHeader() {
+  void aWrongMagicNumberIsNotAValidHeader() {
     assertThat(SegmentHeader.decode(with(0, 8, 9))).isEqualTo(new SegmentHeader.Decoded.Damaged());
   }
 
   @Test
-  void aNewerFormatIsNamed() {
+  void aNewerFormatIsReported() {
     assertThat(SegmentHeader.decode(with(8, 2, 1))).isEqualTo(new SegmentHeader.Decoded.Newer(1));
   }
 

@@ -16,7 +16,7 @@ class SegmentPreloaderTest {
   @TempDir Path directory;
 
   @Test
-  void whatIsWholeIsReadWithoutAWord() throws IOException {
+  void intactSegmentsReportNoDamage() throws IOException {
     assertThat(damages(segments())).isEmpty();
   }
 
@@ -24,7 +24,7 @@ class SegmentPreloaderTest {
    * A page that the disk does not give is damage like any other, and not the end of the process.
    */
   @Test
-  void aPageThatCannotBeReadIsNamed() throws IOException {
+  void anUnreadablePageIsReported() throws IOException {
     TextJournal journal = segments();
     // A mapped page behind the end of its file is answered as one with a bad sector is.
     String file = SegmentHeader.fileName(1);

@@ -20,7 +20,7 @@ class SegmentsTest {
   private final Segments segments = new Segments();
 
   @Test
-  void savingStopsBeforeCompactionAndStartsDo() throws IOException {
+  void someOrdinalsAreReservedForCompactionAndStartup() throws IOException {
     for (int i = 0; i < Position.MAX_ORDINALS - Segments.KEPT_FREE; i++) {
       segments.allocate(Segments.KEPT_FREE);
     }
@@ -36,7 +36,7 @@ class SegmentsTest {
 
   /** It may be looked at, then sealed and followed by another, and then that one be looked at. */
   @Test
-  void aSegmentThatWasLookedAtBeforeItWasSealedIsNotCompacted() throws IOException {
+  void aSegmentWithAViewFromBeforeItWasSealedIsNotCompacted() throws IOException {
     SealedSegments sealed =
         new SealedSegments(new SimDisk(1), ID, TextJournal.CONTENT, segments, new Random(1));
     SegmentHeader first = header(1, 0);

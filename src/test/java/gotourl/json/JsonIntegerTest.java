@@ -21,7 +21,7 @@ class JsonIntegerTest {
   }
 
   @Test
-  void aFractionIsNoneAndWhatDoesNotFitIsNotSpelledOut() {
+  void fractionsAndOutOfRangeNumbersAreRejected() {
     for (String number :
         new String[] {
           "1.5",

@@ -19,7 +19,7 @@ class CursorTest {
       "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
   @Test
-  void itsTextIsTakenBack() {
+  void aCursorSurvivesARoundTrip() {
     Random random = new Random(Seed.next("CursorTest"));
     for (Order order : Order.values()) {
       for (int i = 0; i < 1_000; i++) {
@@ -33,13 +33,13 @@ class CursorTest {
   }
 
   @Test
-  void itsTextIsFitForUrls() {
+  void theTextIsUrlSafe() {
     assertThat(new Cursor(Order.NEWEST, 123_456_789_012L).text()).matches("[\\w-]{16}");
   }
 
   /** Whoever keeps a cursor over an update may go on. */
   @Test
-  void itsTextStaysTheSameFromVersionToVersion() {
+  void theTextIsStableAcrossVersions() {
     assertThat(new Cursor(Order.NEWEST, 1_000).text()).isEqualTo("EAAAAAAAAAPoMKPg");
     assertThat(new Cursor(Order.OLDEST, 1_000).text()).isEqualTo("EQAAAAAAAAPoeHXe");
   }
@@ -59,7 +59,7 @@ class CursorTest {
   }
 
   @Test
-  void whatIsNoCursorIsRefused() {
+  void invalidCursorsAreRefused() {
     String text = new Cursor(Order.NEWEST, 77).text();
     for (String garbled :
         new String[] {
@@ -81,7 +81,7 @@ class CursorTest {
   }
 
   @Test
-  void oneOfTheOtherOrderOrOfAnotherVersionIsRefusedAsThat() {
+  void aCursorOfAnotherOrderOrVersionIsRefusedWithTheReason() {
     Cursor cursor = new Cursor(Order.NEWEST, 77);
     assertThat(Cursor.parse(Order.OLDEST, cursor.text())).isEqualTo(new Invalid(Fault.OTHER_ORDER));
     assertThat(Cursor.parse(Order.CREATED, cursor.text()))

@@ -23,7 +23,7 @@ class DisableHostLinksTest {
   private final DisableHostLinks disabling = new DisableHostLinks(store, store, nanos::get);
 
   @Test
-  void everyLinkToTheHostOrBelowIsDisabledAndNoOther() {
+  void disablesOnlyLinksToTheHostAndItsSubdomains() {
     add("a", "http://evil.example/");
     add("b", "https://www.evil.example:8080/x");
     add("c", "http://devil.example/");
@@ -38,7 +38,7 @@ class DisableHostLinksTest {
   }
 
   @Test
-  void whatIsDisabledAlreadyStaysAsItIsAndDoesNotCount() {
+  void alreadyDisabledLinksAreUnchangedAndNotCounted() {
     add("a", "http://evil.example/");
     disable(0);
     assertThat(disable(0)).isEqualTo(new Disabled(0, Optional.empty()));
@@ -46,7 +46,7 @@ class DisableHostLinksTest {
   }
 
   @Test
-  void aLongWorkSaysWhereItIsAndGoesOnThere() {
+  void aLongRunReturnsACursorAndResumesFromIt() {
     for (int i = 0; i < 600; i++) {
       add("k" + i, "http://evil.example/" + i);
     }
@@ -70,7 +70,7 @@ class DisableHostLinksTest {
   }
 
   @Test
-  void itEndsWhenNobodyWaitsForIt() {
+  void stopsEarlyWhenTheCallerStopsWaiting() {
     for (int i = 0; i < 600; i++) {
       add("k" + i, "http://evil.example/" + i);
     }
@@ -81,7 +81,7 @@ class DisableHostLinksTest {
   }
 
   @Test
-  void whatCannotBeSavedIsToldUnlessSomethingWas() {
+  void aFailedSaveIsReportedIfNothingWasDisabled() {
     add("a", "http://evil.example/");
     Unsaved unsaved = new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(1));
     store.refuseWith(unsaved);

@@ -35,7 +35,7 @@ class LinkServiceTest {
   private final LinkService links = links(store);
 
   @Test
-  void anEditGivesANewTargetAndTheNextVersion() {
+  void anEditSetsTheTargetAndIncrementsTheVersion() {
     now(store.add(KEY, A));
     Saved changed =
         (Saved) now(links.changes().edit(KEY, VersionMatch.ANY, to("HTTPS://Example.org/b")));
@@ -45,7 +45,7 @@ class LinkServiceTest {
   }
 
   @Test
-  void anEditThatChangesNothingMakesNoVersion() {
+  void anEditThatChangesNothingCreatesNoVersion() {
     now(store.add(KEY, A));
     for (LinkEdit change : new LinkEdit[] {LinkEdit.NONE, to(A), to("https://EXAMPLE.org/a")}) {
       Saved changed = (Saved) now(links.changes().edit(KEY, VersionMatch.ANY, change));
@@ -62,7 +62,7 @@ class LinkServiceTest {
   }
 
   @Test
-  void onlyTheVersionsThatAreMeantAreChanged() {
+  void editsAndDeletesRequireAMatchingVersion() {
     now(store.add(KEY, A));
     assertThat(now(links.changes().edit(KEY, VersionMatch.of(Set.of(2, 3)), to(B))))
         .isInstanceOf(Stale.class);
@@ -78,21 +78,21 @@ class LinkServiceTest {
 
   /** A change of nothing is no way around the versions. */
   @Test
-  void evenAnEditOfNothingIsOfTheVersionsThatAreMeant() {
+  void anEmptyEditAlsoRequiresAMatchingVersion() {
     now(store.add(KEY, A));
     assertThat(now(links.changes().edit(KEY, VersionMatch.of(Set.of(2)), LinkEdit.NONE)))
         .isInstanceOf(Stale.class);
   }
 
   @Test
-  void whatIsNotThereIsNeitherEditedNorRemoved() {
+  void aMissingLinkCannotBeEditedOrDeleted() {
     assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, to(B)))).isEqualTo(new Missing());
     assertThat(now(links.changes().remove(KEY, VersionMatch.ANY))).isEqualTo(new Missing());
     assertThat(now(links.find(KEY))).isEmpty();
   }
 
   @Test
-  void whatTheStoreRefusesIsNotSaved() {
+  void storeFailuresAreReturnedToTheCaller() {
     now(store.add(KEY, A));
     store.refuseWith(DISK);
     assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, to(B)))).isEqualTo(DISK);
@@ -100,7 +100,7 @@ class LinkServiceTest {
   }
 
   @Test
-  void whoWasOvertakenEditsWhatIsThereByThen() {
+  void anEditIsRetriedAfterAConcurrentChange() {
     now(store.add(KEY, A));
     LinkService raced = links(overtaken(1));
     Saved changed = (Saved) now(raced.changes().edit(KEY, VersionMatch.ANY, to(B)));
@@ -109,7 +109,7 @@ class LinkServiceTest {
   }
 
   @Test
-  void whoWasOvertakenAndMeantOneVersionChangesNothing() {
+  void aConditionalChangeFailsAfterAConcurrentChange() {
     now(store.add(KEY, A));
     assertThat(now(links(overtaken(1)).changes().edit(KEY, VersionMatch.of(Set.of(1)), to(B))))
         .isInstanceOf(Stale.class);
@@ -119,7 +119,7 @@ class LinkServiceTest {
   }
 
   @Test
-  void whoIsOvertakenAgainAndAgainGivesUp() {
+  void anEditGivesUpAfterTooManyConflicts() {
     now(store.add(KEY, A));
     assertThat(
             now(links(overtaken(Integer.MAX_VALUE)).changes().edit(KEY, VersionMatch.ANY, to(B))))
@@ -128,7 +128,7 @@ class LinkServiceTest {
   }
 
   @Test
-  void whatIsInTheBinKeepsItsKeyAndCanBeHadBack() {
+  void aTrashedLinkKeepsItsCodeAndCanBeRestored() {
     now(store.add(KEY, A));
     Saved binned = (Saved) now(links.changes().moveToTrash(KEY, VersionMatch.of(Set.of(1)), 7));
     assertThat(binned.link().settings().trashed()).isTrue();
@@ -140,7 +140,7 @@ class LinkServiceTest {
   }
 
   @Test
-  void whatIsInTheBinIsNotEditedThere() {
+  void aTrashedLinkCannotBeEdited() {
     now(store.add(KEY, A));
     now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 1));
     assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, to(B))))
@@ -153,7 +153,7 @@ class LinkServiceTest {
   }
 
   @Test
-  void binningTwiceAndTakingOutWhatIsNotInMakesNoVersion() {
+  void trashingTwiceOrRestoringAnUntrashedLinkCreatesNoVersion() {
     now(store.add(KEY, A));
     now(links.changes().restoreFromTrash(KEY, VersionMatch.ANY, 1));
     assertThat(version()).isEqualTo(1);
@@ -165,7 +165,7 @@ class LinkServiceTest {
   }
 
   @Test
-  void noVersionThatIsTakenBackIsInTheBin() {
+  void restoringAVersionNeverLeavesTheLinkInTheTrash() {
     now(store.add(KEY, A));
     now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 1));
     Saved first = (Saved) now(links.changes().restore(KEY, VersionMatch.ANY, 1, 1));
@@ -176,7 +176,7 @@ class LinkServiceTest {
   }
 
   @Test
-  void whatIsPurgedIsOfTheVersionsThatAreMeant() {
+  void aPurgeRequiresAMatchingVersion() {
     now(store.add(KEY, A));
     now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 1));
     assertThat(now(links.changes().purge(KEY, VersionMatch.of(Set.of(1)))))

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class LinkSettingsTest {
 
   @Test
-  void onlyStatusesOfRedirectsAreAllowed() {
+  void onlyRedirectStatusCodesAreAllowed() {
     for (int status = -1; status < 600; status++) {
       boolean is =
           status == 0
@@ -26,7 +26,7 @@ class LinkSettingsTest {
   }
 
   @Test
-  void anAnswerIsKeptForAYearAtMost() {
+  void theCacheDurationIsAtMostOneYear() {
     assertThat(settings(Optional.empty(), 301, LinkSettings.MAX_CACHE_SECONDS).cacheSeconds())
         .isEqualTo(31_536_000);
     for (int seconds : new int[] {-1, LinkSettings.MAX_CACHE_SECONDS + 1}) {
@@ -36,7 +36,7 @@ class LinkSettingsTest {
   }
 
   @Test
-  void timesAreOfFourDigitYearsAndToTheMillisecond() {
+  void timesHaveFourDigitYearsAndMillisecondPrecision() {
     assertThat(settings(Optional.of(LinkSettings.MAX_TIME), 0, 0).validUntil())
         .contains(LinkSettings.MAX_TIME);
     for (Instant time :

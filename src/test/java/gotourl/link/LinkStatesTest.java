@@ -22,7 +22,7 @@ class LinkStatesTest {
   }
 
   @Test
-  void aLinkIsActiveFromItsBeginningToJustBeforeItsEnd() {
+  void theValidityPeriodIncludesItsStartButNotItsEnd() {
     assertThat(of(LinkSettings.NONE.withValidSince(Optional.of(NOW)))).isEqualTo(LinkState.ACTIVE);
     assertThat(of(LinkSettings.NONE.withValidSince(Optional.of(NOW.plusMillis(1)))))
         .isEqualTo(LinkState.SCHEDULED);
@@ -39,7 +39,7 @@ class LinkStatesTest {
   }
 
   @Test
-  void ofSeveralTheOneThatHasToGoFirstIsTold() {
+  void trashedTakesPrecedenceOverDisabledAndDisabledOverExpired() {
     LinkSettings all =
         LinkSettings.NONE
             .withTrashed(true)

@@ -11,7 +11,7 @@ class PasswordHashTest {
   private final SecureRandom random = new SecureRandom();
 
   @Test
-  void itIsOfOnePasswordAndOfNoOther() {
+  void matchesOnlyItsOwnPassword() {
     PasswordHash hash = PasswordHash.of("correct horse ü", random, 1);
     assertThat(hash.matches("correct horse ü")).isTrue();
     for (String other : new String[] {"", "correct horse", "correct horse u", "x".repeat(257)}) {
@@ -20,13 +20,13 @@ class PasswordHashTest {
   }
 
   @Test
-  void whatIsReadIsOfTheSamePassword() {
+  void aParsedHashMatchesTheSamePassword() {
     String text = PasswordHash.of("a", random, PasswordHash.ROUNDS).text();
     assertThat(new PasswordHash(text).matches("a")).isTrue();
   }
 
   @Test
-  void noTwoAreAlike() {
+  void twoHashesOfOnePasswordDiffer() {
     assertThat(PasswordHash.of("a", random, 1)).isNotEqualTo(PasswordHash.of("a", random, 1));
   }
 
@@ -35,7 +35,7 @@ class PasswordHashTest {
    * like it.
    */
   @Test
-  void itIsWhatTheStandardSays() {
+  void matchesAKnownPbkdf2Vector() {
     PasswordHash known =
         new PasswordHash(
             "pbkdf2-sha256$1000$AAECAwQFBgcICQoLDA0ODw$T0Z5wUqa_rr8kWb7KeLsnYrEP6Go8Ns-sglAvd4sSjw");
@@ -44,7 +44,7 @@ class PasswordHashTest {
   }
 
   @Test
-  void howLongItTakesStandsInIt() {
+  void theHashIncludesItsIterationCount() {
     String text = PasswordHash.of("a", random, PasswordHash.ROUNDS).text();
     assertThat(text).startsWith("pbkdf2-sha256$210000$");
     assertThat(new PasswordHash(text.replace("$210000$", "$210001$")).matches("a")).isFalse();
@@ -52,7 +52,7 @@ class PasswordHashTest {
   }
 
   @Test
-  void whatIsNoneIsRefusedAndNotRepeated() {
+  void anUnknownFormatIsRefusedWithoutEchoingIt() {
     for (String text : new String[] {"", "bcrypt$abc", "pbkdf2-sha256$" + "x".repeat(200)}) {
       assertThatThrownBy(() -> new PasswordHash(text))
           .isInstanceOf(IllegalArgumentException.class)
@@ -62,7 +62,7 @@ class PasswordHashTest {
   }
 
   @Test
-  void itIsInNoText() {
+  void toStringHidesTheHash() {
     assertThat(PasswordHash.of("a", random, 1)).hasToString("a password");
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class PasswordsTest {
 
   @Test
-  void whatIsHashedIsKnownAgain() {
+  void aHashedPasswordCanBeVerified() {
     try (Passwords passwords = new Passwords(new SecureRandom())) {
       PasswordHash hash = join(passwords.hash("a"));
       assertThat(join(passwords.check(hash, "a"))).isTrue();
@@ -20,7 +20,7 @@ class PasswordsTest {
   }
 
   @Test
-  void onlySoManyWait() throws InterruptedException {
+  void theQueueIsLimited() throws InterruptedException {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch go = new CountDownLatch(1);
     SecureRandom held =

@@ -59,7 +59,7 @@ class ShortenerTest {
   }
 
   @Test
-  void aLengthThatCannotBeIsRefused() {
+  void anInvalidLengthIsRefused() {
     for (int length : new int[] {-1, 0, 11}) {
       assertThatThrownBy(() -> new Shortener.Options(length, false))
           .isInstanceOf(IllegalArgumentException.class)
@@ -69,7 +69,7 @@ class ShortenerTest {
 
   /** The original: any string is a URL. */
   @Test
-  void notEveryStringIsAUrl() {
+  void invalidUrlsAreRefused() {
     Shortener shortener = shortener(store, 7);
     for (String text : new String[] {"", "x", "not a url", "javascript:alert(1)"}) {
       assertThat(now(shortenUrl(shortener, text))).isInstanceOf(TargetRefused.class);
@@ -79,7 +79,7 @@ class ShortenerTest {
   }
 
   @Test
-  void aChosenCodeIsTaken() {
+  void aCustomCodeIsUsedUnlessItIsTakenOrInvalid() {
     Shortener shortener = shortener(store, 7);
     Link link = made(shortenUrl(shortener, URL, "mine/too"));
     assertThat(link.key().code()).isEqualTo("mine/too");
@@ -91,7 +91,7 @@ class ShortenerTest {
   }
 
   @Test
-  void sequentialCodesAreThoseOfTheOriginal() {
+  void sequentialCodesMatchTheOriginalProgram() {
     Shortener shortener = new Shortener(store, policy(), SEQUENTIAL);
     List<String> codes = new ArrayList<>();
     for (int i = 0; i < 64; i++) {
@@ -102,7 +102,7 @@ class ShortenerTest {
 
   /** The original: with a gap in the keys, its counter stood on a taken one and Put spun. */
   @Test
-  void aGapInTheKeysNeverSpins() {
+  void aGapInSequentialCodesCausesNoEndlessLoop() {
     take(store, "1");
     Shortener shortener = new Shortener(store, policy(), SEQUENTIAL);
     assertThat(code(shortenUrl(shortener, URL))).isEqualTo("2");
@@ -118,7 +118,7 @@ class ShortenerTest {
   }
 
   @Test
-  void aChosenCodeMayBeAFileThatBrowsersRequest() {
+  void aCustomCodeMayBeAFileThatBrowsersRequest() {
     Shortener shortener = shortener(store, 7);
     assertThat(code(shortenUrl(shortener, URL, "index.html"))).isEqualTo("index.html");
     assertThat(code(shortenUrl(shortener, URL, "sitemap.xml"))).isEqualTo("sitemap.xml");
@@ -138,7 +138,7 @@ class ShortenerTest {
   }
 
   @Test
-  void allCodesOfALengthAreGivenOnceAndThenLongerOnes() {
+  void eachCodeOfALengthIsUsedOnceBeforeLongerCodes() {
     Shortener shortener = shortener(store, 1);
     Set<String> codes = new HashSet<>();
     for (int i = 0; i < 62; i++) {
@@ -154,7 +154,7 @@ class ShortenerTest {
   }
 
   @Test
-  void aCodeCanBeOfAnotherLengthAndHaveAPrefix() {
+  void aCodeCanHaveACustomLengthAndAPrefix() {
     Shortener shortener = shortener(store, 7);
     assertThat(code(shortenUrl(shortener, URL, shape(4, "")))).hasSize(4);
     assertThat(code(shortenUrl(shortener, URL, shape(3, "team/")))).startsWith("team/").hasSize(8);
@@ -167,7 +167,7 @@ class ShortenerTest {
   }
 
   @Test
-  void aLengthThatIsUsedUpIsNotUsedUpForOthers() {
+  void exhaustingOneLengthDoesNotExhaustOtherLengths() {
     for (boolean sequential : new boolean[] {true, false}) {
       Shortener shortener =
           new Shortener(new MemoryStore(), policy(), new Shortener.Options(3, sequential));
@@ -182,7 +182,7 @@ class ShortenerTest {
   }
 
   @Test
-  void aPrefixThatNoCodeCanHaveIsRefused() {
+  void anInvalidPrefixIsRefused() {
     Shortener shortener = shortener(store, 7);
     assertThat(now(shortenUrl(shortener, URL, shape(3, "a b"))))
         .isEqualTo(new CodeRefused(Fault.CHARACTER));
@@ -210,7 +210,7 @@ class ShortenerTest {
   }
 
   @Test
-  void aFoldingStoreGetsCodesWithoutCapitals() {
+  void aCaseInsensitiveStoreGetsLowercaseCodes() {
     MemoryStore folding = new MemoryStore(true, InstantSource.system());
     Shortener shortener = shortener(folding, 1);
     Set<String> codes = new HashSet<>();
@@ -246,7 +246,7 @@ class ShortenerTest {
   }
 
   @Test
-  void whatTheStoreRefusesIsNotSaved() {
+  void storeFailuresAreReturnedAndLaterAddsSucceed() {
     Shortener shortener = shortener(store, 7);
     store.refuseWith(DISK);
     assertThat(now(shortenUrl(shortener, URL))).as("no claim").isEqualTo(DISK);
@@ -261,7 +261,7 @@ class ShortenerTest {
   }
 
   @Test
-  void addsWaitForTheFirstNumbersWithoutAThread() {
+  void addsWaitForTheFirstClaimWithoutBlockingAThread() {
     held.hold();
     Shortener shortener = shortener(held, 7);
     List<CompletionStage<Shortened>> stages = new ArrayList<>();
@@ -275,7 +275,7 @@ class ShortenerTest {
   }
 
   @Test
-  void noMoreAddsWaitThanTheBoundAllows() {
+  void theNumberOfWaitingAddsIsLimited() {
     held.hold();
     Shortener shortener = shortener(held, 7);
     List<CompletionStage<Shortened>> stages = new ArrayList<>();
@@ -291,7 +291,7 @@ class ShortenerTest {
   }
 
   @Test
-  void theBoundCanBeLower() {
+  void theLimitOnWaitingAddsCanBeLowered() {
     held.hold();
     Shortener shortener =
         new Shortener(held, policy(), new Shortener.Options(7, false, CodeAlphabet.FULL, 2));
@@ -316,7 +316,7 @@ class ShortenerTest {
   }
 
   @Test
-  void aFullQueueCostsNoNumbers() {
+  void aFullQueueWastesNoNumbers() {
     Shortener shortener = new Shortener(held, policy(), SEQUENTIAL);
     made(shortenUrl(shortener, URL));
     held.memory().refuseWith(FULL);
@@ -330,7 +330,7 @@ class ShortenerTest {
   }
 
   @Test
-  void whoeverWaitsForANumberHearsOfAFullQueueWithoutWaitingForTheClaim() {
+  void waitingAddsFailOnAFullQueueWithoutWaitingForTheClaim() {
     Shortener shortener = new Shortener(held, policy(), SEQUENTIAL);
     for (int i = 1; i < NumberAllocator.COUNT_FIRST / 2; i++) {
       made(shortenUrl(shortener, URL));
@@ -354,7 +354,7 @@ class ShortenerTest {
   }
 
   @Test
-  void aBrokenStoreBreaksTheStageAndNotTheNextAdd() {
+  void aStoreExceptionFailsEachAddWithoutBlockingTheNext() {
     held.breakClaims();
     Shortener shortener = shortener(held, 7);
     for (int i = 0; i < 3; i++) {
@@ -394,7 +394,7 @@ class ShortenerTest {
   }
 
   @Test
-  void closingGivesUnusedNumbersBack() {
+  void closingReleasesUnusedNumbers() {
     try (Shortener shortener = shortener(store, 7)) {
       for (int i = 0; i < 1_000; i++) {
         made(shortenUrl(shortener, URL));
@@ -404,7 +404,7 @@ class ShortenerTest {
   }
 
   @Test
-  void closingGivesBackWhatIsClaimedAhead() {
+  void closingReleasesNumbersClaimedInAdvance() {
     held.hold();
     Shortener shortener = shortener(held, 7);
     CompletionStage<Shortened> waiting = shortenUrl(shortener, URL);
@@ -435,7 +435,7 @@ class ShortenerTest {
   }
 
   @Test
-  void noCodeIsGivenTwiceOverStopsAndCrashes() {
+  void noCodeIsReusedAcrossRestartsAndCrashes() {
     for (Shortener.Options options : List.of(SEQUENTIAL, new Shortener.Options(2, false))) {
       MemoryStore links = new MemoryStore();
       Set<String> codes = new HashSet<>();
@@ -491,7 +491,7 @@ class ShortenerTest {
   }
 
   @Test
-  void closingAmidConcurrentAddsNeverGivesANumberTwice() {
+  void closingDuringConcurrentAddsNeverReusesANumber() {
     MemoryStore links = new MemoryStore();
     Set<String> codes = ConcurrentHashMap.newKeySet();
     for (int life = 0; life < 50; life++) {
@@ -519,7 +519,7 @@ class ShortenerTest {
 
   /** A stage that completes at once must not become a deeper stack. */
   @Test
-  void aSmallStackIsEnough() throws InterruptedException {
+  void completingManyWaitingAddsDoesNotOverflowASmallStack() throws InterruptedException {
     held.hold();
     Shortener shortener = shortener(held, 7);
     List<CompletionStage<Shortened>> stages = new ArrayList<>();

@@ -57,13 +57,13 @@ class StaleCacheTest {
   }
 
   @Test
-  void theCurrentVersionIsNoConflictForAnEdit() {
+  void theCurrentVersionCausesNoConflictOnEdit() {
     assertThat(join(links.changes().restoreFromTrash(KEY, VersionMatch.of(Set.of(2)), 1)))
         .isInstanceOf(Saved.class);
   }
 
   @Test
-  void theCurrentVersionIsNoConflictForADeletion() {
+  void theCurrentVersionCausesNoConflictOnDelete() {
     assertThat(join(links.changes().remove(KEY, VersionMatch.of(Set.of(2)))))
         .isInstanceOf(Deleted.class);
   }

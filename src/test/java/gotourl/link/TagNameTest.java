@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class TagNameTest {
 
   @Test
-  void namesThatDifferOnlyInCaseOrCompositionAreOne() {
+  void namesThatDifferOnlyInCaseOrCompositionAreEqual() {
     assertThat(TagCounts.name("Shop")).isEqualTo(TagCounts.name("sHOP"));
     assertThat(TagCounts.name("Ä")).isEqualTo(TagCounts.name("a\u0308"));
     assertThat(TagCounts.name("ΣΑΣ")).isEqualTo(TagCounts.name("σας"));
@@ -21,13 +21,13 @@ class TagNameTest {
   }
 
   @Test
-  void theSpellingStaysAndWhiteSpaceAroundItDoesNot() {
+  void theSpellingIsKeptAndSurroundingWhitespaceIsTrimmed() {
     assertThat(TagCounts.name(" \t Spring Sale/2026\u3000").text()).isEqualTo("Spring Sale/2026");
     assertThat(TagCounts.name("e\u0301").text()).isEqualTo("é");
   }
 
   @Test
-  void whatCannotBeANameIsToldWhy() {
+  void anInvalidNameIsRefusedWithTheReason() {
     assertFault("", Fault.EMPTY);
     assertFault(" \n ", Fault.EMPTY);
     assertFault("a,b", Fault.COMMA);
@@ -44,12 +44,12 @@ class TagNameTest {
 
   /** Some letters become two when they are composed. */
   @Test
-  void whatGrowsBeyondTheBoundIsTooLong() {
+  void aNameThatExceedsTheLimitAfterNormalizationIsTooLong() {
     assertFault("\u0958".repeat(TagName.MAX_CHARS), Fault.TOO_LONG);
   }
 
   @Test
-  void aLinkHasEachTagOnceInTheOrderOfTheirLetters() {
+  void tagsAreDeduplicatedAndSortedAlphabetically() {
     assertThat(TagCounts.tags("b", "A", "a", "c").names())
         .extracting(TagName::text)
         .containsExactly("A", "b", "c");
@@ -58,7 +58,7 @@ class TagNameTest {
   }
 
   @Test
-  void aLinkHasNoMoreTagsThanItMay() {
+  void theNumberOfTagsPerLinkIsLimited() {
     List<TagName> names = new ArrayList<>();
     for (int i = 0; i < Tags.MAX_COUNT; i++) {
       names.add(TagCounts.name("t" + i));

@@ -33,7 +33,7 @@ class TextFilterTest {
 
   /** The bit between A and a is also the one between @ and `, [ and {, _ and DEL. */
   @Test
-  void onlyLettersHaveACase() {
+  void caseFoldingAffectsOnlyLetters() {
     for (char c = '!'; c < 0x7f; c++) {
       char wanted = c;
       Set<Character> found =
@@ -52,7 +52,7 @@ class TextFilterTest {
   }
 
   @Test
-  void inEveryScriptATextIsFoundWhateverItsCase() {
+  void matchingIgnoresCaseInEveryScript() {
     assertThat(
             isInTitle(
                 "\u043d\u043e\u0432\u043e\u0441\u0442\u0438",
@@ -75,7 +75,7 @@ class TextFilterTest {
   }
 
   @Test
-  void aTextIsFoundWhateverItsComposition() {
+  void matchingIgnoresUnicodeComposition() {
     String hangul = "\ud55c\uad6d\uc5b4";
     String vietnamese = "ti\u1ebfng vi\u1ec7t";
     for (String text :
@@ -175,7 +175,7 @@ class TextFilterTest {
 
   /** What was given is what the policy accepted, not what it made of it. */
   @Test
-  void anAddressIsFoundAsItWasGiven() {
+  void aUrlIsFoundAsItWasEntered() {
     for (String given :
         List.of(
             "https://example.com/\u4ea7\u54c1",
@@ -199,7 +199,7 @@ class TextFilterTest {
   }
 
   @Test
-  void aPartOfAnAddressIsFound() {
+  void aPartOfAUrlIsFound() {
     String target =
         accepted(
             "https://m\u00fcnchen.example/wiki/\u041c\u043e\u0441\u043a\u0432\u0430/some path");
@@ -232,7 +232,7 @@ class TextFilterTest {
   }
 
   @Test
-  void aTextThatCanBeInNoLinkIsRefused() {
+  void aTextThatNoLinkCanContainIsRefused() {
     assertThat(TextFilter.parse("")).isEqualTo(new Invalid(Fault.EMPTY));
     assertThat(TextFilter.parse("a\ud800")).isEqualTo(new Invalid(Fault.MALFORMED));
     assertThat(TextFilter.parse("a".repeat(8_192))).isInstanceOf(TextFilter.Valid.class);
@@ -241,7 +241,7 @@ class TextFilterTest {
 
   /** Sorting so many marks would take a second. */
   @Test
-  void aNoteOfMarksAloneIsComparedInLittleTime() {
+  void aNoteWithManyCombiningMarksIsMatchedQuickly() {
     String marks = "\u0323\u0301".repeat(2_000);
     long start = System.nanoTime();
     assertThat(isIn("x" + marks, "x", "http://t/")).isFalse();

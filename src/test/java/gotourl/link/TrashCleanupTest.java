@@ -27,7 +27,7 @@ class TrashCleanupTest {
   private final List<Duration> rests = new ArrayList<>();
 
   @Test
-  void whatHasBeenInTheBinForAsLongAsItMayIsGone() throws Exception {
+  void trashedLinksAreDeletedAfterTheRetentionPeriod() throws Exception {
     add("docs", LinkSettings.NONE.withTrashed(true));
     add("plain", LinkSettings.NONE);
     now = START.plus(MONTH);
@@ -39,7 +39,7 @@ class TrashCleanupTest {
   }
 
   @Test
-  void theTimeInTheBinBeginsWithTheVersionThatIsThere() throws Exception {
+  void theRetentionPeriodStartsAtTheCurrentVersion() throws Exception {
     add("docs", LinkSettings.NONE);
     now = START.plus(MONTH);
     replace("docs", LinkSettings.NONE.withTrashed(true));
@@ -48,7 +48,7 @@ class TrashCleanupTest {
   }
 
   @Test
-  void whatEndedLongAgoGoesIntoTheBinByNobody() throws Exception {
+  void longExpiredLinksAreTrashedWithoutAnAuthor() throws Exception {
     LinkContent draft =
         new LinkContent(
             "https://example.org/",
@@ -69,7 +69,7 @@ class TrashCleanupTest {
 
   /** Whoever has taken it out again has the whole time to give it another end. */
   @Test
-  void whatWasChangedSinceItsEndIsLeftForAsLongAgain() throws Exception {
+  void editingAnExpiredLinkRestartsItsGracePeriod() throws Exception {
     LinkSettings ended = LinkSettings.NONE.withValidUntil(Optional.of(START));
     add("docs", ended.withTrashed(true));
     now = START.plus(MONTH);
@@ -81,7 +81,7 @@ class TrashCleanupTest {
   }
 
   @Test
-  void whatIsToldNeverToGoStays() throws Exception {
+  void aZeroPeriodDisablesTheCleanup() throws Exception {
     add("binned", LinkSettings.NONE.withTrashed(true));
     add("ended", LinkSettings.NONE.withValidUntil(Optional.of(START)));
     now = START.plus(Duration.ofDays(36_500));
@@ -92,7 +92,7 @@ class TrashCleanupTest {
   }
 
   @Test
-  void manyGoPageByPageWithRestsBetween() throws Exception {
+  void manyLinksAreDeletedInPagesWithPauses() throws Exception {
     int count = 2 * TrashCleanup.PAGE_LINKS + 1;
     for (int i = 0; i < count; i++) {
       add("k" + i, LinkSettings.NONE.withTrashed(true));
@@ -104,7 +104,7 @@ class TrashCleanupTest {
   }
 
   @Test
-  void whatTheDiskRefusesIsDoneInAnotherRound() throws Exception {
+  void aDeletionThatFailsOnDiskIsRetriedInTheNextRound() throws Exception {
     add("docs", LinkSettings.NONE.withTrashed(true));
     now = START.plus(MONTH).plusMillis(1);
     store.refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(1)));
@@ -114,7 +114,7 @@ class TrashCleanupTest {
   }
 
   @Test
-  void whoChangesALinkMeanwhileGoesFirst() throws Exception {
+  void aConcurrentEditWinsOverTheCleanup() throws Exception {
     add("docs", LinkSettings.NONE.withTrashed(true));
     now = START.plus(MONTH).plusMillis(1);
     TrashCleanup cleanUp =
@@ -129,7 +129,7 @@ class TrashCleanupTest {
   }
 
   @Test
-  void onceStoppedItDoesNothing() throws Exception {
+  void doesNothingAfterItIsStopped() throws Exception {
     add("docs", LinkSettings.NONE.withTrashed(true));
     now = START.plus(MONTH).plusMillis(1);
     TrashCleanup cleanUp = cleanUp(MONTH, Duration.ZERO);

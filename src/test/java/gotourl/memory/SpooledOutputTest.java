@@ -35,7 +35,7 @@ class SpooledOutputTest {
   }
 
   @Test
-  void whatGoesInComesOutAndNoFileIsLeft() throws IOException {
+  void dataIsReadBackUnchangedAndNoFileIsLeft() throws IOException {
     Random random = new Random(1);
     for (int length : new int[] {0, 1, MEMORY, MEMORY + 1, 10 * MEMORY + 7}) {
       byte[] bytes = bytes(length, random);
@@ -48,7 +48,7 @@ class SpooledOutputTest {
   }
 
   @Test
-  void withoutRoomOnTheDiskNothingIsLost() throws IOException {
+  void nothingIsLostIfTheTemporaryFileCannotBeWritten() throws IOException {
     Random random = new Random(2);
     byte[] bytes = bytes(3 * MEMORY, random);
     try (SpooledOutput spooled = new SpooledOutput(directory.resolve("none"))) {

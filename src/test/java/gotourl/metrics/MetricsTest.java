@@ -48,14 +48,14 @@ class MetricsTest {
   }
 
   @Test
-  void whatHasNoSourceIsLeftOut() {
+  void aMetricWithoutASourceIsOmitted() {
     metrics.read(Metric.LINKS, () -> 1);
     assertThat(scrape().names()).containsExactly("goto_links");
     assertThat(metrics.has(Metric.SAVES)).isFalse();
   }
 
   @Test
-  void theSameSourceTwiceIsAMistake() {
+  void registeringASourceTwiceIsAnError() {
     metrics.read(Metric.LINKS, () -> 1);
     metrics.read(Metric.REDIRECTS, "unknown", () -> 1);
     assertThatThrownBy(() -> metrics.read(Metric.LINKS, () -> 2)).hasMessageContaining("LINKS");
@@ -64,7 +64,7 @@ class MetricsTest {
   }
 
   @Test
-  void aLabelThatIsNotDeclaredIsAMistake() {
+  void anUndeclaredLabelIsAnError() {
     assertThatThrownBy(() -> metrics.read(Metric.LINKS, "red", () -> 2))
         .hasMessageContaining("LINKS");
     assertThatThrownBy(() -> metrics.read(Metric.REDIRECTS, () -> 2))
@@ -92,7 +92,7 @@ class MetricsTest {
   }
 
   @Test
-  void theDocumentsTableOfMetricsIsTheDeclaredOne() throws IOException {
+  void theDocumentedMetricsMatchTheDeclaredOnes() throws IOException {
     String table =
         "| Metric | Type | Label | Description |\n|---|---|---|---|\n"
             + Stream.of(Metric.values()).map(MetricsTest::row).collect(Collectors.joining());
@@ -109,7 +109,7 @@ class MetricsTest {
   }
 
   @Test
-  void theProcessSaysWhatItTakes() {
+  void reportsProcessResourceUsage() {
     ProcessMetrics.measure(metrics);
     Scrape scrape = scrape();
     assertThat(scrape.value("process_start_time_seconds"))

@@ -212,7 +212,7 @@ class ParquetFileTest {
   }
 
   @Test
-  void aFileThatWasCutIsRefused() throws IOException {
+  void aTruncatedFileIsRefused() throws IOException {
     ParquetWriter writer = writer();
     group(writer, 50, true);
     writer.finish(Map.of());

@@ -17,7 +17,7 @@ class ThriftTest {
   }
 
   @Test
-  void fieldsAreWrittenAsTheProtocolHasThem() {
+  void fieldsAreWrittenAsTheProtocolSpecifies() {
     byte[] bytes =
         new ThriftWriter()
             .begin()

@@ -16,13 +16,13 @@ class ImageStyleTest {
   private static final StyleRequest NOTHING = new StyleRequest(null, null, null, null, null, null);
 
   @Test
-  void whoWishesNothingGetsBlackOnWhite() {
+  void theDefaultIsBlackOnWhite() {
     assertThat(ImageStyle.parse(NOTHING))
         .isEqualTo(new Valid(ImageStyle.PLAIN, ErrorCorrection.MEDIUM));
   }
 
   @Test
-  void aWishIsFulfilled() {
+  void requestedOptionsAreApplied() {
     assertThat(ImageStyle.parse(new StyleRequest("512", "0", "1a2B3c", "#fed", "q", "300")))
         .isEqualTo(
             new Valid(
@@ -31,7 +31,7 @@ class ImageStyleTest {
   }
 
   @Test
-  void everyFaultIsNamedAtOnce() {
+  void allErrorsAreReportedAtOnce() {
     assertThat(ImageStyle.parse(new StyleRequest("63", "17", "red", "12345", "X", "0")))
         .isEqualTo(
             new Invalid(
@@ -45,7 +45,7 @@ class ImageStyleTest {
   }
 
   @Test
-  void whatIsNoNumberIsRefused() {
+  void invalidNumbersAreRefused() {
     for (String size :
         List.of("", "-64", "+64", "4097", "99999999999", "1e2", "٦٤٤", " 64", "0x64")) {
       assertFault(new StyleRequest(size, null, null, null, null, null), "size");
@@ -56,7 +56,7 @@ class ImageStyleTest {
   }
 
   @Test
-  void whatIsNoColourIsRefused() {
+  void invalidColoursAreRefused() {
     for (String colour :
         List.of("", "#", "12345678", "##12345", "١٢٣٤٥٦", "ggg", "\"/>", "0x1234")) {
       assertFault(new StyleRequest(null, null, colour, null, null, null), "color");
@@ -75,7 +75,7 @@ class ImageStyleTest {
   }
 
   @Test
-  void whatHasJustEnoughContrastCanBeScanned() throws IOException {
+  void aCodeWithTheMinimumContrastCanBeScanned() throws IOException {
     Colour grey = new Colour(0x949494);
     ImageStyle style = new ImageStyle(300, 4, grey, Colour.WHITE);
     assertThatIllegalArgumentException()

@@ -27,7 +27,7 @@ class PngImageTest {
   private static final QrCode CODE = QrCode.of(TEXT, ErrorCorrection.MEDIUM).orElseThrow();
 
   @Test
-  void thePictureHasTheSizeAndTheColoursThatWereAskedFor() throws IOException {
+  void theImageHasTheRequestedSizeAndColours() throws IOException {
     ImageStyle style = new ImageStyle(300, 4, new Colour(0x12345A), new Colour(0xFFEEDD));
     BufferedImage image = Scanner.image(png(style));
     assertThat(image.getWidth()).isEqualTo(300);
@@ -72,7 +72,7 @@ class PngImageTest {
   }
 
   @Test
-  void everyChunkHasItsCheck() {
+  void everyChunkHasAValidCrc() {
     ByteBuffer png = ByteBuffer.wrap(png(ImageStyle.PLAIN)).position(8);
     StringBuilder names = new StringBuilder();
     while (png.hasRemaining()) {
@@ -117,7 +117,7 @@ class PngImageTest {
   }
 
   @Test
-  void fewerPixelsThanModulesAreNoPicture() {
+  void fewerPixelsThanModulesGiveNoImage() {
     QrCode large = QrCode.of("a".repeat(1_000), ErrorCorrection.LOW).orElseThrow();
     int modules = ImageStyle.PLAIN.minSize(large);
     assertThat(modules).isEqualTo(large.size() + 2 * 4);
@@ -128,7 +128,7 @@ class PngImageTest {
   }
 
   @Test
-  void aPictureIsSmall() {
+  void theImageFileIsSmall() {
     assertThat(png(ImageStyle.PLAIN)).hasSizeLessThan(1_000);
     assertThat(png(new ImageStyle(ImageStyle.MAX_SIZE, 4, Colour.BLACK, Colour.WHITE)))
         .hasSizeLessThan(40_000);

@@ -29,7 +29,7 @@ class QrCodeTest {
   }
 
   @Test
-  void theLevelIsTheOneThatWasAskedForOrAHigherOneThatCostsNothing() throws IOException {
+  void errorCorrectionIsRaisedIfTheSizeStaysTheSame() throws IOException {
     // Twenty-six bytes are what version 2 has room for at level M; at Q they would need version 3.
     String text = "https://go.example/Ab3xYz9";
     assertThat(code(text, ErrorCorrection.MEDIUM).size()).isEqualTo(25);
@@ -42,7 +42,7 @@ class QrCodeTest {
   }
 
   @Test
-  void thereIsRoomForEveryShortUrlAndForNoMoreThanTheStandardHas() {
+  void capacityMatchesTheLimitsOfTheStandard() {
     assertThat(QrCode.of("é".repeat(636), ErrorCorrection.HIGH)).isPresent();
     assertThat(QrCode.of("é".repeat(637), ErrorCorrection.HIGH)).isEmpty();
     assertThat(QrCode.of("a".repeat(2_953), ErrorCorrection.LOW).map(QrCode::size)).contains(177);
@@ -51,7 +51,7 @@ class QrCodeTest {
   }
 
   @Test
-  void beyondTheEdgesAllIsLight() {
+  void modulesOutsideTheCodeAreLight() {
     QrCode code = code("a", ErrorCorrection.LOW);
     assertThat(code.isDark(0, 0)).isTrue();
     assertThat(code.isDark(-1, 0)).isFalse();

@@ -20,7 +20,7 @@ class SvgImageTest {
   private static final Pattern RUN = Pattern.compile("M(\\d+) (\\d+)h(\\d+)v1h-(\\d+)z");
 
   @Test
-  void whatItDrawsIsTheCode() throws Exception {
+  void theImageMatchesTheQrCode() throws Exception {
     String path =
         paths(SvgImage.draw(CODE, STYLE)).item(1).getAttributes().getNamedItem("d").getNodeValue();
     int size = CODE.size() + 2 * 3;
@@ -46,7 +46,7 @@ class SvgImageTest {
   }
 
   @Test
-  void itHasTheSizeTheMarginAndTheColoursThatWereAskedFor() throws Exception {
+  void hasTheRequestedSizeMarginAndColours() throws Exception {
     String svg = SvgImage.draw(CODE, STYLE);
     Element root = root(svg);
     String units = String.valueOf(CODE.size() + 6);
@@ -60,7 +60,7 @@ class SvgImageTest {
   }
 
   @Test
-  void nothingOfTheTextStandsInIt() {
+  void theEncodedTextDoesNotAppearInTheSvg() {
     assertThat(SvgImage.draw(CODE, STYLE)).doesNotContain("script").doesNotContain("go.example");
   }
 

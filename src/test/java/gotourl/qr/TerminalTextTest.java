@@ -12,12 +12,12 @@ class TerminalTextTest {
   private static final QrCode CODE = QrCode.of(TEXT, ErrorCorrection.MEDIUM).orElseThrow();
 
   @Test
-  void onADarkGroundBlocksAreLight() {
+  void blocksAreLightOnADarkBackground() {
     assertThat(Scanner.read(dark(TerminalText.draw(CODE, Background.DARK), true))).isEqualTo(TEXT);
   }
 
   @Test
-  void onALightGroundBlocksAreDark() {
+  void blocksAreDarkOnALightBackground() {
     assertThat(Scanner.read(dark(TerminalText.draw(CODE, Background.LIGHT), false)))
         .isEqualTo(TEXT);
   }

@@ -57,7 +57,7 @@ class AdminApiKeyTest {
   }
 
   @Test
-  void theFirstStartWritesOneForTheOwnerOnlyAndLogsWhere() throws Exception {
+  void theFirstStartWritesAnOwnerOnlyFileAndLogsItsPath() throws Exception {
     start(Map.of());
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
         .isEqualTo("rw-------");
@@ -72,7 +72,7 @@ class AdminApiKeyTest {
   }
 
   @Test
-  void laterStartsMakeNone() throws Exception {
+  void laterStartsCreateNoAdminSecret() throws Exception {
     start(Map.of());
     ApiKey first = inFile();
     Files.delete(file());
@@ -82,7 +82,7 @@ class AdminApiKeyTest {
   }
 
   @Test
-  void notEvenWhenTheFirstOneWasRevokedUnlessNobodyElseCanDoEverything() throws Exception {
+  void aRevokedAdminSecretIsReplacedOnlyIfNoOtherAdminExists() throws Exception {
     start(Map.of());
     try (EmbeddedStore store = open()) {
       ApiKeyService secrets = ServerAssembly.secrets(store.credentials());
@@ -106,7 +106,7 @@ class AdminApiKeyTest {
 
   /** The operator's own secret is in no export; another with the scope admin may come along. */
   @Test
-  void aServerMadeFromASensitiveExportHasAnAdminSecret() throws Exception {
+  void aServerCreatedFromASensitiveExportHasAnAdminSecret() throws Exception {
     for (Scope other : List.of(Scope.READ, Scope.ADMIN)) {
       String name = "source-" + other;
       Path export = dir.resolve(name + ".ndjson");
@@ -145,7 +145,7 @@ class AdminApiKeyTest {
 
   /** As a stop between the file and the journal leaves it behind. */
   @Test
-  void aFileThatNothingStandsForIsReplaced() throws Exception {
+  void aFileWithoutAMatchingCredentialIsReplaced() throws Exception {
     open().close();
     Files.writeString(file(), GIVEN.reveal() + "\n");
     Files.writeString(dir.resolve("data/admin-secret.tmp"), "goto_half");
@@ -155,7 +155,7 @@ class AdminApiKeyTest {
   }
 
   @Test
-  void onATerminalItIsSaidToo() throws Exception {
+  void theSecretIsAlsoPrintedOnATerminal() throws Exception {
     try (EmbeddedStore store = open()) {
       AdminApiKey.atStart(
           configuration(Map.of()), ServerAssembly.secrets(store.credentials()), terminal(true));
@@ -165,7 +165,7 @@ class AdminApiKeyTest {
   }
 
   @Test
-  void theSettingSetsItAndNoFileIsMade() throws Exception {
+  void aConfiguredSecretIsUsedAndNoFileIsCreated() throws Exception {
     for (int i = 0; i < 2; i++) {
       start(Map.of("GOTO_ADMIN_SECRET", GIVEN.reveal()));
       assertThat(isAdmins(GIVEN)).isTrue();
@@ -179,7 +179,7 @@ class AdminApiKeyTest {
   }
 
   @Test
-  void anotherSettingTakesThePlaceOfTheOneBefore() throws Exception {
+  void aNewlyConfiguredSecretReplacesThePreviousOne() throws Exception {
     start(Map.of());
     ApiKey first = inFile();
     start(Map.of("GOTO_ADMIN_SECRET", GIVEN.reveal()));
@@ -192,7 +192,7 @@ class AdminApiKeyTest {
 
   /** After a leak that is the whole point of revoking it. */
   @Test
-  void aSecretThatWasRevokedIsNotLetInAgainByTheSetting() throws Exception {
+  void aRevokedSecretCannotBeRestoredByTheSetting() throws Exception {
     start(Map.of("GOTO_ADMIN_SECRET", GIVEN.reveal()));
     try (EmbeddedStore store = open()) {
       ServerAssembly.secrets(store.credentials()).revoke(1).toCompletableFuture().join();
@@ -215,7 +215,7 @@ class AdminApiKeyTest {
 
   /** As a deployment that is rolled back does it. */
   @Test
-  void aSecretThatAnotherTookThePlaceOfMayComeBack() throws Exception {
+  void aReplacedSecretCanBeConfiguredAgain() throws Exception {
     start(Map.of("GOTO_ADMIN_SECRET", GIVEN.reveal()));
     start(Map.of("GOTO_ADMIN_SECRET", NEXT.reveal()));
     start(Map.of("GOTO_ADMIN_SECRET", GIVEN.reveal()));
@@ -224,7 +224,7 @@ class AdminApiKeyTest {
   }
 
   @Test
-  void whereItCannotBeWrittenTheServerStartsAllTheSame() throws Exception {
+  void theServerStartsEvenIfTheFileCannotBeWritten() throws Exception {
     open().close();
     Files.createDirectories(file().resolve("in the way"));
     start(Map.of());
@@ -264,7 +264,7 @@ class AdminApiKeyTest {
   }
 
   @Test
-  void eachResetMakesAnotherAndEndsTheOneBefore() throws Exception {
+  void eachResetCreatesANewSecretAndInvalidatesThePreviousOne() throws Exception {
     start(Map.of());
     ApiKey first = inFile();
     assertThat(secrets("reset")).isEqualTo(ExitCode.DONE);
@@ -284,7 +284,7 @@ class AdminApiKeyTest {
   }
 
   @Test
-  void aResetNeedsADirectoryThatNobodyHasAndNoSettingThatSaysOtherwise() throws Exception {
+  void aResetNeedsAnUnusedDataDirectoryAndNoConfiguredSecret() throws Exception {
     assertThat(secrets("reset")).isEqualTo(ExitCode.FAILED);
     assertThat(dir.resolve("data")).doesNotExist();
     try (EmbeddedStore running = open()) {
@@ -304,7 +304,7 @@ class AdminApiKeyTest {
   }
 
   @Test
-  void newPrintsOneThatCanBeSetAndKeepsNothing() throws Exception {
+  void secretsNewPrintsAValidSecretAndStoresNothing() throws Exception {
     assertThat(run(Map.of(), "secrets", "new", "-file", data())).isEqualTo(ExitCode.DONE);
     assertThat(ApiKey.parse(said().getFirst())).isPresent();
     assertThat(dir.resolve("data")).doesNotExist();

@@ -35,14 +35,14 @@ class BlockListTest {
   }
 
   @Test
-  void itIsInForceOnceItIsOpen() throws CommandException {
+  void takesEffectWhenOpened() throws CommandException {
     open();
     assertThat(policy.permits(EVIL)).isFalse();
     assertThat(policy.permits(OTHER)).isTrue();
   }
 
   @Test
-  void aChangedFileIsTakenWhenItChangesNoMore() throws Exception {
+  void aChangedFileIsLoadedOnceItStopsChanging() throws Exception {
     BlockList list = open();
     Files.writeString(file, "other.exa");
     list.poll();
@@ -55,7 +55,7 @@ class BlockListTest {
   }
 
   @Test
-  void aFileInThePlaceOfTheOldOneIsTaken() throws Exception {
+  void aReplacedFileIsLoaded() throws Exception {
     BlockList list = open();
     Path next = Files.writeString(dir.resolve("next"), "a-host.test\n");
     Files.setLastModifiedTime(next, Files.getLastModifiedTime(file));
@@ -67,7 +67,7 @@ class BlockListTest {
   }
 
   @Test
-  void aFileThatIsOfNoUseLeavesTheOldListInForce() throws Exception {
+  void anInvalidFileLeavesTheOldListActive() throws Exception {
     BlockList list = open();
     for (byte[] bytes :
         new byte[][] {
@@ -90,7 +90,7 @@ class BlockListTest {
   }
 
   @Test
-  void aSignalTakesTheFileAtOnce() throws Exception {
+  void aSignalReloadsTheFileImmediately() throws Exception {
     BlockList list = open();
     Files.writeString(file, "other.example\n");
     list.reload();
@@ -98,7 +98,7 @@ class BlockListTest {
   }
 
   @Test
-  void aListOfNoUseEndsTheStartWithOneLineThatSaysWhereAndWhy() throws IOException {
+  void anInvalidListFailsStartupWithOneLineGivingLocationAndReason() throws IOException {
     Files.writeString(file, "good.example\n\nevil.example/path\n");
     assertThatThrownBy(this::open)
         .isInstanceOf(CommandException.class)

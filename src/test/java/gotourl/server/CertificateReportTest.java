@@ -23,14 +23,14 @@ class CertificateReportTest {
   private static final Instant NOW = Instant.parse("2026-12-18T12:00:00Z");
 
   @Test
-  void withoutTlsNothingIsSaid() {
+  void reportsNothingWithoutTls() {
     CertificateReport report = report(List.of());
     assertThat(report.check(NOW)).isEmpty();
     assertThat(report.expiryTimes()).isEmpty();
   }
 
   @Test
-  void aCertificateThatLastsIsWell() {
+  void aCertificateFarFromExpiryIsHealthy() {
     Check check = check(report(List.of(), validity("go.example", 80), validity("d.example", 30)));
     assertThat(check.verdict()).isEqualTo(Verdict.PASS);
     assertThat(check.message()).isEmpty();
@@ -38,7 +38,7 @@ class CertificateReportTest {
   }
 
   @Test
-  void oneThatEndsSoonIsAWarning() {
+  void aCertificateThatExpiresSoonIsAWarning() {
     Check check = check(report(List.of(), validity("go.example", 13)));
     assertThat(check.verdict()).isEqualTo(Verdict.WARN);
     assertThat(check.message())
@@ -46,7 +46,7 @@ class CertificateReportTest {
   }
 
   @Test
-  void onlyTheEndOfTheServersOwnIsAFailure() {
+  void onlyTheExpiryOfTheServersOwnCertificateIsAFailure() {
     assertThat(
             check(report(List.of(), validity("go.example", 50), validity("d.example", -1)))
                 .verdict())
@@ -57,7 +57,7 @@ class CertificateReportTest {
   }
 
   @Test
-  void whatIsMissingIsNamedWithItsReason() {
+  void aMissingCertificateIsReportedWithTheReason() {
     CertificateReport report =
         new CertificateReport(
             "go.example",
@@ -96,7 +96,7 @@ class CertificateReportTest {
   }
 
   @Test
-  void ofAThousandThoseAreShownThatEndFirst() {
+  void onlyTheSoonestToExpireOfAThousandCertificatesAreShown() {
     CertificateValidity[] validities =
         IntStream.range(0, 1_000)
             .mapToObj(i -> validity("d" + i + ".example", 1_000 - i))

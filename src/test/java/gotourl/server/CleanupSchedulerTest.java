@@ -18,7 +18,7 @@ class CleanupSchedulerTest {
   @TempDir Path dir;
 
   @Test
-  void itsThreadEndsWithIt() {
+  void closingStopsItsThread() {
     try (CleanupScheduler cleanupScheduler =
         CleanupScheduler.start(
             store,
@@ -34,7 +34,7 @@ class CleanupSchedulerTest {
   }
 
   @Test
-  void whereNothingIsEverDueThereIsNoThread() {
+  void startsNoThreadIfNothingCanBecomeDue() {
     try (CleanupScheduler cleanupScheduler =
         CleanupScheduler.start(
             store,

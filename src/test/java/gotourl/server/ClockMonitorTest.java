@@ -79,7 +79,7 @@ class ClockMonitorTest {
   }
 
   @Test
-  void whatIsDueIsGoneWhenItsTimeHasCome() throws Exception {
+  void aLinkIsDeletedWhenItBecomesDue() throws Exception {
     run(MONTH.minus(DAY));
     assertThat(store.size()).isEqualTo(1);
     run(HOUR);
@@ -87,7 +87,7 @@ class ClockMonitorTest {
   }
 
   @Test
-  void aClockThatIsAheadForAWhileRemovesNothing() throws Exception {
+  void aBriefForwardClockJumpDeletesNothing() throws Exception {
     now = now.plus(Duration.ofDays(400));
     run(DAY.minus(HOUR));
     now = now.minus(Duration.ofDays(400));
@@ -100,7 +100,7 @@ class ClockMonitorTest {
   }
 
   @Test
-  void oneThatStaysAheadForADayCounts() throws Exception {
+  void aForwardJumpIsAcceptedAfterADay() throws Exception {
     now = now.plus(Duration.ofDays(400));
     run(DAY);
     assertThat(store.size()).isEqualTo(1);
@@ -110,7 +110,7 @@ class ClockMonitorTest {
 
   /** The start is no reason to believe it, nor to wait anew. */
   @Test
-  void startsDoNotEndTheWaitAndDoNotBeginItAgain() throws Exception {
+  void restartsNeitherEndNorResetTheWait() throws Exception {
     now = now.plus(Duration.ofDays(400));
     for (int start = 0; start < 4; start++) {
       cleanupScheduler = start();
@@ -124,7 +124,7 @@ class ClockMonitorTest {
   }
 
   @Test
-  void withoutItsFileTheFirstDayHasToPass() throws Exception {
+  void cleanupWaitsADayIfTheClockFileIsInvalid() throws Exception {
     now = now.plus(MONTH);
     for (String text : new String[] {"", "2026\n1\n", "x"}) {
       Files.writeString(dir.resolve(ClockMonitor.FILE), text);

@@ -47,7 +47,7 @@ class ClusterCertificatesTest {
   }
 
   @Test
-  void eachCertificateIsOrderedOnceAndInForceAtBothServers() throws Exception {
+  void eachCertificateIsOrderedOnceAndActiveOnBothServers() throws Exception {
     ClusterAddress cluster = CassandraKeyspaces.empty(false);
     int askedPort = PebbleProcess.freePort();
     PebbleProcess pebble =

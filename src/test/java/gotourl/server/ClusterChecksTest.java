@@ -16,7 +16,7 @@ class ClusterChecksTest {
   private static final Duration MOMENT = Duration.ofMillis(300);
 
   @Test
-  void aClusterWhoseNodesAllAnswerIsWell() {
+  void aClusterWithAllNodesUpIsHealthy() {
     assertThat(checks(new ClusterStatus(3, List.of(), MOMENT, List.of(), 7, 9)))
         .extracting(Check::name, Check::verdict, Check::message)
         .containsExactly(
@@ -24,7 +24,7 @@ class ClusterChecksTest {
   }
 
   @Test
-  void oneNodeThatIsDownIsNamedAndDoesNoHarm() {
+  void oneNodeThatIsDownIsReportedAndDoesNoHarm() {
     assertThat(checks(new ClusterStatus(3, List.of("10.0.0.3:9042"), MOMENT, List.of(), 0, 0)))
         .extracting(Check::verdict, Check::message)
         .containsExactly(
@@ -47,7 +47,7 @@ class ClusterChecksTest {
   }
 
   @Test
-  void withoutAQuorumSavingFailsAndTheAnswersOfOneNodeAndOfMemoryAreCounted() {
+  void withoutAQuorumSavingFailsAndDegradedLookupsAreCounted() {
     ClusterStatus silent =
         new ClusterStatus(3, List.of("a:9042", "b:9042"), Duration.ofSeconds(42), List.of(), 7, 9);
     assertThat(checks(silent).getLast())

@@ -30,7 +30,7 @@ class ClusterDirectoryTest {
   }
 
   @Test
-  void nobodyMakesOrSeeksLinksThere() throws Exception {
+  void cannotBeOpenedAsALocalLinkStore() throws Exception {
     try (ClusterDirectory directory = ClusterDirectory.open(dir)) {
       directory.bindTo("links");
     }
@@ -42,7 +42,7 @@ class ClusterDirectoryTest {
   }
 
   @Test
-  void theClicksOfOneKeyspaceAreNotTakenForThoseOfAnother() throws Exception {
+  void theClicksOfOneKeyspaceAreNotMistakenForThoseOfAnother() throws Exception {
     try (ClusterDirectory directory = ClusterDirectory.open(dir)) {
       directory.bindTo("links");
       directory.bindTo("links");
@@ -55,7 +55,7 @@ class ClusterDirectoryTest {
   }
 
   @Test
-  void whenTheServerLastUsedTheKeyspaceIsKept() throws Exception {
+  void recordsWhenTheServerLastUsedTheKeyspace() throws Exception {
     Note note = new Note(UUID.randomUUID(), Instant.parse("2026-12-24T08:00:00.123Z"));
     try (ClusterDirectory directory = ClusterDirectory.open(dir)) {
       directory.bindTo("links");
@@ -77,7 +77,7 @@ class ClusterDirectoryTest {
   }
 
   @Test
-  void aDirectoryOfSomebodyElseIsRefused() throws Exception {
+  void anUnrelatedDirectoryIsRefused() throws Exception {
     Files.writeString(dir.resolve("letter.txt"), "Dear");
     assertThatThrownBy(() -> ClusterDirectory.open(dir))
         .hasMessageContaining("is not a Goto data directory");

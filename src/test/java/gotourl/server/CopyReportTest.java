@@ -32,13 +32,13 @@ class CopyReportTest {
   private @Nullable CopyStatusFiles notes;
 
   @Test
-  void withoutACopyThereIsNoCheckAndTheTimesAreZero() {
+  void withoutABackupThereIsNoCheckAndTheTimesAreZero() {
     assertThat(report().checks(NOW)).isEmpty();
     assertThat(report().times()).isEqualTo(Map.of("backup", 0.0, "standby", 0.0));
   }
 
   @Test
-  void aStandbyThatIsFollowedIsWellAndTheTimeIsTold() {
+  void aRunningStandbyIsHealthyAndReportsItsTime() {
     leave("/mnt/standby", Kind.STANDBY, NOW.minusSeconds(3), NOW.plusSeconds(57));
     Check check = onlyCheck();
     assertThat(check.name()).isEqualTo("copies:standby");
@@ -48,7 +48,7 @@ class CopyReportTest {
   }
 
   @Test
-  void aStandbyThatNobodyFollowsWarnsAfterAMinute() {
+  void aStandbyThatIsNotRunningWarnsAfterAMinute() {
     leave("/mnt/a", Kind.STANDBY, NOW.minusSeconds(62), NOW.minusSeconds(2));
     leave("/mnt/b", Kind.STANDBY, NOW.minusSeconds(1), NOW.plusSeconds(59));
     Check check = onlyCheck();
@@ -59,7 +59,7 @@ class CopyReportTest {
   }
 
   @Test
-  void aServerThatComesBackBesideItsSuccessorIsToldSo() throws Exception {
+  void aServerWarnsIfItsStandbyHasTakenOver() throws Exception {
     Path original = data.resolve("original");
     Path standby = data.resolve("standby");
     serve(original);
@@ -86,7 +86,7 @@ class CopyReportTest {
   }
 
   @Test
-  void aFollowerThatWasStoppedInOrderIsNotMissed() {
+  void aCleanlyStoppedStandbyCausesNoWarning() {
     leave("/mnt/standby", Kind.STANDBY, NOW.minusSeconds(5), NOW.plusSeconds(55));
     leave("/mnt/standby", Kind.STANDBY, NOW.minus(Duration.ofDays(2)), null);
     Check check = onlyCheck();
@@ -96,13 +96,13 @@ class CopyReportTest {
   }
 
   @Test
-  void whoOnceCopiedByHandIsNeverRemindedOfIt() {
+  void aManualBackupIsNeverOverdue() {
     leave("/backup/once", Kind.BACKUP, NOW.minus(Duration.ofDays(900)), null);
     assertThat(onlyCheck().verdict()).isEqualTo(Verdict.PASS);
   }
 
   @Test
-  void aNightlyCopyThatIsOverdueWarns() {
+  void anOverdueNightlyBackupWarns() {
     leave("/backup/nightly", Kind.BACKUP, NOW.minus(Duration.ofHours(31)), NOW.minusSeconds(1));
     leave("/backup/by-hand", Kind.BACKUP, NOW.minusSeconds(9), null);
     Check check = onlyCheck();
@@ -112,7 +112,7 @@ class CopyReportTest {
   }
 
   @Test
-  void ofCopiesThatHaveTheirDateInTheirNameTheNewestAreNoted() {
+  void onlyTheNewestOfManyDatedBackupsAreTracked() {
     leave("/mnt/standby", Kind.STANDBY, NOW.minus(Duration.ofDays(99)), NOW);
     for (int day = 0; day < 30; day++) {
       leave("/backup/" + day, Kind.BACKUP, NOW.minus(Duration.ofDays(30 - day)), null);
@@ -125,7 +125,7 @@ class CopyReportTest {
   }
 
   @Test
-  void aNoteThatCannotBeWrittenIsSaidOnce() throws Exception {
+  void aStatusFileThatCannotBeWrittenIsReportedOnce() throws Exception {
     Files.createFile(data.resolve(CopyStatusFiles.DIRECTORY));
     leave("/backup", Kind.BACKUP, NOW, null);
     leave("/backup", Kind.BACKUP, NOW, null);
@@ -134,7 +134,7 @@ class CopyReportTest {
   }
 
   @Test
-  void whatIsNoNoteIsPassedOver() throws Exception {
+  void invalidStatusFilesAreIgnored() throws Exception {
     leave("/backup", Kind.BACKUP, NOW, null);
     Path directory = data.resolve(CopyStatusFiles.DIRECTORY);
     Files.writeString(directory.resolve("a.json"), "{\"kind\":\"of a later version\"}");

@@ -30,7 +30,7 @@ class HealthMessagesTest {
     "1234000000,    PASS, OK,      1.2 GB of disk space is free.",
     "120999000000,  PASS, OK,      120 GB of disk space is free."
   })
-  void freeSpaceIsInUnitsThatPeopleKnow(long bytes, Verdict verdict, State state, String words) {
+  void freeSpaceIsShownInReadableUnits(long bytes, Verdict verdict, State state, String words) {
     assertThat(HealthMessages.of(check("disk:free", verdict, "x", new Observed(bytes, "bytes"))))
         .isEqualTo(new Finding("disk", state, words));
   }
@@ -80,7 +80,7 @@ class HealthMessagesTest {
   }
 
   @Test
-  void aStandbySaysHowFarItIs() {
+  void aStandbyReportsItsLastUpdate() {
     Path copy = Path.of("/s");
     Instant late = NOW.minusSeconds(90);
     assertThat(copies(new CopyStatus(copy, Kind.STANDBY, late, NOW.plusSeconds(60))))
@@ -108,7 +108,7 @@ class HealthMessagesTest {
   }
 
   @Test
-  void clicksAreRecordedRefusedOrNotWanted() {
+  void describesClickRecordingAsActiveFailingOrDisabled() {
     assertThat(HealthMessages.clicks(true, 0, 1).message())
         .isEqualTo("Clicks are recorded. Their details are kept for 1 day.");
     assertThat(HealthMessages.clicks(true, 0, 0).message()).isEqualTo("Clicks are recorded.");

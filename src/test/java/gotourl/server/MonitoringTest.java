@@ -67,7 +67,7 @@ class MonitoringTest {
   }
 
   @Test
-  void healthIsGoodOnAGoodDisk() throws Exception {
+  void healthChecksPassOnAWorkingDisk() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir, "-admin", "127.0.0.1:0")) {
       HttpResponse<String> answer = get(admin(server), "/-/health");
       assertThat(answer.body()).contains("\"store:saving\":[{\"status\":\"pass\"");
@@ -77,7 +77,7 @@ class MonitoringTest {
   }
 
   @Test
-  void anAdministratorReadsOfHealthAndSettingsWithoutAnAdminListener() throws Exception {
+  void anAdminSeesHealthAndSettingsWithoutAnAdminListener() throws Exception {
     String data = dir.resolve("data").toString();
     try (GotoProcess server = GotoProcess.serve(dir, "-file", data, "-bin-days", "7")) {
       String secret = Files.readString(dir.resolve("data").resolve("admin-secret")).strip();
@@ -96,7 +96,7 @@ class MonitoringTest {
   }
 
   @Test
-  void anAdminAddressThatIsTakenIsOneLine() throws Exception {
+  void anAdminAddressInUseGivesAOneLineError() throws Exception {
     try (GotoProcess first = GotoProcess.serve(dir, "-admin", "127.0.0.1:0");
         GotoProcess second =
             GotoProcess.start(
@@ -111,7 +111,7 @@ class MonitoringTest {
   }
 
   @Test
-  void requestsAreLoggedAndTheLastOnesBeforeAStopToo() throws Exception {
+  void requestsAreLoggedIncludingTheLastOnesBeforeShutdown() throws Exception {
     try (GotoProcess server =
         GotoProcess.serve(dir, "-access-log", "access.log", "-access-log-format", "json")) {
       get(server.address(), "/none");
@@ -131,7 +131,7 @@ class MonitoringTest {
   }
 
   @Test
-  void theLogIsJsonIfThatIsWanted() throws Exception {
+  void theLogCanBeJson() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir, "-log", "json")) {
       server.err().await(line -> line.contains("\"message\":\"listening on 127.0.0.1:"));
       assertThat(server.terminate().exitCode()).isZero();
@@ -142,7 +142,7 @@ class MonitoringTest {
   }
 
   @Test
-  void theLogSaysNoLessThanIsWanted() throws Exception {
+  void theLogLevelFiltersMessages() throws Exception {
     String data = dir.resolve("data").toString();
     try (GotoProcess server = GotoProcess.serve(dir, "-file", data)) {
       assertThat(server.terminate().exitCode()).isZero();

@@ -18,7 +18,7 @@ class PrivateFilesTest {
   @TempDir Path dir;
 
   @Test
-  void whatIsWrittenIsReadBackAndReplacesWhatWasThere() throws IOException {
+  void writtenContentIsReadBackAndReplacesTheOldContent() throws IOException {
     PrivateFiles files = new PrivateFiles(dir.resolve("acme"));
     assertThat(files.names()).isEmpty();
     files.write("a", "one\n");
@@ -34,7 +34,7 @@ class PrivateFilesTest {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
-  void onlyTheOwnerReadsThemAlsoInADirectoryThatWasThere() throws IOException {
+  void filesAreOwnerOnlyEvenInAnExistingDirectory() throws IOException {
     Path made = Files.createDirectory(dir.resolve("acme"));
     Files.setPosixFilePermissions(made, PosixFilePermissions.fromString("rwxr-xr-x"));
     new PrivateFiles(made).write("a", "secret");
@@ -55,7 +55,7 @@ class PrivateFilesTest {
   }
 
   @Test
-  void aFileInThePlaceOfTheDirectoryIsAnErrorAndStays() throws IOException {
+  void aFileInPlaceOfTheDirectoryIsAnErrorAndIsKept() throws IOException {
     Path file = Files.writeString(dir.resolve("acme"), "mine");
     PrivateFiles files = new PrivateFiles(file);
     assertThatExceptionOfType(IOException.class).isThrownBy(files::names);

@@ -20,7 +20,7 @@ class ReloadOnSignalTest {
   private final List<String> seen = new ArrayList<>();
 
   @Test
-  void aRequestIsCompleteWhenEveryPartWasReadAgainAlsoIfOneFails() throws IOException {
+  void aRequestCompletesAfterAllPartsReloadEvenIfOneFails() throws IOException {
     Path file = Files.createFile(dir.resolve("reload"));
     reload(
         new ReloadOnSignal.Part("one", () -> seen.add("one " + Files.exists(file))),
@@ -44,7 +44,7 @@ class ReloadOnSignalTest {
   }
 
   @Test
-  void aServerWithoutADirectoryForItReloadsAllTheSame() {
+  void reloadsWithoutARuntimeDirectory() {
     for (ReloadRequest none : List.of(ReloadRequest.in(null), ReloadRequest.in(""))) {
       ReloadOnSignal.reload(
           List.of(new ReloadOnSignal.Part("one", () -> seen.add("one"))), NOBODY, none);
@@ -53,7 +53,7 @@ class ReloadOnSignalTest {
   }
 
   @Test
-  void ofSeveralDirectoriesTheFirstCounts() {
+  void usesTheFirstOfSeveralDirectories() {
     assertThat(ReloadRequest.in("/run/a:/run/b").file()).isEqualTo(Path.of("/run/a/reload"));
   }
 

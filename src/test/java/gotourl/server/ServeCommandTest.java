@@ -60,7 +60,7 @@ class ServeCommandTest {
   @TempDir Path dir;
 
   @Test
-  void itSaysWhereItListensOnceItAccepts() throws Exception {
+  void printsItsAddressOnceItAcceptsConnections() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir, "-host", "https://go.localhost")) {
       assertThat(server.out().all()).containsExactly("Server listening at https://go.localhost");
       String port = server.address().substring(server.address().lastIndexOf(':') + 1);
@@ -71,7 +71,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aMissingDataDirectoryIsMadeAndLoggedOnce() throws Exception {
+  void aMissingDataDirectoryIsCreatedAndLoggedOnce() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir)) {
       server.err().await(line -> line.contains("created the data directory"));
       assertThat(dir.resolve("goto-data")).isDirectory();
@@ -85,7 +85,7 @@ class ServeCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"TERM", "INT"})
-  void aSignalEndsItWithZeroAndTheLogSaysSo(String signal) throws Exception {
+  void aSignalStopsTheServerWithExitCode0AndIsLogged(String signal) throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir)) {
       assertThat(server.signal(signal).exitCode()).isZero();
       assertThat(server.err().all()).anyMatch(line -> line.endsWith("cli: stopping"));
@@ -95,7 +95,7 @@ class ServeCommandTest {
 
   /** As logrotate sends it, when no access log is written any more. */
   @Test
-  void aHangUpNeverEndsAServerThatNoTerminalRuns() throws Exception {
+  void sighupNeverStopsAServerWithoutATerminal() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir)) {
       server.signal("HUP");
       server.err().await(line -> line.endsWith("SIGHUP: there is nothing to reload"));
@@ -105,7 +105,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aHangUpDuringTheStartIsHandledAfterIt() throws Exception {
+  void sighupDuringStartupIsHandledAfterwards() throws Exception {
     // The start waits for this pipe, which it reads after it has opened the data directory.
     Path blocklist = dir.resolve("blocklist");
     assertThat(new ProcessBuilder("mkfifo", blocklist.toString()).start().waitFor()).isZero();
@@ -124,7 +124,7 @@ class ServeCommandTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void theHangUpOfItsTerminalEndsItInOrder() throws Exception {
+  void sighupFromItsTerminalStopsTheServerCleanly() throws Exception {
     try (GotoProcess terminal = GotoProcess.serve(GotoProcess.inTerminal(""), dir)) {
       String pid = Files.readString(dir.resolve("goto-data/LOCK")).strip();
       GotoProcess.signal("HUP", Long.parseLong(pid));
@@ -134,7 +134,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void whatIsRefusedIsOneLineFromTheServer() throws Exception {
+  void aRefusedRequestGivesAOneLineError() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir)) {
       for (List<String> words :
           List.of(List.of("add", "javascript:alert(1)"), List.of("get", "none"))) {
@@ -149,7 +149,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aSecondServerOnTheSameDataIsToldWhoHasIt() throws Exception {
+  void aSecondServerOnTheSameDirectoryReportsWhichProcessHasIt() throws Exception {
     try (GotoProcess first = GotoProcess.serve(dir)) {
       try (GotoProcess second = GotoProcess.start(dir, "-http", "127.0.0.1:0")) {
         assertThat(refusal(second)).contains(Long.toString(first.pid()));
@@ -166,7 +166,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aTakenPortIsOneLine() throws Exception {
+  void aPortInUseGivesAOneLineError() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         GotoProcess server = GotoProcess.start(dir, "-http", "127.0.0.1:" + taken.getLocalPort())) {
       assertThat(refusal(server))
@@ -177,7 +177,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void severalListenersAreSaidOneByOneAndServeTheSameLinks() throws Exception {
+  void severalListenersAreEachPrintedAndServeTheSameLinks() throws Exception {
     X509Bundle certificate = certificate();
     write(certificate);
     try (GotoProcess server = GotoProcess.serve(dir, tls("-https-redirect", "127.0.0.1:0"))) {
@@ -190,7 +190,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aHangupHasItTakeTheNewCertificateAndGoOn() throws Exception {
+  void sighupLoadsTheNewCertificateAndKeepsServing() throws Exception {
     write(certificate());
     try (GotoProcess server = GotoProcess.serve(dir, tls("-hsts", "60"))) {
       String tls = server.err().await(line -> line.contains("listening for TLS on "));
@@ -203,7 +203,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aCertificateThatIsOfNoUseIsOneLine() throws Exception {
+  void anUnusableCertificateGivesAOneLineError() throws Exception {
     write(certificate());
     Files.writeString(dir.resolve("key.pem"), certificate().getPrivateKeyPEM());
     try (GotoProcess server = GotoProcess.start(dir, tls("-http", "127.0.0.1:0"))) {
@@ -217,7 +217,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aBlockedHostIsNotLinkedToOnceItsFileSaysSo() throws Exception {
+  void aHostIsBlockedOnceItIsAddedToTheBlocklist() throws Exception {
     Files.writeString(dir.resolve("blocked"), "# nobody yet\n");
     try (GotoProcess server = GotoProcess.serve(dir, "-blocklist", "blocked")) {
       String code = linkOn(server);
@@ -237,7 +237,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void linksToBlockedHostsAreNotBroughtInEither() throws Exception {
+  void linksToBlockedHostsAreNotImported() throws Exception {
     Files.writeString(dir.resolve("blocked"), "example.com\n");
     Files.writeString(dir.resolve("links.json"), JSON);
     try (GotoProcess program =
@@ -249,7 +249,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aListOfBlockedHostsThatIsOfNoUseIsOneLine() throws Exception {
+  void anInvalidBlocklistGivesAOneLineError() throws Exception {
     Files.writeString(dir.resolve("blocked"), "http://example.com/\n");
     try (GotoProcess server =
         GotoProcess.start(dir, "-http", "127.0.0.1:0", "-blocklist", "blocked")) {
@@ -272,7 +272,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aDirectoryThatCannotBeMadeIsOneLine() throws Exception {
+  void aDirectoryThatCannotBeCreatedGivesAOneLineError() throws Exception {
     Files.writeString(dir.resolve("file"), "");
     try (GotoProcess server =
         GotoProcess.start(dir, "-http", "127.0.0.1:0", "-file", "file/data")) {
@@ -281,7 +281,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aDirectoryOfOtherFilesIsOneLine() throws Exception {
+  void aDirectoryWithOtherFilesGivesAOneLineError() throws Exception {
     Files.createDirectory(dir.resolve("letters"));
     Files.writeString(dir.resolve("letters/letter.txt"), "dear");
     try (GotoProcess server = GotoProcess.start(dir, "-http", "127.0.0.1:0", "-file", "letters")) {
@@ -290,7 +290,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aDirectoryThatMayOnlyBeReadIsOneLineAndLeftAlone() throws Exception {
+  void aReadOnlyDirectoryGivesAOneLineErrorAndIsLeftAlone() throws Exception {
     String code = addLinkAndStop();
     Path data = dir.resolve("goto-data");
     List<String> before = names(data);
@@ -307,7 +307,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aLossIsRefusedByNameUntilItIsAcceptedAndThenNoMore() throws Exception {
+  void aMissingSegmentBlocksStartupUntilTheLossIsAcceptedOnce() throws Exception {
     String first = addLinkAndStop();
     String lost = addLinkAndStop();
     String last = addLinkAndStop();
@@ -326,7 +326,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void otherCaseFoldingThanTheStoreWasCreatedWithIsOneLine() throws Exception {
+  void aCaseFoldingMismatchGivesAOneLineError() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir)) {
       assertThat(server.terminate().exitCode()).isZero();
     }
@@ -336,7 +336,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aFileOfTheOriginalInsteadOfADirectoryIsAnsweredWithTheCommand() throws Exception {
+  void aLegacyFileGivenAsTheDirectorySuggestsTheImportCommand() throws Exception {
     Files.write(dir.resolve("store.gob"), GOB);
     Files.writeString(dir.resolve("my links.json"), JSON);
     try (GotoProcess server = GotoProcess.start(dir, "-file", "store.gob")) {
@@ -348,7 +348,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void aFileOfTheOriginalThatLiesAboutIsHintedAtWhileTheDataIsNew() throws Exception {
+  void aNearbyLegacyFileIsMentionedOnlyOnTheFirstStart() throws Exception {
     Files.write(dir.resolve("store.gob"), GOB);
     try (GotoProcess server = GotoProcess.serve(dir, "-file", "data")) {
       server.err().await(line -> line.endsWith("goto import store.gob -file data"));
@@ -361,7 +361,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void theCommandThatTheHintNamesBringsTheLinksIn() throws Exception {
+  void theSuggestedCommandImportsTheLinks() throws Exception {
     Files.write(dir.resolve("store.gob"), GOB);
     for (String counts : List.of("1 links added, 0 already", "0 links added, 1 already")) {
       try (GotoProcess program =
@@ -380,14 +380,14 @@ class ServeCommandTest {
   }
 
   @Test
-  void aFileOfNoKnownFormatIsOneLine() throws Exception {
+  void aFileInAnUnknownFormatGivesAOneLineError() throws Exception {
     try (GotoProcess program = importing("no links in here\n")) {
       assertThat(refusal(program)).contains("links.json");
     }
   }
 
   @Test
-  void refusedRowsAreNamedAndTheImportStillSucceeds() throws Exception {
+  void refusedRowsAreReportedAndTheImportStillSucceeds() throws Exception {
     try (GotoProcess program =
         importing(JSON + "{\"Key\":\"bad\",\"URL\":\"javascript:alert(1)\"}\n")) {
       assertThat(program.exitCode()).isZero();
@@ -398,7 +398,7 @@ class ServeCommandTest {
   }
 
   @Test
-  void underAHostForOthersAddingTakesASecretByDefault() throws Exception {
+  void addingRequiresAnApiKeyByDefaultOnAPublicHost() throws Exception {
     try (GotoProcess server = GotoProcess.serve(dir, "-host", "go.example");
         GotoProcess client =
             GotoProcess.start(dir, "add", "http://example.com/", "-host", server.address())) {

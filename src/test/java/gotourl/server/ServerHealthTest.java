@@ -28,7 +28,7 @@ class ServerHealthTest {
   @TempDir Path dir;
 
   @Test
-  void withNothingWrongEverythingPasses() {
+  void allChecksPassOnAHealthyStore() {
     assertThat(checks(new StoreStatus(null, false, 0, 0, 0, 0, 0)))
         .extracting(Check::name, Check::verdict, Check::message)
         .containsExactly(
@@ -38,7 +38,7 @@ class ServerHealthTest {
   }
 
   @Test
-  void savingThatIsRefusedFailsAndSaysSinceWhenAndWhy() {
+  void refusedSavesFailTheCheckWithTheStartTimeAndReason() {
     Check check = check("store:saving", FULL, false, 0);
     assertThat(check.verdict()).isEqualTo(Verdict.FAIL);
     assertThat(check.message()).contains("since 2026-11-23T12:00:00.000Z", "no space left");
@@ -61,7 +61,7 @@ class ServerHealthTest {
 
   /** What a newer version has written is neither to be restored nor to be repaired. */
   @Test
-  void framesOfANewerVersionWarnAndAreNoDamage() {
+  void framesOfANewerVersionWarnButDoNotCountAsDamage() {
     List<Check> checks = checks(new StoreStatus(null, false, 0, 0, 0, 3, 2));
     assertThat(checks)
         .filteredOn(check -> check.verdict() != Verdict.PASS)
@@ -76,7 +76,7 @@ class ServerHealthTest {
   }
 
   @Test
-  void aDiskThatDoesNotAnswerWarns() {
+  void anUnresponsiveDiskWarns() {
     List<Check> checks =
         new ServerHealth(
                 "1",

@@ -31,7 +31,7 @@ class CassandraNodesTest {
   }
 
   @Test
-  void nodesOfOnesOwnFailAndComeBack(@TempDir Path directory) throws IOException {
+  void dedicatedNodesCanBeKilledFrozenAndRecovered(@TempDir Path directory) throws IOException {
     try (CassandraNodes nodes = CassandraNodes.start(directory)) {
       assertThat(nodes.addresses()).hasSize(3).doesNotContainAnyElementsOf(CassandraNodes.shared());
       InetSocketAddress killed = nodes.addresses().get(1);

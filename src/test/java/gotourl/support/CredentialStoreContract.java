@@ -51,7 +51,7 @@ public abstract class CredentialStoreContract {
   }
 
   @Test
-  void whoShowsASecretIsWhoItWasMadeFor() throws Exception {
+  void anApiKeyAuthenticatesAsItsCredential() throws Exception {
     CredentialLimits limits = new CredentialLimits(Set.of("go.example"), Set.of("shop"), 10);
     ApiKey secret = make(new NewCredential("shop", Set.of(Scope.CREATE), limits, null));
     for (CredentialStore each : List.of(store, reopen())) {
@@ -67,7 +67,7 @@ public abstract class CredentialStoreContract {
   }
 
   @Test
-  void anExpiredSecretLetsNobodyInFromThatMomentOn() throws Exception {
+  void anApiKeyIsRejectedFromTheMomentItExpires() throws Exception {
     Instant expires = now.plusSeconds(60);
     ApiKey secret =
         make(new NewCredential("a", Set.of(Scope.READ), CredentialLimits.NONE, expires));
@@ -83,7 +83,7 @@ public abstract class CredentialStoreContract {
   }
 
   @Test
-  void aRevokedSecretLetsNobodyInFromTheAcknowledgementOn() throws Exception {
+  void anApiKeyIsRejectedOnceItsRevocationIsAcknowledged() throws Exception {
     ApiKey secret = make("a");
     ApiKey other = make("b");
     assertThat(join(store.revoke(1))).isInstanceOf(CredentialStore.Gone.class);
@@ -97,7 +97,7 @@ public abstract class CredentialStoreContract {
   }
 
   @Test
-  void whoHadARevokedSecretStaysKnown() throws Exception {
+  void aRevokedApiKeyIsRemembered() throws Exception {
     Instant made = now;
     make("anna");
     make("shop");
@@ -109,7 +109,7 @@ public abstract class CredentialStoreContract {
   }
 
   @Test
-  void noNumberIsGivenTwice() throws Exception {
+  void noNumberIsAssignedTwice() throws Exception {
     make("a");
     make("b");
     join(store.revoke(2));
@@ -121,7 +121,7 @@ public abstract class CredentialStoreContract {
   }
 
   @Test
-  void changesAtTheSameTimeKnowOfEachOther() {
+  void concurrentChangesSeeEachOther() {
     List<CompletionStage<ApiKeyService.CreateOutcome>> making = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       making.add(secrets(store).create(request("n" + i)));
@@ -139,7 +139,7 @@ public abstract class CredentialStoreContract {
   }
 
   @Test
-  void aSecretBelongsToItsLastCredentialOnly() {
+  void anApiKeyBelongsOnlyToItsLatestCredential() {
     ApiKey secret = ApiKey.random(random);
     join(store.add(request("a"), secret.hash()));
     join(store.add(request("b"), secret.hash()));
@@ -149,7 +149,7 @@ public abstract class CredentialStoreContract {
   }
 
   @Test
-  void ofTheOperatorsSecretsOnlyTheLastIsInForce() throws Exception {
+  void onlyTheLatestAdminSecretIsActive() throws Exception {
     ApiKey other = make("other");
     ApiKey first = ApiKey.random(random);
     ApiKey second = ApiKey.random(random);
@@ -170,7 +170,7 @@ public abstract class CredentialStoreContract {
 
   /** So that no start brings it back; one that another took the place of may return. */
   @Test
-  void anAdminSecretThatSomebodyRevokedIsBarredAndNoOther() throws Exception {
+  void onlyAnExplicitlyRevokedAdminSecretIsBarred() throws Exception {
     ApiKey replaced = ApiKey.random(random);
     ApiKey leaked = ApiKey.random(random);
     join(secrets(store).replaceAdminSecret(replaced));
@@ -188,7 +188,7 @@ public abstract class CredentialStoreContract {
 
   /** Then a start makes one, also where all secrets came from another server. */
   @Test
-  void itIsKnownWhetherNobodyCanDoEverything() throws Exception {
+  void reportsWhetherAnAdminCredentialExists() throws Exception {
     assertThat(secrets(store).hasNoAdmin()).isTrue();
     join(store.adopt(elsewhere(5, Scope.READ, null)));
     assertThat(secrets(store).hasNoAdmin()).isTrue();
@@ -222,7 +222,7 @@ public abstract class CredentialStoreContract {
   }
 
   @Test
-  void leftOutNumbersAreNeverGiven() throws Exception {
+  void skippedNumbersAreNeverAssigned() throws Exception {
     join(store.skipNumbers(10));
     join(store.skipNumbers(4));
     assertThat(store.nextNumber()).isEqualTo(10);
@@ -234,7 +234,7 @@ public abstract class CredentialStoreContract {
   }
 
   @Test
-  void theLastUsesOfValidSecretsAreKept() throws Exception {
+  void theLastUsesOfValidApiKeysAreKept() throws Exception {
     make("a");
     make("b");
     make("c");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class JsonSchemaTest {
 
   @Test
-  void everyKeywordFindsWhatIsAgainstIt() {
+  void everyKeywordDetectsViolations() {
     holds("{'type':'string'}", "'a'", "1", "null", "{}", "[]", "true");
     holds("{'type':['integer','null']}", "null", "'a'", "1.5");
     holds("{'type':'integer'}", "1E+2", "1e-1");
@@ -32,7 +32,7 @@ class JsonSchemaTest {
   }
 
   @Test
-  void aKeywordThatIsNotKnownIsAFailure() {
+  void anUnknownKeywordFails() {
     assertThatThrownBy(() -> faults("{'pattern':'a'}", "'a'"))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("pattern");

@@ -184,13 +184,13 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void anUnknownKeyIsAbsent() {
+  void anUnknownCodeIsAbsent() {
     assertThat(look(key("a"))).isEqualTo(Peek.Absent.ABSENT);
     assertThat(join(store.find(key("a")))).isEmpty();
   }
 
   @Test
-  void aNumberLeadsToItsLinkUntilThatIsRemoved() {
+  void aLinkIsFoundByNumberUntilItIsDeleted() {
     Link first = added(store.add(key("a"), "http://a/"));
     Link second = added(store.add(key("b"), "http://b/"));
     Link changed = saved(store.replace(key("a"), 1, "http://c/"));
@@ -205,7 +205,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aSimilarCodeLeadsToTheOnlyLinkThatFits() {
+  void aSimilarCodeResolvesToTheOnlyMatchingLink() {
     Link menu = added(store.add(key("menu"), "http://a/"));
     Link report = added(store.add(key("Annual-Report"), "http://b/"));
     Link sun = added(store.add(key("\u2600\uFE0F"), "http://c/"));
@@ -219,7 +219,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void ofSeveralSimilarCodesNoneIsMeant() {
+  void anAmbiguousSimilarCodeMatchesNothing() {
     Link menu = added(store.add(key("Menu"), "http://a/"));
     added(store.add(key("MENU"), "http://b/"));
     assertThat(similar(key("menu"))).isEmpty();
@@ -241,7 +241,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aTakenKeyKeepsItsTarget() {
+  void aTakenCodeKeepsItsTarget() {
     Link holder = added(store.add(key("a"), "http://a/"));
     assertThat(join(store.add(key("a"), "http://b/"))).isEqualTo(new Taken(holder));
     assertThat(look(key("a"))).isEqualTo(new Peek.Found(holder));
@@ -253,7 +253,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void whatWasMadeUnderARetryKeyIsRemembered() {
+  void aLinkCreatedWithAnIdempotencyKeyIsRemembered() {
     IdempotencyKey retry = new IdempotencyKey(1, 2, 3);
     assertThat(join(store.recall(retry))).isInstanceOf(Recalled.Unknown.class);
     Link link = added(store.add(key("a"), LinkContent.to("http://a/"), under(retry)));
@@ -269,7 +269,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void whatWasNotMadeIsNotRemembered() {
+  void theIdempotencyKeyOfAFailedAddIsNotRemembered() {
     added(store.add(key("a"), "http://a/"));
     IdempotencyKey retry = new IdempotencyKey(1, 2, 3);
     assertThat(join(store.add(key("a"), LinkContent.to("http://b/"), under(retry))))
@@ -278,7 +278,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void numbersRiseAndAreNeverUsedTwice() {
+  void numbersIncreaseAndAreNeverReused() {
     long last = -1;
     for (int i = 0; i < 10; i++) {
       Link link = added(store.add(key("k" + i), "http://a/"));
@@ -302,8 +302,8 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aLinkSaysWhatItsDraftSays() {
-    Random random = new Random(Seed.next("aLinkSaysWhatItsDraftSays"));
+  void aLinkHasTheContentThatWasSaved() {
+    Random random = new Random(Seed.next("aLinkHasTheContentThatWasSaved"));
     LinkContent first = RandomLinkContent.of(random, "http://a/");
     Link link = added(store.add(key("a"), first));
     assertThat(link.content()).isEqualTo(first);
@@ -362,7 +362,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void whatIsNotThereHasNoHistory() {
+  void aMissingLinkHasNoHistory() {
     assertThat(Listings.page(store.history(key("a"))).links()).isEmpty();
     added(store.add(key("a"), "http://a/"));
     join(store.remove(key("a"), ANY));
@@ -382,7 +382,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aRemovedLinkIsGoneAndItsKeyMayBeUsedAgain() {
+  void aDeletedLinkIsGoneAndItsCodeCanBeReused() {
     Link link = added(store.add(key("a"), "http://a/"));
     assertThat(join(store.remove(key("a"), 1))).isEqualTo(new Deleted(link));
     assertThat(look(key("a"))).isEqualTo(Peek.Absent.ABSENT);
@@ -392,7 +392,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aPurgedLinkIsGoneAndItsKeyIsFree() {
+  void aPurgedLinkIsGoneAndItsCodeIsFree() {
     added(store.add(key("a"), "http://a/"));
     Link link = saved(store.replace(key("a"), 1, "http://b/"));
     assertThat(join(store.purge(key("a")))).isEqualTo(new Deleted(link));
@@ -403,7 +403,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void whatIsMissingIsNeitherReplacedNorRemoved() {
+  void aMissingLinkCannotBeReplacedOrDeleted() {
     assertThat(join(store.replace(key("a"), ANY, "http://a/"))).isEqualTo(new Missing());
     assertThat(join(store.remove(key("a"), ANY))).isEqualTo(new Missing());
   }
@@ -486,7 +486,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void linksAreFoundByWhoSaidWhatTheySay() {
+  void linksAreFilteredByAuthor() {
     added(store.add(key("nobodys"), "http://a/"));
     Link ofTwo =
         added(
@@ -502,7 +502,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void linksAreListedByTheBeginningOfTheirCode() {
+  void linksAreFilteredByCodePrefix() {
     Link shortest = added(store.add(key("s"), "http://a/"));
     Link sale = added(store.add(key("Sale"), "http://b/"));
     Link summer = added(store.add(key("summer-sale"), "http://c/"));
@@ -543,7 +543,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void whichLinksInviteRobotsIsKnownThroughEveryChange() {
+  void crawlableLinksAreTrackedThroughEveryChange() {
     DomainKey other = made("d.example", false).domain();
     assertThat(store.hasCrawlable(0)).isFalse();
     assertThat(crawlable(0)).isEmpty();
@@ -587,14 +587,14 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void noLinkIsMadeInADomainThatThereIsNot() {
+  void aLinkCannotBeCreatedInAnUnknownDomain() {
     assertThat(join(store.add(key(new DomainKey(1, false), "abc"), "http://a/")))
         .isInstanceOf(LinkStore.Unsaved.class);
     assertThat(store.size()).isZero();
   }
 
   @Test
-  void aDomainIsMadeChangedAndRemoved() {
+  void aDomainIsCreatedChangedAndDeleted() {
     NamedDomain made = made("d.example", true);
     assertThat(made.domain().foldsCase()).isTrue();
     assertThat(store.domains().current().forHost("D.Example.:80")).isEqualTo(made);
@@ -656,7 +656,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aLinkThatLeadsToAHostIsFoundByItsTargetAndByItsRules() {
+  void theHostFilterMatchesTargetsAndRules() {
     Link below = added(store.add(key("a"), "https://www.evil.example/x"));
     added(store.add(key("b"), "https://example.org/evil.example"));
     added(store.add(key("c"), "https://notevil.example/"));
@@ -674,7 +674,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void linksOfATimeAreListed() {
+  void linksAreFilteredByCreationTime() {
     Link link = added(store.add(key("a"), "http://a/"));
     Instant made = link.created();
     assertThat(passing(new CreatedBetween(made, Instant.MAX))).containsExactly(link);
@@ -684,7 +684,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aLinkIsFollowedAsOftenAsItMayAndNoMore() {
+  void aLinkCanBeVisitedExactlyUpToItsLimit() {
     Link link = added(store.add(key("a"), on(LinkSettings.NONE.withMaxVisits(2))));
     assertThat(store.visits(link.number())).isZero();
     assertThat(join(store.countVisit(key("a"), link.number()))).isEqualTo(new VisitCounted(1));
@@ -710,7 +710,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void theNextLinkUnderAKeyHasVisitsOfItsOwn() {
+  void aNewLinkWithAReusedCodeHasItsOwnVisitCount() {
     Link first = added(store.add(key("a"), on(LinkSettings.NONE.withMaxVisits(1))));
     assertThat(join(store.countVisit(key("none"), first.number()))).isEqualTo(new Missing());
     join(store.countVisit(key("a"), first.number()));
@@ -724,7 +724,7 @@ public abstract class LinkStoreContract {
 
   @Test
   @org.junit.jupiter.api.Tag("slow")
-  void ofSixtyFourWhoRaceForTheLastVisitOfALinkOneGetsIt() throws Exception {
+  void exactlyOneOf64RacingVisitorsGetsTheLastVisit() throws Exception {
     List<Link> links = new ArrayList<>();
     for (int i = 0; i < rounds(1_000); i++) {
       links.add(added(store.add(key("last" + i), on(LinkSettings.NONE.withMaxVisits(1)))));
@@ -760,7 +760,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void linksOfAStateAreListed() {
+  void linksAreFilteredByState() {
     Link plain = added(store.add(key("a"), "http://a/"));
     Instant made = plain.created();
     Link off = added(store.add(key("b"), on(LinkSettings.NONE.withEnabled(false))));
@@ -811,7 +811,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void ofLinksThatComeGoAndChangeBetweenPagesNoneIsListedTwiceAndNoneIsLeftOut() {
+  void changesBetweenPagesNeverDuplicateOrSkipALink() {
     Random random = new Random(Seed.next("LinkStoreContract"));
     for (Order order : Order.values()) {
       for (LinkFilter filter : List.of(LinkFilter.ALL, LEADING_TO_T)) {
@@ -855,7 +855,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aLinkHasTheTagsThatItsDraftNamesAsTheyWereFirstSpelled() {
+  void aLinkHasItsTagsInTheirOriginalSpelling() {
     Link link = added(store.add(key("a"), tagged("http://a/", "Shop", "b")));
     assertThat(link.metadata().tags()).isEqualTo(TagCounts.tags("b", "shop"));
     Link other = added(store.add(key("b"), tagged("http://b/", "SHOP")));
@@ -867,7 +867,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void howManyLinksHaveATagIsKnownThroughEveryChange() {
+  void tagCountsStayCorrectThroughEveryChange() {
     join(store.add(key("a"), tagged("http://a/", "x", "y")));
     join(store.add(key("a"), tagged("http://taken/", "never")));
     join(store.replace(key("none"), ANY, tagged("http://missing/", "never")));
@@ -892,7 +892,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aRenamedTagIsSoInAllItsLinksAndTheirHistories() {
+  void renamingATagAppliesToAllItsLinksAndTheirHistories() {
     Link first = added(store.add(key("a"), tagged("http://a/", "old", "x")));
     join(store.replace(key("a"), ANY, tagged("http://a/", "old")));
     assertThat(join(store.tags().rename(name("OLD"), name("new"))))
@@ -924,7 +924,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aDeletedTagIsInNoLinkAndItsNameIsFree() {
+  void aDeletedTagIsRemovedFromAllLinksAndItsNameIsFree() {
     join(store.add(key("a"), tagged("http://a/", "x", "y")));
     assertThat(join(store.tags().delete(name("X"))))
         .isInstanceOfSatisfying(
@@ -971,7 +971,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void theEndOfTheLastRangeCanBeGivenBack() {
+  void theEndOfTheLastRangeCanBeReleased() {
     join(store.claim(3, 0, 10));
     assertThat(join(store.release(3, 4, 10))).isEqualTo(new Range(4, 4));
     assertThat(join(store.claim(3, 0, 1))).isEqualTo(new Range(4, 5));
@@ -980,7 +980,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aFoldingStoreTakesCodesAsOneWhateverTheirCase() throws Exception {
+  void aCaseFoldingStoreIgnoresTheCaseOfCodes() throws Exception {
     try (LinkStore folding = create(true)) {
       assertThat(folding.domain().foldsCase()).isTrue();
       LinkKey upper = key(folding.domain(), "ABC");
@@ -1008,7 +1008,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aLinkKeepsAllThatItHasWhenItsCodeChanges() {
+  void aLinkKeepsAllItsDataWhenItsCodeChanges() {
     LinkContent draft =
         tagged("http://a/", "News").withSettings(LinkSettings.NONE.withMaxVisits(3));
     Link link = added(store.add(key("a"), draft));
@@ -1028,7 +1028,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void theOldCodeStaysReservedAndLeadsWhereTheLinkDoesThen() {
+  void aPreviousCodeStaysReservedAndFollowsTheCurrentTarget() {
     added(store.add(key("a"), "http://a/"));
     moved("a", "b");
     assertThat(join(store.add(key("a"), "http://other/"))).isEqualTo(new Taken(at("a")));
@@ -1042,7 +1042,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void everyFormerCodeLeadsToTheLinkAndOnlyTheLinkGetsItBack() {
+  void everyPreviousCodeResolvesToItsLinkAndOnlyThatLinkCanReclaimIt() {
     added(store.add(key("a"), "http://a/"));
     Link other = added(store.add(key("other"), "http://other/"));
     moved("a", "b");
@@ -1100,7 +1100,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void formerCodesGoWithTheirLinkOrAlone() {
+  void previousCodesAreDeletedWithTheirLinkOrIndividually() {
     added(store.add(key("a"), "http://a/"));
     moved("a", "b");
     moved("b", "c");
@@ -1114,7 +1114,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aLinkHasNoMoreThanSoManyFormerCodes() {
+  void theNumberOfPreviousCodesIsLimited() {
     added(store.add(key("0"), "http://a/"));
     for (int i = 0; i < LinkMetadata.MAX_PREVIOUS_CODES; i++) {
       moved("" + i, "" + (i + 1));
@@ -1133,7 +1133,7 @@ public abstract class LinkStoreContract {
       new ImportOrigin(5, 3, Optional.of(THEN), Optional.of(THEN.plusSeconds(1)), 2);
 
   @Test
-  void aLinkFromElsewhereKeepsItsNumberItsVersionAndItsTimes() {
+  void anImportedLinkKeepsItsNumberVersionAndTimestamps() {
     LinkContent draft = LinkContent.to("http://a/");
     Link link = added(store.add(key("a"), draft, AddOptions.from(ELSEWHERE)));
     assertThat(link).isEqualTo(new Link(5, 3, key("a"), draft, THEN, THEN.plusSeconds(1)));
@@ -1145,7 +1145,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void linksFromElsewhereKeepTheirNumbersHoweverManyComeAtOnce() {
+  void concurrentlyImportedLinksKeepTheirNumbers() {
     List<CompletionStage<Added>> adding = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
       ImportOrigin origin = new ImportOrigin(5 + 2L * i, 1, Optional.empty(), Optional.empty(), 0);
@@ -1157,7 +1157,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aNumberThatWasGivenAlreadyIsNotGivenAgain() {
+  void anImportedLinkGetsANewNumberIfItsOwnIsTaken() {
     added(store.add(key("a"), LinkContent.to("http://a/"), AddOptions.from(ELSEWHERE)));
     Link second =
         added(store.add(key("b"), LinkContent.to("http://b/"), AddOptions.from(ELSEWHERE)));
@@ -1166,7 +1166,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aNumberFarAheadIsGivenOnceThoseBeforeAreLeftOut() {
+  void aNumberFarAheadIsAssignedOnceEarlierOnesAreSkipped() {
     long far = store.nextNumber() + 50L * LinkStore.MAX_NUMBERS_AHEAD;
     join(store.claim(LinkStore.NUMBERS, far - 1, 1));
     assertThat(store.nextNumber()).isEqualTo(far);
@@ -1176,7 +1176,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void howOftenALinkWasFollowedElsewhereStaysWithIt() {
+  void aLinkKeepsItsImportedVisits() {
     LinkContent draft = LinkContent.to("http://a/");
     Link link =
         added(
@@ -1186,7 +1186,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void whoGoesOnFromAnotherStoreGivesNoneOfItsCodesAgain() throws Exception {
+  void aStoreThatContinuesAnotherNeverReusesItsCodes() throws Exception {
     join(store.claim(7, 0, 100));
     added(store.add(key("a"), "http://a/"));
     Generator generator = store.generator();
@@ -1204,7 +1204,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aStoreThatHasGivenOutCodesKeepsItsOwnSecret() {
+  void aStoreThatHasGeneratedCodesKeepsItsOwnSecret() {
     join(store.claim(7, 0, 1));
     byte[] secret = store.secret();
     byte[] others = store.secret();
@@ -1216,7 +1216,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void aTagNeedsNoLink() {
+  void aTagCanExistWithoutLinks() {
     TagName name = ((TagName.Valid) TagName.parse("News")).name();
     assertThat(join(store.tags().create(name)))
         .isEqualTo(new TagStore.Known(new TagStore.Tag(name, 0)));
@@ -1227,7 +1227,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void theSecretIsThereAndACopy() {
+  void theGeneratorSecretIsReturnedAsADefensiveCopy() {
     byte[] secret = store.secret();
     assertThat(secret).hasSize(CodeGenerator.SECRET_BYTES);
     secret[0]++;
@@ -1235,7 +1235,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void ofAHundredRacingAddsOfOneKeyExactlyOneWins() throws Exception {
+  void exactlyOneOf100RacingAddsOfTheSameCodeWins() throws Exception {
     try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
       CountDownLatch start = new CountDownLatch(1);
       List<Future<CompletionStage<Added>>> racing = new ArrayList<>();
@@ -1262,7 +1262,7 @@ public abstract class LinkStoreContract {
 
   /** PROMISES D14. */
   @Test
-  void whateverEightThreadsDoToOneKeyOneOrderExplainsIt() throws Exception {
+  void operationsOfEightThreadsOnOneCodeAreLinearizable() throws Exception {
     Random random = new Random(Seed.next("LinkStoreContract"));
     try (ExecutorService threads = Executors.newFixedThreadPool(RACING_THREADS)) {
       for (int round = 0; round < rounds(Seed.rounds(50, 5_000)); round++) {
@@ -1299,7 +1299,7 @@ public abstract class LinkStoreContract {
   }
 
   @Test
-  void itBehavesLikeAMap() {
+  void behavesLikeAMap() {
     Random random = new Random(Seed.next("LinkStoreContract"));
     Map<String, String> model = new HashMap<>();
     for (int i = 0; i < rounds(2_000); i++) {

@@ -20,7 +20,7 @@ class OneKeyHistoryTest {
   private final OneKeyHistory history = new OneKeyHistory();
 
   @Test
-  void oneAfterTheOther() {
+  void acceptsASequentialHistory() {
     history.note(1, 2, Peek.Absent.ABSENT);
     history.note(3, 4, new Saved(link(0, 1)));
     history.note(5, 6, new Peek.Found(link(0, 1)));
@@ -34,7 +34,7 @@ class OneKeyHistoryTest {
   }
 
   @Test
-  void whoOverlapsMayComeFirstOrLast() {
+  void acceptsOverlappingOperationsInEitherOrder() {
     history.note(1, 20, new Saved(link(0, 1)));
     history.note(2, 3, new Missing());
     history.note(4, 5, new Peek.Found(link(0, 1)));
@@ -44,7 +44,7 @@ class OneKeyHistoryTest {
   }
 
   @Test
-  void nothingIsSeenAgainAfterTheLinkWas() {
+  void rejectsALinkThatDisappearsAfterItWasSeen() {
     history.note(1, 20, new Saved(link(0, 1)));
     history.note(2, 3, new Peek.Found(link(0, 1)));
     history.note(4, 5, Peek.Absent.ABSENT);
@@ -52,7 +52,7 @@ class OneKeyHistoryTest {
   }
 
   @Test
-  void anAcknowledgedLinkIsNotMissed() {
+  void rejectsAMissedAcknowledgedLink() {
     history.note(1, 2, new Saved(link(0, 1)));
     history.note(3, 4, new Missing());
     history.note(5, 6, new Deleted(link(0, 1)));
@@ -60,7 +60,7 @@ class OneKeyHistoryTest {
   }
 
   @Test
-  void nobodySeesWhatWasReplacedBeforeHeBegan() {
+  void rejectsAStaleRead() {
     history.note(1, 2, new Saved(link(0, 1)));
     history.note(3, 4, new Saved(link(0, 2)));
     history.note(5, 6, new Peek.Found(link(0, 1)));
@@ -68,14 +68,14 @@ class OneKeyHistoryTest {
   }
 
   @Test
-  void nobodySeesWhatIsWrittenAfterHeEnded() {
+  void rejectsAReadOfAFutureWrite() {
     history.note(1, 2, new Peek.Found(link(0, 1)));
     history.note(3, 4, new Saved(link(0, 1)));
     assertWrong();
   }
 
   @Test
-  void twoReadersDoNotDisagreeAboutTheOrder() {
+  void rejectsReadersThatDisagreeAboutTheOrder() {
     history.note(1, 2, new Saved(link(0, 1)));
     history.note(3, 20, new Saved(link(0, 2)));
     history.note(4, 5, new Peek.Found(link(0, 2)));
@@ -84,7 +84,7 @@ class OneKeyHistoryTest {
   }
 
   @Test
-  void aVersionIsGivenOnce() {
+  void rejectsTwoChangesOfTheSameVersion() {
     history.note(1, 2, new Saved(link(0, 1)));
     history.note(3, 5, new Saved(link(0, 2)));
     history.note(4, 6, new Deleted(link(0, 1)));
@@ -92,14 +92,14 @@ class OneKeyHistoryTest {
   }
 
   @Test
-  void noAcknowledgedWriteIsLost() {
+  void rejectsASkippedVersion() {
     history.note(1, 2, new Saved(link(0, 1)));
     history.note(3, 4, new Saved(link(0, 3)));
     assertWrong();
   }
 
   @Test
-  void aNumberIsNotUsedTwice() {
+  void rejectsAReusedNumber() {
     history.note(1, 2, new Saved(link(0, 1)));
     history.note(3, 4, new Deleted(link(0, 1)));
     history.note(5, 6, new Saved(link(0, 1)));
@@ -107,7 +107,7 @@ class OneKeyHistoryTest {
   }
 
   @Test
-  void nobodySeesWhatNobodyWrote() {
+  void rejectsAReadOfALinkThatWasNeverWritten() {
     history.note(1, 2, new Saved(link(0, 1)));
     history.note(3, 4, new Peek.Found(link(7, 1)));
     assertWrong();

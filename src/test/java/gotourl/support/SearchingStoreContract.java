@@ -69,7 +69,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
   private static final AddOptions REUSING = new AddOptions(Optional.empty(), true);
 
   @Test
-  void anEqualLinkWillDo() {
+  void anIdenticalLinkIsReused() {
     Link link = awaitReuse();
     assertThat(join(store.add(key("b"), LinkContent.to("http://a/"), REUSING)))
         .isEqualTo(new Existing(link));
@@ -97,7 +97,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
   }
 
   @Test
-  void aLinkThatLeadsElsewhereByNowOrIsGoneWillNotDo() {
+  void aRetargetedOrDeletedLinkIsNotReusedForItsOldTarget() {
     awaitReuse();
     Link moved = saved(store.replace(key("a"), 1, "http://b/"));
     assertThat(join(store.add(key("b"), LinkContent.to("http://b/"), REUSING)))
@@ -147,7 +147,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
   }
 
   @Test
-  void ofManyThatRaceForOneEqualLinkOneMakesIt() throws Exception {
+  void racingRequestsForAnIdenticalLinkCreateItOnce() throws Exception {
     awaitReuse();
     try (ExecutorService threads = Executors.newFixedThreadPool(RACING_THREADS)) {
       for (int round = 0; round < rounds(20); round++) {
@@ -168,7 +168,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
 
   /** A code is composed however its text came. */
   @Test
-  void lettersBeyondAsciiAreFoundWhateverTheirCaseAndComposition() {
+  void nonAsciiLettersAreFoundRegardlessOfCaseAndComposition() {
     Link small = added(store.add(key("\u00e4pfel"), "http://a/"));
     Link large = added(store.add(key("\u00c4PFEL"), "http://a/"));
     assertThat(passing(text("a\u0308Pfel"))).containsExactly(small, large);
@@ -177,7 +177,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
 
   @Test
   @Tag("slow")
-  void aListIsFilteredAsAPlainListWouldBe() {
+  void filteringMatchesAReferenceList() {
     Random random = new Random(Seed.next("LinkStoreContract"));
     for (int i = 0; i < rounds(500); i++) {
       LinkKey key = key(word(random, 3) + i);
@@ -233,7 +233,7 @@ public abstract class SearchingStoreContract extends OwnerContract {
   }
 
   @Test
-  void aCancelledPageHasThatOutcomeOrIsThere() {
+  void aCancelledPageIsEitherCancelledOrComplete() {
     added(store.add(key("a"), "http://a/"));
     PendingPage page =
         store.list(ListRequest.first(Order.NEWEST, 1).withFilter(LinkFilter.of(text("b"))));

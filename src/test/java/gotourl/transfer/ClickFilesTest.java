@@ -163,7 +163,7 @@ class ClickFilesTest {
   }
 
   @Test
-  void clicksMoveToTheLinksWithTheSameCodesAndTwiceChangesNothing() throws IOException {
+  void clicksAreMatchedToLinksByCodeAndReimportingChangesNothing() throws IOException {
     Random random = new Random(Seed.next("ClickFilesTest"));
     Server old = new Server();
     old.add("a", "=1+1", "never", "b/c", "ü");
@@ -417,7 +417,7 @@ class ClickFilesTest {
   }
 
   @Test
-  void badRowsAreNamedWithTheirReasonAndTheOthersCome() throws IOException {
+  void invalidRowsAreReportedWithTheReasonAndTheOthersImported() throws IOException {
     Server server = new Server();
     server.add("a");
 
@@ -455,7 +455,7 @@ class ClickFilesTest {
   }
 
   @Test
-  void aDryRunSaysWhatWouldComeAndSavesNothing() throws IOException {
+  void aDryRunReportsWhatWouldBeImportedAndSavesNothing() throws IOException {
     Server server = new Server();
     server.add("a");
     server.clicks.add(Click.withoutDetails(server.number("a"), TIME));
@@ -471,7 +471,7 @@ class ClickFilesTest {
   }
 
   @Test
-  void orphansComeAlongIfAFileHasThem() throws IOException {
+  void orphanVisitsInAFileAreImported() throws IOException {
     Server server = new Server();
     NamedDomain other = domain(server);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
@@ -492,7 +492,7 @@ class ClickFilesTest {
   }
 
   @Test
-  void aJobKnowsItsCountsOfClicksAfterARestart(@TempDir Path directory) throws Exception {
+  void aJobKeepsItsClickCountsAfterARestart(@TempDir Path directory) throws Exception {
     Server server = new Server();
     server.add("a");
     String rows = "time,shortCode\n2026-01-01T00:00:00Z,a\n2026-01-01T00:00:00Z,b\n";
@@ -517,7 +517,7 @@ class ClickFilesTest {
   }
 
   @Test
-  void aTableOfLinksWithTimesIsNoFileOfClicks() throws IOException {
+  void aLinkTableWithTimestampsIsNotAClickFile() throws IOException {
     Server server = new Server();
 
     Report report =
@@ -548,7 +548,7 @@ class ClickFilesTest {
   }
 
   @Test
-  void clicksOfLinksInTheBinAreExportedToo() throws IOException {
+  void clicksOfTrashedLinksAreExportedToo() throws IOException {
     Server server = new Server();
     server.add("a");
     server.clicks.add(Click.withoutDetails(server.number("a"), TIME));

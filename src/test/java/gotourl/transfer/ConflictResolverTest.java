@@ -74,7 +74,7 @@ class ConflictResolverTest {
   }
 
   @Test
-  void whatIsThereIsKept() throws IOException {
+  void keepLeavesExistingLinksUnchanged() throws IOException {
     assertThat(run(store, on(OnConflict.KEEP), ROWS)).isEqualTo(new Report(1, 1, 0, 0, 2, 1));
     assertThat(link("taken").target()).isEqualTo("http://mine/");
     assertThat(link("same").metadata().title()).isEmpty();
@@ -97,7 +97,7 @@ class ConflictResolverTest {
   }
 
   @Test
-  void whatIsThereIsReplacedAndCanBeHadBack() throws IOException {
+  void replaceOverwritesExistingLinksWithANewVersion() throws IOException {
     assertThat(run(store, on(OnConflict.REPLACE), ROWS)).isEqualTo(new Report(1, 0, 2, 0, 1, 1));
     assertThat(link("taken").target()).isEqualTo("http://other/");
     assertThat(link("taken").version()).isEqualTo(2);
@@ -110,7 +110,7 @@ class ConflictResolverTest {
   }
 
   @Test
-  void aRowIsGivenAnotherCodeOnce() throws IOException {
+  void renameAssignsANewCodeOnlyOnce() throws IOException {
     store.add(key("taken-2"), "http://elsewhere/");
 
     assertThat(run(store, on(OnConflict.RENAME), ROWS)).isEqualTo(new Report(1, 1, 0, 2, 0, 1));
@@ -123,7 +123,7 @@ class ConflictResolverTest {
   }
 
   @Test
-  void theImportEndsAtAConflictAndSaysWhere() {
+  void theImportStopsAtAConflictAndReportsWhere() {
     assertThatThrownBy(() -> run(store, on(OnConflict.FAIL), ROWS))
         .isInstanceOf(TransferException.class)
         .hasMessageStartingWith(
@@ -136,7 +136,7 @@ class ConflictResolverTest {
   @EnumSource(
       value = OnConflict.class,
       names = {"KEEP", "REPLACE", "RENAME"})
-  void aDryRunSaysWhatARunDoesAndChangesNothing(OnConflict choice) throws IOException {
+  void aDryRunMatchesARealRunAndChangesNothing(OnConflict choice) throws IOException {
     List<Link> before = Listings.newest(store);
     run(store, on(choice).dry(), ROWS);
     List<String> predicted = List.copyOf(told);
@@ -155,13 +155,13 @@ class ConflictResolverTest {
   }
 
   @Test
-  void aReplacementWaitsForTheDiskLikeAnythingElse() throws IOException {
+  void aReplacementIsRetriedAfterADiskFailure() throws IOException {
     store.refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofMillis(1)));
     assertThat(run(store, on(OnConflict.REPLACE), ROWS).replaced()).isEqualTo(2);
   }
 
   @Test
-  void titlesAreOneLineAndTextsHaveTheirBounds() throws IOException {
+  void titlesBecomeOneLineAndTextFieldsAreValidated() throws IOException {
     String rows =
         """
         {"shortCode":"a","longUrl":"http://a/","title":" two\\nlines "}
@@ -179,7 +179,7 @@ class ConflictResolverTest {
   }
 
   @Test
-  void aDomainIsMadeWhereTheLinksAreToBeInTheirOwn() throws IOException {
+  void aMissingDomainIsCreatedIfLinksKeepTheirOwnDomains() throws IOException {
     String row = "{\"shortCode\":\"a\",\"longUrl\":\"http://a/\",\"domain\":\"Go.Example\"}\n";
     run(store, ImportOptions.DEFAULT.dry(), row);
     assertThat(store.domains().current().hasOnlyDefault()).isTrue();
@@ -204,7 +204,7 @@ class ConflictResolverTest {
   }
 
   @Test
-  void aLinkWithTermsComesAsItIs() throws IOException {
+  void aLinkIsImportedWithItsSettings() throws IOException {
     run(
         store,
         ImportOptions.DEFAULT,

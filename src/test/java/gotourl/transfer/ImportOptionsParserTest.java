@@ -17,7 +17,7 @@ class ImportOptionsParserTest {
   private final ImportOptionsParser words = new ImportOptionsParser();
 
   @Test
-  void whatIsNotSaidIsAsUsual() {
+  void omittedOptionsHaveDefaults() {
     assertThat(words.parse(false)).isEqualTo(new Valid(ImportOptions.DEFAULT));
   }
 
@@ -38,7 +38,7 @@ class ImportOptionsParserTest {
   }
 
   @Test
-  void eachMistakeIsNamed() {
+  void eachErrorIsReported() {
     words.set(ImportOption.COLUMNS, "Alias");
     words.set(ImportOption.DATES, "ymd");
     words.set(ImportOption.INACTIVE, "keep");

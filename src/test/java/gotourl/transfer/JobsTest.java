@@ -72,7 +72,7 @@ class JobsTest {
   private static final String BAD = "{\"shortCode\":\"add\",\"longUrl\":\"http://a/\"}";
 
   @Test
-  void whatCameOfAnImportAndItsReportAreThereAfterARestart() throws Exception {
+  void theResultAndReportOfAnImportSurviveARestart() throws Exception {
     JobSummary done = run(jobs(), rows(GOOD, BAD));
 
     assertThat(done.state()).isEqualTo(State.DONE);
@@ -89,7 +89,7 @@ class JobsTest {
   }
 
   @Test
-  void theHistoryNamesWhoseImportMadeOrChangedALink() throws Exception {
+  void theHistoryShowsWhoseImportCreatedOrChangedALink() throws Exception {
     LinkContent anna = LinkContent.to("http://anna/").withAuthor(3);
     MemoryStore other = new MemoryStore();
     other.add(key("annas"), anna);
@@ -131,7 +131,7 @@ class JobsTest {
   }
 
   @Test
-  void aReportNamesWhatWasLeftOutWithoutCountingItAsARow() throws Exception {
+  void aReportListsOmittedDataWithoutCountingItAsARow() throws Exception {
     Jobs jobs = jobs();
     JobSummary done = run(jobs, rows("code,url,clicks,colour", "a,http://a/,many,red"));
 
@@ -182,7 +182,7 @@ class JobsTest {
   }
 
   @Test
-  void reportsAreForNobodyElse() throws Exception {
+  void reportFilesAreOwnerOnly() throws Exception {
     run(jobs(), rows(GOOD));
     assertThat(
             PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("jobs"))))
@@ -196,7 +196,7 @@ class JobsTest {
   }
 
   @Test
-  void anImportThatCannotGoOnHasFailedAndSaysWhy() throws Exception {
+  void anImportThatCannotContinueFailsWithTheReason() throws Exception {
     JobSummary failed = run(jobs(), rows("neither this nor that"));
     assertThat(failed.state()).isEqualTo(State.FAILED);
     assertThat(failed.message()).startsWith("rows is not in a supported import format");
@@ -204,7 +204,7 @@ class JobsTest {
   }
 
   @Test
-  void aSourceThatBreaksLeavesWhatWasReadAndAReport() throws Exception {
+  void aFailingSourceKeepsTheImportedRowsAndAReport() throws Exception {
     InputStream breaking =
         new FilterInputStream(rows(GOOD + "\n")) {
           @Override
@@ -243,7 +243,7 @@ class JobsTest {
   }
 
   @Test
-  void aRunningImportIsSeenAndCanBeEnded() throws Exception {
+  void aRunningImportIsVisibleAndCanBeCancelled() throws Exception {
     Jobs jobs = jobs();
     Slow slow = new Slow();
     CompletableFuture<JobSummary> ended = new CompletableFuture<>();
@@ -272,7 +272,7 @@ class JobsTest {
   }
 
   @Test
-  void onlySoManyRunAtOnce() throws Exception {
+  void theNumberOfConcurrentJobsIsLimited() throws Exception {
     Jobs jobs = jobs();
     Jobs.Job first = jobs.begin(JobSummary.Kind.BACKUP, "a", 0, () -> {});
     jobs.begin(JobSummary.Kind.BACKUP, "b", 0, () -> {});
@@ -282,7 +282,7 @@ class JobsTest {
   }
 
   @Test
-  void theOldestMakeRoom() throws Exception {
+  void theOldestJobsAreDeletedAtTheLimit() throws Exception {
     Jobs jobs = jobs();
     run(jobs, rows(GOOD));
     assertThat(directory.resolve("jobs").resolve("1.undo")).exists();
@@ -298,7 +298,7 @@ class JobsTest {
 
   /** These files outlive the version that wrote them: no word of them may ever change. */
   @Test
-  void theWordsOfAFileAreItsOwn() throws Exception {
+  void theJobFileFormatIsStable() throws Exception {
     Jobs jobs = jobs();
     run(
         jobs,
@@ -317,7 +317,7 @@ class JobsTest {
   }
 
   @Test
-  void whatTheFirstReleasedVersionWroteIsRead() throws Exception {
+  void readsJobFilesOfTheFirstRelease() throws Exception {
     Path files = Files.createDirectory(directory.resolve("jobs"));
     String format =
         """
@@ -345,7 +345,7 @@ class JobsTest {
 
   /** The same of an undo, which has counts of its own. */
   @Test
-  void theWordsOfAnUndoAreItsOwn() throws Exception {
+  void theUndoJobFileFormatIsStable() throws Exception {
     Path files = Files.createDirectory(directory.resolve("jobs"));
     Files.writeString(
         files.resolve("1.json"),
@@ -357,7 +357,7 @@ class JobsTest {
   }
 
   @Test
-  void aDamagedSummaryIsNoJob() throws Exception {
+  void aDamagedSummaryIsIgnored() throws Exception {
     run(jobs(), rows(GOOD));
     Path file = directory.resolve("jobs").resolve("1.json");
     byte[] whole = Files.readAllBytes(file);

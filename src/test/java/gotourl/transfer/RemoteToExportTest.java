@@ -55,7 +55,7 @@ class RemoteToExportTest {
   }
 
   @Test
-  void itIsTheSameAsBroughtInAtOnce() throws IOException {
+  void importingTheExportEqualsADirectImport() throws IOException {
     for (int i = 0; i < 300; i++) {
       FakeShlink.Link link =
           FakeShlink.Link.of("c" + i, "https://example.org/" + i, ShlinkFixture.later(i))
@@ -88,7 +88,7 @@ class RemoteToExportTest {
   }
 
   @Test
-  void whatCannotComeAlongIsToldByItsName() throws IOException {
+  void unsupportedDataIsReportedWithItsCode() throws IOException {
     reading.shlink.add(
         FakeShlink.Link.of("rules", "https://example.org", ShlinkFixture.later(4))
             .with("hasRedirectRules", "true"));
@@ -104,7 +104,7 @@ class RemoteToExportTest {
   }
 
   @Test
-  void aServerThatBreaksOffIsAnErrorWithoutTheKey() {
+  void aDroppedConnectionIsAnErrorThatOmitsTheApiKey() {
     reading.shlink.add(FakeShlink.Link.of("a", "https://example.org", ShlinkFixture.later(1)));
     reading.shlink.fail(_ -> Fault.CUT);
     assertThatThrownBy(() ->

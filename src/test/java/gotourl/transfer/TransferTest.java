@@ -48,7 +48,7 @@ class TransferTest {
   @TempDir Path directory;
 
   @Test
-  void everyLinkOfAGobIsAddedInItsOrder() {
+  void everyLinkOfAGobFileIsAddedInOrder() {
     assertThat(bringIn(Golden.file("three-lives.gob"))).isEqualTo(report(30, 0, 0, 0));
 
     assertThat(refusals).isEmpty();
@@ -82,7 +82,7 @@ class TransferTest {
   }
 
   @Test
-  void aCodeThatStandsTwiceKeepsItsFirstTarget() {
+  void aDuplicateCodeKeepsItsFirstTarget() {
     assertThat(bringIn(Golden.file("twice.gob"))).isEqualTo(report(3, 1, 1, 0));
 
     assertThat(target("k1")).isEqualTo("https://example.com/1");
@@ -93,7 +93,7 @@ class TransferTest {
   }
 
   @Test
-  void aLinkThatIsThereWithAnotherTargetIsKept() throws IOException {
+  void anExistingLinkWithAnotherTargetIsKept() throws IOException {
     store.add(key("a"), "http://mine/");
 
     assertThat(bringIn(json("{\"Key\":\"a\",\"URL\":\"http://x/\"}")))
@@ -118,7 +118,7 @@ class TransferTest {
   }
 
   @Test
-  void rowsWithoutCodeOrTargetAreNamed() {
+  void rowsWithoutCodeOrTargetAreReported() {
     assertThat(bringIn(Golden.file("empty-fields.gob"))).isEqualTo(report(2, 0, 0, 3));
 
     assertThat(refusals)
@@ -129,7 +129,7 @@ class TransferTest {
   }
 
   @Test
-  void codesThatAreReservedOrNoCodesAreNamed() throws IOException {
+  void reservedOrInvalidCodesAreReported() throws IOException {
     Path file =
         json(
             "{\"Key\":\"add\",\"URL\":\"http://x/39260\"}", // as the original's 39,260th was
@@ -144,7 +144,7 @@ class TransferTest {
 
   /** A link that comes from elsewhere is published already. */
   @Test
-  void aCodeThatOnlyNewLinksCannotHaveIsKept() throws IOException {
+  void aCodeThatIsReservedOnlyForNewLinksIsImported() throws IOException {
     Path file = json("{\"Key\":\"sitemap.xml\",\"URL\":\"http://x/\"}");
 
     assertThat(bringIn(file)).isEqualTo(report(1, 0, 0, 0));
@@ -153,7 +153,7 @@ class TransferTest {
   }
 
   @Test
-  void targetsThatThePolicyRefusesAreNamed() throws IOException {
+  void targetsThatThePolicyRefusesAreReported() throws IOException {
     Path file =
         json(
             "{\"Key\":\"a\",\"URL\":\"javascript:alert(1)\"}",
@@ -171,7 +171,7 @@ class TransferTest {
   }
 
   @Test
-  void foreignTextStaysOnOneLineAndShort() throws IOException {
+  void textFromTheFileIsReportedOnOneShortLine() throws IOException {
     Path file =
         json(
             "{\"Key\":\"a//\\n\\u001b[31m\",\"URL\":\"http://x/\"}",
@@ -207,7 +207,7 @@ class TransferTest {
 
   @Test
   @Tag("long")
-  void aFileCutAnywhereIsImportedAsFarAsItGoes() throws IOException {
+  void aFileTruncatedAnywhereIsImportedUpToThatPoint() throws IOException {
     byte[] three = Golden.bytes("three-lives.gob");
     long added = 0;
     for (int cut = 0; cut <= three.length; cut++) {
@@ -236,7 +236,7 @@ class TransferTest {
   }
 
   @Test
-  void filesOfOtherProgramsAreRefusedWhole() throws IOException {
+  void filesOfOtherProgramsAreRefusedEntirely() throws IOException {
     for (String text : List.of("hello, world\n", "ab", "[1]")) {
       Path file = Files.writeString(directory.resolve("foreign"), text);
       assertThatThrownBy(() -> bringIn(file))
@@ -249,14 +249,14 @@ class TransferTest {
   }
 
   @Test
-  void aFileThatCannotBeReadIsOneSentence() {
+  void anUnreadableFileGivesAOneSentenceError() {
     assertThatThrownBy(() -> bringIn(directory))
         .isInstanceOf(TransferException.class)
         .hasMessageStartingWith("reading " + directory + " failed: ");
   }
 
   @Test
-  void itsFilesAreRecognised() throws IOException {
+  void recognizesFilesOfTheOriginalProgram() throws IOException {
     assertThat(Transfer.recognises(Golden.file("one-life.gob"))).isTrue();
     assertThat(Transfer.recognises(Golden.file("grown.gob"))).isTrue();
     assertThat(Transfer.recognises(json("{\"Key\":\"a\",\"URL\":\"http://x/\"}"))).isTrue();
@@ -267,7 +267,7 @@ class TransferTest {
   }
 
   @Test
-  void aFullQueueIsWaitedFor() {
+  void waitsWhenTheQueueIsFull() {
     store.refuseWith(new Unsaved(Unsaved.Cause.QUEUE_FULL, Duration.ofMillis(5)));
     Transfer patient =
         new Transfer(
@@ -318,7 +318,7 @@ class TransferTest {
   }
 
   @Test
-  void aStoreThatNeverSavesEndsTheImportAfterABoundedWait() {
+  void aStoreThatNeverSavesEndsTheImportAfterATimeout() {
     bringIn(Golden.file("one-life.gob"));
     store.refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(30)));
 

@@ -126,7 +126,7 @@ class UndoTest {
   }
 
   @Test
-  void whatItMadeIsInTheBinAndWhatItReplacedSaysAgainAllThatItSaidBefore() throws Exception {
+  void createdLinksAreTrashedAndReplacedLinksAreFullyRestored() throws Exception {
     Random random = new Random(Seed.next("whatItReplacedSaysAgainAllThatItSaidBefore"));
     Map<String, LinkContent> before = new HashMap<>();
     for (int i = 0; i < 50; i++) {
@@ -158,7 +158,7 @@ class UndoTest {
   }
 
   @Test
-  void whatSomebodyHasChangedSinceIsLeftAloneAndNamed() throws Exception {
+  void linksChangedSinceTheImportAreKeptAndReported() throws Exception {
     store.add(key("a"), "http://before/");
     store.add(key("b"), "http://before/");
     store.add(key("c"), "http://before/");
@@ -190,7 +190,7 @@ class UndoTest {
   }
 
   @Test
-  void aDryRunSaysWhatWouldBecomeOfEachLink() throws Exception {
+  void aDryRunReportsTheOutcomeForEachLink() throws Exception {
     store.add(key("a"), "http://before/");
     replaceBy(row("a", "http://bent/"), row("b", "http://bent/"));
 
@@ -206,7 +206,7 @@ class UndoTest {
   }
 
   @Test
-  void anUndoThatIsDoneAgainChangesNothingMoreAndCanItselfBeUndone() throws Exception {
+  void aRepeatedUndoChangesNothingAndAnUndoCanBeUndone() throws Exception {
     store.add(key("a"), "http://before/");
     replaceBy(row("a", "http://bent/"), row("b", "http://bent/"));
     undo(1);
@@ -242,7 +242,7 @@ class UndoTest {
   /** The process is gone, and with it all that was not written: whatever row it was at. */
   @ParameterizedTest
   @ValueSource(ints = {1, 255, 256, 257, 3_000, 4_352, 6_000})
-  void aKilledImportIsUndoneAsFarAsItCame(int rowsRead) throws Exception {
+  void thePartialResultOfAKilledImportIsUndone(int rowsRead) throws Exception {
     for (int i = 0; i < 7_000; i += 2) {
       store.add(key("c" + i), "http://before/" + i);
     }
@@ -288,7 +288,7 @@ class UndoTest {
   }
 
   @Test
-  void aLinkThatOneImportSavedTwiceIsAsItWasBeforeTheFirstTime() throws Exception {
+  void aLinkSavedTwiceByOneImportReturnsToItsOriginalState() throws Exception {
     store.add(key("a"), "http://before/");
     Path file = directory.resolve("log");
     try (UndoLog log = log(file, store.nextNumber(), UndoLog.MAX_BYTES)) {
@@ -313,7 +313,7 @@ class UndoTest {
 
   /** A store that is closed may not be read any more. */
   @Test
-  void noUndoGoesOnBehindAServerThatStops() throws Exception {
+  void shutdownStopsARunningUndo() throws Exception {
     replaceBy(row("a", "http://bent/"), row("b", "http://bent/"));
     store.refuseWith(new LinkStore.Unsaved(LinkStore.Unsaved.Cause.DISK, Duration.ZERO));
     Transfer patient = new Transfer(store, new MemoryCredentials(), POLICY, BASE, time -> {});
@@ -328,7 +328,7 @@ class UndoTest {
   }
 
   @Test
-  void whatCannotBeAsItWasIsLeftAndSaysWhy() throws Exception {
+  void aLinkThatCannotBeRestoredIsKeptAndTheReasonReported() throws Exception {
     store.add(key("a"), "http://localhost:3000/circle");
     Link before = link("a");
     store.replace(key("a"), 1, "http://bent/");
@@ -358,7 +358,7 @@ class UndoTest {
   }
 
   @Test
-  void aStoreThatCannotSaveForAWhileIsWaitedFor() throws Exception {
+  void waitsForAStoreThatTemporarilyCannotSave() throws Exception {
     store.add(key("a"), "http://before/");
     replaceBy(row("a", "http://bent/"), row("b", "http://bent/"));
     store.refuseWith(new LinkStore.Unsaved(LinkStore.Unsaved.Cause.DISK, Duration.ofSeconds(1)));
@@ -366,7 +366,7 @@ class UndoTest {
   }
 
   @Test
-  void whatCannotBeUndoneSaysWhy() throws Exception {
+  void anImpossibleUndoReportsWhy() throws Exception {
     Jobs jobs = jobs();
     jobs.beginExport(
             transfer.exporting(LinkFilter.ALL), new ExportOptions(ExportFormat.GOTO, false), 0)
@@ -392,7 +392,7 @@ class UndoTest {
   }
 
   @Test
-  void aLogThatIsTooLongSaysSo() throws Exception {
+  void anUndoLogOverItsLimitIsMarkedAsFull() throws Exception {
     Path file = directory.resolve("log");
     try (UndoLog log = log(file, 5, 100)) {
       for (int i = 0; i < 100; i++) {
@@ -407,7 +407,7 @@ class UndoTest {
 
   /** These files outlive the version that wrote them: no byte of them may ever change. */
   @Test
-  void theBytesOfALogAreItsOwn() throws Exception {
+  void theUndoLogFormatIsStable() throws Exception {
     store.add(key("b"), "http://before/");
     replaceBy(row("a", "http://bent/"), row("b", "http://bent/"), row("a", "http://bent/"));
     assertThat(

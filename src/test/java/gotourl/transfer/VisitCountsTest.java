@@ -25,7 +25,7 @@ class VisitCountsTest {
 
   @Test
   @Tag("slow")
-  void linksThatHaveComeMakeRoomForOthersAndNoMoreThanTheLimitWait() {
+  void takingACountFreesItsSlotAndPendingLinksAreLimited() {
     VisitCounts counts = new VisitCounts();
     for (int i = 0; i < 3 * VisitCounts.MAX_LINKS; i++) {
       assertThat(counts.add(key("c" + i))).isTrue();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class AddressBlockTest {
 
   @Test
-  void aBlockHasTheAddressesThatShareItsBits() {
+  void aBlockContainsTheAddressesWithItsPrefix() {
     assertHas("10.0.0.0/8", "10.0.0.0", "10.255.255.255");
     assertHasNot("10.0.0.0/8", "9.255.255.255", "11.0.0.0");
     assertHas("192.0.2.128/25", "192.0.2.128", "192.0.2.255");
@@ -20,14 +20,14 @@ class AddressBlockTest {
   }
 
   @Test
-  void anAddressAloneIsItself() {
+  void aSingleAddressMatchesOnlyItself() {
     assertHas("192.0.2.1", "192.0.2.1");
     assertHasNot("192.0.2.1", "192.0.2.0", "192.0.2.2");
     assertHas("2001:db8::1", "2001:db8:0:0::1");
   }
 
   @Test
-  void theVersionsOfTheProtocolAreApartButForAnOldAddressInNewClothes() {
+  void ipv4AndIpv6AreSeparateExceptForIpv4MappedAddresses() {
     assertHasNot("0.0.0.0/0", "2001:db8::1");
     assertHasNot("::/0", "192.0.2.1");
     assertHas("192.0.2.0/24", "::ffff:192.0.2.7");
@@ -35,7 +35,7 @@ class AddressBlockTest {
   }
 
   @Test
-  void whatIsWrittenReadsBackTheSame() {
+  void aPrintedBlockParsesToTheSameBlock() {
     for (String text :
         new String[] {"10.0.0.0/8", "192.0.2.1", "0.0.0.0/0", "2001:db8::/32", "::1", "::/0"}) {
       AddressBlock block = AddressBlock.parse(text);
@@ -47,14 +47,14 @@ class AddressBlockTest {
   }
 
   @Test
-  void aBlockComesBackAsItWasSent() {
+  void aBlockKeepsItsOriginalSpelling() {
     for (String text : new String[] {"10.0.0.1/32", "2001:db8::/32", "2001:DB8:0:0:0:0:0:0/32"}) {
       assertThat(AddressBlock.parse(text)).hasToString(text);
     }
   }
 
   @Test
-  void whatIsNoBlockIsRefusedAndToldWhy() {
+  void anInvalidBlockIsRefusedWithTheReason() {
     assertRefused(
         "is not an IP address or a CIDR range", "", "/8", "localhost", "10.0.0", "10.0.0.0.0");
     assertRefused(

@@ -58,7 +58,7 @@ class BotsTest {
         "kube-probe/1.34",
         "Barracuda Sentinel (EE)",
       })
-  void whatIsNotShapedLikeABrowserOrAppIsABot(String userAgent) {
+  void aUserAgentUnlikeAnyBrowserOrAppIsABot(String userAgent) {
     assertThat(Bots.isBot(userAgent)).isTrue();
     assertThat(Bots.isPreviewFetcher(userAgent)).isFalse();
   }
@@ -76,7 +76,7 @@ class BotsTest {
         "Mozilla/4.0 (compatible; MSIE 7.0; Windows NT 10.0; Trident/7.0; ms-office; MSOffice 16)",
         "Microsoft Office Word 2014",
       })
-  void whatDeclaresItselfAProgramIsABot(String userAgent) {
+  void aUserAgentThatIdentifiesAsAProgramIsABot(String userAgent) {
     assertThat(Bots.isBot(userAgent)).isTrue();
   }
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class BrowserTest {
 
   @Test
-  void aBrowserIsKnownOnEverySystem() {
+  void aBrowserIsRecognizedOnEveryOperatingSystem() {
     assertBrowser(
         Browser.CHROME,
         UserAgents.CHROME_WINDOWS,
@@ -27,7 +27,7 @@ class BrowserTest {
   }
 
   @Test
-  void whoeverCallsItselfChromeAndMoreIsTheMore() {
+  void aMoreSpecificBrowserNameWinsOverChrome() {
     assertBrowser(
         Browser.EDGE,
         UserAgents.EDGE_WINDOWS,
@@ -53,7 +53,7 @@ class BrowserTest {
   }
 
   @Test
-  void aBrowserIsNamedInAnyCase() {
+  void browserNamesAreCaseInsensitive() {
     for (Browser browser : Browser.values()) {
       assertThat(Browser.named(browser.label())).isEqualTo(browser);
       assertThat(Browser.named(browser.name())).isEqualTo(browser);

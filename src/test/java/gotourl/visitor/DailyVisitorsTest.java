@@ -26,7 +26,7 @@ class DailyVisitorsTest {
   private Instant now = NOON;
 
   @Test
-  void aVisitorHasOneNumberAllDayAlsoAfterARestart() throws IOException {
+  void aVisitorKeepsOneIdAllDayEvenAfterARestart() throws IOException {
     DailyVisitors visitors = open();
     int number = number(visitors, NOON, "192.0.2.7", CHROME);
     String salt = salt();
@@ -37,7 +37,7 @@ class DailyVisitorsTest {
   }
 
   @Test
-  void twoVisitorsHaveTwoNumbers() {
+  void differentVisitorsHaveDifferentIds() {
     DailyVisitors visitors = open();
     Set<Integer> numbers = new HashSet<>();
     for (String userAgent : new String[] {"", CHROME, UserAgents.SAFARI_IPHONE}) {
@@ -57,7 +57,7 @@ class DailyVisitorsTest {
   }
 
   @Test
-  void theNextDayHasOtherNumbersAndTheOldSaltIsGone() throws IOException {
+  void theNextDayHasNewIdsAndTheOldSaltIsGone() throws IOException {
     DailyVisitors visitors = open();
     int number = number(visitors, NOON, "192.0.2.7", CHROME);
     String salt = salt();
@@ -69,7 +69,7 @@ class DailyVisitorsTest {
   }
 
   @Test
-  void theSaltEndsAtMidnightWithoutVisitorsToo() throws IOException {
+  void theSaltExpiresAtMidnightEvenWithoutVisitors() throws IOException {
     DailyVisitors visitors = open();
     now = MIDNIGHT;
     visitors.endDay();
@@ -80,7 +80,7 @@ class DailyVisitorsTest {
   }
 
   @Test
-  void aStartOnAnotherDayWritesOverTheOldSalt() throws IOException {
+  void aStartOnAnotherDayOverwritesTheOldSalt() throws IOException {
     open();
     String salt = salt().substring(11);
     Path sameFile = directory.resolve("link");
@@ -91,7 +91,7 @@ class DailyVisitorsTest {
   }
 
   @Test
-  void aClickOfAnotherDayHasNoNumber() {
+  void aClickFromAnotherDayHasNoVisitorId() {
     DailyVisitors visitors = open();
     now = MIDNIGHT.plusMillis(2);
     int today = number(visitors, now, "192.0.2.7", CHROME);
@@ -109,18 +109,18 @@ class DailyVisitorsTest {
   }
 
   @Test
-  void withoutAnAddressThereIsNoNumber() {
+  void thereIsNoVisitorIdWithoutAnIpAddress() {
     assertThat(open().number(NOON.toEpochMilli(), new byte[4], 2, 2, 7)).isZero();
   }
 
   @Test
-  void aNumberIsNeverZero() {
+  void aVisitorIdIsNeverZero() {
     DailyVisitors visitors = DailyVisitors.open(directory, () -> now, key -> visitor -> 1L << 32);
     assertThat(number(visitors, NOON, "192.0.2.7", CHROME)).isEqualTo(1);
   }
 
   @Test
-  void nobodyElseCanReadTheSalt() throws IOException {
+  void onlyTheOwnerCanReadTheSalt() throws IOException {
     open();
     assertThat(Files.getPosixFilePermissions(directory.resolve(DailyVisitors.FILE)))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class DeviceTest {
 
   @Test
-  void aTelephoneOrTabletIsOfItsSystemWhateverElseItNames() {
+  void phonesAndTabletsAreClassifiedByOperatingSystem() {
     assertDevice(
         Device.ANDROID,
         UserAgents.CHROME_ANDROID,
@@ -31,7 +31,7 @@ class DeviceTest {
   }
 
   @Test
-  void aComputerIsOfItsSystem() {
+  void computersAreClassifiedByOperatingSystem() {
     assertDevice(
         Device.WINDOWS,
         UserAgents.CHROME_WINDOWS,
@@ -43,7 +43,7 @@ class DeviceTest {
   }
 
   @Test
-  void whatIsNoneOfTheseIsOther() {
+  void unrecognizedDevicesAreOther() {
     assertDevice(
         Device.OTHER,
         "",
@@ -56,7 +56,7 @@ class DeviceTest {
   }
 
   @Test
-  void mobileAndDesktopAreSeveralAtOnce() {
+  void mobileAndDesktopEachCoverSeveralDevices() {
     assertGroup(DeviceGroup.MOBILE, Device.ANDROID, Device.IOS);
     assertGroup(DeviceGroup.DESKTOP, Device.WINDOWS, Device.MACOS, Device.LINUX, Device.CHROMEOS);
     for (DeviceGroup group :
@@ -66,7 +66,7 @@ class DeviceTest {
   }
 
   @Test
-  void aGroupIsNamedInAnyCaseAndHasShlinksWord() {
+  void groupNamesMatchShlinkAndAreCaseInsensitive() {
     assertThat(Arrays.stream(DeviceGroup.values()).map(DeviceGroup::label))
         .containsExactly(
             "android", "ios", "mobile", "windows", "macos", "linux", "chromeos", "desktop");

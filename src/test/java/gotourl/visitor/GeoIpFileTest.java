@@ -50,7 +50,7 @@ class GeoIpFileTest {
   }
 
   @Test
-  void anAddressThatTheFileDoesNotKnowIsNowhere() throws IOException {
+  void anUnknownAddressHasNoCountry() throws IOException {
     CountryLookup countries = written(new TinyMmdb(6).put(bytes("192.0.2.0"), 24, GERMANY));
     assertThat(countries.of(InetAddress.ofLiteral("192.0.3.1"))).isNull();
     assertThat(countries.of(InetAddress.ofLiteral("2001:db8::1"))).isNull();
@@ -58,7 +58,7 @@ class GeoIpFileTest {
   }
 
   @Test
-  void inAFileOfIpv4AnIpv6AddressIsNowhere() throws IOException {
+  void anIpv6AddressHasNoCountryInAnIpv4Database() throws IOException {
     CountryLookup countries = written(new TinyMmdb(4).put(bytes("32.0.0.0"), 8, GERMANY));
     assertThat(countries.of(InetAddress.ofLiteral("32.1.2.3"))).isEqualTo("DE");
     // 2000::/8 begins with the same eight bits.
@@ -66,7 +66,7 @@ class GeoIpFileTest {
   }
 
   @Test
-  void theFormsOfOtherMakersAreKnown() throws IOException {
+  void readsTheLayoutsOfOtherVendors() throws IOException {
     for (Map<String, ?> facts :
         List.<Map<String, ?>>of(
             Map.of("country_code", "DE"),
@@ -78,7 +78,7 @@ class GeoIpFileTest {
   }
 
   @Test
-  void whatIsNoCountryIsNone() throws IOException {
+  void anInvalidCountryCodeIsIgnored() throws IOException {
     CountryLookup countries =
         written(
             new TinyMmdb(4)
@@ -88,7 +88,7 @@ class GeoIpFileTest {
   }
 
   @Test
-  void aReloadTakesUpAnotherFileAndKeepsTheOldOneIfThatIsNone() throws IOException {
+  void aReloadUsesTheNewFileOrKeepsTheOldOneOnFailure() throws IOException {
     InetAddress address = InetAddress.ofLiteral("192.0.2.1");
     GeoIpFile countries = written(new TinyMmdb(4).put(bytes("192.0.2.0"), 24, GERMANY));
     Files.write(
@@ -129,7 +129,7 @@ class GeoIpFileTest {
   }
 
   @Test
-  void aFileOfSomethingElseIsNamed() throws IOException {
+  void aFileOfAnotherTypeIsReported() throws IOException {
     Files.write(file, new TinyMmdb(4).put(bytes("192.0.2.0"), 24, Map.of("asn", "64496")).bytes());
     assertThatThrownBy(() -> GeoIpFile.open(file, List.of(file.getParent()), false))
         .hasMessage(file + " is an .mmdb file, but not a country database");
@@ -139,7 +139,7 @@ class GeoIpFileTest {
   }
 
   @Test
-  void aDamagedFileCostsCountriesAndOneLineOfTheLog() throws IOException {
+  void aDamagedFileLosesSomeCountriesAndIsLoggedOnce() throws IOException {
     byte[] whole =
         new TinyMmdb(4)
             .put(bytes("10.0.0.0"), 8, GERMANY)

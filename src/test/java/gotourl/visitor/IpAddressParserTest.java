@@ -20,7 +20,7 @@ class IpAddressParserTest {
     "::ffff:1.2.3.4, 1.2.3.4",
     "::ffff:102:304, 1.2.3.4",
   })
-  void anAddressIsRead(String text, String shown) {
+  void parsesIpAddresses(String text, String shown) {
     assertThat(IpAddressParser.parse(text))
         .isNotNull()
         .extracting(InetAddress::getHostAddress)
@@ -66,7 +66,7 @@ class IpAddressParserTest {
         "::1 ",
         "0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0"
       })
-  void nothingElseIs(String text) {
+  void rejectsInvalidAddresses(String text) {
     assertThat(IpAddressParser.parse(text)).isNull();
   }
 
@@ -80,7 +80,7 @@ class IpAddressParserTest {
     "::1, 0:0:0:0:0:0:0:1",
     "::1.2.3.4, 0:0:0:0:0:0:102:304",
   })
-  void aPortMayFollow(String text, String shown) {
+  void parsesAnAddressWithAPort(String text, String shown) {
     assertThat(IpAddressParser.parseWithPort(text))
         .isNotNull()
         .extracting(InetAddress::getHostAddress)
@@ -105,7 +105,7 @@ class IpAddressParserTest {
         "a:80",
         "\"1.2.3.4\""
       })
-  void butNothingElse(String text) {
+  void rejectsInvalidAddressesWithAPort(String text) {
     assertThat(IpAddressParser.parseWithPort(text)).isNull();
   }
 }

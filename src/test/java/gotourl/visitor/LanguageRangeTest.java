@@ -8,21 +8,21 @@ import org.junit.jupiter.api.Test;
 class LanguageRangeTest {
 
   @Test
-  void aRangeIsMetByItselfAndByEverythingBelowIt() {
+  void aRangeMatchesItselfAndMoreSpecificTags() {
     assertAccepts("de", "de", "de-CH", "DE-ch-1996", "en, de", "en,de;q=0.1", " de ", "\tde\t");
     assertAccepts("de-CH", "de-CH", "de-ch-1996", "de-CH;q=0.5");
     assertAccepts("zh-Hant", "zh-Hant-TW");
   }
 
   @Test
-  void aRangeIsNotMetByWhatIsAboveOrBesideIt() {
+  void aRangeDoesNotMatchBroaderOrUnrelatedTags() {
     assertRefuses("de-CH", "de", "de-AT", "en", "de-CHE");
     assertRefuses("de", "den", "d", "nde", "en-DE", "en,fr;q=0.5");
     assertRefuses("zh-TW", "zh-Hant-TW");
   }
 
   @Test
-  void aStarNamesNoLanguage() {
+  void aWildcardMatchesNoLanguage() {
     assertRefuses("de", "*", "*;q=0.5", "en, *");
   }
 
@@ -34,18 +34,18 @@ class LanguageRangeTest {
   }
 
   @Test
-  void aWeightThatIsNoneExcludesNothing() {
+  void anInvalidWeightExcludesNothing() {
     assertAccepts("de", "de;q=", "de;q", "de;q=x", "de;", "de;v=0", "de;q=0x");
   }
 
   @Test
-  void anythingCanBeSent() {
+  void toleratesMalformedHeaders() {
     assertRefuses("de", "", ",", ",,,,", ";", ";q=0", " , ; ,", "-de", "de\u0000", "ｄｅ", "dé");
     assertAccepts("de", ",,de", "de,,");
   }
 
   @Test
-  void whatIsLookedAtIsBoundedAndALanguageIsNeverCutInTwo() {
+  void aLongHeaderIsTruncatedBetweenLanguages() {
     String full = "en,".repeat(AcceptedLanguages.MAX_FIELD_CHARS / 3);
     assertAccepts("de", "de," + full + full);
     assertRefuses("de", full + full + ",de");
@@ -56,7 +56,7 @@ class LanguageRangeTest {
   }
 
   @Test
-  void aRangeIsWrittenAsTheStandardWritesIt() {
+  void aRangeIsPrintedInCanonicalForm() {
     assertThat(LanguageRange.parse("DE")).hasToString("de");
     assertThat(LanguageRange.parse("de-at")).hasToString("de-AT");
     assertThat(LanguageRange.parse("ZH-hANT-tw")).hasToString("zh-Hant-TW");
@@ -68,7 +68,7 @@ class LanguageRangeTest {
   }
 
   @Test
-  void whatIsNoLanguageIsRefusedByName() {
+  void anInvalidLanguageIsRefusedAndQuoted() {
     for (String text :
         new String[] {
           "",

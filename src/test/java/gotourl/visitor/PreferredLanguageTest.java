@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class PreferredLanguageTest {
 
   @Test
-  void itIsTheOneWithTheHighestWeightWithoutItsRegion() {
+  void picksTheHighestWeightAndDropsTheRegion() {
     assertLanguage(
         "de", "de", "DE-ch", "de-CH,de;q=0.9,en-US;q=0.8,en;q=0.7", "en;q=0.5, de;q=0.6");
     assertLanguage("zh", "zh-Hant-TW,en;q=0.9");
@@ -22,12 +22,12 @@ class PreferredLanguageTest {
   }
 
   @Test
-  void ofEqualOnesItIsTheFirst() {
+  void theFirstOfEqualWeightsWins() {
     assertLanguage("fr", "fr,en", "fr;q=0.5,en;q=0.5", "fr;q=x,en", "fr;q=1.000,en;q=1");
   }
 
   @Test
-  void whatNamesNoLanguageIsPassedOver() {
+  void entriesWithoutALanguageAreSkipped() {
     assertLanguage(
         "it", "*,it;q=0.1", "x-klingon,it", "i-default,it", "12,it", "d3,it", "it,", ",it");
     assertLanguage("", "", "*", "de;q=0", "deutsch", "d", "dé", "ｄｅ", ";", ",,", "de_CH", "-de");
@@ -68,7 +68,7 @@ class PreferredLanguageTest {
   }
 
   @Test
-  void whateverIsSentItIsTwoOrThreeLettersOrNothing() {
+  void theResultIsAlwaysTwoOrThreeLettersOrEmpty() {
     Random random = new Random(Seed.next("PreferredLanguageTest"));
     String characters = "deDE-;q=01.,, *\tü\u0000\u212a";
     for (int i = 0; i < 100_000; i++) {

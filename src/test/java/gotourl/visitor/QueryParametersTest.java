@@ -36,7 +36,7 @@ class QueryParametersTest {
   }
 
   @Test
-  void anythingCanBeSent() {
+  void toleratesMalformedQueries() {
     assertThat(QueryParameters.of("").has("")).isFalse();
     assertThat(QueryParameters.of("&&&").has("")).isFalse();
     assertThat(QueryParameters.of("=").has("", "")).isTrue();
@@ -45,7 +45,7 @@ class QueryParametersTest {
   }
 
   @Test
-  void piecesAreBounded() {
+  void theNumberOfParametersIsLimited() {
     String most = "a=1&".repeat(QueryParameters.MAX_COUNT - 1);
     assertThat(QueryParameters.of(most + "last").has("last")).isTrue();
     assertThat(QueryParameters.of(most + "a&late").has("late")).isFalse();

@@ -12,7 +12,7 @@ class ReferrerTest {
   private static final Pattern HOST = Pattern.compile("[a-z0-9_-]+(\\.[a-z0-9_-]+)*");
 
   @Test
-  void mostBrowsersTellOnlyTheHost() {
+  void anOriginOnlyReferrerHasNoPage() {
     assertReferrer("https://news.example/", "news.example", "");
     assertReferrer("https://news.example", "news.example", "");
     assertReferrer("http://localhost:8080/", "localhost", "");
@@ -30,7 +30,7 @@ class ReferrerTest {
   }
 
   @Test
-  void oneHostHasOneSpelling() {
+  void hostsAreNormalized() {
     for (String url :
         new String[] {
           "HTTPS://News.EXAMPLE/x",
@@ -68,13 +68,13 @@ class ReferrerTest {
   }
 
   @Test
-  void anAppIsItsPackage() {
+  void anAppIsIdentifiedByItsPackageName() {
     assertReferrer("android-app://com.example.News/", "com.example.news", "");
     assertReferrer("android-app://com.slack", "com.slack", "");
   }
 
   @Test
-  void whatIsNoPageIsNoReferrer() {
+  void aValueThatIsNotAPageGivesNoReferrer() {
     for (String url :
         new String[] {
           "",
@@ -105,7 +105,7 @@ class ReferrerTest {
   }
 
   @Test
-  void aPageThatNoBrowserWritesOrThatIsTooLongIsLeftOut() {
+  void aMalformedOrOverlongPageIsOmitted() {
     assertReferrer("https://news.example/ü", "news.example", "");
     assertReferrer("https://news.example/a b", "news.example", "");
     assertReferrer("https://news.example/a\n", "news.example", "");
@@ -117,7 +117,7 @@ class ReferrerTest {
   }
 
   @Test
-  void whateverIsSentHostAndPageAreBoundedAndClean() {
+  void hostAndPageAreAlwaysLimitedAndSanitized() {
     Random random = new Random(Seed.next("ReferrerTest"));
     String[] parts = {
       "https://",

@@ -29,7 +29,7 @@ class SaltFileTest {
   }
 
   @Test
-  void aStartAfterThirtyDaysMakesAnother() throws IOException {
+  void aStartAfterThirtyDaysCreatesANewSalt() throws IOException {
     byte[] made = open(NOON);
     Instant later = NOON.plus(SaltFile.MAX_AGE).plusSeconds(1);
     byte[] next = open(later);
@@ -44,7 +44,7 @@ class SaltFileTest {
   }
 
   @Test
-  void nobodyElseCanReadIt() throws IOException {
+  void onlyTheOwnerCanReadTheFile() throws IOException {
     open(NOON);
     assertThat(Files.getPosixFilePermissions(directory.resolve(SaltFile.NAME)))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -56,14 +56,14 @@ class SaltFileTest {
   }
 
   @Test
-  void whatAKilledStartLeftIsNoHindrance() throws IOException {
+  void aTemporaryFileLeftByAKilledStartIsHarmless() throws IOException {
     Files.writeString(directory.resolve(SaltFile.NAME + ".new"), "2026");
     byte[] made = open(NOON);
     assertThat(open(NOON)).isEqualTo(made);
   }
 
   @Test
-  void aFileThatIsNoSaltIsNamedAndKept() throws IOException {
+  void anInvalidFileIsReportedAndKept() throws IOException {
     Path file = directory.resolve(SaltFile.NAME);
     String date = NOON + "\n";
     for (String text :

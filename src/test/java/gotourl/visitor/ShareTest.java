@@ -22,7 +22,7 @@ class ShareTest {
   private final Random random = new Random(Seed.next("ShareTest"));
 
   @Test
-  void aVisitorDrawsTheSameEachTime() {
+  void aVisitorAlwaysGetsTheSameBucket() {
     for (int i = 0; i < 100; i++) {
       int draw = visitor("192.0.2." + i, UserAgents.SAFARI_MAC).share(7, 2);
       assertThat(visitor("192.0.2." + i, UserAgents.SAFARI_MAC).share(7, 2)).isEqualTo(draw);
@@ -31,7 +31,7 @@ class ShareTest {
   }
 
   @Test
-  void everyLotIsAsLikelyAsTheOthers() {
+  void bucketsAreUniformlyDistributed() {
     int[] tenths = new int[10];
     for (int i = 0; i < VISITORS; i++) {
       tenths[anybody().share(1, 0) * 10 / Visitor.SHARES]++;
@@ -42,7 +42,7 @@ class ShareTest {
   }
 
   @Test
-  void drawsOfDifferentLinksAndRulesTellNothingOfEachOther() {
+  void bucketsOfDifferentLinksAndRulesAreIndependent() {
     int[] both = new int[4];
     for (int i = 0; i < VISITORS; i++) {
       Visitor visitor = anybody();
@@ -59,7 +59,7 @@ class ShareTest {
   }
 
   @Test
-  void aHalfBehindAHalfIsHalfOfTheRest() {
+  void aSecond50PercentRuleGetsHalfOfTheRemainingVisitors() {
     int second = 0;
     for (int i = 0; i < VISITORS; i++) {
       Visitor visitor = anybody();
@@ -69,7 +69,7 @@ class ShareTest {
   }
 
   @Test
-  void neighboursDrawApart() {
+  void adjacentIpAddressesGetIndependentBuckets() {
     int same = 0;
     for (int i = 0; i < VISITORS; i++) {
       String start = "10." + (i >> 8) + "." + (i & 0xFF) + ".";
@@ -80,7 +80,7 @@ class ShareTest {
   }
 
   @Test
-  void anotherSaltIsAnotherDraw() {
+  void anotherSaltGivesOtherBuckets() {
     InetAddress address = InetAddress.ofLiteral("192.0.2.1");
     assertThat(ShareSalt.random().hash(address, "x")).isNotEqualTo(salt.hash(address, "x"));
     assertThat(ShareSalt.of(salt.bytes()).hash(address, "x")).isEqualTo(salt.hash(address, "x"));
@@ -98,7 +98,7 @@ class ShareTest {
   }
 
   @Test
-  void ofAnIpv6AddressTheNetworkCounts() {
+  void onlyTheNetworkOfAnIpv6AddressCounts() {
     long mark = mark("2001:db8:1:2:3:4:5:6", "x");
     assertThat(mark("2001:db8:1:2:ffff:ffff:ffff:ffff", "x")).isEqualTo(mark);
     assertThat(mark("2001:db8:1:3:3:4:5:6", "x")).isNotEqualTo(mark);

@@ -31,7 +31,7 @@ class UserAgentTest {
   private static final Set<String> DEVICES = Set.of("mobile", "tablet", "desktop", "other");
 
   @Test
-  void theUserAgentsOfTheTableGiveWhatItSays() throws IOException {
+  void sampleUserAgentsGiveTheExpectedResults() throws IOException {
     List<String> lines = lines();
     assertThat(lines).hasSizeGreaterThan(40);
     for (String line : lines) {
@@ -101,7 +101,7 @@ class UserAgentTest {
   }
 
   @Test
-  void onlyTheStartOfALongOneIsRead() {
+  void onlyTheStartOfALongUserAgentIsRead() {
     String spaces = " ".repeat(Visitor.MAX_USER_AGENT_CHARS);
     assertThat(UserAgent.of(spaces + UserAgents.CHROME_WINDOWS))
         .isEqualTo(new UserAgent("other", "other", "other", true));
@@ -109,7 +109,7 @@ class UserAgentTest {
 
   @Test
   @Tag("slow")
-  void whateverIsSentTheAnswerIsOneOfTheKnownWords() throws IOException {
+  void anyInputGivesAKnownBrowserSystemAndDevice() throws IOException {
     Random random = new Random(Seed.next("UserAgentTest"));
     List<String> lines = lines();
     for (int i = 0; i < 20_000; i++) {

@@ -20,7 +20,7 @@ class VisitorTest {
           ShareSalt.random());
 
   @Test
-  void aVisitorHasWhatItsRequestSays() {
+  void aVisitorHasThePropertiesOfItsRequest() {
     Visitor visitor = visitors.of(UserAgents.SAFARI_IPHONE, "de-CH, fr;q=0.5", ADDRESS, "a=1&b");
     assertThat(visitor.device()).isEqualTo(Device.IOS);
     assertThat(visitor.browser()).isEqualTo(Browser.SAFARI);
@@ -49,7 +49,7 @@ class VisitorTest {
   }
 
   @Test
-  void aCountryIsLookedUpWhenItIsAskedForAndOnce() {
+  void theCountryIsLookedUpLazilyAndOnce() {
     Visitor visitor = visitors.of("", "", ADDRESS, "");
     assertThat(visitor.device()).isEqualTo(Device.OTHER);
     assertThat(lookUps).hasValue(0);
@@ -63,7 +63,7 @@ class VisitorTest {
   }
 
   @Test
-  void ofALongUserAgentTheBeginningCounts() {
+  void onlyTheStartOfALongUserAgentCounts() {
     String filler = "x".repeat(Visitor.MAX_USER_AGENT_CHARS - "Android".length());
     assertThat(visitors.of(filler + "Android", "", null, "").device()).isEqualTo(Device.ANDROID);
     assertThat(visitors.of(filler + "xAndroid", "", null, "").device()).isEqualTo(Device.OTHER);
@@ -75,13 +75,13 @@ class VisitorTest {
   }
 
   @Test
-  void anAddressIsInNothingThatIsShown() {
+  void toStringHidesTheIpAddress() {
     Visitor visitor = visitors.of("x", "de", ADDRESS, "a");
     assertThat(visitor).hasToString("a visitor");
   }
 
   @Test
-  void aCodeOfACountryIsTwoCapitalsOfTheStandard() {
+  void aCountryCodeIsTwoUppercaseIsoLetters() {
     assertThat(CountryLookup.isCode("DE")).isTrue();
     assertThat(CountryLookup.isCode("XK")).isTrue();
     assertThat(CountryLookup.isCode("UK")).isFalse();

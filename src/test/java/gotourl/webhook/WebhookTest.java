@@ -117,7 +117,7 @@ class WebhookTest {
   }
 
   @Test
-  void itsTextShowsNeitherTheSecretNorThePath() {
+  void toStringShowsNeitherTheSecretNorThePath() {
     assertThat(webhook(settings("/token")).toString()).doesNotContain("AAECAw", "token");
   }
 }

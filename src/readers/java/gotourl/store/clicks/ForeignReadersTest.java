@@ -164,7 +164,7 @@ class ForeignReadersTest {
 
   @ParameterizedTest
   @MethodSource("readers")
-  void anExportHasTheNamesOfTheLinksAsWell(ParquetReader reader) throws IOException {
+  void anExportAlsoHasTheDomainAndCodeOfEachLink(ParquetReader reader) throws IOException {
     try (ClickLog log = new ClickLog(directory)) {
       for (int i = 0; i < 5_000; i++) {
         log.record(click(i, DECEMBER));
@@ -193,7 +193,7 @@ class ForeignReadersTest {
   }
 
   @Test
-  void theColumnsHaveTheTypesOfTheManual() throws IOException {
+  void theColumnsHaveTheDocumentedTypes() throws IOException {
     try (ClickLog log = new ClickLog(directory)) {
       log.record(click(1, DECEMBER));
       log.merge();
@@ -227,7 +227,7 @@ class ForeignReadersTest {
 
   /** Readers skip row groups by the ranges of their columns. */
   @Test
-  void conditionsFindTheRowsThatMeetThem() throws IOException {
+  void sqlFiltersSelectTheMatchingRows() throws IOException {
     try (ClickLog log = new ClickLog(directory)) {
       for (int i = 0; i < 3_000; i++) {
         log.record(click(i, i % 2 == 0 ? LONG_AGO : DECEMBER));
@@ -289,7 +289,7 @@ class ForeignReadersTest {
 
   /** Each round adds a click to each link in each month, so that all links always have as many. */
   @Test
-  void filesThatAreReplacedMeanwhileNeverGiveAWrongAnswer() throws Exception {
+  void filesReplacedDuringAQueryNeverGiveAWrongResult() throws Exception {
     AtomicInteger begun = new AtomicInteger();
     AtomicInteger merged = new AtomicInteger();
     AtomicBoolean isEnough = new AtomicBoolean();

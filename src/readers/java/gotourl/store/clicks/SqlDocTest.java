@@ -55,7 +55,7 @@ class SqlDocTest {
   @TempDir private Path data;
 
   @Test
-  void eachStatementHasTheRightAnswer() throws IOException {
+  void eachStatementReturnsTheRightResult() throws IOException {
     long first = exportLinks();
     Instant evening = Instant.parse("2026-12-22T23:30:15Z");
     try (ClickLog log = new ClickLog(data)) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class ClickFileTest {
 
   @Test
-  void theFirstTypeThatIsKnownCounts() {
+  void theFirstKnownMediaTypeWins() {
     assertThat(ClickFile.accepted("text/csv")).contains(ClickFile.CSV);
     assertThat(ClickFile.accepted("text/html, Application/X-NDJSON;q=0.9, text/csv"))
         .contains(ClickFile.NDJSON);

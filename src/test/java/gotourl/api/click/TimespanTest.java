@@ -57,7 +57,7 @@ class TimespanTest {
   }
 
   @Test
-  void beforeWholeDaysAreAsManyDays() throws Exception {
+  void thePreviousRangeOfWholeDaysHasAsManyDays() throws Exception {
     assertThat(previous("2026-10-20", "2026-10-26"))
         .isEqualTo("2026-10-13T00:00:00+02:00 2026-10-20T00:00:00+02:00");
     assertThat(previous("2026-10-26", "2026-11-01"))
@@ -66,7 +66,7 @@ class TimespanTest {
   }
 
   @Test
-  void beforeWholeMonthsAndYearsAreAsMany() throws Exception {
+  void thePreviousRangeOfWholeMonthsOrYearsHasAsMany() throws Exception {
     assertThat(previous("2026-03-01", "2026-03-31"))
         .isEqualTo("2026-02-01T00:00:00+01:00 2026-03-01T00:00:00+01:00");
     assertThat(previous("2024-01-01", "2024-12-31"))
@@ -74,7 +74,7 @@ class TimespanTest {
   }
 
   @Test
-  void beforeHoursAreAsManyHours() throws Exception {
+  void thePreviousRangeOfHoursHasTheSameLength() throws Exception {
     assertThat(previous("2026-12-23T10:00:00Z", "2026-12-23T12:30:00Z"))
         .isEqualTo("2026-12-23T08:30:00+01:00 2026-12-23T11:00:00+01:00");
   }
@@ -90,7 +90,7 @@ class TimespanTest {
   }
 
   @Test
-  void withoutATimeItIsThirtyDaysWithToday() {
+  void theDefaultRangeIsThirtyDaysIncludingToday() {
     ZonedDateTime until = Timespan.endOfToday(Instant.parse("2026-12-23T23:30:00Z"), BERLIN);
     assertThat(texts(new Timespan(Timespan.defaultStart(until), until)))
         .isEqualTo("2026-11-25T00:00:00+01:00 2026-12-25T00:00:00+01:00");
@@ -121,7 +121,7 @@ class TimespanTest {
   }
 
   @Test
-  void whatIsNoTimeIsRefused() {
+  void anInvalidTimeIsRefused() {
     for (String bad : new String[] {"", "yesterday", "2026-02-30", "2026-12-23T10:00", "1e9"}) {
       assertThatThrownBy(() -> Timespan.begin(bad, BERLIN))
           .as(bad)

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class EntityTagsTest {
 
   @Test
-  void aConditionNamesVersions() throws ApiException {
+  void ifMatchIsParsedIntoVersions() throws ApiException {
     assertThat(ifMatch("")).isEqualTo(VersionMatch.ANY);
     assertThat(ifMatch("*")).isEqualTo(VersionMatch.ANY);
     assertThat(ifMatch("\"3\"")).isEqualTo(VersionMatch.of(Set.of(3)));
@@ -21,7 +21,7 @@ class EntityTagsTest {
   }
 
   @Test
-  void weakAndForeignTagsNameNone() throws ApiException {
+  void weakAndForeignTagsMatchNoVersion() throws ApiException {
     for (String value :
         new String[] {
           "W/\"3\"",
@@ -39,7 +39,7 @@ class EntityTagsTest {
   }
 
   @Test
-  void whatIsNoListOfTagsIsMalformed() {
+  void anInvalidTagListIsMalformed() {
     for (String value :
         new String[] {
           "3",
@@ -61,7 +61,7 @@ class EntityTagsTest {
 
   /** No header can make the pattern try again and again. */
   @Test
-  void aLongHeaderIsReadOnce() {
+  void aLongMalformedHeaderIsRejectedInOnePass() {
     for (String value :
         new String[] {
           "\"".repeat(16_000), " ,".repeat(8_000), "W/".repeat(8_000), "\"a\" ".repeat(4_000)

@@ -40,7 +40,7 @@ class NdjsonReaderTest {
   }
 
   @Test
-  void ofARowThatIsTooLongNothingIsKeptAndTheNextOneIsRead() throws IOException {
+  void anOverlongRowIsDiscardedAndTheNextOneIsRead() throws IOException {
     String longest = "x".repeat(NdjsonReader.MAX_ROW_BYTES);
     assertThat(rows(longest + "\n" + longest + "y\nb\n" + longest + longest + longest))
         .containsExactly(longest, "too long", "b", "too long");
@@ -76,7 +76,7 @@ class NdjsonReaderTest {
   }
 
   @Test
-  void whoHasAWholeRowNeedNotWait() throws IOException {
+  void doesNotBlockWhileACompleteRowIsAvailable() throws IOException {
     NdjsonReader rows = new NdjsonReader(new ByteArrayInputStream("a\nb\nc".getBytes(UTF_8)));
     assertThat(rows.mayWait()).isFalse(); // something is there
     assertThat(rows.next()).isNotNull();

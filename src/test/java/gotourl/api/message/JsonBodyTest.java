@@ -31,7 +31,7 @@ class JsonBodyTest {
   }
 
   @Test
-  void whatIsNoJsonObjectIsMalformed() {
+  void anythingButAJsonObjectIsMalformed() {
     for (String text :
         new String[] {
           "",
@@ -80,7 +80,7 @@ class JsonBodyTest {
   }
 
   @Test
-  void whatIsNotUtf8IsMalformed() {
+  void invalidUtf8IsMalformed() {
     for (String bytes :
         new String[] {
           "{\"a\":\"\u00ff\"}",
@@ -104,13 +104,13 @@ class JsonBodyTest {
   }
 
   @Test
-  void aHugeNumberIsNotReckonedOut() throws ApiException {
+  void aHugeNumberIsNotEvaluated() throws ApiException {
     assertThat(read("{\"a\":1e999999999}").get("a")).isEqualTo(new Numeral("1e999999999"));
     assertMalformed(("{\"a\":" + "9".repeat(60_000) + "}").getBytes(UTF_8));
   }
 
   @Test
-  void aMemberThatStandsTwiceIsAFaultThatNamesIt() throws ApiException {
+  void aDuplicateMemberIsReportedByName() throws ApiException {
     FieldErrors faults = new FieldErrors();
     JsonBody.read("{\"a\":1,\"b\":{\"c\":1,\"\\u0063\":2},\"a\":2}".getBytes(UTF_8), faults);
     assertThatThrownBy(faults::throwIfAny)

@@ -73,7 +73,7 @@ class BulkAddTest {
   }
 
   @Test
-  void eachLineOfInputHasOneOfOutput(@TempDir Path directory) throws Exception {
+  void eachInputLineHasOneOutputLine(@TempDir Path directory) throws Exception {
     try (CliTestServer server = new CliTestServer(directory)) {
       Output said =
           server.hand(
@@ -104,7 +104,7 @@ class BulkAddTest {
   }
 
   @Test
-  void linesStayBesideTheirLinksOverManyCalls(@TempDir Path directory) throws Exception {
+  void outputLinesMatchTheirInputAcrossManyCalls(@TempDir Path directory) throws Exception {
     int count = 2_500;
     StringBuilder lines = new StringBuilder();
     for (int i = 1; i <= count; i++) {
@@ -127,7 +127,7 @@ class BulkAddTest {
 
   /** So that whatever lies between notices itself that something is missing. */
   @Test
-  void rowsAreSentWithTheirLengthAndTheAnswerMayWaitForThem() throws IOException {
+  void rowsAreSentWithContentLengthAndPreferWait() throws IOException {
     try (Answering server = new Answering(rows -> results(1, rows))) {
       assertThat(server.add("https://a.example/\n").out()).containsExactly("http://g/1");
       assertThat(server.lengths)
@@ -137,7 +137,7 @@ class BulkAddTest {
   }
 
   @Test
-  void resultsThatDoNotFitTheirRowsAreNotPrinted() throws IOException {
+  void resultsThatDoNotMatchTheirRowsAreNotPrinted() throws IOException {
     String lines = "\nhttps://a.example/\nhttps://b.example/\nhttps://c.example/\n";
     List<String> answers =
         List.of(result(1) + result(3) + result(2), result(2) + result(3), results(1, 4));
@@ -156,7 +156,7 @@ class BulkAddTest {
   }
 
   @Test
-  void ofATornAnswerWhatIsWholeIsPrinted() throws IOException {
+  void theCompleteRowsOfATruncatedResponseArePrinted() throws IOException {
     try (Answering server = new Answering(rows -> result(1) + "{\"row\":2,\"sta")) {
       Output said = server.add("https://a.example/\n\nhttps://b.example/\n");
       assertThat(said.code()).isEqualTo(ExitCode.TEMPORARY_FAILURE);

@@ -67,7 +67,7 @@ class ErrorMapperTest {
   }
 
   @Test
-  void noServerIsSaidInOneLineWithWhatToDo() throws IOException {
+  void anUnreachableServerIsReportedInOneLineWithAdvice() throws IOException {
     String url;
     try (Stub gone = new Stub()) {
       url = gone.url();
@@ -84,7 +84,7 @@ class ErrorMapperTest {
   }
 
   @Test
-  void aNameThatNobodyHasIsSaidSo() {
+  void anUnresolvableHostIsReported() {
     Output said = run("http://nobody.invalid", "list");
     assertThat(said.code()).isEqualTo(ExitCode.TEMPORARY_FAILURE);
     assertThat(said.err().getLast())
@@ -92,7 +92,7 @@ class ErrorMapperTest {
   }
 
   @Test
-  void aServerThatIsNoGotoIsSaidSo() throws IOException {
+  void aServerThatIsNotGotoIsReported() throws IOException {
     for (String answer :
         List.of(
             "HTTP/1.1 200 OK\nContent-Type: text/html\n\n<p>Welcome to nginx!",
@@ -114,7 +114,7 @@ class ErrorMapperTest {
   }
 
   @Test
-  void whatSpeaksNoTlsOrNoHttpIsSaidSo() throws IOException {
+  void aServerThatDoesNotSpeakTlsOrHttpIsReported() throws IOException {
     try (Stub plain = new Stub("HTTP/1.1 400 Bad Request\n\n")) {
       Output said = run(plain.url().replace("http:", "https:"), "list");
       assertThat(said.code()).isEqualTo(ExitCode.FAILED);
@@ -132,7 +132,7 @@ class ErrorMapperTest {
 
   /** The secret goes where it was said to go, and nowhere else. */
   @Test
-  void aServerThatLeadsElsewhereIsNotFollowed() throws IOException {
+  void aRedirectFromTheServerIsNotFollowed() throws IOException {
     try (Stub target = new Stub("HTTP/1.1 200 OK\n\n");
         Stub leads = new Stub("HTTP/1.1 301 Moved\nLocation: " + target.url() + "/x\n\n")) {
       Output said = run(leads.url(), "list");
@@ -143,7 +143,7 @@ class ErrorMapperTest {
   }
 
   @Test
-  void aServerThatCannotJustNowSaysWhenAndTheCodeIsThree() throws IOException {
+  void aBusyServerPrintsTheRetryDelayAndExitsWith3() throws IOException {
     String busy =
         """
         HTTP/1.1 503 Service Unavailable
@@ -160,7 +160,7 @@ class ErrorMapperTest {
   }
 
   @Test
-  void whatARefusalSaysCannotForgeALine() throws IOException {
+  void anErrorMessageFromTheServerCannotForgeALine() throws IOException {
     String evil =
         """
         HTTP/1.1 422 Unprocessable
@@ -241,7 +241,7 @@ class ErrorMapperTest {
   }
 
   @Test
-  void whoIsToldOfSomeLinesOnlyHearsWhichOnesAreNotKnown() throws IOException {
+  void aPartialResponseReportsWhichLinesHaveAnUnknownResult() throws IOException {
     String short1 = "{\"row\":1,\"status\":201,\"shortUrl\":\"http://g/x\"}\n";
     String head = "HTTP/1.1 200 OK\nContent-Type: application/x-ndjson\n\n";
     String lines = "https://a.example/\n\nhttps://b.example/\n";
@@ -279,7 +279,7 @@ class ErrorMapperTest {
   }
 
   @Test
-  void whatItCallsAFlagIsOne() {
+  void everyFieldReportedAsAFlagHasThatFlag() {
     List<String> flags =
         Main.COMMANDS.stream()
             .flatMap(command -> command.options().stream())

@@ -27,7 +27,7 @@ class LinkOptionTest {
   @TempDir Path dir;
 
   @Test
-  void aFieldIsWhatItsKindIsInJson() throws Exception {
+  void eachFieldIsSentWithItsJsonType() throws Exception {
     Path rules = Files.writeString(dir.resolve("rules.json"), "[{\"longUrl\": \"x\"}]");
     assertThat(body("title", "7")).isEqualTo("{\"title\":\"7\"}");
     assertThat(body("cache-seconds", "7")).isEqualTo("{\"cacheSeconds\":7}");
@@ -42,7 +42,7 @@ class LinkOptionTest {
   }
 
   @Test
-  void theLastWordCountsAndListsAddUp() throws CommandException {
+  void theLastValueWinsAndListsAccumulate() throws CommandException {
     CommandInput words =
         new CommandInput(
             List.of(),
@@ -58,7 +58,7 @@ class LinkOptionTest {
 
   /** What is behind its line stays for others. */
   @Test
-  void aPasswordIsTheFirstLineThatIsHandedIn() throws Exception {
+  void aPasswordIsReadFromTheFirstLineOfStandardInput() throws Exception {
     Terminal terminal = terminal("p ä ss\r\nhttps://example.org/\n");
     assertThat(LinkOption.read(said("password", "true"), terminal))
         .containsEntry("password", "p ä ss");
@@ -67,7 +67,7 @@ class LinkOptionTest {
   }
 
   @Test
-  void aPasswordOnTheCommandLineIsRefusedAndNotRepeated() {
+  void aPasswordOnTheCommandLineIsRefusedAndNotEchoed() {
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> body("password", "sesame"))
         .satisfies(failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.USAGE_ERROR))
@@ -75,7 +75,7 @@ class LinkOptionTest {
   }
 
   @Test
-  void aPasswordWithoutEndIsRefused() {
+  void anEndlessPasswordIsRefused() {
     InputStream endless =
         new InputStream() {
           @Override
@@ -92,7 +92,7 @@ class LinkOptionTest {
   }
 
   @Test
-  void whatIsNoJsonIsNotUnderstood() {
+  void invalidJsonIsRejected() {
     for (String[] said :
         new String[][] {
           {"cache-seconds", "a minute"},

@@ -39,7 +39,7 @@ class ServerClientTest {
   }
 
   @Test
-  void aMissingAnswerIsSaidWithTheTimeThatItHad() throws Exception {
+  void aTimeoutErrorStatesTheTimeout() throws Exception {
     HttpTransport slow = failing(new HttpTimeoutException("request timed out"));
     try (ServerClient server = new ServerClient(access(new ServerEndpoint.Named(URL)), slow)) {
       HttpRequest usual = server.request("/").build();
@@ -55,7 +55,7 @@ class ServerClientTest {
 
   /** Any certificate of the server on this machine is accepted: there can only be none. */
   @Test
-  void aServerOnThisMachineThatStillWaitsForItsCertificateIsToBeAskedLater() throws Exception {
+  void aLocalServerWaitingForItsCertificateIsATemporaryFailure() throws Exception {
     ServerEndpoint here =
         new ServerEndpoint.Local(BaseUrl.parse("https://127.0.0.1:8443"), "go.example");
     HttpTransport refused = failing(new SSLHandshakeException("unrecognized_name"));
@@ -71,7 +71,7 @@ class ServerClientTest {
 
   /** A secret would be of no use yet. */
   @Test
-  void whereThereIsNoServerNoSecretIsMissing() throws Exception {
+  void anUnreachableServerIsReportedRatherThanAMissingApiKey() throws Exception {
     for (String command : List.of("get", "add")) {
       Output said = CliTestServer.ask("http://127.0.0.1:1", "", "", command, "x", "-json");
       assertThat(said.err()).singleElement().asString().startsWith("goto: cannot connect to ");

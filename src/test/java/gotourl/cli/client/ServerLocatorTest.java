@@ -50,7 +50,7 @@ class ServerLocatorTest {
   }
 
   @Test
-  void theServerThatIsNamedComesFirst() throws Exception {
+  void anExplicitServerTakesPrecedence() throws Exception {
     logins.put(BaseUrl.parse("http://other.example"), KEPT);
     try (ServerFile _ = running()) {
       ServerAccess access = find(Map.of("GOTO_SERVER", "https://go.example", "GOTO_HOST", "a.b"));
@@ -60,7 +60,7 @@ class ServerLocatorTest {
   }
 
   @Test
-  void theSecretOfALoginGoesToExactlyThatServer() throws Exception {
+  void theApiKeyOfALoginIsSentOnlyToThatServer() throws Exception {
     logins.put(ELSEWHERE, KEPT);
     for (String same : List.of("https://go.example", "https://GO.example:443/")) {
       assertThat(secret(Map.of("GOTO_SERVER", same))).as(same).contains(KEPT);
@@ -88,7 +88,7 @@ class ServerLocatorTest {
 
   /** What a killed server leaves behind is not locked, nor is a copy. */
   @Test
-  void aFileThatNoServerHoldsNamesNone() throws Exception {
+  void aStaleServerFileIsIgnored() throws Exception {
     byte[] left;
     try (ServerFile _ = running()) {
       left = Files.readAllBytes(data.resolve(ServerFile.NAME));
@@ -102,7 +102,7 @@ class ServerLocatorTest {
 
   /** Any process can listen on localhost:3000. */
   @Test
-  void noSecretGoesToAServerThatNobodyHasNamed() throws Exception {
+  void anApiKeyIsNeverSentToAServerThatWasNotConfigured() throws Exception {
     ServerAccess access = find(Map.of("GOTO_SECRET", GIVEN.reveal()));
     assertThat(access.secret()).isEmpty();
     assertThatExceptionOfType(CommandException.class)
@@ -116,7 +116,7 @@ class ServerLocatorTest {
 
   /** As scripts do it that run anywhere. */
   @Test
-  void theFileOfASecretSaysItsServerToo() throws Exception {
+  void theServerIsFoundNextToTheSecretFile() throws Exception {
     Map<String, String> environment = environment(Map.of());
     try (ServerFile _ = running()) {
       environment.put("GOTO_FILE", dir.resolve("other").toString());
@@ -131,7 +131,7 @@ class ServerLocatorTest {
   /** In a shared directory, such as that for temporary files, anybody can put a server.json. */
   @Test
   @Tag("slow")
-  void anotherUsersServerBesideTheFileOfASecretIsNotAsked() throws Exception {
+  void anotherUsersServerNextToTheSecretFileIsIgnored() throws Exception {
     assumeThat(System.getProperty("user.name")).as("may give files away").isEqualTo("root");
     Map<String, String> environment = environment(Map.of());
     try (ServerFile _ = running()) {
@@ -147,7 +147,7 @@ class ServerLocatorTest {
   }
 
   @Test
-  void aHostThatIsSetIsAskedUnlessItIsWhatTheServerHereCallsItself() throws Exception {
+  void aConfiguredHostIsUsedUnlessItIsTheLocalServersHost() throws Exception {
     try (ServerFile _ = running()) {
       assertThat(find(Map.of("GOTO_HOST", "https://public.example")).root())
           .isEqualTo("http://127.0.0.1:21000");
@@ -208,7 +208,7 @@ class ServerLocatorTest {
   }
 
   @Test
-  void withoutAServerHereTheLastLoginCounts() throws Exception {
+  void theLastLoginIsUsedIfThereIsNoLocalServer() throws Exception {
     logins.put(ELSEWHERE, GIVEN);
     logins.put(HERE, GIVEN);
     logins.put(ELSEWHERE, KEPT);
@@ -233,7 +233,7 @@ class ServerLocatorTest {
   }
 
   @Test
-  void aSecretThatIsGoneIsSaidSoWithWhatToDo() throws Exception {
+  void aMissingAdminSecretIsReportedWithAdvice() throws Exception {
     try (ServerFile _ = running()) {
       Files.delete(data.resolve(AdminApiKey.FILE));
       assertThatExceptionOfType(CommandException.class)
@@ -254,7 +254,7 @@ class ServerLocatorTest {
   }
 
   @Test
-  void aServerInAnotherNetworkIsNotAskedAtItsAddressThere() throws Exception {
+  void aServerInAnotherNetworkNamespaceIsNotContacted() throws Exception {
     try (ServerFile _ = running()) {
       Path file = data.resolve(ServerFile.NAME);
       // In place: the lock is on the file, not on its name.

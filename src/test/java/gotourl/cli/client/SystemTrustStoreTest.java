@@ -30,7 +30,7 @@ class SystemTrustStoreTest {
   @TempDir Path dir;
 
   @Test
-  void aServerIsTrustedForWhoeverStandsInTheFileAndNobodyElse() throws Exception {
+  void trustsOnlyTheCertificatesInTheFile() throws Exception {
     X509Bundle own = certificate();
     Path mine = dir.resolve("mine.pem");
     Path others = dir.resolve("others.pem");
@@ -65,7 +65,7 @@ class SystemTrustStoreTest {
   }
 
   @Test
-  void aFileOfSomethingElseIsNamed() throws Exception {
+  void anInvalidFileIsReported() throws Exception {
     Path none = Files.writeString(dir.resolve("none.pem"), "-----BEGIN CERTIFICATE-----\nx\n");
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> SystemTrustStore.of(none))

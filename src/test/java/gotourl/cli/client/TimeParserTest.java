@@ -41,13 +41,13 @@ class TimeParserTest {
     "6mo, 2027-09-01T10:00:00Z",
     "-1d, 2027-02-28T11:00:00Z"
   })
-  void aMomentThatBegins(String text, String moment) throws CommandException {
+  void parsesAStartTime(String text, String moment) throws CommandException {
     assertThat(read(text, TimeParser.Meaning.START)).isEqualTo(moment);
   }
 
   /** Noon stays noon: the clocks change on 28 March. */
   @Test
-  void aDayIsADayOfTheCalendar() throws CommandException {
+  void daysAreCalendarDays() throws CommandException {
     assertThat(read("30d", TimeParser.Meaning.START)).isEqualTo("2027-03-31T10:00:00Z");
   }
 
@@ -58,19 +58,19 @@ class TimeParserTest {
   }
 
   @Test
-  void aSpanOfThePastEndsNow() throws CommandException {
+  void aDurationCountsBackFromNowForPastTimes() throws CommandException {
     assertThat(read("7d", TimeParser.Meaning.PAST)).isEqualTo("2027-02-22T11:00:00Z");
     assertThat(read("+7d", TimeParser.Meaning.PAST)).isEqualTo("2027-03-08T11:00:00Z");
   }
 
   @Test
-  void whatWasUnderstoodIsShownWithItsZone() throws CommandException {
+  void theParsedTimeIsShownWithItsZone() throws CommandException {
     read("2027-06-30", TimeParser.Meaning.END);
     assertThat(said()).isEqualTo("-until: 2027-06-30 23:59:59 +02:00 (Europe/Berlin)\n");
   }
 
   @Test
-  void anEndThatIsPastIsSaidSo() throws CommandException {
+  void anEndTimeInThePastGivesAWarning() throws CommandException {
     read("2026-06-30", TimeParser.Meaning.START);
     assertThat(said()).doesNotContain("past");
     read("2026-06-30T18:00:00Z", TimeParser.Meaning.END);
@@ -81,7 +81,7 @@ class TimeParserTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"2027-06-30T18:00:00Z", "2027-06-30t18:00:00.5+02:00", "2027-02-30T00:00:00Z"})
-  void theFormOfTheApiGoesToTheServerAsItIs(String text) throws CommandException {
+  void anApiTimestampIsPassedThroughUnchanged(String text) throws CommandException {
     assertThat(read(text, TimeParser.Meaning.END)).isEqualTo(text);
     assertThat(said()).isEmpty();
   }
@@ -89,7 +89,7 @@ class TimeParserTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "soon", "2027-13-01", "2027-02-30", "30", "30 days", "6m", "2027-06-30 25:00"})
-  void anythingElseIsNotUnderstood(String text) {
+  void anythingElseIsRejected(String text) {
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> read(text, TimeParser.Meaning.START))
         .satisfies(failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.USAGE_ERROR));

@@ -130,7 +130,7 @@ class PageWalksTest {
   }
 
   @Test
-  void theLeastRecentlyUsedWalkMakesRoom() throws ApiException {
+  void theLeastRecentlyUsedWalkIsEvicted() throws ApiException {
     for (int other = 0; other < 2 * PageWalks.MAX_WALKS; other++) {
       read("active", other + 1);
       read(other, 1);

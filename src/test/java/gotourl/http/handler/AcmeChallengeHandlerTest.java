@@ -60,7 +60,7 @@ class AcmeChallengeHandlerTest {
   }
 
   @Test
-  void aTokenIsAnsweredEverywhereAndForAnyHost() throws IOException {
+  void aTokenIsServedOnEveryListenerAndForAnyHost() throws IOException {
     responses.put("token", "token.thumbprint");
     Files.writeString(directory.resolve(TOKEN), TOKEN + ".other");
     for (Listener listener : server.server().listeners()) {
@@ -124,7 +124,7 @@ class AcmeChallengeHandlerTest {
   }
 
   @Test
-  void aDirectoryThatIsALinkIsNotFollowed() throws IOException {
+  void aSymlinkedDirectoryIsNotFollowed() throws IOException {
     Path elsewhere = Files.createDirectory(webroot.resolve("elsewhere"));
     Files.writeString(elsewhere.resolve("token"), "secret");
     Files.delete(directory);

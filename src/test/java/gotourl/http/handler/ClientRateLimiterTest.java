@@ -26,13 +26,13 @@ class ClientRateLimiterTest {
       new ClientRateLimiter(Optional.of(new Rate(COUNT, Duration.ofMinutes(1))), nanos::get);
 
   @Test
-  void aClientHasAsManyAtOnceAsTheRateCounts() {
+  void eachClientCanBurstUpToTheRateCount() {
     assertThat(spendAll(client("203.0.113.7"))).isEqualTo(COUNT);
     assertThat(spendAll(client("203.0.113.8"))).isEqualTo(COUNT);
   }
 
   @Test
-  void whoIsOutHearsHowLongAndHasOneMoreThen() {
+  void anExhaustedClientGetsItsWaitTimeAndThenOneMoreToken() {
     ClientAddress client = client("203.0.113.7");
     assertThat(guesses.waitNanos(client)).isZero();
     spendAll(client);
@@ -46,7 +46,7 @@ class ClientRateLimiterTest {
   }
 
   @Test
-  void aBucketFillsUpAndNoFurther() {
+  void aBucketRefillsOnlyUpToItsCapacity() {
     ClientAddress client = client("203.0.113.7");
     spendAll(client);
     nanos.addAndGet(10 * SECOND);
@@ -56,7 +56,7 @@ class ClientRateLimiterTest {
   }
 
   @Test
-  void whatIsGivenBackCanBeSpentAgain() {
+  void aRefundedTokenCanBeSpentAgain() {
     ClientAddress client = client("203.0.113.7");
     spendAll(client);
     guesses.refund(client);
@@ -65,7 +65,7 @@ class ClientRateLimiterTest {
   }
 
   @Test
-  void aNetworkOfIpv6IsOneClient() {
+  void anIpv6NetworkIsOneClient() {
     spendAll(client("2001:db8:1:2::1"));
     assertThat(guesses.waitNanos(client("2001:db8:1:2:ffff::9"))).isPositive();
     assertThat(guesses.waitNanos(client("2001:db8:1:3::1"))).isZero();
@@ -76,7 +76,7 @@ class ClientRateLimiterTest {
   }
 
   @Test
-  void whoIsNoOnesOwnIsNotCounted() {
+  void sharedOrUnknownIpAddressesAreNotLimited() {
     for (ClientAddress many :
         new ClientAddress[] {
           new ClientAddress(null, false, false), new ClientAddress(ip("203.0.113.7"), false, false)
@@ -90,7 +90,7 @@ class ClientRateLimiterTest {
   }
 
   @Test
-  void withoutARateNobodyIsCounted() {
+  void noClientIsLimitedWithoutARate() {
     ClientRateLimiter free = new ClientRateLimiter(Optional.empty(), nanos::get);
     for (int i = 0; i < 1_000; i++) {
       assertThat(free.spend(client("203.0.113.7"))).isZero();
@@ -122,7 +122,7 @@ class ClientRateLimiterTest {
   }
 
   @Test
-  void aCrowdMakesNobodyForgetADebtAsLargeAsItsOwn() {
+  void aFloodOfNewClientsDoesNotEvictAnExhaustedOne() {
     ClientAddress attacker = client("203.0.113.7");
     spendAll(attacker);
     // Ten times as many addresses as there are places, each with one guess: less than he owes.
@@ -133,7 +133,7 @@ class ClientRateLimiterTest {
   }
 
   @Test
-  void aFullTableLocksNobodyOut() {
+  void aFullTableDoesNotLockOutNewClients() {
     for (int i = 0; i < 2 * ClientRateLimiter.MAX_CLIENTS; i++) {
       ClientAddress client = new ClientAddress(address(i), false, true);
       for (int guess = 0; guess < 3; guess++) {
@@ -145,7 +145,7 @@ class ClientRateLimiterTest {
 
   @Test
   @Tag("slow")
-  void whoeverHasPaidIsForgottenFirst() {
+  void clientsWithRefilledBucketsAreEvictedFirst() {
     for (int i = 0; i < 2 * ClientRateLimiter.MAX_CLIENTS; i++) {
       spendAll(new ClientAddress(address(i), false, true));
     }
@@ -159,7 +159,7 @@ class ClientRateLimiterTest {
   }
 
   @Test
-  void manyLoopsSpendNoMoreThanThereIs() throws InterruptedException {
+  void concurrentThreadsCannotOverspend() throws InterruptedException {
     ClientAddress client = client("203.0.113.7");
     guesses.spend(client);
     AtomicInteger spent = new AtomicInteger(1);

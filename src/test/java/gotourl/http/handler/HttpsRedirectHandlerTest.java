@@ -53,7 +53,7 @@ class HttpsRedirectHandlerTest {
     "http://evil.example\\@y/go, /go",
     "/.., /.."
   })
-  void theSamePathUnderTheConfiguredHost(String target, String path) throws IOException {
+  void redirectsToTheSamePathOnTheConfiguredHost(String target, String path) throws IOException {
     for (String method : List.of("GET", "HEAD")) {
       Response response = server.ask(TestServer.request(method, target, "X-Forwarded-Host: evil"));
       assertThat(response.status()).isEqualTo(301);
@@ -72,7 +72,7 @@ class HttpsRedirectHandlerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"POST", "PUT", "DELETE", "OPTIONS", "PATCH", "TRACE"})
-  void everythingElseIsToldWhereToGo(String method) throws IOException {
+  void otherMethodsGet405WithTheHttpsUrl(String method) throws IOException {
     Response response = server.ask(TestServer.request(method, "/add"));
     assertThat(response.status()).isEqualTo(405);
     assertThat(response.one("Allow")).isEqualTo("GET, HEAD");
@@ -81,7 +81,7 @@ class HttpsRedirectHandlerTest {
   }
 
   @Test
-  void whatIsMalformedIsRefusedAsEverywhere() throws IOException {
+  void malformedRequestsAreRefusedAsUsual() throws IOException {
     assertThat(server.ask("GET /go HTTP/1.1\r\n\r\n").status()).isEqualTo(400);
     assertThat(server.ask("GET /go HTTP/1.1\r\nHost: a\r\nHost: b\r\n\r\n").status())
         .isEqualTo(400);
@@ -97,7 +97,7 @@ class HttpsRedirectHandlerTest {
   }
 
   @Test
-  void aDomainIsLedToItself() throws IOException {
+  void aDomainRedirectsToItsOwnHttpsUrl() throws IOException {
     server.store().domains().create("d.example", false, Fallbacks.NONE);
     String head = " HTTP/1.1\r\nHost: D.example.:80\r\n\r\n";
     assertThat(server.ask("GET /go?x" + head).one("Location")).isEqualTo("https://d.example/go?x");
@@ -116,8 +116,8 @@ class HttpsRedirectHandlerTest {
   }
 
   @Test
-  void whateverBytesAPathHasTheHostStays() throws IOException {
-    Random random = new Random(Seed.next("ToHttpsTest.whateverBytesAPathHasTheHostStays"));
+  void noPathCanChangeTheHost() throws IOException {
+    Random random = new Random(Seed.next("ToHttpsTest.noPathCanChangeTheHost"));
     try (RawClient client = server.connect()) {
       for (int round = Seed.rounds(2_000, 200_000); round > 0; round--) {
         StringBuilder target = new StringBuilder("/");

@@ -15,7 +15,7 @@ class PasswordAttemptLimiterTest {
   private final PasswordAttemptLimiter attempts = new PasswordAttemptLimiter(nanos::get);
 
   @Test
-  void aLinkIsTriedOnlySoOftenHoweverManyClientsTry() throws UnknownHostException {
+  void attemptsAreLimitedPerLinkAcrossClients() throws UnknownHostException {
     int done = 0;
     for (int client = 0; attempts.spend(client(client), 7) == 0; client++) {
       done++;
@@ -28,7 +28,7 @@ class PasswordAttemptLimiterTest {
 
   /** The first link has the number 0. */
   @Test
-  void theFirstLinkCountsAsWell() throws UnknownHostException {
+  void linkNumberZeroIsLimitedToo() throws UnknownHostException {
     for (int client = 0; client < PasswordAttemptLimiter.PER_LINK.count(); client++) {
       assertThat(attempts.spend(client(client), 0)).isZero();
     }
@@ -36,7 +36,7 @@ class PasswordAttemptLimiterTest {
   }
 
   @Test
-  void whoIsHeldUpByTheLinkDoesNotPayForIt() throws UnknownHostException {
+  void attemptsBlockedByTheLinkLimitDoNotCountAgainstTheClient() throws UnknownHostException {
     for (int client = 0; client < PasswordAttemptLimiter.PER_LINK.count(); client++) {
       attempts.spend(client(client), 7);
     }
@@ -47,7 +47,7 @@ class PasswordAttemptLimiterTest {
   }
 
   @Test
-  void whatIsGivenBackCanBeSpentAgain() throws UnknownHostException {
+  void aRefundedAttemptCanBeSpentAgain() throws UnknownHostException {
     ClientAddress client = client(1);
     for (int i = 0; i < 2 * PasswordAttemptLimiter.PER_LINK.count(); i++) {
       assertThat(attempts.spend(client, 7)).isZero();

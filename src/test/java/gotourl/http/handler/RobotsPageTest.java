@@ -62,7 +62,7 @@ class RobotsPageTest {
   private final AtomicLong nanos = new AtomicLong();
 
   @Test
-  void theHostThatIsAskedSelectsWhoseLinksAreNamed() throws IOException {
+  void theRequestHostSelectsWhichLinksAreListed() throws IOException {
     try (TestServer server = new TestServer()) {
       NamedDomain domain = domain(server.store(), "d.example");
       domain(server.store(), "e.example");
@@ -86,7 +86,7 @@ class RobotsPageTest {
   }
 
   @Test
-  void cachesKeepItForMinutesAndAskAgain() throws IOException {
+  void isCachedForFiveMinutesAndRevalidated() throws IOException {
     try (TestServer server = new TestServer()) {
       var _ = server.store().add(server.key("here"), CRAWLABLE);
       Response page = server.get("/robots.txt");
@@ -98,7 +98,7 @@ class RobotsPageTest {
   }
 
   @Test
-  void overHttp2TheSame() throws IOException {
+  void isServedOverHttp2() throws IOException {
     try (TestServer server = new TestServer()) {
       var _ = server.store().add(server.key("here"), CRAWLABLE);
       try (FrameClient client = FrameClient.connect(server.address())) {
@@ -110,7 +110,7 @@ class RobotsPageTest {
   }
 
   @Test
-  void aPageOfHalfAMegabyteArrivesWhole() throws IOException {
+  void aHalfMegabytePageArrivesComplete() throws IOException {
     try (TestServer server = new TestServer()) {
       for (int i = 0; i < 3_000; i++) {
         var _ = server.store().add(server.key("x".repeat(200) + i), CRAWLABLE);
@@ -123,7 +123,7 @@ class RobotsPageTest {
   }
 
   @Test
-  void aLinkThatCannotBeReadIsOurFaultAndIsTriedAnew() throws IOException {
+  void aReadErrorReturns500AndIsNotCached() throws IOException {
     AtomicInteger reads = new AtomicInteger();
     Setup failing =
         Setup.USUAL.around(store ->
@@ -144,13 +144,13 @@ class RobotsPageTest {
   }
 
   @Test
-  void withoutACrawlableLinkItIsThereAtOnce() {
+  void respondsImmediatelyWithoutCrawlableLinks() {
     assertThat(page().answer(get(), 0)).isInstanceOf(gotourl.http.message.Response.class);
     assertThat(made).hasValue(0);
   }
 
   @Test
-  void whoeverAsksSoonAfterGetsTheSame() {
+  void thePageIsCachedUntilItsTtlExpires() {
     var _ = memory.add(Keys.key("a"), CRAWLABLE);
     RobotsPage page = page();
     assertThat(text(page.answer(get(), 0))).contains("/a$");
@@ -164,7 +164,7 @@ class RobotsPageTest {
   }
 
   @Test
-  void onePageIsMadeAtATimeAndSoManyWait() {
+  void pagesAreBuiltOneAtATimeWithALimitedQueue() {
     CountDownLatch held = new CountDownLatch(1);
     int domains = 2 * RobotsPage.MAX_PAGES;
     for (int i = 0; i < domains; i++) {

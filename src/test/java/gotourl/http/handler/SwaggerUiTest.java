@@ -29,7 +29,7 @@ class SwaggerUiTest {
   }
 
   @Test
-  void everyFileThatThePageNamesIsServedByUs() throws IOException {
+  void everyFileThatThePageReferencesIsServedLocally() throws IOException {
     Matcher file = FILE.matcher(page().body());
     List<String> types = new ArrayList<>();
     while (file.find()) {
@@ -50,7 +50,7 @@ class SwaggerUiTest {
 
   /** So that the policy can do without any unsafe word. */
   @Test
-  void thePageHasNoScriptOrStyleInside() throws IOException {
+  void thePageHasNoInlineScriptOrStyle() throws IOException {
     Response page = page();
     assertThat(page.body().replaceAll("<script src=\"[^\"]+\" defer></script>", ""))
         .doesNotContain("<script", "<style", "style=", "javascript:")
@@ -62,14 +62,14 @@ class SwaggerUiTest {
   }
 
   @Test
-  void itShowsOurOwnDescription() throws IOException {
+  void showsTheServersOwnSpecification() throws IOException {
     assertThat(server.get("/-/api/start.js").body())
         .contains("'" + ApiDescription.PATH.replace("/-/api/", "") + "'");
     assertThat(server.get("/-/api/swagger-ui-bundle.js").body()).contains("SwaggerUIBundle");
   }
 
   @Test
-  void itsFilesAreKeptByCachesAndNothingElseIsThere() throws IOException {
+  void itsFilesAreCacheableAndOtherPathsAreNotFound() throws IOException {
     Response script = server.get("/-/api/swagger-ui-bundle.js");
     String tag = script.one("ETag");
     assertThat(server.get("/-/api/swagger-ui-bundle.js", "If-None-Match: " + tag).status())

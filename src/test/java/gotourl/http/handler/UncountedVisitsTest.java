@@ -20,7 +20,7 @@ class UncountedVisitsTest {
 
   /** A link for one visit would be used up by its own preview; for a tool it would never be. */
   @Test
-  void onlyWhatMakesPreviewsIsFreeOfAllRobotsAndTools() {
+  void onlyPreviewBotsAreExemptAmongBotsAndTools() {
     for (String userAgent :
         new String[] {
           "facebookexternalhit/1.1 (+http://www.facebook.com/externalhit_uatext.php)",
@@ -55,7 +55,7 @@ class UncountedVisitsTest {
   }
 
   @Test
-  void robotsAreFreeIfPreviewsAre() {
+  void previewBotsAreExemptOnlyIfEnabled() {
     assertThat(isFree(true, "User-Agent", BOT)).isTrue();
     assertThat(isFree(false, "User-Agent", BOT)).isFalse();
     assertThat(isFree(true, "User-Agent", BROWSER)).isFalse();

@@ -27,7 +27,7 @@ class UnknownCodeHandlerTest {
   private static final String HTML = "Accept: text/html";
 
   @Test
-  void whoIsOutCannotTellKnownFromUnknown() throws IOException {
+  void aRateLimitedClientCannotTellKnownFromUnknownCodes() throws IOException {
     try (TestServer server = limited()) {
       guessAll(server);
       Response unknown = server.get("/none", CLIENT);
@@ -48,7 +48,7 @@ class UnknownCodeHandlerTest {
   }
 
   @Test
-  void othersDoNotNotice() throws IOException {
+  void otherClientsAreUnaffectedByTheLimit() throws IOException {
     try (TestServer server = limited()) {
       guessAll(server);
       assertThat(server.get("/go", OTHER).status()).isEqualTo(302);
@@ -58,7 +58,7 @@ class UnknownCodeHandlerTest {
   }
 
   @Test
-  void ourOwnPagesAndPathsThatCanBeNoKeyCostNothing() throws IOException {
+  void builtInPagesAndInvalidCodesUseNoGuess() throws IOException {
     try (TestServer server = limited()) {
       for (int i = 0; i < 3; i++) {
         assertThat(server.get("/..%2Fx", CLIENT).status()).isEqualTo(404);
@@ -73,7 +73,7 @@ class UnknownCodeHandlerTest {
   }
 
   @Test
-  void aLinkThatMayNotBeFollowedCostsWhatAnUnknownOneDoes() throws IOException {
+  void aBlockedLinkUsesAGuessLikeAnUnknownCode() throws IOException {
     try (TestServer server = limited()) {
       for (int i = 0; i < 3; i++) {
         assertThat(server.get("/old", CLIENT).status()).isEqualTo(404);
@@ -83,7 +83,7 @@ class UnknownCodeHandlerTest {
   }
 
   @Test
-  void aLookElsewhereCostsAGuessOnlyIfNothingIsThere() throws IOException {
+  void aRemoteLookupUsesAGuessOnlyIfNothingIsFound() throws IOException {
     TestServer.Setup setup =
         TestServer.Setup.USUAL
             .proxies("127.0.0.1")
@@ -102,7 +102,7 @@ class UnknownCodeHandlerTest {
   }
 
   @Test
-  void aStoreThatCannotTellCostsNoGuess() throws IOException {
+  void anUnreachableStoreUsesNoGuess() throws IOException {
     TestServer.Setup setup =
         TestServer.Setup.USUAL
             .proxies("127.0.0.1")
@@ -123,7 +123,7 @@ class UnknownCodeHandlerTest {
   }
 
   @Test
-  void withoutALimitEverybodyMayGuess() throws IOException {
+  void guessesAreUnlimitedWithoutARate() throws IOException {
     try (TestServer server = new TestServer(TestServer.Setup.USUAL.proxies("127.0.0.1"))) {
       for (int i = 0; i < 200; i++) {
         assertThat(server.get("/none", CLIENT).status()).isEqualTo(404);
@@ -132,7 +132,7 @@ class UnknownCodeHandlerTest {
   }
 
   @Test
-  void anUnknownKeyLeadsWhereTheOperatorSays() throws IOException {
+  void anUnknownCodeRedirectsToTheConfiguredFallback() throws IOException {
     try (TestServer server = leading("https://example.org/lost?from=goto")) {
       Response response = server.get("/none");
       assertThat(response.status()).isEqualTo(302);
@@ -146,7 +146,7 @@ class UnknownCodeHandlerTest {
   }
 
   @Test
-  void nothingElseLeadsThere() throws IOException {
+  void otherRequestsDoNotUseTheFallback() throws IOException {
     try (TestServer server = leading("https://example.org/lost")) {
       assertThat(server.get("/none+").status()).isEqualTo(404);
       assertThat(server.get("/..%2Fx").status()).isEqualTo(404);
@@ -161,7 +161,7 @@ class UnknownCodeHandlerTest {
   }
 
   @Test
-  void whereAnyMethodIsTakenOnlyGetAndHeadLeadThere() throws IOException {
+  void onlyGetAndHeadUseTheFallbackEvenIfLinksAcceptAnyMethod() throws IOException {
     try (TestServer server =
         new TestServer(
             TestServer.Setup.USUAL
@@ -183,7 +183,7 @@ class UnknownCodeHandlerTest {
     "https://alias.example/gr%C3%BC%C3%9Fe, /gr%c3%bc%c3%9fe",
     "https://alias.example/a/b, /a/b",
   })
-  void whereItLeadsItNeverLeadsAgain(String target, String path) throws IOException {
+  void theFallbackNeverRedirectsInALoop(String target, String path) throws IOException {
     try (TestServer server = leading(target)) {
       assertThat(server.get("/none").all("Location")).containsExactly(target);
       Response back = server.get(path);
@@ -194,7 +194,7 @@ class UnknownCodeHandlerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"https://alias.example/", "https://alias.example/?x=/none"})
-  void aTargetWithoutAPathLeadsToNoKey(String target) throws IOException {
+  void aFallbackWithoutAPathLeavesTheRootRedirectAlone(String target) throws IOException {
     try (TestServer server = leading(target)) {
       assertThat(server.get("/none").all("Location")).containsExactly(target);
       assertThat(server.get("/").one("Location")).isEqualTo("/add");

@@ -21,7 +21,7 @@ class WebFilesTest {
   private final WebFiles files = WebFiles.load();
 
   @Test
-  void everyScriptOfTheSourceIsReachedByImports() throws IOException {
+  void everySourceScriptIsReachableThroughImports() throws IOException {
     try (Stream<Path> source = Files.walk(SOURCE)) {
       Set<String> scripts =
           source
@@ -35,7 +35,7 @@ class WebFilesTest {
   }
 
   @Test
-  void whatThePageNeedsAtOnceIsPreloadedAndTheRestIsThereForLater() {
+  void essentialFilesArePreloadedAndTheRestLoadOnDemand() {
     assertThat(files.preloaded())
         .startsWith("main.js")
         .contains("lib/lit-html.js", "texts/en.js")
@@ -47,7 +47,7 @@ class WebFilesTest {
 
   /** Else a browser would ask for a file that is not there. */
   @Test
-  void everyImportOfALibraryIsThereToo() {
+  void librariesHaveNoUnresolvedImports() {
     assertThat(files.byPath())
         .allSatisfy((path, bytes) ->
             assertThat(new String(bytes, UTF_8)).as(path).doesNotContain("from\"lit", "from 'lit"));

@@ -30,7 +30,7 @@ class AcceptHeaderTest {
         "text/html;q=2                             | false",
         ";;,,;q=                                   | false",
       })
-  void htmlIsPreferredOnlyIfItIsWantedMoreThanPlainText(String accept, boolean prefers) {
+  void htmlIsPreferredOnlyIfItRanksAbovePlainText(String accept, boolean prefers) {
     assertThat(AcceptHeader.prefersHtml(accept)).isEqualTo(prefers);
   }
 }

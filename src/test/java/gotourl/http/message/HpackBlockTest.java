@@ -31,7 +31,7 @@ class HpackBlockTest {
   }
 
   @Test
-  void everyNameThatWeSendIsReadBackInLowerCase() throws Http2Exception {
+  void everyResponseHeaderNameIsReadBackInLowerCase() throws Http2Exception {
     for (String name :
         List.of(
             "Allow",
@@ -60,7 +60,7 @@ class HpackBlockTest {
   }
 
   @Test
-  void aRedirectIsItsBeginningAndTheTarget() throws Http2Exception {
+  void aRedirectIsAFixedPrefixFollowedByTheTarget() throws Http2Exception {
     ByteBuf out = Unpooled.buffer().writeBytes(HpackBlock.ofRedirect(Status.SEE_OTHER));
     HpackBlock.writeValue(out, "https://example.org/");
     Http2Headers headers = new DefaultHttp2HeadersDecoder().decodeHeaders(1, out);

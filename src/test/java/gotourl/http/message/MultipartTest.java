@@ -60,7 +60,7 @@ class MultipartTest {
   }
 
   @Test
-  void aFileOfThatNameIsNoField() {
+  void aFileWithTheSameNameIsNotAField() {
     assertThat(
             read(
                 "--b\r\nContent-Disposition: form-data; name=\"url\"; filename=\"f\"\r\n\r\nv"

@@ -33,7 +33,7 @@ class PeerTest {
         "::ffff:203.0.113.7 | 203.0.113.7",
         "172.16.0.1 | 172.16.0.1",
       })
-  void theClientIsTheFirstStrangerFromTheRight(String hops, String client) {
+  void theClientIsTheRightmostUntrustedHop(String hops, String client) {
     ClientAddress found = client("10.0.0.1", Map.of("X-Forwarded-For", hops));
     assertThat(shown(found)).isEqualTo(client);
     assertThat(found.distinct()).isTrue();
@@ -52,14 +52,14 @@ class PeerTest {
         "10.8.8.8, 10.9.9.9 | 10.8.8.8",
         "127.0.0.1 | 127.0.0.1",
       })
-  void whereNobodyIsNamedTheNearestProxyIsAllWeKnow(String hops, String client) {
+  void fallsBackToTheNearestProxyIfNoClientIsForwarded(String hops, String client) {
     ClientAddress found = client("10.0.0.1", Map.of("X-Forwarded-For", hops));
     assertThat(shown(found)).isEqualTo(client);
     assertThat(found.distinct()).isFalse();
   }
 
   @Test
-  void aStrangerIsNotBelieved() {
+  void headersFromAnUntrustedPeerAreIgnored() {
     ClientAddress found =
         client("203.0.113.7", Map.of("X-Forwarded-For", "1.2.3.4", "X-Forwarded-Proto", "https"));
     assertThat(shown(found)).isEqualTo("203.0.113.7");
@@ -83,7 +83,7 @@ class PeerTest {
   }
 
   @Test
-  void withoutAWordTheConnectionItselfSaysIt() {
+  void withoutHeadersTheConnectionDeterminesWhetherItIsSecure() {
     for (String address : new String[] {"10.0.0.1", "203.0.113.7"}) {
       assertThat(peer(address, true).client(_ -> "").secure()).isTrue();
       assertThat(peer(address, false).client(_ -> "").secure()).isFalse();
@@ -120,7 +120,7 @@ class PeerTest {
         "fd00::1",
         "fc00::1"
       })
-  void anAddressThatManyMayShareIsNobodysOwn(String address) {
+  void aSharedIpAddressDoesNotIdentifyAClient(String address) {
     assertThat(Peer.of(socket(address), false, TrustedProxies.NONE).client(_ -> "").distinct())
         .isFalse();
   }
@@ -136,14 +136,14 @@ class PeerTest {
         "fb00::1",
         "fe00::1"
       })
-  void aPublicAddressIsItsClients(String address) {
+  void aPublicIpAddressIdentifiesAClient(String address) {
     assertThat(Peer.of(socket(address), false, TrustedProxies.NONE).client(_ -> "").distinct())
         .isTrue();
   }
 
   /** As a listener on IPv6 may see a client of IPv4. */
   @Test
-  void anIpv4AddressInIpv6sClothesIsThatAddress() throws UnknownHostException {
+  void anIpv4MappedAddressIsTreatedAsIpv4() throws UnknownHostException {
     byte[] bytes = new byte[16];
     bytes[10] = (byte) 0xff;
     bytes[11] = (byte) 0xff;

@@ -28,7 +28,7 @@ public class ProxyHeaderTest {
     "PROXY TCP6 ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff 65535 65535,"
         + " ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff",
   })
-  void aLineNamesTheSource(String line, String source) {
+  void aTextHeaderGivesTheSourceAddress(String line, String source) {
     whole(line + "\r\n", source);
   }
 
@@ -76,12 +76,12 @@ public class ProxyHeaderTest {
         "PROXY TCP4\t1.2.3.4 1.2.3.4 1 1\r\n",
         "PROXY \u0000\r\n"
       })
-  void aLineThatIsAlmostOneIsMalformed(String line) {
+  void aNearlyValidTextHeaderIsMalformed(String line) {
     ends(line, Progress.MALFORMED);
   }
 
   @Test
-  void aLineHasABound() {
+  void aTextHeaderHasALengthLimit() {
     own("PROXY UNKNOWN " + "x".repeat(91) + "\r\n");
     ends("PROXY UNKNOWN " + "x".repeat(93), Progress.MALFORMED);
     assertThat(new ProxyHeader().take(buffer("PROXY UNKNOWN " + "x".repeat(92))))
@@ -89,7 +89,7 @@ public class ProxyHeaderTest {
   }
 
   @Test
-  void theBinaryFormNamesTheSource() {
+  void aBinaryHeaderGivesTheSourceAddress() {
     whole(SIGNATURE + hex("2111000c") + FOUR, "203.0.113.7");
     String six = " \u0001\r\u00b8" + "\0".repeat(11) + "\u0007" + "\0".repeat(16) + "\0\1\0\2";
     whole(SIGNATURE + hex("21210024") + six, "2001:db8:0:0:0:0:0:7");
@@ -98,7 +98,7 @@ public class ProxyHeaderTest {
   }
 
   @Test
-  void whatFollowsTheAddressesIsSkipped() {
+  void dataAfterTheAddressesIsSkipped() {
     whole(SIGNATURE + hex("21110013") + FOUR + "\u0004\0\u0004abcd", "203.0.113.7");
     whole(SIGNATURE + hex("21111000") + FOUR + "x".repeat(4_096 - 12), "203.0.113.7");
   }
@@ -114,7 +114,7 @@ public class ProxyHeaderTest {
   }
 
   @Test
-  void theProxysOwnConnectionsAreItsOwn() {
+  void localAndUnsupportedHeadersKeepTheProxysAddress() {
     own(SIGNATURE + hex("20000000"));
     own(SIGNATURE + hex("2011000c") + FOUR);
     own(SIGNATURE + hex("20ff0003616263"));
@@ -124,7 +124,7 @@ public class ProxyHeaderTest {
   }
 
   @Test
-  void aBinaryFormThatIsAlmostOneIsMalformed() {
+  void aNearlyValidBinaryHeaderIsMalformed() {
     String[] almost = {
       "\u0011\u0011\0\u000c",
       "\42\u0011\0\u000c",
@@ -163,7 +163,7 @@ public class ProxyHeaderTest {
         "\u0016\u0003\u0001",
         "\0"
       })
-  void aConnectionMayBeginWithSomethingElse(String bytes) {
+  void aConnectionMayStartWithoutAProxyHeader(String bytes) {
     for (boolean apart : new boolean[] {false, true}) {
       ProxyHeader header = new ProxyHeader();
       StringBuilder rest = new StringBuilder();

@@ -31,12 +31,12 @@ public class TrustedProxiesTest {
     "::/0, 1.2.3.4, false",
     "::ffff:1.2.3.4, 1.2.3.4, true",
   })
-  void aBlockHasTheAddressesThatBeginLikeIt(String block, String address, boolean has) {
+  void aCidrBlockMatchesAddressesWithItsPrefix(String block, String address, boolean has) {
     assertThat(TrustedProxies.parse(block).contains(ip(address))).isEqualTo(has);
   }
 
   @Test
-  void severalStandBetweenCommas() {
+  void entriesAreSeparatedByCommas() {
     TrustedProxies proxies = TrustedProxies.parse("10.0.0.0/8, ::1,unix");
     assertThat(proxies.contains(ip("10.1.1.1"))).isTrue();
     assertThat(proxies.contains(ip("::1"))).isTrue();
@@ -46,7 +46,7 @@ public class TrustedProxiesTest {
   }
 
   @Test
-  void anEmptyTextNamesNobody() {
+  void anEmptyValueTrustsNoProxy() {
     assertThat(TrustedProxies.parse("")).isEqualTo(TrustedProxies.NONE);
     assertThat(TrustedProxies.NONE.trusts(null)).isFalse();
   }

@@ -18,7 +18,7 @@ class CertificateExpiryLogTest {
   /** A fifth of the lifetime, and two weeks at most. */
   @ParameterizedTest
   @CsvSource({"90, 76", "365, 351", "47, 38", "6, 5"})
-  void itEndsSoonInItsLastPart(int lifetimeDays, int wellUntilDay) {
+  void aCertificateIsExpiringInTheLastPartOfItsLifetime(int lifetimeDays, int wellUntilDay) {
     CertificateValidity validity =
         new CertificateValidity("go.example", START, START.plus(Duration.ofDays(lifetimeDays)));
     Instant last = START.plus(Duration.ofDays(wellUntilDay)).minusSeconds(86_400);
@@ -40,7 +40,7 @@ class CertificateExpiryLogTest {
   }
 
   @Test
-  void eachIsNamedOnceADay() {
+  void eachCertificateIsLoggedOnceADay() {
     CertificateExpiryLog expiry = new CertificateExpiryLog();
     List<CertificateValidity> validities =
         List.of(

@@ -40,7 +40,7 @@ class CertificateTest {
   }
 
   @Test
-  void theLogSaysByWhomAndUntilWhen() {
+  void logsTheTlsProviderAndTheExpiryDate() {
     assertThat(log.lines())
         .containsExactly(
             "using BoringSSL for TLS; the certificate is valid until "
@@ -56,7 +56,7 @@ class CertificateTest {
   }
 
   @Test
-  void changedFilesAreTakenWhenTheyChangeNoMore() throws IOException {
+  void changedFilesAreLoadedOnceTheyStopChanging() throws IOException {
     Files.writeString(files.chain(), next.bundle().getCertificatePathPEM());
     certificate.refresh(now);
     Files.writeString(files.privateKey(), next.bundle().getPrivateKeyPEM());
@@ -69,7 +69,7 @@ class CertificateTest {
   }
 
   @Test
-  void whyAPairIsOfNoUseIsSaidOnce() throws IOException {
+  void anUnusablePairIsLoggedOnce() throws IOException {
     Files.writeString(files.chain(), next.bundle().getCertificatePathPEM());
     for (int i = 0; i < 5; i++) {
       certificate.refresh(now);
@@ -82,7 +82,7 @@ class CertificateTest {
   }
 
   @Test
-  void filesThatVanishAndComeBackAreTaken() throws IOException {
+  void filesThatDisappearAndReturnAreLoaded() throws IOException {
     Files.delete(files.privateKey());
     certificate.refresh(now);
     certificate.refresh(now);
@@ -94,7 +94,7 @@ class CertificateTest {
   }
 
   @Test
-  void aReloadTakesThemAtOnceAndTellsEachTime() throws IOException {
+  void aReloadLoadsTheFilesImmediatelyAndAlwaysLogs() throws IOException {
     next.write(files);
     certificate.reload(now);
     assertThat(said()).singleElement().asString().startsWith(TAKEN);
@@ -108,7 +108,7 @@ class CertificateTest {
   }
 
   @Test
-  void aCertificateOutOfItsTimeIsAWarningAndServed() {
+  void aCertificateOutsideItsValidityIsServedWithAWarning() {
     certificate.close();
     certificate = open(now.plus(Duration.ofDays(2)));
     assertThat(log.lines().getLast()).startsWith("the certificate has expired or is not valid yet");

@@ -58,7 +58,7 @@ public class IssuedCertificatesTest {
   }
 
   @Test
-  void aClientIsShownTheCertificateOfTheNameThatItAsksFor() throws Exception {
+  void aClientGetsTheCertificateForTheNameItRequests() throws Exception {
     start(OWN, "d.example", "e.example");
     assertThat(shown("d.example")).isEqualTo("d.example");
     assertThat(shown("E.example")).isEqualTo("e.example");
@@ -97,7 +97,7 @@ public class IssuedCertificatesTest {
   }
 
   @Test
-  void aDomainMayHaveItsOwnBeforeTheServerHas() throws Exception {
+  void aDomainCanHaveACertificateBeforeTheServerDoes() throws Exception {
     start("d.example");
     assertThat(shown("d.example")).isEqualTo("d.example");
     assertThatExceptionOfType(SSLException.class).isThrownBy(() -> shown(OWN));
@@ -117,7 +117,7 @@ public class IssuedCertificatesTest {
   }
 
   @Test
-  void whatIsOfNoUseIsNamedAndChangesNothing() throws Exception {
+  void anUnusablePemIsReportedAndChangesNothing() throws Exception {
     start(OWN);
     String mixed = bundle(OWN).getPrivateKeyPEM() + bundle(OWN).getCertificatePathPEM();
     for (String pem :
@@ -130,13 +130,13 @@ public class IssuedCertificatesTest {
   }
 
   @Test
-  void aFirstMessageThatComesByteByByteIsUnderstood() throws Exception {
+  void aClientHelloSentByteByByteIsParsed() throws Exception {
     start(OWN, "d.example");
     assertThat(names(handshake(new Trickling(address()), "d.example"))).isEqualTo("d.example");
   }
 
   @Test
-  void aFirstMessageThatIsNoneEndsTheConnectionAndIsNoEvent() throws Exception {
+  void anInvalidClientHelloClosesTheConnectionWithoutLogging() throws Exception {
     start(OWN, "d.example");
     try (LogLines handshakes = LogLines.of(TlsProtocolSelector.class)) {
       for (String bytes :
@@ -156,7 +156,7 @@ public class IssuedCertificatesTest {
   }
 
   @Test
-  void ticketsTurnWithoutAHandshakeThatFails() throws Exception {
+  void ticketKeysRotateWithoutFailingAHandshake() throws Exception {
     start(OWN, "d.example");
     Instant now = Instant.now();
     certificates().refresh(now);

@@ -48,7 +48,7 @@ class TlsIdentityTest {
   }
 
   @Test
-  void keysInTheFormsOfOldTimesAreReadAsWell() throws IOException {
+  void keysInLegacyFormatsAreRead() throws IOException {
     RSA.write(files);
     Files.writeString(files.privateKey(), old(RSA.bundle().getKeyPair().getPrivate()));
     assertThat(Files.readString(files.privateKey())).contains("BEGIN RSA PRIVATE KEY");
@@ -58,7 +58,7 @@ class TlsIdentityTest {
 
   @ParameterizedTest
   @CsvSource({"ecp256, 256, 1.2.840.10045.3.1.7", "ecp384, 384, 1.3.132.0.34"})
-  void keysOfEllipticCurvesNameTheirCurve(
+  void ellipticCurveKeysInSec1FormatAreRead(
       CertificateBuilder.Algorithm algorithm, int bits, String curve) throws IOException {
     TestCertificate certificate = TestCertificate.of(TestCertificate.usual().algorithm(algorithm));
     certificate.write(files);
@@ -81,7 +81,7 @@ class TlsIdentityTest {
   }
 
   @Test
-  void aChainMayHaveCommentary() throws IOException {
+  void aChainMayContainComments() throws IOException {
     EC.write(files);
     String chain = EC.bundle().getCertificatePathPEM();
     String issuer = RSA.bundle().getCertificatePathPEM();
@@ -91,7 +91,7 @@ class TlsIdentityTest {
   }
 
   @Test
-  void whatIsMissingIsNamed() throws IOException {
+  void missingFilesOrContentAreReported() throws IOException {
     refused(files.chain() + " does not exist");
     Files.writeString(files.chain(), EC.bundle().getCertificatePathPEM());
     refused(files.privateKey() + " does not exist");
@@ -100,7 +100,7 @@ class TlsIdentityTest {
   }
 
   @Test
-  void whatIsNoPemIsNamed() throws IOException {
+  void aFileThatIsNotPemIsReported() throws IOException {
     EC.write(files);
     Files.write(files.chain(), EC.bundle().getKeyPair().getPublic().getEncoded());
     refused(files.chain() + " does not contain a PEM certificate");
@@ -112,7 +112,7 @@ class TlsIdentityTest {
   }
 
   @Test
-  void whatIsDamagedIsNamed() throws IOException {
+  void damagedContentIsReported() throws IOException {
     EC.write(files);
     String chain = EC.bundle().getCertificatePathPEM();
     Files.writeString(files.chain(), chain + chain.replace("MII", "MIJ"));
@@ -131,7 +131,7 @@ class TlsIdentityTest {
   }
 
   @Test
-  void anEncryptedKeyIsToldFromADamagedOne() throws IOException {
+  void anEncryptedKeyIsDistinguishedFromADamagedOne() throws IOException {
     EC.write(files);
     Files.writeString(
         files.privateKey(),
@@ -151,7 +151,7 @@ class TlsIdentityTest {
   }
 
   @Test
-  void aKeyOfAnotherCertificateIsToldSo() throws IOException {
+  void aKeyOfAnotherCertificateIsReported() throws IOException {
     EC.write(files);
     Files.writeString(files.privateKey(), RSA.bundle().getPrivateKeyPEM());
     refused("does not match the certificate in " + files.chain());
@@ -165,7 +165,7 @@ class TlsIdentityTest {
   }
 
   @Test
-  void whenACertificateIsValidIsKnown() throws IOException {
+  void exposesTheValidityPeriod() throws IOException {
     Instant now = Instant.now();
     EC.write(files);
     assertThat(TlsIdentity.read(files).isValidAt(now)).isTrue();

@@ -78,7 +78,7 @@ class TlsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-  void twoVersionsAreSpoken(String version) throws IOException {
+  void supportsTls12And13(String version) throws IOException {
     try (TestServer server = server();
         SSLSocket socket = socket(server)) {
       socket.setEnabledProtocols(new String[] {version});
@@ -148,7 +148,7 @@ class TlsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-  void aSessionIsTakenUpAgain(String version) throws IOException {
+  void aSessionIsResumed(String version) throws IOException {
     SSLContext known = TestCertificate.LOCALHOST.client();
     try (TestServer server = server()) {
       long begun = sessionBegun(server, known, version);
@@ -187,7 +187,7 @@ class TlsTest {
   }
 
   @Test
-  void aNewCertificateIsForNewConnections() throws Exception {
+  void aNewCertificateAppliesToNewConnections() throws Exception {
     CertificateFiles files = TestCertificate.LOCALHOST.files();
     TestCertificate next = TestCertificate.of(TestCertificate.usual());
     try (LogLines _ = LogLines.of(Certificate.class);
@@ -210,7 +210,7 @@ class TlsTest {
   }
 
   @Test
-  void aPairThatIsOfNoUseLeavesTheOldOneInForce() throws Exception {
+  void anUnusablePairLeavesTheOldOneActive() throws Exception {
     CertificateFiles files = TestCertificate.LOCALHOST.files();
     try (LogLines log = LogLines.of(Certificate.class);
         TestServer server = server(files)) {
@@ -227,7 +227,7 @@ class TlsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "16", "16030100c8010000c40303"})
-  void aHandshakeThatDoesNotEndIsEnded(String begun) throws IOException {
+  void anIncompleteHandshakeTimesOut(String begun) throws IOException {
     ConnectionLimits limits = SlowClientTest.limits(SHORT, LONG, LONG, LONG, 1_000);
     try (TestServer server = new TestServer(TestServer.Setup.USUAL.limits(limits));
         Socket socket = RawClient.connect(server.address())) {
@@ -237,7 +237,7 @@ class TlsTest {
   }
 
   @Test
-  void aHandshakeThatHasNotEndedDoesNotHoldUpTheStop() throws IOException {
+  void anIncompleteHandshakeDoesNotDelayShutdown() throws IOException {
     try (TestServer server = server();
         Socket socket = RawClient.connect(server.address())) {
       socket.getOutputStream().write(HexFormat.of().parseHex("16030100c8010000c40303"));
@@ -252,7 +252,7 @@ class TlsTest {
   }
 
   @Test
-  void plainHttpOnThePortForTlsIsToldSo() throws IOException {
+  void plainHttpOnTheTlsPortGetsAnExplanation() throws IOException {
     try (LogLines connections = LogLines.of(Http1Connection.class);
         LogLines handshakes = LogLines.of(TlsProtocolSelector.class);
         TestServer server = server()) {
@@ -276,7 +276,7 @@ class TlsTest {
   }
 
   @Test
-  void whatIsNoTlsAfterAllIsNoEvent() throws IOException {
+  void invalidTlsDataIsNotLogged() throws IOException {
     try (LogLines connections = LogLines.of(Http1Connection.class);
         LogLines handshakes = LogLines.of(TlsProtocolSelector.class);
         TestServer server = server()) {
@@ -315,7 +315,7 @@ class TlsTest {
   }
 
   @Test
-  void requestsAndTheClientsEndInOneSegmentAreAnswered() throws IOException {
+  void requestsInTheSameSegmentAsCloseNotifyAreAnswered() throws IOException {
     try (TestServer server = server()) {
       Corked under = new Corked(server);
       try (SSLSocket socket = RawClient.tls(under, TestCertificate.LOCALHOST.client())) {
@@ -335,7 +335,7 @@ class TlsTest {
   }
 
   @Test
-  void anAnswerThatComesAfterTheClientsEndStillArrives() throws Exception {
+  void aResponseAfterTheClientsCloseNotifyStillArrives() throws Exception {
     BlockedAdds adds = new BlockedAdds();
     try (TestServer server = new TestServer(adds.setup())) {
       Corked under = new Corked(server);
@@ -356,7 +356,7 @@ class TlsTest {
   }
 
   @Test
-  void aClientThatShutsOnlyItsSocketStillGetsItsAnswersAndTheEndOfTls() throws Exception {
+  void aHalfClosedSocketStillGetsItsResponsesAndCloseNotify() throws Exception {
     BlockedAdds adds = new BlockedAdds();
     try (TestServer server = new TestServer(adds.setup())) {
       Socket under = RawClient.connect(server.address());
@@ -372,7 +372,7 @@ class TlsTest {
   }
 
   @Test
-  void tlsSaysItsOwnEndBeforeTheSocketDoes() throws IOException {
+  void closeNotifyIsSentBeforeTheSocketCloses() throws IOException {
     try (TestServer server = server();
         RawClient client = server.connect()) {
       client.send(TestServer.request("GET", "/go", "Connection: close"));
@@ -383,7 +383,7 @@ class TlsTest {
   }
 
   @Test
-  void whatComesAfterOurEndIsNotReadAndNoReset() throws IOException {
+  void unreadInputAfterClosingDoesNotCauseAReset() throws IOException {
     try (TestServer server = server();
         RawClient client = server.connect()) {
       client.send("BAD\r\n\r\n" + "x".repeat(500_000));
@@ -393,7 +393,7 @@ class TlsTest {
   }
 
   @Test
-  void everyAnswerOverTlsTellsBrowsersToKeepToIt() throws IOException {
+  void hstsIsSentOnEveryTlsResponseIfConfigured() throws IOException {
     TestServer.Listening hsts = new TestServer.Listening(null, null, 31_536_000, TestServer.BASE);
     try (TestServer server = new TestServer(TestServer.Setup.USUAL.listening(hsts))) {
       server.link("go", TARGET);

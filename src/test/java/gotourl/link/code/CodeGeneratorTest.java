@@ -49,7 +49,7 @@ class CodeGeneratorTest {
   }
 
   @Test
-  void aCodeLeadsBackToItsNumber() {
+  void aCodeDecodesToItsNumber() {
     for (CodeGenerator each : new CodeGenerator[] {generator, folding}) {
       for (int length = 1; length <= CodeGenerator.MAX_LENGTH; length++) {
         for (int i = 0; i < 1_000; i++) {
@@ -62,7 +62,7 @@ class CodeGeneratorTest {
   }
 
   @Test
-  void noNumberLeadsToOtherCodes() {
+  void codesThatCannotBeGeneratedHaveNoNumber() {
     assertThat(generator.sequence("my-code")).isEqualTo(CodeGenerator.NOT_GENERATED);
     assertThat(generator.sequence("über")).isEqualTo(CodeGenerator.NOT_GENERATED);
     assertThat(generator.sequence("elevenchars")).isEqualTo(CodeGenerator.NOT_GENERATED);
@@ -111,7 +111,7 @@ class CodeGeneratorTest {
 
   /** Otherwise a server with the next version would give out published codes again. */
   @Test
-  void theCodesOfASecretStayTheSameForEver() {
+  void theCodesOfASecretNeverChange() {
     byte[] secret = new byte[CodeGenerator.SECRET_BYTES];
     for (int i = 0; i < secret.length; i++) {
       secret[i] = (byte) i;
@@ -134,7 +134,7 @@ class CodeGeneratorTest {
 
   /** The secret is that of the test above. */
   @Test
-  void theDocumentHasACodeToCompareWith() throws IOException {
+  void theFormatDocumentContainsTheReferenceCodes() throws IOException {
     assertThat(Files.readString(Path.of("docs/format.md"))).contains("`narwQ6u`", "`rw5l0cy`");
   }
 
@@ -156,7 +156,7 @@ class CodeGeneratorTest {
 
   /** Chance would have it about 1,613 times in 100,000; seven standard deviations are 279. */
   @Test
-  void neighboursAgreeInAPlaceNoMoreOftenThanByChance() {
+  void consecutiveCodesShareCharactersOnlyByChance() {
     int pairs = 100_000;
     int[] agreeing = new int[7];
     for (int i = 0; i < pairs; i++) {
@@ -173,7 +173,7 @@ class CodeGeneratorTest {
 
   /** As many rises as falls: 50,000 of 100,000; ten standard deviations are about 1,000. */
   @Test
-  void codesNeitherRiseNorFall() {
+  void consecutiveCodesAreNotOrdered() {
     int rises = 0;
     for (int i = 0; i < 100_000; i++) {
       rises += generator.code(7, i).compareTo(generator.code(7, i + 1)) < 0 ? 1 : 0;
@@ -200,7 +200,7 @@ class CodeGeneratorTest {
   }
 
   @Test
-  void sequentialCodesAreTheOriginals() {
+  void sequentialCodesMatchTheOriginalProgram() {
     assertThat(generator.sequential(0)).isEqualTo("0");
     assertThat(generator.sequential(9)).isEqualTo("9");
     assertThat(generator.sequential(10)).isEqualTo("a");
@@ -213,7 +213,7 @@ class CodeGeneratorTest {
   }
 
   @Test
-  void sequentialCodesDoWithoutCapitalsWhereCaseIsFolded() {
+  void sequentialCodesAreLowercaseIfCaseIsFolded() {
     assertThat(folding.sequential(35)).isEqualTo("z");
     assertThat(folding.sequential(36)).isEqualTo("10");
     assertThat(folding.sequential(Long.MAX_VALUE))

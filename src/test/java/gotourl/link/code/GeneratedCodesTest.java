@@ -19,7 +19,7 @@ class GeneratedCodesTest {
   }
 
   @Test
-  void whatTheGeneratorHasMadeIsGenerated() {
+  void issuedCodesAreRecognizedAsGenerated() {
     GeneratedCodes codes = codes(LINKS);
     for (int i = 0; i < LINKS; i += 997) {
       assertThat(codes.isGenerated(generator.code(LENGTH, i))).isTrue();
@@ -28,12 +28,12 @@ class GeneratedCodesTest {
   }
 
   @Test
-  void whatItWillMakeIsNot() {
+  void codesThatAreNotIssuedYetAreNotGenerated() {
     assertThat(codes(LINKS).isGenerated(generator.code(LENGTH, LINKS))).isFalse();
   }
 
   @Test
-  void chosenCodesAreNot() {
+  void customCodesAreNotGenerated() {
     GeneratedCodes codes = codes(LINKS);
     assertThat(new String[] {"Menu", "Sale2026", "Annual-Report", "über", "a"})
         .noneMatch(codes::isGenerated);
@@ -89,7 +89,7 @@ class GeneratedCodesTest {
 
   /** A copy goes on at a place of its own, far behind the numbers of the original. */
   @Test
-  void aCopyKnowsTheCodesOfTheOriginalAndItsOwn() {
+  void aCopyRecognizesTheCodesOfTheOriginalAndItsOwn() {
     long place = generator.capacity(LENGTH) / 2;
     GeneratedCodes codes = codes(place + LINKS);
     assertThat(codes.isGenerated(generator.code(LENGTH, 5))).isTrue();

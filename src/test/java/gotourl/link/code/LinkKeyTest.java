@@ -23,7 +23,7 @@ class LinkKeyTest {
   private static final DomainKey FOLDING = DomainKey.ofDefault(true);
 
   @Test
-  void lettersDigitsAndMarksOfAsciiMakeACode() {
+  void asciiLettersDigitsAndAllowedPunctuationAreValid() {
     assertThat(code("abcXYZ0189")).isEqualTo("abcXYZ0189");
     assertThat(code("-_.~!$&'()*,;=+x")).isEqualTo("-_.~!$&'()*,;=+x");
   }
@@ -48,19 +48,19 @@ class LinkKeyTest {
   }
 
   @Test
-  void noSegmentIsADotOrTwo() {
+  void dotSegmentsAreRefused() {
     assertFault(Fault.DOT_SEGMENT, ".", "..", "a/.", "a/..", "./a", "../a", "a/../b", "é/..");
     assertThat(code("...")).isEqualTo("...");
     assertThat(code(".a/b./..c")).isEqualTo(".a/b./..c");
   }
 
   @Test
-  void nothingIsNoCode() {
+  void anEmptyCodeIsRefused() {
     assertFault(Fault.EMPTY, "");
   }
 
   @Test
-  void aPlusAtTheEndAsksWhereALinkLeads() {
+  void aTrailingPlusIsRefused() {
     assertFault(Fault.TRAILING_PLUS, "a+", "+", "a++", "a/+", "é+");
     assertThat(code("a+b")).isEqualTo("a+b");
     assertThat(code("a+/b")).isEqualTo("a+/b");
@@ -90,7 +90,7 @@ class LinkKeyTest {
   }
 
   @Test
-  void caseDecidesWhatIsReservedOnlyWhereItIsNotFolded() {
+  void reservedCodesIgnoreCaseOnlyIfCaseIsFolded() {
     assertThat(code("Add")).isEqualTo("Add");
     for (String text : new String[] {"Add", "ADD", "REST/x", "Robots.TXT", "reſt", "faVıcon.ico"}) {
       assertThat(LinkKey.parse(FOLDING, text)).as(text).isEqualTo(new Invalid(Fault.RESERVED));
@@ -117,7 +117,7 @@ class LinkKeyTest {
 
   /** What bounds the text before composing never refuses what would compose to a code. */
   @Test
-  void noCharacterIsComposedFromMoreThanThreeCharsForTwoBytes() {
+  void decompositionYieldsAtMostThreeCharsPerTwoBytes() {
     for (int c = 1; c <= Character.MAX_CODE_POINT; c++) {
       String composed = TextNormalizer.compose(Character.toString(c));
       int chars = Normalizer.normalize(composed, Normalizer.Form.NFD).length();
@@ -130,20 +130,20 @@ class LinkKeyTest {
   }
 
   @Test
-  void textThatPeopleCannotTellApartIsOneKey() {
+  void canonicallyEquivalentTextsAreTheSameKey() {
     assertThat(key(EXACT, "cafe\u0301")).isEqualTo(key(EXACT, "café"));
     assertThat(code("\u212Bngstr\u00F6m")).isEqualTo("\u00C5ngstr\u00F6m");
     assertThat(code("\u212A")).isEqualTo("K");
   }
 
   @Test
-  void whatTurnsIntoForbiddenAsciiIsRefused() {
+  void charactersThatNormalizeToForbiddenAsciiAreRefused() {
     assertThat(code("a\u037Eb")).as("the Greek question mark is a semicolon").isEqualTo("a;b");
     assertFault(Fault.CHARACTER, "a\u1FEFb");
   }
 
   @Test
-  void everyScriptAndEmojiIsWelcome() {
+  void allScriptsAndEmojiAreAccepted() {
     for (String text :
         new String[] {
           "привет",
@@ -175,7 +175,7 @@ class LinkKeyTest {
   }
 
   @Test
-  void whatCannotBeSeenIsRefused() {
+  void invisibleCharactersAreRefused() {
     assertFault(
         Fault.CHARACTER,
         "a\u0085b",
@@ -198,12 +198,12 @@ class LinkKeyTest {
   }
 
   @Test
-  void punctuationBeyondAsciiIsRefused() {
+  void nonAsciiPunctuationIsRefused() {
     assertFault(Fault.CHARACTER, "a‥b", "a—b", "«a»", "a。b", "¿a");
   }
 
   @Test
-  void joinersStandInsideASegment() {
+  void joinersAreAllowedOnlyInsideASegment() {
     for (String joiner : new String[] {"\u200C", "\u200D"}) {
       assertThat(code("a" + joiner + "b")).isEqualTo("a" + joiner + "b");
       assertFault(
@@ -217,7 +217,7 @@ class LinkKeyTest {
   }
 
   @Test
-  void tagsStandBehindAnEmoji() {
+  void tagCharactersAreAllowedOnlyAfterAnEmoji() {
     String tag = "\uDB40\uDC67";
     assertThat(code("🏴" + tag)).isEqualTo("🏴" + tag);
     assertThat(code("❤️" + tag)).isEqualTo("❤️" + tag);
@@ -225,13 +225,13 @@ class LinkKeyTest {
   }
 
   @Test
-  void halfAPairOfSurrogatesIsMalformed() {
+  void anUnpairedSurrogateIsMalformed() {
     assertFault(
         Fault.MALFORMED, "\uD83D", "\uDE00", "a\uD83Db", "\uDE00\uD83D", "\uD83D\uD83D\uDE00");
   }
 
   @Test
-  void foldingMakesOneKeyOfAllCases() {
+  void foldingMapsAllCaseVariantsToOneKey() {
     String[][] same = {
       {"AbC", "abc", "ABC"},
       {"STRAẞE", "straße"},
@@ -251,7 +251,7 @@ class LinkKeyTest {
 
   @Test
   @Tag("slow")
-  void foldingTwiceChangesNothingMore() {
+  void foldingIsIdempotent() {
     for (int c = 1; c <= Character.MAX_CODE_POINT; c++) {
       if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
         continue;
@@ -285,7 +285,7 @@ class LinkKeyTest {
   }
 
   @Test
-  void everyCodePointIsJudgedByItsCategory() {
+  void everyCodePointIsValidatedByItsCategory() {
     for (int c = 0x80; c <= Character.MAX_CODE_POINT; c++) {
       String text = Character.toString(c);
       if (!Utf16.isWellFormed(text) || !Normalizer.isNormalized(text, Normalizer.Form.NFC)) {
@@ -347,14 +347,14 @@ class LinkKeyTest {
   }
 
   @Test
-  void keysOrderAsTheirCodesDo() {
+  void keysAreOrderedByCode() {
     assertThat(key(EXACT, "a")).isLessThan(key(EXACT, "b"));
     assertThat(key(EXACT, "a")).isEqualByComparingTo(key(EXACT, "a"));
   }
 
   /** 4,096 codes with one hash: the map turns the bin into a tree, or this takes for ever. */
   @Test
-  void codesMadeToCollideAreAllFoundAgain() {
+  void codesWithCollidingHashesAreAllFound() {
     Map<LinkKey, Integer> map = new HashMap<>();
     for (int i = 0; i < 4_096; i++) {
       map.put(key(EXACT, colliding(i)), i);

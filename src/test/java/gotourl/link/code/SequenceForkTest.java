@@ -12,7 +12,7 @@ class SequenceForkTest {
   private final Random random = new Random(Seed.next("SequenceForkTest"));
 
   @Test
-  void aCopyNeverComesToWhereTheOriginalGoesOn() {
+  void aCopyContinuesFarFromTheOriginalSequence() {
     long capacity = CodeGenerator.capacity(7, false);
     for (long next : new long[] {0, 1, 54, capacity / 2, capacity - 1}) {
       for (int i = 0; i < 10_000; i++) {
@@ -25,7 +25,7 @@ class SequenceForkTest {
 
   /** What remains: two copies of one store that meet, by the place where they go on. */
   @Test
-  void copiesOfOneStoreMeetAboutAsOftenAsTheirShareOfAllCodes() {
+  void copiesOfOneStoreOverlapAtTheExpectedRate() {
     int copies = 2_000;
     long each = 50_000_000;
     long[] places = new long[copies];
@@ -41,20 +41,20 @@ class SequenceForkTest {
   }
 
   @Test
-  void shortCodesAreUsedUpByACopyAndLongerOnesAreNot() {
+  void aCopySkipsShortLengthsButNotLongerOnes() {
     assertThat(SequenceFork.next(3, false, 5, random)).isEqualTo(62 * 62 * 62);
     assertThat(SequenceFork.next(4, false, 5, random)).isLessThan(CodeGenerator.capacity(4, false));
     assertThat(SequenceFork.next(4, true, 5, random)).isEqualTo(36 * 36 * 36 * 36);
   }
 
   @Test
-  void aLengthThatIsUsedUpStaysSo() {
+  void anExhaustedLengthStaysExhausted() {
     long capacity = CodeGenerator.capacity(4, false);
     assertThat(SequenceFork.next(4, false, capacity + 7, random)).isEqualTo(capacity + 7);
   }
 
   @Test
-  void sequentialCodesBecomeAsLongAsGeneratedOnes() {
+  void forkedSequentialCodesHaveSixOrSevenCharacters() {
     CodeGenerator codes = new CodeGenerator(new byte[CodeGenerator.SECRET_BYTES], false);
     for (int i = 0; i < 1_000; i++) {
       long next = SequenceFork.next(0, false, 12_345, random);
@@ -63,7 +63,7 @@ class SequenceForkTest {
   }
 
   @Test
-  void whoIsALittleBehindWouldFollow() {
+  void aSequenceFollowsAnotherOnlyIfItIsSlightlyBehind() {
     long far = CodeGenerator.capacity(7, false) / 2;
     assertThat(SequenceFork.follows(7, false, 5_000, 9_000)).isTrue();
     assertThat(SequenceFork.follows(7, false, 9_000, 5_000)).isFalse();

@@ -28,7 +28,7 @@ class SipHashTest {
   private final SipHash hash = new SipHash(count(SipHash.KEY_BYTES));
 
   @Test
-  void thePublishedVectorsHold() {
+  void matchesThePublishedTestVectors() {
     for (int length = 0; length < VECTORS.length; length++) {
       assertThat(hash.hash(count(length))).as("length %d", length).isEqualTo(VECTORS[length]);
     }
@@ -36,7 +36,7 @@ class SipHashTest {
   }
 
   @Test
-  void aWordIsItsEightBytes() {
+  void aLongHashesLikeItsEightLittleEndianBytes() {
     System.out.println("gotourl.seed=" + SEED);
     Random random = new Random(SEED);
     for (int i = 0; i < 1_000; i++) {

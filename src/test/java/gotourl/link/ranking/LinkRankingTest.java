@@ -78,7 +78,7 @@ public class LinkRankingTest extends RankingContract {
   }
 
   @Test
-  void aFormerCodeAskedForItselfHasItsOwnClicks() {
+  void aPreviousCodeQueriedDirectlyHasItsOwnClicks() {
     Link first = add("first", 5, 0);
     Link second = move("first", "second");
     click(second, 2, false);
@@ -88,7 +88,7 @@ public class LinkRankingTest extends RankingContract {
   }
 
   @Test
-  void allLinksOfATagAreFoundWithTheirFormerCodes() {
+  void allLinksOfATagAreFoundWithTheirPreviousCodes() {
     Link old = add("old", TAGGED, 0, 0);
     Link moved = move("old", "new");
     Link plain = add("plain", 0, 0);
@@ -115,7 +115,7 @@ public class LinkRankingTest extends RankingContract {
 
   /** Clicks that come between two pages never show a link twice. */
   @Test
-  void whateverIsClickedMeanwhileNoLinkComesTwice() {
+  void concurrentClicksNeverCauseALinkToBeListedTwice() {
     Random random = new Random(Seed.next("LinkRankingTest.meanwhile"));
     for (int round = 0; round < 50; round++) {
       for (Measure measure : Measure.values()) {
@@ -145,7 +145,7 @@ public class LinkRankingTest extends RankingContract {
   }
 
   @Test
-  void whatIsNoCursorIsRefused() {
+  void invalidCursorsAreRefused() {
     RankCursor start = RankCursor.start(Measure.CLICKS);
     String text = start.text();
     assertThat(RankCursor.parse(Measure.CLICKS, text)).contains(start);

@@ -102,7 +102,7 @@ public abstract class RankingContract {
   protected abstract Ranked page(LinkFilter filter, RankCursor from, int limit);
 
   @Test
-  void theMostClicksOfPeopleComeFirstAndLinksWithoutAnyLastNewestFirst() {
+  void linksAreRankedByHumanClicksThenUnclickedLinksNewestFirst() {
     add("none", 0, 0);
     add("few", 1, 0);
     add("bots", 0, 9);
@@ -115,7 +115,7 @@ public abstract class RankingContract {
   }
 
   @Test
-  void aFilterHoldsForBothParts() {
+  void aFilterAppliesToClickedAndUnclickedLinks() {
     add("a", 3, 0);
     add("b", TAGGED, 2, 0);
     add("c", 0, 0);
@@ -132,7 +132,7 @@ public abstract class RankingContract {
   }
 
   @Test
-  void aLinkWithFormerCodesStandsOnceAtThePlaceOfItsLargestPart() {
+  void aLinkWithPreviousCodesIsListedOnceAtTheRankOfItsMostClickedCode() {
     add("first", 5, 0);
     add("x", 4, 0);
     click(move("first", "second"), 2, false);

@@ -48,30 +48,30 @@ class CodeSpellingsTest {
         "docs/).",
         "docs.”"
       })
-  void whatStandsNextToALinkIsTakenAway(String path) {
+  void strayCharactersAroundACodeAreStripped(String path) {
     assertThat(CodeSpellings.of(path)).last().isEqualTo("docs");
   }
 
   @Test
-  void aCodeMayEndWithSuchACharacterItself() {
+  void strayCharactersAreStrippedOneAtATime() {
     assertThat(CodeSpellings.of("v1.).")).containsExactly("v1.)", "v1.", "v1");
   }
 
   @Test
-  void theSignOfAPreviewStays() {
+  void thePreviewSuffixIsKept() {
     assertThat(CodeSpellings.of("docs+.")).containsExactly("docs+");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"docs", "a/b", "☀️", "👍🏽", "é", "c++", "100%"})
-  void withoutSuchCharactersThereIsNoOtherSpelling(String path) {
+  void aCleanPathHasNoOtherSpelling(String path) {
     assertThat(CodeSpellings.of(path.replace("%", "")).stream().filter(each -> !each.equals(path)))
         .isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "/", "docs!!!!!!!!!!!!!!!!!"})
-  void nothingIsLeftOrTooMuchWasAdded(String path) {
+  void noSpellingIsOfferedIfNothingRemainsOrTooMuchWasAdded(String path) {
     assertThat(CodeSpellings.of(path)).isEmpty();
   }
 }

@@ -35,12 +35,12 @@ class RedirectorTest {
           InstantSource.fixed(NOW));
 
   @Test
-  void aPlainLinkLeadsToItsTarget() {
+  void aPlainLinkRedirectsToItsTarget() {
     assertThat(decide(TARGET, LinkSettings.NONE)).isEqualTo(new Follow(TARGET));
   }
 
   @Test
-  void aTargetThatThePolicyForbidsByNowIsUnknown() {
+  void aTargetThatThePolicyNowForbidsIsUnknown() {
     for (String target :
         new String[] {
           "mailto:a@example.com", "javascript:alert(1)", "http://example.com/\r\nX: y"
@@ -56,7 +56,7 @@ class RedirectorTest {
   }
 
   @Test
-  void aLinkInTheBinIsUnknown() {
+  void aTrashedLinkIsUnknown() {
     assertThat(decide(TARGET, flags(true, true))).isEqualTo(Unknown.UNKNOWN);
   }
 
@@ -75,13 +75,13 @@ class RedirectorTest {
   }
 
   @Test
-  void aLinkHasAStatusAndAnAgeOfItsOwn() {
+  void aLinkCanHaveItsOwnStatusAndCacheDuration() {
     assertThat(decide(TARGET, settings(null, null, 308, 60)))
         .isEqualTo(new FollowWithSettings(TARGET, 0, 308, 60, false));
   }
 
   @Test
-  void noAnswerIsKeptForLongerThanTheLinkIsValid() {
+  void aRedirectIsNotCachedBeyondTheExpiryOfTheLink() {
     assertThat(decide(TARGET, settings(null, NOW.plusMillis(9_999), 301, 60)))
         .isEqualTo(new FollowWithSettings(TARGET, 0, 301, 9, false));
     assertThat(decide(TARGET, settings(null, LinkSettings.MAX_TIME, 301, 60)))
@@ -89,7 +89,7 @@ class RedirectorTest {
   }
 
   @Test
-  void aLinkWithALimitAsksForAVisitAndIsNeverKept() {
+  void aLinkWithAVisitLimitUsesAVisitAndIsNeverCached() {
     assertThat(decide(TARGET, settings(null, null, 301, 60).withMaxVisits(7)))
         .isEqualTo(new Charge(new FollowWithSettings(TARGET, 0, 301, 0, false)));
     assertThat(decide(TARGET, settings(null, NOW, 0, 0).withMaxVisits(7)))
@@ -99,7 +99,7 @@ class RedirectorTest {
   }
 
   @Test
-  void onlyAPlainLinkIsDecidedTheShortWay() {
+  void onlyAPlainLinkTakesTheFastPath() {
     assertThat(redirector.isPlainRedirect(link(TARGET, LinkSettings.NONE))).isTrue();
     assertThat(redirector.isPlainRedirect(link("javascript:alert(1)", LinkSettings.NONE)))
         .isFalse();
@@ -107,7 +107,7 @@ class RedirectorTest {
   }
 
   @Test
-  void aQueryGoesAlongOnlyIfTheLinkSaysSo() {
+  void theQueryIsForwardedOnlyIfTheLinkEnablesIt() {
     LinkSettings forwards = LinkSettings.NONE.withForwardsQuery(true);
     assertThat(redirector.decide(link(TARGET, forwards), asking("c=d")))
         .isEqualTo(new FollowWithSettings("https://example.com/a?b&c=d#c", 0, 0, 0, false));
@@ -118,7 +118,7 @@ class RedirectorTest {
   }
 
   @Test
-  void aQueryThatIsTooLongStaysBehind() {
+  void aQueryThatIsTooLongIsNotForwarded() {
     String query = "c=" + "d".repeat(UrlPolicy.MAX_TARGET_LENGTH);
     assertThat(
             redirector.decide(

@@ -38,7 +38,7 @@ class RobotsTxtTest {
       new RobotsTxt(store, new Redirector(policy, InstantSource.fixed(NOW)), BasePath.NONE, false);
 
   @Test
-  void withoutAnInvitationTheyAreToLeaveEverythingAlone() {
+  void disallowsEverythingWithoutCrawlableLinks() {
     link("go", LinkSettings.NONE);
     assertThat(robots.hasCrawlableLinks(0)).isFalse();
     assertThat(robots.withoutLinks()).isEqualTo(TO_NONE);
@@ -47,7 +47,7 @@ class RobotsTxtTest {
 
   /** A posted link gets its card, and no code is published for that. */
   @Test
-  void robotsOfPreviewsMayFetchAllLinks() {
+  void previewBotsMayFetchAllLinks() {
     link("go", LinkSettings.NONE);
     String text =
         new RobotsTxt(store, new Redirector(policy, InstantSource.fixed(NOW)), BasePath.NONE, true)
@@ -60,7 +60,7 @@ class RobotsTxtTest {
   }
 
   @Test
-  void eachLinkThatInvitesThemHasALineNewestFirst() {
+  void crawlableLinksAreListedNewestFirst() {
     link("plain", LinkSettings.NONE);
     link("a", CRAWLABLE);
     link("docs/b", CRAWLABLE);
@@ -78,7 +78,7 @@ class RobotsTxtTest {
   }
 
   @Test
-  void aCodeIsEncodedAsInItsUrlAndIsNoPattern() {
+  void aCodeIsPercentEncodedAndNotTreatedAsAPattern() {
     link("a*b$", CRAWLABLE);
     link("caf\u00e9/\ud83d\ude00", CRAWLABLE);
     link("-_.~!&'()*,;=x", CRAWLABLE);
@@ -87,7 +87,7 @@ class RobotsTxtTest {
   }
 
   @Test
-  void aLinkThatLeadsNowhereIsNotNamed() {
+  void anInactiveLinkIsNotListed() {
     link("disabled", CRAWLABLE.withEnabled(false));
     link("binned", CRAWLABLE.withTrashed(true));
     link("expired", CRAWLABLE.withValidUntil(Optional.of(NOW)));
@@ -100,7 +100,7 @@ class RobotsTxtTest {
   }
 
   @Test
-  void eachDomainNamesItsOwn() {
+  void eachDomainListsItsOwnLinks() {
     DomainKey other =
         ((Domains.Saved)
                 store
@@ -118,7 +118,7 @@ class RobotsTxtTest {
   }
 
   @Test
-  void itEndsAtAWholeLineWithinWhatEveryCrawlerReads() {
+  void isTruncatedAtALineBoundaryWithinTheSizeLimit() {
     String code = "x".repeat(200);
     int count = RobotsTxt.MAX_BYTES / code.length() + 10;
     for (int i = 0; i < count; i++) {

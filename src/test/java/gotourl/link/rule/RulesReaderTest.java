@@ -26,7 +26,7 @@ class RulesReaderTest {
       new UrlPolicy(new UrlPolicy.Options(BaseUrl.parse("localhost:3000"), Set.of()));
 
   @Test
-  void whatIsPrintedReadsBackTheSame() {
+  void printedRulesParseToTheSameRules() {
     List<ConditionText> conditions =
         List.of(
             on("device", "android,ios,mobile,windows,macos,linux,chromeos,desktop"),
@@ -53,7 +53,7 @@ class RulesReaderTest {
   }
 
   @Test
-  void whatIsWrittenInManyWaysIsPrintedInOne() {
+  void equivalentSpellingsArePrintedInCanonicalForm() {
     assertPrinted(on("device", " IOS , Android"), on("device", "ios,android"));
     assertPrinted(on("browser", "Firefox"), on("browser", "firefox"));
     assertPrinted(on("language", "DE-ch"), on("language", "de-CH"));
@@ -67,7 +67,7 @@ class RulesReaderTest {
 
   /** Else a link that was acknowledged could not be read any more. */
   @Test
-  void whatWasAcceptedIsReadHoweverMuchLongerItIsPrinted() {
+  void acceptedRulesAreReadBackEvenIfTheirPrintedFormIsLonger() {
     String addresses =
         IntStream.range(0, ConditionReader.MAX_VALUES)
             .mapToObj(i -> "1::" + Integer.toHexString(i) + ":1:1")
@@ -83,7 +83,7 @@ class RulesReaderTest {
   }
 
   @Test
-  void aTargetIsATargetLikeAnyOther() {
+  void aRuleTargetIsValidatedLikeAnyOtherTarget() {
     assertThat(valid(rule("HTTPS://Example.COM", IOS)).rules().getFirst().target())
         .isEqualTo("https://example.com/");
     assertFaults(
@@ -98,13 +98,13 @@ class RulesReaderTest {
   }
 
   @Test
-  void aStoredTargetIsNotJudgedAgain() {
+  void aStoredTargetIsNotValidatedAgain() {
     assertThat(RulesReader.read(List.of(rule("mailto:a@example.com", IOS))))
         .isInstanceOf(Valid.class);
   }
 
   @Test
-  void everyFaultIsNamedAtOnceWithItsPlace() {
+  void allErrorsAreReportedAtOnceWithTheirPositions() {
     assertFaults(
         List.of(
             rule("x", on("colour", "red"), IOS, on("country", "DE,UK,ZZ")),
@@ -124,7 +124,7 @@ class RulesReaderTest {
   }
 
   @Test
-  void aValueThatIsNoneIsToldWhatThereIs() {
+  void anInvalidValueIsReportedWithTheValidOptions() {
     assertValueFault(
         on("device", "tablet"), "\"tablet\" is not a known device; use one of android, ios,");
     assertValueFault(on("device", "ios,"), "\"\" is not a known device");
@@ -145,7 +145,7 @@ class RulesReaderTest {
   }
 
   @Test
-  void aDateThatIsNoneIsToldWhy() {
+  void anInvalidDateIsReportedWithTheReason() {
     String two = "two timestamps separated by a slash";
     assertValueFault(on("date", "2026-11-26T12:00:00Z"), two);
     assertValueFault(on("date", "../2026-11-26T12:00:00Z/.."), two);
@@ -171,7 +171,7 @@ class RulesReaderTest {
   }
 
   @Test
-  void everyLengthIsBounded() {
+  void everyLengthIsLimited() {
     String value = "1".repeat(ConditionReader.MAX_VALUE_CHARS);
     String name = "n".repeat(ConditionReader.MAX_NAME_CHARS);
     valid(rule(TARGET, parameter(name, value)));
@@ -198,7 +198,7 @@ class RulesReaderTest {
   }
 
   @Test
-  void theNumberOfFaultsIsBoundedAndTheirTextToo() {
+  void theNumberAndLengthOfErrorsAreLimited() {
     ConditionText bad = on("country", "ZZ,".repeat(ConditionReader.MAX_VALUES - 1) + "ZZ");
     assertThat(faults(Collections.nCopies(20, rule(TARGET, bad)))).hasSize(RulesReader.MAX_FAULTS);
     assertThat(
@@ -207,7 +207,7 @@ class RulesReaderTest {
   }
 
   @Test
-  void textThatIsNoUnicodeIsRefused() {
+  void malformedUnicodeIsRefused() {
     assertValueFault(parameter("a", "\uD800"), "must be well-formed Unicode text");
     assertFaults(
         List.of(rule(TARGET, parameter("\uDC00", null))),

@@ -41,14 +41,14 @@ class RulesTest {
       visitors.of(LINUX, "fr,de;q=0", InetAddress.ofLiteral("2001:db8::7"), "");
 
   @Test
-  void withoutRulesTheLinkDecides() {
+  void withoutRulesTheDefaultTargetApplies() {
     assertThat(Rules.NONE.isEmpty()).isTrue();
     assertThat(Rules.NONE.first(occasion(german))).isEmpty();
     assertThat(Rules.NONE.texts()).isEmpty();
   }
 
   @Test
-  void theFirstRuleThatHoldsDecides() {
+  void theFirstMatchingRuleWins() {
     Rules rules =
         rules(
             rule("https://a.example/", on("device", "android")),
@@ -82,7 +82,7 @@ class RulesTest {
   }
 
   @Test
-  void aDeviceOrBrowserIsWhatTheUserAgentSays() {
+  void deviceAndBrowserComeFromTheUserAgent() {
     assertHolds(french, on("device", "linux"), on("device", "desktop"), on("browser", "firefox"));
     assertFails(french, on("device", "mobile"));
     assertFails(french, on("browser", "safari"));
@@ -96,7 +96,7 @@ class RulesTest {
   }
 
   @Test
-  void aParameterMustBeThereAndMayHaveToHaveAValue() {
+  void aParameterConditionChecksPresenceAndOptionallyTheValue() {
     assertHolds(german, parameter("a", null), parameter("a", "1"), parameter("b", ""));
     assertHolds(german, parameter("b", null));
     assertFails(german, parameter("a", ""));
@@ -106,14 +106,14 @@ class RulesTest {
   }
 
   @Test
-  void withoutAnAddressNothingHoldsThatIsAboutOne() {
+  void countryAndAddressConditionsFailWithoutAnIpAddress() {
     Visitor nowhere = visitors.of(IPHONE, "de", null, "");
     assertFails(nowhere, on("country", "DE"));
     assertFails(nowhere, on("address", "0.0.0.0/0,::/0"));
   }
 
   @Test
-  void aDateHasItsBeginningAndNotItsEnd() {
+  void aDateRangeIncludesItsStartButNotItsEnd() {
     Condition day = condition(on("date", "2026-11-26T12:00:00Z/2026-11-27T12:00:00Z"));
     assertThat(day.holds(at(NOON.minusNanos(1)), 0)).isFalse();
     assertThat(day.holds(at(NOON), 0)).isTrue();
@@ -128,7 +128,7 @@ class RulesTest {
   }
 
   @Test
-  void aShareIsThatPartOfTheVisitorsAndEachStays() {
+  void aShareMatchesItsPercentageOfVisitorsConsistently() {
     Rules rules =
         rules(
             rule("https://a.example/", on("share", "20")),
@@ -147,14 +147,14 @@ class RulesTest {
   }
 
   @Test
-  void whoDrawsTheFirstNumberBeyondAShareIsNotInIt() {
+  void theUpperBoundOfAShareIsExclusive() {
     int draw = german.share(7, 0);
     assertThat(new OfShare(draw).holds(occasion(german), 0)).isFalse();
     assertThat(new OfShare(draw + 1).holds(occasion(german), 0)).isTrue();
   }
 
   @Test
-  void nobodyIsAmongNoneAndEverybodyAmongAll() {
+  void aShareOf0MatchesNoVisitorAnd100MatchesAll() {
     for (int i = 0; i < 1_000; i++) {
       InetAddress address = InetAddress.ofLiteral("10.0." + (i >> 8) + "." + (i & 0xFF));
       Visitor visitor = visitors.of("", "", address, "");
@@ -164,7 +164,7 @@ class RulesTest {
   }
 
   @Test
-  void anExplanationAgreesWithTheDecisionAndSaysWhatEachConditionWentBy() {
+  void anExplanationMatchesTheDecisionAndGivesAReasonPerCondition() {
     Rules rules =
         rules(
             rule("https://a.example/", on("device", "android"), on("browser", "safari")),
@@ -194,7 +194,7 @@ class RulesTest {
   }
 
   @Test
-  void anExplanationNamesNoAddress() {
+  void anExplanationContainsNoIpAddress() {
     Rules rules =
         rules(
             rule(
@@ -310,7 +310,7 @@ class RulesTest {
   }
 
   @Test
-  void rulesAreBoundedAndNeverWithoutAnyCondition() {
+  void rulesAreLimitedInNumberAndNeedACondition() {
     Rule rule = new Rule("https://a.example/", List.of(condition(on("device", "ios"))));
     assertThat(new Rules(Collections.nCopies(Rules.MAX_RULES, rule)).rules())
         .hasSize(Rules.MAX_RULES);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class BaseUrlTest {
 
   @Test
-  void aHostAndItsPortStayAsTheyAreWritten() {
+  void hostAndPortAreKeptAsWritten() {
     assertThat(BaseUrl.parse("localhost:3000")).isEqualTo(new BaseUrl("http", "localhost:3000"));
     assertThat(BaseUrl.parse("Go.Example").authority()).isEqualTo("Go.Example");
     assertThat(BaseUrl.parse("[::1]:3000").authority()).isEqualTo("[::1]:3000");
@@ -16,7 +16,7 @@ class BaseUrlTest {
   }
 
   @Test
-  void theSchemeMayStandInFrontAndASlashBehind() {
+  void acceptsASchemeAndATrailingSlash() {
     assertThat(BaseUrl.parse("https://go.example/")).isEqualTo(new BaseUrl("https", "go.example"));
     assertThat(BaseUrl.parse("HTTP://go.example")).isEqualTo(new BaseUrl("http", "go.example"));
     assertThat(BaseUrl.parse("go.example/")).isEqualTo(new BaseUrl("http", "go.example"));
@@ -31,7 +31,7 @@ class BaseUrlTest {
   }
 
   @Test
-  void theSecureFormOfAHostWithoutAPortIsKnown() {
+  void theHttpsFormIsDerivedForAHostWithoutAPort() {
     assertThat(BaseUrl.parse("go.example").secure()).isEqualTo(BaseUrl.parse("https://go.example"));
     BaseUrl https = BaseUrl.parse("https://go.example:8443");
     assertThat(https.secure()).isSameAs(https);
@@ -41,7 +41,7 @@ class BaseUrlTest {
   }
 
   @Test
-  void everythingElseIsRefusedWithASentence() {
+  void invalidValuesAreRefusedWithAMessage() {
     for (String text :
         new String[] {
           "",
@@ -97,7 +97,7 @@ class BaseUrlTest {
   }
 
   @Test
-  void aShortUrlIsPercentEncodedBeyondAscii() {
+  void nonAsciiCharactersInAShortUrlArePercentEncoded() {
     BaseUrl base = BaseUrl.parse("https://go.example");
     assertThat(base.shortUrl("é/字/😀"))
         .isEqualTo("https://go.example/%C3%A9/%E5%AD%97/%F0%9F%98%80");

@@ -77,14 +77,14 @@ class ForwardedQueryTest {
       new UrlPolicy(new UrlPolicy.Options(BaseUrl.parse("localhost:3000"), Set.of()));
 
   @Test
-  void aQueryIsAddedBehindTheTargetsOwn() {
+  void theQueryIsAppendedToTheQueryOfTheTarget() {
     assertMerged(PAGE, "a=1", PAGE + "?a=1");
     assertMerged(PAGE + "?b=2", "a=1", PAGE + "?b=2&a=1");
     assertMerged(PAGE + "?b=2&c", "a=1&d", PAGE + "?b=2&c&a=1&d");
   }
 
   @Test
-  void theFragmentStaysBehindTheQuery() {
+  void theFragmentStaysAfterTheQuery() {
     assertMerged(PAGE + "#f", "a=1", PAGE + "?a=1#f");
     assertMerged(PAGE + "?b#f?g#h", "a=1", PAGE + "?b&a=1#f?g#h");
     assertMerged(PAGE + "#?b=2", "a=1", PAGE + "?a=1#?b=2");
@@ -106,7 +106,7 @@ class ForwardedQueryTest {
   }
 
   @Test
-  void ofANameThatStandsInBothTheRequestsValuesCount() {
+  void requestParametersReplaceTargetParametersOfTheSameName() {
     assertMerged(PAGE + "?a=1&b=2&a=3", "a=4", PAGE + "?b=2&a=4");
     assertMerged(PAGE + "?a=1", "a=2&a=3", PAGE + "?a=2&a=3");
     assertMerged(PAGE + "?a=1", "a", PAGE + "?a");
@@ -116,7 +116,7 @@ class ForwardedQueryTest {
   }
 
   @Test
-  void namesAreTheSameIfTheyMeanTheSame() {
+  void namesAreComparedAfterDecoding() {
     assertMerged(PAGE + "?a%20b=1", "a+b=2", PAGE + "?a+b=2");
     assertMerged(PAGE + "?%61=1", "a=2", PAGE + "?a=2");
     assertMerged(PAGE + "?%C3%A4=1", "ä=2", PAGE + "?%C3%A4=2");
@@ -134,7 +134,7 @@ class ForwardedQueryTest {
   }
 
   @Test
-  void whatAHeaderOrTheQueryCannotCarryIsEncoded() {
+  void charactersThatAreInvalidInAHeaderOrQueryAreEncoded() {
     assertMerged(PAGE, "a=b#c d\"<>'", PAGE + "?a=b%23c%20d%22%3C%3E%27");
     assertMerged(PAGE, "a=\r\nb\0\u007F", PAGE + "?a=%0D%0Ab%00%7F");
     assertMerged(PAGE, "ä=€\uD83D\uDE00", PAGE + "?%C3%A4=%E2%82%AC%F0%9F%98%80");
@@ -152,7 +152,7 @@ class ForwardedQueryTest {
   }
 
   @Test
-  void noQueryWhateverItIsChangesAnythingButTheQuery() throws InvalidUrlException {
+  void arbitraryQueriesChangeOnlyTheQuery() throws InvalidUrlException {
     long seed = Seed.next("ForwardedQueryTest");
     Random random = new Random(seed);
     String alphabet = "aAxX01&&&===?##//\\\\@@::;%%%2fF3dD \t\r\n\0'\"<>[]+.äß/。\uD800\u2028";
@@ -171,7 +171,7 @@ class ForwardedQueryTest {
   }
 
   @Test
-  void onlyWebAddressesTakeAQuery() {
+  void onlyWebUrlsGetAForwardedQuery() {
     for (String target :
         List.of("mailto:a@example.com", "mailto:a@example.com?subject=x", "tel:1")) {
       assertMerged(target, "bcc=b@example.com", target);
@@ -179,7 +179,7 @@ class ForwardedQueryTest {
   }
 
   @Test
-  void whatWouldBeTooLongTogetherIsSaid() {
+  void aMergedUrlOverTheLimitIsReportedAsTooLong() {
     String room = "a".repeat(UrlPolicy.MAX_TARGET_LENGTH - PAGE.length() - 1);
     assertMerged(PAGE, room, PAGE + "?" + room);
     assertThat(ForwardedQuery.merge(PAGE, room + "a")).isEqualTo(TooLong.TOO_LONG);

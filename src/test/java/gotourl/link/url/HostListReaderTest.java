@@ -26,7 +26,7 @@ class HostListReaderTest {
   }
 
   @Test
-  void namesAreFoldedAsThoseOfTargetsAre() throws IOException {
+  void hostNamesAreNormalizedLikeThoseOfTargets() throws IOException {
     HostSet hosts =
         hosts("BÜCHER.example\nｅｖｉｌ。example\n0x7f.1\n2001:DB8::0:1\n[::2]\ne%76il2.example");
     assertThat(hosts.covers("https://xn--bcher-kva.example/")).isTrue();
@@ -38,7 +38,7 @@ class HostListReaderTest {
   }
 
   @Test
-  void aLineThatIsNoHostIsNamedWithItsReason() throws IOException {
+  void anInvalidLineIsReportedWithTheReason() throws IOException {
     for (String line :
         new String[] {
           "http://evil.example/",

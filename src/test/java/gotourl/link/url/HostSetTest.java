@@ -19,7 +19,7 @@ class HostSetTest {
       of("evil.example", "bücher.example", "192.0.2.7", "2001:db8::1", "zip");
 
   @Test
-  void aHostStandsForItselfAndAllBelowIt() {
+  void aHostCoversItselfAndItsSubdomains() {
     assertThat(evil.covers("http://evil.example/")).isTrue();
     assertThat(evil.covers("https://a.b.evil.example/x")).isTrue();
     assertThat(evil.covers("https://photos.zip/")).isTrue();
@@ -42,7 +42,7 @@ class HostSetTest {
   }
 
   @Test
-  void whatWasStoredInAnotherSpellingIsSeenAsABrowserSeesIt() {
+  void storedTargetsAreNormalizedLikeInABrowser() {
     for (String target :
         new String[] {
           "http://EVIL.example/",
@@ -70,7 +70,7 @@ class HostSetTest {
 
   /** Browsers go there, although the name decodes to none. */
   @Test
-  void aNameThatOnlyLooksInternationalIsFoundInEachSpelling() {
+  void anInvalidPunycodeNameMatchesInEverySpelling() {
     HostSet odd = of("XN--8i7caa.example");
     assertThat(odd.covers("http://xn--8i7caa.example/")).isTrue();
     assertThat(odd.covers("http://a.XN--8I7CAA.example./")).isTrue();
@@ -78,40 +78,40 @@ class HostSetTest {
   }
 
   @Test
-  void aTargetThatNoBrowserWouldFollowCounts() {
+  void aTargetWithAnUnparsableHostIsCovered() {
     assertThat(evil.covers("http://a%00b/")).isTrue();
     assertThat(evil.covers("http://[::1/")).isTrue();
     assertThat(evil.covers("http://")).isFalse();
   }
 
   @Test
-  void anAddressWithoutAHostLeadsToNone() {
+  void aUrlWithoutAHostIsNotCovered() {
     assertThat(evil.covers("mailto:someone@evil.example")).isFalse();
     assertThat(evil.covers("app://evil.example/x")).isTrue();
     assertThat(evil.covers("")).isFalse();
   }
 
   @Test
-  void noneCoversNothing() {
+  void theEmptySetCoversNothing() {
     assertThat(HostSet.NONE.isEmpty()).isTrue();
     assertThat(HostSet.NONE.covers("http://evil.example/")).isFalse();
     assertThat(HostSet.NONE.covers("http://[::1/")).isFalse();
   }
 
   @Test
-  void theSameHostTwiceIsOne() {
+  void duplicateHostsCountOnce() {
     assertThat(of("evil.example", "EVIL.example.").size()).isEqualTo(1);
   }
 
   @Test
-  void moreThanTheBoundAreRefused() {
+  void tooManyHostsAreRefused() {
     List<TargetHost> hosts =
         Collections.nCopies(HostSet.MAX_HOSTS + 1, new TargetHost("evil.example"));
     assertThatThrownBy(() -> HostSet.of(hosts)).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void itSaysWhatASetOfNamesSays() {
+  void agreesWithAPlainSetOfNames() {
     RandomGenerator random = new Random(Seed.next("HostSetTest"));
     Set<String> names = new HashSet<>();
     for (int i = 0; i < 2_000; i++) {

@@ -54,14 +54,14 @@ class UrlFixupTest {
         "‹*›", "”*”", "「*」", "『*』", "《*》", "（*）", "＜*＞", "＂*＂", "〝*〟", "(<*>)", "“<*>”", " ( * ) ",
         "<URL:*>", "<*>.", "“*”,", "(*).", "\"*", "(*", "<*", "„*"
       })
-  void quotesAndBracketsAroundAnAddressGo(String wrapper) {
+  void quotesAndBracketsAroundAUrlAreRemoved(String wrapper) {
     for (String url : new String[] {URL, "example.com/x"}) {
       assertThat(policy.check(wrapper.replace("*", url))).isEqualTo(new Accepted(URL));
     }
   }
 
   @Test
-  void invisibleCharactersAroundAnAddressGo() {
+  void invisibleCharactersAroundAUrlAreRemoved() {
     for (int c :
         new int[] {
           0x09, 0x0A, 0x20, 0x7F, 0x85, 0xA0, 0xAD, 0x34F, 0x61C, 0x180E, 0x2003, 0x200B, 0x200C,
@@ -100,12 +100,12 @@ class UrlFixupTest {
         "https://example.com./x, https://example.com./x",
         "https://example.com/a//b, https://example.com/a//b"
       })
-  void anAddressWithASchemeKeepsAllItsCharacters(String text, String target) {
+  void aUrlWithASchemeKeepsAllItsCharacters(String text, String target) {
     assertThat(policy.check(text)).isEqualTo(new Accepted(target));
   }
 
   @Test
-  void aBracketThatBelongsToTheAddressStaysInsideOthers() {
+  void aBracketThatBelongsToTheUrlIsKeptWhenOuterOnesAreRemoved() {
     assertThat(policy.check("(https://example.com/a_(b))"))
         .isEqualTo(new Accepted("https://example.com/a_(b)"));
     assertThat(policy.check("(https://example.com/a_(b)"))
@@ -125,19 +125,19 @@ class UrlFixupTest {
         "https:\\\\https:\\\\example.com",
         "“https://https://example.com”"
       })
-  void anAddressThatBeginsTwiceIsRefused(String text) {
+  void aUrlWithTwoSchemesIsRefused(String text) {
     assertThat(reason(policy, text)).contains("has two schemes");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"https://example..com", "https://.example.com/x", "https://.", "example..com/x"})
-  void anEmptyPartOfAHostNameIsRefused(String text) {
+  void anEmptyHostLabelIsRefused(String text) {
     assertThat(reason(policy, text)).contains("has a misplaced dot");
   }
 
   @Test
-  void whatWasSavedWithSuchMistakesGoesOn() {
+  void storedTargetsWithSuchTyposKeepWorking() {
     for (String target : new String[] {"https://https//example.com/", "https://example..com/"}) {
       assertThat(policy.check(target)).isInstanceOf(Refused.class);
       assertThat(policy.recheck(target)).isEqualTo(new Accepted(target));
@@ -146,19 +146,19 @@ class UrlFixupTest {
   }
 
   @Test
-  void aWholeAddressInEscapesIsToldSo() {
+  void aFullyPercentEncodedUrlGetsASpecificError() {
     assertThat(reason(policy, "https%3A%2F%2Fexample.com%2Fx")).contains("percent-encoded");
   }
 
   @Test
-  void aMailAddressIsALinkWhereMailtoIsAllowed() {
+  void anEmailAddressBecomesALinkIfMailtoIsAllowed() {
     assertThat(reason(policy, "someone@example.com")).contains("mailto:", "-schemes");
     assertThat(policy("mailto").check("<someone@example.com>"))
         .isEqualTo(new Accepted("mailto:someone@example.com"));
   }
 
   @Test
-  void aSchemeThatMayBeAllowedIsToldWithTheSetting() {
+  void theErrorForAConfigurableSchemeNamesTheSetting() {
     assertThat(reason(policy, "obsidian://open?vault=x"))
         .contains("add obsidian to the server's -schemes");
     assertThat(reason(policy, "javascript:alert(1)")).doesNotContain("-schemes");
@@ -168,7 +168,7 @@ class UrlFixupTest {
 
   /** Many calls check a target again that was accepted before. */
   @Test
-  void whatWasAcceptedIsAcceptedAgainAsItIs() {
+  void anAcceptedUrlIsAcceptedAgainUnchanged() {
     Random random = new Random(Seed.next("UrlFixupTest"));
     UrlPolicy more = policy("mailto", "tel");
     String[] pieces = {
@@ -229,7 +229,7 @@ class UrlFixupTest {
   }
 
   @Test
-  void hostileTextsTakeNoLongTime() {
+  void hostileInputIsProcessedQuickly() {
     long began = System.nanoTime();
     for (String piece :
         new String[] {"(", "\"", "(\"", "https://", "a.", "@", "/", " ", "[:", "‚"}) {

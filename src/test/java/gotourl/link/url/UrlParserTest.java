@@ -254,12 +254,12 @@ class UrlParserTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void whatBrowsersMakeOfIt(String input, String url) {
+  void parsesUrlsLikeBrowsers(String input, String url) {
     assertThat(serialised(input)).isEqualTo(url);
   }
 
   @Test
-  void whatWasSerialisedStaysAsItIs() {
+  void serializationIsIdempotent() {
     for (String[] row : CASES) {
       if (!row[1].equals(NONE)) {
         assertThat(serialised(row[1])).isEqualTo(row[1]);
@@ -268,7 +268,7 @@ class UrlParserTest {
   }
 
   @Test
-  void whatEverComesInOnlyPrintableAsciiGoesOut() {
+  void theOutputIsAlwaysPrintableAscii() {
     System.out.println("gotourl.seed=" + SEED);
     Random random = new Random(SEED);
     String pieces = "ab01.:/\\?#@[]%2eEx-_ \t\n\u0000\u007Fé字\uD83D\uDE00\u200D\u202E\"'<>^`{|}";
@@ -290,7 +290,7 @@ class UrlParserTest {
   }
 
   @Test
-  void aTextWithoutASchemeHasNone() {
+  void noSchemeIsFoundInTextWithoutOne() {
     for (String text :
         new String[] {
           "", "a", ":", "://a", "1a:b", "a b:c", "é:b", "/a:b", "?a:b", "ａ:b", "-a:b"

@@ -15,7 +15,7 @@ class UrlPolicyTest {
   private final UrlPolicy policy = policy("localhost:3000");
 
   @Test
-  void webAddressesAreAcceptedAsBrowsersSeeThem() {
+  void webUrlsAreAcceptedAndNormalizedLikeInBrowsers() {
     assertAccepted(policy, "http://example.com/a?b#c", "http://example.com/a?b#c");
     assertAccepted(policy, "https://example.com", "https://example.com/");
     assertAccepted(policy, " HTTP:\\\\Example.COM:80\\a\tb ", "http://example.com/ab");
@@ -23,7 +23,7 @@ class UrlPolicyTest {
   }
 
   @Test
-  void whateverRunsScriptIsRefusedInEveryDisguise() {
+  void scriptUrlsAreRefusedHoweverTheyAreObfuscated() {
     assertRefused(
         policy,
         "javascript:alert(1)",
@@ -47,7 +47,7 @@ class UrlPolicyTest {
   }
 
   @Test
-  void anAddressWithoutASchemeIsRefusedAndToldHowLinksBegin() {
+  void aUrlWithoutASchemeIsRefusedWithAHint() {
     for (String text :
         new String[] {
           "",
@@ -70,7 +70,7 @@ class UrlPolicyTest {
   }
 
   @Test
-  void whatIsNoAddressIsRefusedWithASentence() {
+  void anInvalidUrlIsRefusedWithAMessage() {
     for (String text :
         new String[] {
           "http://",
@@ -87,7 +87,7 @@ class UrlPolicyTest {
   }
 
   @Test
-  void theLengthIsBoundedBeforeAndAfterEncoding() {
+  void theLengthIsLimitedBeforeAndAfterEncoding() {
     String front = "http://example.com/";
     int room = UrlPolicy.MAX_TARGET_LENGTH - front.length();
     String longest = front + "a".repeat(room);
@@ -98,7 +98,7 @@ class UrlPolicyTest {
   }
 
   @Test
-  void aTargetOnOurOwnAddressIsRefusedInEverySpelling() {
+  void aTargetOnThisServerIsRefusedInEverySpelling() {
     assertRefused(
         policy,
         "http://localhost:3000",
@@ -164,7 +164,7 @@ class UrlPolicyTest {
   }
 
   @Test
-  void aStoredTargetOnABlockedHostIsPermittedUntilTheListSaysSoAndAgainAfterwards() {
+  void aStoredTargetIsForbiddenOnlyWhileItsHostIsBlocked() {
     String target = "https://a.evil.example/x";
     assertThat(policy.permits(target)).isTrue();
     block("evil.example");
@@ -183,7 +183,7 @@ class UrlPolicyTest {
   }
 
   @Test
-  void withoutAPortOfOurOwnThePortsOfBothSchemesAreOurs() {
+  void aBaseUrlWithoutAPortCoversPorts80And443() {
     for (String base : new String[] {"go.example", "https://go.example", "http://GO.example./"}) {
       UrlPolicy ours = policy(base);
       assertRefused(
@@ -199,7 +199,7 @@ class UrlPolicyTest {
   }
 
   @Test
-  void aPortThatIsTheSchemesOwnIsOurs() {
+  void anExplicitDefaultPortMatchesAUrlWithoutAPort() {
     UrlPolicy plain = policy("go.example:80");
     assertRefused(plain, "http://go.example/", "http://go.example:80/", "https://go.example:80/");
     assertAccepted(plain, "https://go.example/", "https://go.example/");
@@ -207,7 +207,7 @@ class UrlPolicyTest {
   }
 
   @Test
-  void anInternationalNameOfOursIsOneNameInBothForms() {
+  void theServersHostIsRecognizedInUnicodeAndPunycode() {
     for (String base : new String[] {"bücher.example", "xn--bcher-kva.example", "BÜCHER.example"}) {
       assertRefused(
           policy(base),
@@ -220,12 +220,12 @@ class UrlPolicyTest {
 
   /** What it decodes to is no name at all, and yet it is ours. */
   @Test
-  void aNameOfOursIsOursWhateverItDecodesTo() {
+  void theServersHostIsRecognizedEvenIfItIsInvalidPunycode() {
     assertRefused(policy("xn--a.example"), "http://xn--a.example/", "http://XN--%61.example./");
   }
 
   @Test
-  void anAddressInNumbersOfOursIsOneAddressInAllForms() {
+  void theServersIpAddressIsRecognizedInEveryNotation() {
     assertRefused(
         policy("127.0.0.1:3000"),
         "http://127.1:3000",
@@ -235,7 +235,7 @@ class UrlPolicyTest {
   }
 
   @Test
-  void onTheLoopbackEveryNameOfThisMachineIsOurs() {
+  void aLoopbackServerIsRecognizedUnderEveryLoopbackName() {
     for (String base : new String[] {"localhost:3000", "127.0.0.1:3000", "[::1]:3000"}) {
       assertRefused(
           policy(base),
@@ -294,7 +294,7 @@ class UrlPolicyTest {
   }
 
   @Test
-  void whatWasAcceptedIsPermitted() {
+  void anAcceptedTargetIsPermitted() {
     UrlPolicy more = policy("localhost:3000", "mailto");
     int accepted = 0;
     for (String[] row : UrlParserTest.CASES) {
@@ -308,7 +308,7 @@ class UrlPolicyTest {
   }
 
   @Test
-  void aStoredTargetThatCouldHarmIsNotPermitted() {
+  void anUnsafeStoredTargetIsNotPermitted() {
     for (String target :
         new String[] {
           "",

@@ -89,7 +89,7 @@ class LinkCheckerTest {
   }
 
   @Test
-  void theListenerHearsOnceThatALinkIsBroken() {
+  void theListenerIsNotifiedOnceThatALinkIsBroken() {
     add("a", site.url("/a"));
     runAfter(Duration.ZERO);
     runAfter(CheckBatch.RECHECK_INTERVAL);

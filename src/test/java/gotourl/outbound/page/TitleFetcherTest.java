@@ -165,7 +165,7 @@ class TitleFetcherTest {
   }
 
   @Test
-  void aFetchedTitleIsNoEditConflictButAnyOtherChangeIs() {
+  void aFetchedTitleCausesNoEditConflictButOtherChangesDo() {
     VersionMatch first = VersionMatch.of(Set.of(1));
     create(content("/page"));
     fetchAll();

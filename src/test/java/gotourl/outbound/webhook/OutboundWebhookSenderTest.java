@@ -29,7 +29,7 @@ class OutboundWebhookSenderTest {
   }
 
   @Test
-  void itKeepsTheStartOfTheResponseAndThePause() {
+  void returnsTheStartOfTheResponseAndRetryAfter() {
     site.on(
         "/busy",
         LoopbackSite.respond(429, "x".repeat(200_000).getBytes(UTF_8), "Retry-After", "30"));

@@ -105,7 +105,7 @@ class AuditFilesTest extends AuditStoreContract {
   }
 
   @Test
-  void damageCostsOnlyTheAffectedEventAndIsLogged() throws IOException {
+  void damageAffectsOnlyOneEventAndIsLogged() throws IOException {
     SimDisk disk = new SimDisk(1);
     AuditLog log = log(on(disk));
     IntStream.range(0, 3).forEach(index -> record(log, index));

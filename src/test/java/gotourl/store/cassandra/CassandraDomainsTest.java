@@ -58,7 +58,7 @@ class CassandraDomainsTest {
   }
 
   @Test
-  void aDomainIsOpenAgainIfTheServerThatRemovedItHasFailed() {
+  void aDomainReopensIfTheServerDeletingItHasFailed() {
     int number = domainClosedBefore("old.example", Duration.ofMinutes(2));
     CassandraDomains domains = open();
     assertThat(domains.acceptsLinks(number)).isTrue();
@@ -67,7 +67,7 @@ class CassandraDomainsTest {
   }
 
   @Test
-  void aDomainTakesNoLinksWhileItIsRemoved() {
+  void aDomainAcceptsNoLinksWhileItIsBeingDeleted() {
     int number = domainClosedBefore("new.example", Duration.ofSeconds(5));
     CassandraDomains domains = open();
     assertThat(domains.acceptsLinks(number)).isFalse();

@@ -49,7 +49,7 @@ class CassandraSequencesTest {
   }
 
   @Test
-  void aRestoredKeyspaceContinuesWhereNoCodeWasPublished() throws Exception {
+  void aRestoredKeyspaceSkipsToAnUnusedRangeOfCodes() throws Exception {
     assertThat(first(sequences)).isZero();
     CassandraSequences running = new CassandraSequences(session);
     Schema.markRestored(address);
@@ -62,7 +62,7 @@ class CassandraSequencesTest {
   }
 
   @Test
-  void codesContinueElsewhereWhileAnotherStoreMayGenerateThem() {
+  void theSequenceSkipsAheadWhileAnotherStoreMayGenerateTheSameCodes() {
     Generator other = generator(100);
     sequences.adopt(other, true);
     assertThat(sequences.next(SEQUENCE)).isEqualTo(100);
@@ -73,7 +73,7 @@ class CassandraSequencesTest {
   }
 
   @Test
-  void codesOfAStoreThatHasEndedAreContinued() {
+  void theSequenceOfARetiredStoreIsContinued() {
     sequences.adopt(generator(100), false);
     sequences.adopt(generator(120), false);
     assertThat(first(sequences)).isEqualTo(120);

@@ -93,7 +93,7 @@ class LinkPartitionTest {
   }
 
   @Test
-  void aCodeThatIsUsedAgainAndAgainRemembersEachClaimOnce() {
+  void aRepeatedlyReusedCodeRecordsEachClaimOnce() {
     for (int i = 0; i < 5; i++) {
       Link link = link("again", i, 1);
       assertThat(links.add(links.read(link.key()), link, 0, UUID.randomUUID())).isTrue();
@@ -108,7 +108,7 @@ class LinkPartitionTest {
   }
 
   @Test
-  void asManyEarlierVersionsAreKeptAsAreWanted() {
+  void keepsTheConfiguredNumberOfEarlierVersions() {
     for (int kept : new int[] {0, 1, 3}) {
       LinkPartition some = links(kept);
       Link link = link("kept" + kept, 7, 1);
@@ -128,7 +128,7 @@ class LinkPartitionTest {
   }
 
   @Test
-  void anEarlierVersionIsKeptForSoLongAfterTheChangeThatReplacedIt() throws Exception {
+  void theRetentionOfAVersionStartsWhenItIsReplaced() throws Exception {
     Link link = link("dated", 7, 1);
     assertThat(links.add(LinkKeyState.UNUSED, link, 0, UUID.randomUUID())).isTrue();
     int[] left = new int[4];
@@ -152,7 +152,7 @@ class LinkPartitionTest {
   }
 
   @Test
-  void ofTwoRequestsUnderOneIdempotencyKeyOnlyTheOneThatHasItMakesALink() {
+  void onlyTheRequestThatHoldsAnIdempotencyKeyCreatesALink() {
     IdempotencyKeys retries = new IdempotencyKeys(keyspace.session, links);
     IdempotencyKey retry = new IdempotencyKey(1, 2, 3);
     Link slow = link("slow", 1, 1);
@@ -169,7 +169,7 @@ class LinkPartitionTest {
   }
 
   @Test
-  void aRequestThatGoesOnWithAnotherHeadKeepsItsIdempotencyKey() {
+  void aRequestThatContinuesWithAnotherHeadKeepsItsIdempotencyKey() {
     IdempotencyKeys retries = new IdempotencyKeys(keyspace.session, links);
     IdempotencyKey retry = new IdempotencyKey(4, 5, 6);
     Link link = link("reused", 1, 1);

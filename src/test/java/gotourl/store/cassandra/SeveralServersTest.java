@@ -95,14 +95,14 @@ class SeveralServersTest {
   }
 
   @Test
-  void aNewLinkIsThereAtOnce() {
+  void aNewLinkIsVisibleImmediately() {
     Link link = added(here.add(key("a"), "http://a/"));
     assertThat(join(there.lookUp(key("a")))).contains(link);
     assertThat(Listings.newest(there)).containsExactly(link);
   }
 
   @Test
-  void aChangedLinkIsSeenWhenItsTimeInMemoryIsOver() throws Exception {
+  void aChangedLinkIsVisibleOnceItsCacheEntryExpires() throws Exception {
     added(here.add(key("a"), "http://a/"));
     assertThat(join(there.lookUp(key("a")))).isPresent();
     Link changed = ((Saved) join(here.replace(key("a"), 1, "http://b/"))).link();
@@ -110,7 +110,7 @@ class SeveralServersTest {
   }
 
   @Test
-  void ofTwoEditsOfOneVersionOneWins() {
+  void onlyOneOfTwoEditsOfTheSameVersionWins() {
     added(here.add(key("a"), "http://a/"));
     assertThat(join(there.lookUp(key("a")))).isPresent();
     Link first = ((Saved) join(here.replace(key("a"), 1, "http://b/"))).link();
@@ -121,7 +121,7 @@ class SeveralServersTest {
   }
 
   @Test
-  void eachCodeHasOneOwnerHoweverManyClaimIt() {
+  void onlyOneOfManyConcurrentAddsOfACodeSucceeds() {
     for (int round = 0; round < 10; round++) {
       List<CompletionStage<Added>> claims = new ArrayList<>();
       for (int i = 0; i < 20; i++) {
@@ -167,7 +167,7 @@ class SeveralServersTest {
   }
 
   @Test
-  void whatAServerHasCountedStaysWhenItDies() throws Exception {
+  void aServersCountsSurviveItsShutdown() throws Exception {
     added(here.add(key("a"), TagCounts.tagged("http://a/", "x")));
     added(here.add(key("b"), TagCounts.tagged("http://b/", "x")));
     here.close();
@@ -178,7 +178,7 @@ class SeveralServersTest {
   }
 
   @Test
-  void ofVisitsThatServersClaimAheadNoneIsTooManyAndNoneIsLost() throws Exception {
+  void visitsLeasedByServersAreNeitherExceededNorLost() throws Exception {
     int most = 100;
     LinkContent limited =
         LinkContent.to("http://a/").withSettings(LinkSettings.NONE.withMaxVisits(most));
@@ -199,7 +199,7 @@ class SeveralServersTest {
   }
 
   @Test
-  void listsGoByTimeToASecond() throws Exception {
+  void listsAreOrderedByTimeToWithinASecond() throws Exception {
     added(here.add(key("a"), "http://a/"));
     added(there.add(key("b"), "http://b/"));
     Thread.sleep(2_000);
@@ -209,7 +209,7 @@ class SeveralServersTest {
 
   /** The entry of a removed link can stay without its code: see {@link LinkDirectory}. */
   @Test
-  void aListIsWholeEvenIfEntriesOfRemovedLinksAreLeft() throws Exception {
+  void aListIsCompleteDespiteStaleEntriesOfDeletedLinks() throws Exception {
     Link wanted = added(here.add(key("first"), "http://a/"));
     Instant now = wanted.created();
     Thread.sleep(5);
@@ -277,7 +277,7 @@ class SeveralServersTest {
   }
 
   @Test
-  void anUnknownCodeIsLookedForAgainAfterASecond() throws Exception {
+  void anUnknownCodeIsLookedUpAgainAfterASecond() throws Exception {
     assertThat(join(there.lookUp(key("a")))).isEmpty();
     assertThat(there.peek(key("a"))).isEqualTo(Peek.Absent.ABSENT);
     Link link = added(here.add(key("a"), "http://a/"));

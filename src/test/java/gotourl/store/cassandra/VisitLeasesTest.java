@@ -17,7 +17,7 @@ class VisitLeasesTest {
   private final VisitLeases leases = new VisitLeases(100, nanos::get);
 
   @Test
-  void aServerClaimsAPartOfWhatIsLeftAndAtLastNothingAhead() {
+  void aServerLeasesAShareOfTheRemainingVisitsAndNoneNearTheLimit() {
     assertThat(leases.ahead(1_000_000)).isEqualTo(99);
     assertThat(leases.ahead(80)).isEqualTo(10);
     assertThat(leases.ahead(7)).isZero();
@@ -36,7 +36,7 @@ class VisitLeasesTest {
   }
 
   @Test
-  void whatNobodyAsksForIsGivenBackAfterTenSeconds() {
+  void unusedVisitsAreReturnedAfterTenSeconds() {
     leases.add(KEY, 7, 2);
     nanos.set(TimeUnit.SECONDS.toNanos(9));
     assertThat(leases.due(false)).isEmpty();
@@ -46,7 +46,7 @@ class VisitLeasesTest {
   }
 
   @Test
-  void aServerThatEndsGivesAllBack() {
+  void aServerReturnsAllLeasedVisitsAtShutdown() {
     leases.add(KEY, 7, 2);
     assertThat(leases.due(true)).hasSize(1);
     assertThat(leases.due(true)).isEmpty();

@@ -80,7 +80,7 @@ class ClickCopyTest {
   }
 
   @Test
-  void aCopyBesideABusyServerHasEachClickExactlyOnce() throws IOException {
+  void copyingFromABusyServerIncludesEachClickExactlyOnce() throws IOException {
     ClickCopy copy = new ClickCopy(busy(), target.disks());
     for (int round = 0; round < Seed.rounds(40, 2_000); round++) {
       pace = 12 + random.nextInt(30);
@@ -122,7 +122,7 @@ class ClickCopyTest {
   }
 
   @Test
-  void readingBesideABusyServerFindsEachClickExactlyOnceAndChangesNothing() throws IOException {
+  void readingFromABusyServerFindsEachClickExactlyOnceAndChangesNothing() throws IOException {
     for (int round = 0; round < Seed.rounds(40, 2_000); round++) {
       pace = 12 + random.nextInt(30);
       oracle.record(clicks, 10);

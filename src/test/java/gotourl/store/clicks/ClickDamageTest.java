@@ -74,7 +74,7 @@ class ClickDamageTest {
   }
 
   @Test
-  void aDamagedMonthIsNamedAndLeftAsItIsWhileOthersGoOn() throws IOException {
+  void aDamagedMonthIsReportedAndLeftUnchangedWhileOthersKeepWorking() throws IOException {
     record(EmbeddedClicks::merge);
     List<String> months = ClickDirectories.monthsIn(disks.months());
     assertThat(months).hasSizeGreaterThan(2);
@@ -131,7 +131,7 @@ class ClickDamageTest {
   }
 
   @Test
-  void aDamagedJournalIsNamedAndKept() throws IOException {
+  void aDamagedJournalIsReportedAndKept() throws IOException {
     record(clicks -> {
       for (int i = 0; i < 5; i++) {
         clicks.syncOnce();

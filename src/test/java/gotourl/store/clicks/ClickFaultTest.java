@@ -36,13 +36,13 @@ class ClickFaultTest {
 
   @Test
   @Tag("slow")
-  void aCrashAtAnyOperationLosesNoDurableClickAndDoublesNone() {
+  void aCrashAtAnyOperationNeverLosesOrDuplicatesADurableClick() {
     assertThat(atAnyOperation(Fault.CRASH)).isGreaterThan(200);
   }
 
   @Test
   @Tag("slow")
-  void anErrorAtAnyOperationLosesNoDurableClickAndDoublesNone() {
+  void anErrorAtAnyOperationNeverLosesOrDuplicatesADurableClick() {
     assertThat(atAnyOperation(Fault.ERROR)).isGreaterThan(200);
   }
 

@@ -27,7 +27,7 @@ class ClickFormatDocTest {
       Pattern.compile("^\\| `(\\w+)` \\| ((?:INT|BOOL|BYTE)[^|]*) \\|", Pattern.MULTILINE);
 
   @Test
-  void theColumnsAreThoseOfTheDocument() throws IOException {
+  void columnsMatchTheDocumentedFormat() throws IOException {
     List<String> documented = new ArrayList<>();
     Matcher rows = COLUMN.matcher(Files.readString(Path.of("docs/format-clicks.md")));
     while (rows.find()) {
@@ -51,7 +51,7 @@ class ClickFormatDocTest {
   }
 
   @Test
-  void framesAreAsTheDocumentShowsThem() throws IOException {
+  void framesMatchTheDocumentedFormat() throws IOException {
     RecentClicks clicks = new RecentClicks(0);
     ClickFrames frames = new ClickFrames(clicks, ClickFrames.VERSION);
     Map<String, String> expected = new LinkedHashMap<>();

@@ -34,7 +34,7 @@ class ClickIntakeTest {
   private final SimClickDisks disks = new SimClickDisks(1);
 
   @Test
-  void clicksStayInMemoryWhileTheDiskRefusesAndAreWrittenWhenItWorksAgain() throws IOException {
+  void clicksStayInMemoryWhileTheDiskFailsAndAreWrittenWhenItRecovers() throws IOException {
     ClickOracle oracle = new ClickOracle(1);
     EmbeddedClicks clicks = oracle.open(disks.disks());
     try (LogLines log = LogLines.named("gotourl.store.clicks")) {
@@ -92,7 +92,7 @@ class ClickIntakeTest {
 
   /** At a start, one thread begins the journal while another cleans up after a crash. */
   @Test
-  void cleaningUpDeletesWhatACrashHasLeftButNotTheJournalThatIsBeingWritten() throws IOException {
+  void cleanupDeletesCrashLeftoversButNotTheActiveJournal() throws IOException {
     disks.journal().plant("0000000000000000007.clicks.tmp", new byte[3]);
     ClickOracle oracle = new ClickOracle(1);
     try (LogLines log = LogLines.named("gotourl.store.clicks");
@@ -107,7 +107,7 @@ class ClickIntakeTest {
 
   @Test
   @Tag("slow")
-  void beyondTheBoundOnlyTheNumberOfClicksIsKept() throws IOException {
+  void overTheLimitOnlyTheNumberOfClicksIsKept() throws IOException {
     int count = (ClickIntake.MAX_WAITING + 2) * RecentClicks.MAX_ROWS;
     EmbeddedClicks clicks =
         EmbeddedClicks.open(
@@ -242,7 +242,7 @@ class ClickIntakeTest {
   }
 
   @Test
-  void aStopEndsAMergeWhichIsMadeLater() throws IOException {
+  void shutdownInterruptsAMergeThatIsRedoneLater() throws IOException {
     ClickFiles files = ClickFiles.open(disks.disks().files(), line -> {});
     RecentClicks recent = new RecentClicks(0);
     recent.add(Click.withoutDetails(1, NOW));

@@ -154,7 +154,7 @@ class ClickMergeTest {
   }
 
   @Test
-  void rareReferrersGiveWayToOneThatArrivesLaterAndClickByClick() throws IOException {
+  void rareReferrersAreDisplacedByALaterOneThatArrivesClickByClick() throws IOException {
     try (EmbeddedClicks clicks = open(LONG_DAYS)) {
       for (int i = 0; i < 70_000; i += 10_000) {
         add(

@@ -83,7 +83,7 @@ class ClickModelTest {
 
   @Test
   @Tag("slow")
-  void everyAnswerIsThatOfTheList() throws IOException {
+  void everyQueryMatchesAReferenceList() throws IOException {
     Random random = new Random(Seed.next("ClickModelTest"));
     open();
     int rounds = Seed.rounds(10, 200);

@@ -17,7 +17,7 @@ class ClickTotalsTest {
   private final ClickTotals totals = new ClickTotals();
 
   @Test
-  void billionsOfClicksAreCountedAndTakenAwayAgain() {
+  void billionsOfClicksCanBeAddedAndSubtracted() {
     for (int i = 0; i < 5; i++) {
       totals.add(7, BILLION, BILLION / 2);
     }
@@ -45,7 +45,7 @@ class ClickTotalsTest {
   }
 
   @Test
-  void allClicksCanBeTakenWhateverTheirNumber() {
+  void anyNumberOfClicksCanBeDrained() {
     totals.add(1, BILLION, 0);
     totals.add(1, BILLION, 1);
     totals.add(100_000, 2, 2);
@@ -61,7 +61,7 @@ class ClickTotalsTest {
   }
 
   @Test
-  void theEndIsBehindTheLastLinkThatHasClicks() {
+  void theEndIsJustAfterTheLastLinkWithClicks() {
     assertThat(totals.end()).isZero();
     totals.add(0, 1, 0);
     assertThat(totals.end()).isEqualTo(1);

@@ -26,8 +26,7 @@ class ManyImportedClicksTest {
   @TempDir Path directory;
 
   @Test
-  void anImportThatIsFasterThanTheFilesLosesNoDetailsAndChangesNothingTheSecondTime()
-      throws IOException {
+  void anImportThatOutpacesTheDiskLosesNoDetailsAndIsIdempotent() throws IOException {
     try (EmbeddedClicks clicks =
         EmbeddedClicks.open(
             ClickDisks.in(directory),

@@ -35,7 +35,7 @@ class CheckpointRaceTest {
   private static final int OPERATIONS = 400;
 
   @Test
-  void aReplayOverACheckpointMadeMeanwhileComesToTheSameEnd() throws Exception {
+  void replayingOverAConcurrentCheckpointGivesTheSameState() throws Exception {
     long seed = Seed.next("CheckpointRaceTest");
     SimDisk disk = new SimDisk(seed);
     Map<String, String> expected = new HashMap<>();
@@ -56,7 +56,7 @@ class CheckpointRaceTest {
 
   /** A checkpoint reads the key index first, and relies on this order. */
   @Test
-  void theNumberIndexIsNeverBehindTheKeyIndex() throws Exception {
+  void theNumberIndexNeverLagsTheKeyIndex() throws Exception {
     try (EmbeddedStore store = SimStore.open(new SimDisk(1));
         ExecutorService threads = Executors.newSingleThreadExecutor()) {
       store.startSaving();

@@ -57,7 +57,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aStartFromACheckpointKnowsEverythingAndReplaysNothing() throws Exception {
+  void startupFromACheckpointRestoresEverythingWithoutReplay() throws Exception {
     SimDisk disk = disk();
     // Whoever replayed this would name the damage and doubt the link.
     String sealed = "0000000000000001.seg";
@@ -84,7 +84,7 @@ class CheckpointTest {
   }
 
   @Test
-  void damageThatNobodyAsksForIsFoundByReadingAhead() throws Exception {
+  void readAheadFindsDamageInUnrequestedLinks() throws Exception {
     SimDisk disk = disk();
     String sealed = "0000000000000001.seg";
     byte[] bytes = disk.bytes(sealed);
@@ -102,7 +102,7 @@ class CheckpointTest {
   }
 
   @Test
-  void whatCameAfterTheCheckpointIsReplayed() throws Exception {
+  void changesAfterTheCheckpointAreReplayed() throws Exception {
     SimDisk disk = disk();
     EmbeddedStore store = SimStore.open(disk);
     store.add(key("new"), "http://new/");
@@ -125,7 +125,7 @@ class CheckpointTest {
 
   @Test
   @Tag("slow")
-  void aFlippedBitAnywhereCostsOnlyTime() throws Exception {
+  void aCheckpointWithAFlippedBitLosesNoData() throws Exception {
     byte[] whole = checkpoint();
     int flips =
         EveryByte.between(
@@ -143,7 +143,7 @@ class CheckpointTest {
 
   @Test
   @Tag("slow")
-  void aCheckpointCutAnywhereCostsOnlyTime() throws Exception {
+  void aTruncatedCheckpointLosesNoData() throws Exception {
     byte[] whole = checkpoint();
     int cuts =
         EveryByte.between(
@@ -158,7 +158,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aMissingCheckpointCostsOnlyTime() throws Exception {
+  void aMissingCheckpointLosesNoData() throws Exception {
     SimDisk disk = disk();
     disk.remove(CheckpointFile.NAME);
     assertAllIsThere(disk, "none");
@@ -166,7 +166,7 @@ class CheckpointTest {
   }
 
   @Test
-  void aCheckpointThatTheDiskDoesNotGiveCostsOnlyTime() throws Exception {
+  void anUnreadableCheckpointCostsOnlyTime() throws Exception {
     SimDisk disk = disk();
     disk.refuse(CheckpointFile.NAME);
     assertAllIsThere(disk, "unreadable");
@@ -188,7 +188,7 @@ class CheckpointTest {
 
   /** It is true for the prefix that it knows; the rest is replayed. */
   @Test
-  void anOldCheckpointOfThisStoreServes() throws Exception {
+  void anOldCheckpointOfThisStoreIsUsable() throws Exception {
     byte[] old = checkpoint();
     SimDisk disk = disk();
     for (int life = 0; life < 4; life++) {
@@ -216,7 +216,7 @@ class CheckpointTest {
 
   /** PROMISES D7. */
   @Test
-  void onAFullDiskTheOldOneStaysAndTheNextComesWhenThereIsRoom() throws Exception {
+  void aFullDiskKeepsTheOldCheckpointUntilThereIsSpaceForANewOne() throws Exception {
     SimDisk disk = disk();
     EmbeddedStore store = SimStore.open(disk);
     for (int i = 0; i < LINKS; i++) {

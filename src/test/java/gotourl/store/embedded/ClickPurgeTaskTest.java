@@ -22,7 +22,7 @@ class ClickPurgeTaskTest {
   private final MemoryClicks clicks = new MemoryClicks();
 
   @Test
-  void theyGoWithTheLinkAndAllItsFormerCodesAndNoOthers() throws Exception {
+  void aPurgeDeletesOnlyTheClicksOfTheLinkAndItsPreviousCodes() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
     store.maintenance().purgeClicksIn(clicks);
     Link old = add(store, "old");
@@ -44,7 +44,7 @@ class ClickPurgeTaskTest {
   }
 
   @Test
-  void theyGoAfterARestartIfTheServerStoppedBefore() throws Exception {
+  void anInterruptedPurgeDeletesClicksAfterARestart() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
     Link link = add(store, "wicked");
     click(link);
@@ -57,7 +57,7 @@ class ClickPurgeTaskTest {
   }
 
   @Test
-  void aDiskThatRefusesIsAskedAgain() throws Exception {
+  void deletingClicksIsRetriedAfterADiskError() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
     store.maintenance().purgeClicksIn(clicks);
     Link link = add(store, "wicked");

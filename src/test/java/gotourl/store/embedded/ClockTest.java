@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ClockTest {
 
   @Test
-  void noJumpOfTheClockLosesDoublesOrReordersALink() throws Exception {
+  void clockJumpsNeverLoseDuplicateOrReorderALink() throws Exception {
     SimStore.TestClock clock = new SimStore.TestClock();
     SimDisk disk = new SimDisk(1);
     EmbeddedStore store = open(disk, clock);

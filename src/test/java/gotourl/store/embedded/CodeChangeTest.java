@@ -33,7 +33,7 @@ class CodeChangeTest {
       LinkContent.to("http://a/").withSettings(LinkSettings.NONE.withMaxVisits(5));
 
   @Test
-  void afterACrashTheLinkIsThereAndTheChangeCanBeRepeated() throws Exception {
+  void afterACrashTheLinkExistsAndTheChangeCanBeRepeated() throws Exception {
     int torn = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
       for (int operations = 0; operations < 4; operations++) {
@@ -101,7 +101,7 @@ class CodeChangeTest {
   }
 
   @Test
-  void aStartKnowsAllCodesAndVisits() throws Exception {
+  void allCodesAndVisitsSurviveARestart() throws Exception {
     SimDisk disk = new SimDisk(1);
     EmbeddedStore store = SimStore.open(disk);
     done(store, store.add(key("a"), DRAFT));

@@ -42,7 +42,7 @@ class CompactorTest {
   /** PROMISES: at most one and a half times what is live, and two segments. */
   @Test
   @Tag("slow")
-  void underSteadyEditsTheDiskHoldsLittleMoreThanWhatIsLive() throws Exception {
+  void diskUsageStaysCloseToTheLiveDataUnderSteadyEdits() throws Exception {
     EmbeddedStore store = open(NO_HISTORY);
     Random random = new Random(3);
     int links = 2_000;
@@ -66,7 +66,7 @@ class CompactorTest {
   }
 
   @Test
-  void whatIsRemovedLeavesNothingNotEvenItsTombstone() throws Exception {
+  void aDeletedLinkLeavesNothingNotEvenItsTombstone() throws Exception {
     EmbeddedStore store = open(NO_HISTORY);
     Random random = new Random(3);
     for (int round = 0; round < 20; round++) {
@@ -84,7 +84,7 @@ class CompactorTest {
 
   /** Else a start would serve again what was removed. */
   @Test
-  void aTombstoneOutlivesWhatItRemoves() throws Exception {
+  void aTombstoneOutlivesTheFramesThatItDeletes() throws Exception {
     EmbeddedStore store = open(NO_HISTORY);
     Random random = new Random(3);
     add(store, "gone", "http://gone/");
@@ -105,7 +105,7 @@ class CompactorTest {
 
   /** Else a code that was published would be given again, or a gap would be left for ever. */
   @Test
-  void theClaimInForceStaysAndOlderOnesGo() throws Exception {
+  void keepsTheActiveClaimAndDropsOlderOnes() throws Exception {
     EmbeddedStore store = open(NO_HISTORY);
     save(store, store.claim(SEQUENCE, 0, 64));
     save(store, store.claim(SEQUENCE, 0, 64));
@@ -119,7 +119,7 @@ class CompactorTest {
   }
 
   @Test
-  void earlierVersionsStayAsLongAsTheirRetentionSays() throws Exception {
+  void earlierVersionsAreKeptForTheirRetentionPeriod() throws Exception {
     Retention retention = new Retention(Duration.ofDays(90), 3);
     EmbeddedStore store = open(retention);
     Random random = new Random(3);
@@ -203,7 +203,7 @@ class CompactorTest {
   }
 
   @Test
-  void aPurgeCutOffAtAnyTurnIsEndedByTheNextStart() throws Exception {
+  void aPurgeInterruptedAtAnyStepIsFinishedAtTheNextStartup() throws Exception {
     int cutOff = 0;
     for (int turns = 0; turns < 60; turns++) {
       disk = new SimDisk(turns);
@@ -234,7 +234,7 @@ class CompactorTest {
   }
 
   @Test
-  void aPurgeGoesOnAfterARestart() throws Exception {
+  void aPurgeContinuesAfterARestart() throws Exception {
     EmbeddedStore store = open(Retention.DEFAULT);
     add(store, "wicked", "http://wicked/0");
     save(store, store.purge(key("wicked")));
@@ -265,7 +265,7 @@ class CompactorTest {
   }
 
   @Test
-  void onAFullDiskItUndoesItselfAndGoesOnLater() throws Exception {
+  void rollsBackOnAFullDiskAndResumesLater() throws Exception {
     EmbeddedStore store = open(NO_HISTORY);
     Random random = new Random(3);
     for (int i = 0; i < 1_000; i++) {
@@ -338,7 +338,7 @@ class CompactorTest {
 
   /** PROMISES D7: also what cannot even be taken back at once leaves nothing behind. */
   @Test
-  void onADiskThatRefusesEverythingNothingIsLostAndNoFileIsLeftOver() throws Exception {
+  void aDiskThatFailsEveryOperationLosesNothingAndLeavesNoStrayFiles() throws Exception {
     for (int operation = 0; operation < 12; operation++) {
       disk = new SimDisk(operation);
       EmbeddedStore store = open(NO_HISTORY);

@@ -23,7 +23,7 @@ class CrawlableNumbersTest {
   private static final int DOMAINS = 3;
 
   @Test
-  void itBehavesLikeASetOfEachDomain() {
+  void behavesLikeOneSetPerDomain() {
     Random random = new Random(Seed.next("CrawlableNumbersTest"));
     CrawlableNumbers numbers = new CrawlableNumbers();
     List<Set<Long>> model = List.of(set(), set(), set());
@@ -71,7 +71,7 @@ class CrawlableNumbersTest {
   }
 
   @Test
-  void whatALinkSaysLastCountsFromEveryPlaceThatAStartBeginsAt() throws Exception {
+  void theLatestCrawlableFlagAppliesWithACurrentOldOrNoCheckpoint() throws Exception {
     SimDisk disk = new SimDisk(1);
     EmbeddedStore store = SimStore.open(disk);
     for (int i = 0; i < 300; i++) {

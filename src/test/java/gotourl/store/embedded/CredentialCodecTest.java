@@ -28,7 +28,7 @@ class CredentialCodecTest {
   private final ByteBuffer out = ByteBuffer.allocate(CredentialCodec.maxBytes());
 
   @Test
-  void aSecretIsReadBack() {
+  void anApiKeyIsReadBack() {
     assertReadBack(kept("shop", Set.of(Scope.CREATE), CredentialLimits.NONE, false, null));
     assertReadBack(
         kept("é 🙂", EnumSet.allOf(Scope.class), CredentialLimits.NONE, true, MADE.plusMillis(1)));
@@ -42,7 +42,7 @@ class CredentialCodecTest {
   }
 
   @Test
-  void theLongestSecretHasRoom() {
+  void theLargestApiKeyFits() {
     CredentialLimits limits =
         new CredentialLimits(
             names(NewCredential.MAX_DOMAIN_LENGTH), names(NewCredential.MAX_TAG_LENGTH), 1);
@@ -65,7 +65,7 @@ class CredentialCodecTest {
   }
 
   @Test
-  void movedItSaysTheSame() {
+  void aRecordMovedToAnotherEpochDecodesTheSame() {
     JournalRecord.Issued issued =
         new JournalRecord.Issued(
             kept("s", Set.of(Scope.READ), CredentialLimits.NONE, false, MADE.plusSeconds(9)));
@@ -76,7 +76,7 @@ class CredentialCodecTest {
   }
 
   @Test
-  void cutAnywhereItIsRefused() {
+  void aRecordTruncatedAnywhereIsRefused() {
     CredentialLimits limits = new CredentialLimits(Set.of("a.example"), Set.of("t"), 5);
     int kind =
         CredentialCodec.encode(
@@ -91,7 +91,7 @@ class CredentialCodecTest {
 
   /** What a later version says beyond what we know may be a limit. */
   @Test
-  void whatIsSaidBeyondWhatIsKnownIsRefused() {
+  void trailingBytesAndUnknownFlagsAreRefused() {
     int kind =
         CredentialCodec.encode(
             out,
@@ -111,7 +111,7 @@ class CredentialCodecTest {
   }
 
   @Test
-  void aNumberThatNoCredentialHasIsRefused() {
+  void anInvalidCredentialNumberIsRefused() {
     for (long number : new long[] {0, CredentialTable.MAX_NUMBER + 1L, -1}) {
       ByteBuffer payload = ByteBuffer.allocate(20);
       Varint.writeZigzag(payload, 0);

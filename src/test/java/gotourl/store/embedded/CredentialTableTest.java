@@ -19,7 +19,7 @@ class CredentialTableTest {
 
   /** So a start finds them after a power cut between a compaction's new file and its old ones. */
   @Test
-  void aRevokedSecretLetsNobodyInThoughItsFrameIsReadAsItWasAndAsCompactionLeavesIt() {
+  void aRevokedApiKeyIsRejectedIfBothItsOriginalAndCompactedFrameAreRead() {
     SecretHash hash = ApiKey.random(new Random(1)).hash();
     Credential credential = new Credential(1, "anna", Set.of(Scope.READ), CredentialLimits.NONE);
     var issued =

@@ -57,7 +57,7 @@ class CredentialsTest {
   }
 
   @Test
-  void whatIsNoSecretOrNobodysOrInAnotherCaseLetsNobodyIn() throws Exception {
+  void malformedUnknownOrWrongCaseApiKeysAreRejected() throws Exception {
     EmbeddedStore store = open();
     String value = make(store, "a").reveal();
     for (String other :
@@ -76,7 +76,7 @@ class CredentialsTest {
   }
 
   @Test
-  void badTermsAreRefusedWithAllReasonsAndNothingIsKept() throws Exception {
+  void anInvalidRequestIsRefusedWithAllReasonsAndNothingIsSaved() throws Exception {
     EmbeddedStore store = open();
     ApiKeyService.CreateOutcome made =
         saved(
@@ -94,7 +94,7 @@ class CredentialsTest {
   }
 
   @Test
-  void decisionsOfOneBatchKnowOfEachOther() throws Exception {
+  void decisionsInOneBatchSeeEachOther() throws Exception {
     EmbeddedStore store = open();
     ApiKeyService secrets = secrets(store);
     var first = secrets.create(grant("a"));
@@ -111,7 +111,7 @@ class CredentialsTest {
   }
 
   @Test
-  void whatTheDiskRefusesIsNotInForceAndWhatItKeepsFromBeingRevokedStillIs() throws Exception {
+  void aCreationOrRevocationThatCannotBeSavedHasNoEffect() throws Exception {
     EmbeddedStore store = open();
     ApiKey secret = make(store, "a");
     disk.faultAfter(0, SimDisk.Fault.ERRORS);
@@ -127,7 +127,7 @@ class CredentialsTest {
 
   @Test
   @Tag("slow")
-  void theTableHasABoundAndSaysSo() throws Exception {
+  void theTableHasASizeLimitAndReportsIt() throws Exception {
     EmbeddedStore store = open();
     for (int i = 0; i < CredentialStore.MAX_CREDENTIALS - 1; i++) {
       make(store, "n" + i);
@@ -156,7 +156,7 @@ class CredentialsTest {
 
   /** So that no start brings it back; one that another took the place of may return. */
   @Test
-  void thatSomebodyRevokedAnAdminSecretIsKnownForEver() throws Exception {
+  void aRevokedAdminSecretStaysBarredForever() throws Exception {
     EmbeddedStore store = open();
     ApiKey replaced = ApiKey.random(random);
     ApiKey leaked = ApiKey.random(random);
@@ -189,7 +189,7 @@ class CredentialsTest {
   }
 
   @Test
-  void everythingIsThereAfterAStopAndAfterAPowerCut() throws Exception {
+  void everythingSurvivesAShutdownAndAPowerFailure() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
     EmbeddedStore again = reopen(store);
@@ -201,7 +201,7 @@ class CredentialsTest {
   }
 
   @Test
-  void inARelaxedModeWhatIsSaidOfSecretsIsSyncedAllTheSame() throws Exception {
+  void apiKeyChangesAreSyncedEvenInARelaxedSyncMode() throws Exception {
     for (int seed = 0; seed < 50; seed++) {
       disk = new SimDisk(seed);
       EmbeddedStore store =
@@ -218,7 +218,7 @@ class CredentialsTest {
   }
 
   @Test
-  void aStartFromACheckpointKnowsAllAndWhatCameAfterIt() throws Exception {
+  void startupRestoresTheCheckpointAndLaterChanges() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
     store.maintenance().maintainOnce();
@@ -240,7 +240,7 @@ class CredentialsTest {
   }
 
   @Test
-  void compactionKeepsWhatIsInForceAndWhatIsRevoked() throws Exception {
+  void compactionKeepsActiveAndRevokedApiKeys() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
     compact(store);
@@ -257,7 +257,7 @@ class CredentialsTest {
   }
 
   @Test
-  void whoHadARevokedSecretIsKnownForeverAndItsHashIsNot() throws Exception {
+  void aRevokedApiKeyIsRememberedForeverWithoutItsHash() throws Exception {
     EmbeddedStore store = open();
     Instant made = clock.now;
     ApiKey secret = make(store, "anna");
@@ -281,7 +281,7 @@ class CredentialsTest {
   }
 
   @Test
-  void ofUsesCompactionKeepsTheLast() throws Exception {
+  void compactionKeepsOnlyTheLastUse() throws Exception {
     EmbeddedStore store = open();
     ApiKey secret = make(store, "a");
     for (int i = 0; i < 300; i++) {
@@ -299,7 +299,7 @@ class CredentialsTest {
 
   /** Nothing else is ever saved here, and what is superseded has to be noticed all the same. */
   @Test
-  void usesAloneDoNotFillTheDisk() throws Exception {
+  void recordingApiKeyUsageDoesNotFillTheDisk() throws Exception {
     EmbeddedStore store = open();
     make(store, "a");
     for (int i = 0; i < 5_000; i++) {
@@ -314,7 +314,7 @@ class CredentialsTest {
   }
 
   @Test
-  void aUseIsWrittenDownOnceAMinuteAtMost() throws Exception {
+  void aUseIsRecordedAtMostOnceAMinute() throws Exception {
     EmbeddedStore store = open();
     ApiKey secret = make(store, "a");
     ApiKeyService secrets = secrets(store);
@@ -339,7 +339,7 @@ class CredentialsTest {
   }
 
   @Test
-  void theValueOfASecretIsInNoFileAndNoLogLine() throws Exception {
+  void anApiKeyValueNeverAppearsInFilesOrLogs() throws Exception {
     EmbeddedStore store = open();
     List<ApiKey> all = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
@@ -363,7 +363,7 @@ class CredentialsTest {
   }
 
   @Test
-  void aBackupLetsTheSamePeopleIn() throws Exception {
+  void aBackupAcceptsTheSameApiKeys() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
     SimDisk copy = new SimDisk(2);
@@ -377,7 +377,7 @@ class CredentialsTest {
   }
 
   @Test
-  void aRepairedCopyLetsTheSamePeopleIn() throws Exception {
+  void aRepairedCopyAcceptsTheSameApiKeys() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
     store.close();
@@ -391,7 +391,7 @@ class CredentialsTest {
 
   /** It stands twice that a secret is revoked. */
   @Test
-  void oneDamagedByteAnywhereBringsNoRevokedSecretBack() throws Exception {
+  void aDamagedByteNeverRevivesARevokedApiKey() throws Exception {
     EmbeddedStore store = open();
     ApiKey revoked = make(store, "revoked");
     ApiKey kept = make(store, "kept");
@@ -432,7 +432,7 @@ class CredentialsTest {
   }
 
   @Test
-  void aRepairDoesNotGiveAgainTheNumbersThatDamageHides() throws Exception {
+  void repairDoesNotReuseNumbersHiddenByDamage() throws Exception {
     EmbeddedStore store = open();
     make(store, "a");
     int endOfFirst = disk.bytes("0000000000000001.seg").length;
@@ -460,7 +460,7 @@ class CredentialsTest {
   }
 
   @Test
-  void norDoesAStartThatAcceptsALoss() throws Exception {
+  void acceptingALossDoesNotReuseLostNumbers() throws Exception {
     EmbeddedStore store = open();
     make(store, "a");
     store = reopen(store);

@@ -183,13 +183,13 @@ class DamageTest {
 
   @Test
   @Tag("slow")
-  void everyFlippedBitIsNamedCostsOneLinkAndNeverServesAWrongTarget() throws Exception {
+  void everyFlippedBitIsReportedLosesOneLinkAndNeverServesAWrongTarget() throws Exception {
     verifyAndStartWithEachFlip(stopped(LINKS, ""));
   }
 
   @Test
   @Tag("slow")
-  void soDoesEveryFlippedBitOfACompactedSegment() throws Exception {
+  void everyFlippedBitInACompactedSegmentIsReportedAndContained() throws Exception {
     Stopped compacted = compacted();
     assertThat(compacted.bytes()).isGreaterThan(1 << 10);
     verifyAndStartWithEachFlip(compacted);
@@ -201,7 +201,7 @@ class DamageTest {
    */
   @Tag("long")
   @Test
-  void soDoesEveryFlippedBitOf64KiB() throws Exception {
+  void everyFlippedBitIn64KiBIsReportedAndContained() throws Exception {
     Stopped stopped = stopped(100, "x".repeat(490));
     assertThat(stopped.bytes()).isGreaterThan(BYTES);
     EveryByte.between(
@@ -249,7 +249,7 @@ class DamageTest {
 
   /** PROMISES D4. */
   @Test
-  void aTornTailIsNamedInOneLineOfTheLog() throws Exception {
+  void aTornTailIsReportedInOneLogLine() throws Exception {
     SimDisk torn = new SimDisk(2);
     torn.plant(SEGMENT, Arrays.copyOf(segment, segment.length - 1));
     SimStore.open(torn);
@@ -263,7 +263,7 @@ class DamageTest {
 
   @Test
   @Tag("slow")
-  void aRepairedCopyServesTheSameLinksAndHasNothingToComplainOf() throws Exception {
+  void aRepairedCopyServesTheSameLinksAndReportsNoDamage() throws Exception {
     int leftOut = 0;
     for (int at = 0; at < segment.length; at += 41) {
       byte[] damaged = segment.clone();
@@ -297,7 +297,7 @@ class DamageTest {
   }
 
   @Test
-  void aRepairedVersionNamesTheSegmentOfTheVersionBeforeItIfThatIsThere() throws Exception {
+  void aRepairedVersionPointsToItsPredecessorsSegmentIfThatSurvived() throws Exception {
     SimDisk original = new SimDisk(4);
     EmbeddedStore store = SimStore.open(original);
     store.add(key("abc"), "http://a/");
@@ -365,7 +365,7 @@ class DamageTest {
   }
 
   @Test
-  void aRepairThatFailedIsNoStore() throws Exception {
+  void theOutputOfAFailedRepairCannotBeOpened() throws Exception {
     byte[] damaged = segment.clone();
     damaged[segment.length / 2] ^= 1;
     for (long operation = 0; ; operation++) {
@@ -389,14 +389,14 @@ class DamageTest {
   }
 
   @Test
-  void aDirectoryThatIsNotEmptyIsNotRepairedInto() {
+  void repairRefusesANonEmptyDestination() {
     assertThatThrownBy(() -> Repair.repair(disk(segment), disk(segment), line -> {}, new Random(9)))
         .isInstanceOf(OpenException.class)
         .hasMessageContaining("empty directory");
   }
 
   @Test
-  void theKeyOfALinkInDoubtIsNotGivenAway() throws Exception {
+  void theCodeOfAPossiblyDamagedLinkIsNotReassigned() throws Exception {
     int doubted = 0;
     for (int at = segment.length / 2; at < segment.length; at += 7) {
       byte[] damaged = segment.clone();
@@ -418,7 +418,7 @@ class DamageTest {
   /** Zeros say nothing about what stood there: no frame can be guessed from them. */
   @Test
   @Tag("slow")
-  void noNumberOfALostStretchIsGivenAgain() throws Exception {
+  void numbersInALostRangeAreNeverReused() throws Exception {
     for (int at = segment.length / 2; at < segment.length; at += 4) {
       byte[] damaged = segment.clone();
       Arrays.fill(damaged, at, Math.min(at + 64, damaged.length), (byte) 0);
@@ -431,7 +431,7 @@ class DamageTest {
   }
 
   @Test
-  void noNumberOfASegmentThatEndsTooEarlyIsGivenAgain() throws Exception {
+  void numbersInATruncatedSegmentAreNeverReused() throws Exception {
     for (int bytes = 512; bytes < segment.length; bytes += 97) {
       EmbeddedStore store = SimStore.openAccepting(disk(Arrays.copyOf(segment, bytes)));
       assertThat(((LinkStore.Range) claim(store)).first())

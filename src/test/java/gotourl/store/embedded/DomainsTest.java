@@ -81,7 +81,7 @@ class DomainsTest {
   }
 
   @Test
-  void aDomainIsThereAfterAStartWithAndWithoutACheckpoint() throws Exception {
+  void aDomainSurvivesARestartWithOrWithoutACheckpoint() throws Exception {
     EmbeddedStore store = open();
     NamedDomain made = made(store, "d.example", true);
     saved(store, changeFallbacks(store.domains(), DomainKey.DEFAULT_NUMBER, _ -> FALLBACKS));
@@ -103,7 +103,7 @@ class DomainsTest {
   }
 
   @Test
-  void aDomainWithLinksStaysAndAnEmptyOneEnds() throws Exception {
+  void onlyADomainWithoutLinksCanBeDeleted() throws Exception {
     EmbeddedStore store = open();
     NamedDomain full = made(store, "full.example", false);
     NamedDomain empty = made(store, "empty.example", false);
@@ -144,7 +144,7 @@ class DomainsTest {
   }
 
   @Test
-  void aLinkThatWasOnItsWayKeepsItsDomain() throws Exception {
+  void aPendingLinkPreventsDeletingItsDomain() throws Exception {
     EmbeddedStore store = open();
     NamedDomain domain = made(store, "d.example", false);
     store.add(key(domain.domain(), "early"), "http://a/");
@@ -184,7 +184,7 @@ class DomainsTest {
   }
 
   @Test
-  void whatADiskRefusesLeavesTheDomainOpen() throws Exception {
+  void aChangeThatCannotBeSavedLeavesTheDomainOpen() throws Exception {
     EmbeddedStore store = open();
     NamedDomain domain = made(store, "d.example", false);
     disk.faultAfter(0, SimDisk.Fault.ERRORS);
@@ -200,7 +200,7 @@ class DomainsTest {
   }
 
   @Test
-  void nobodyGetsANameThatIsTakenAndOneRaceHasOneWinner() throws Exception {
+  void aTakenNameIsRefusedAndARaceHasOneWinner() throws Exception {
     EmbeddedStore store = open();
     var first = store.domains().create("d.example", false, Fallbacks.NONE).toCompletableFuture();
     var second = store.domains().create("d.example", true, Fallbacks.NONE).toCompletableFuture();
@@ -210,7 +210,7 @@ class DomainsTest {
   }
 
   @Test
-  void thereAreOnlySoMany() throws Exception {
+  void theNumberOfDomainsIsLimited() throws Exception {
     EmbeddedStore store = open();
     for (int i = 0; i < Domains.MAX_DOMAINS; i++) {
       store.domains().create("d" + i + ".example", false, Fallbacks.NONE);
@@ -222,7 +222,7 @@ class DomainsTest {
   }
 
   @Test
-  void compactionKeepsWhatWasSaidLastAndThatOneWasRemoved() throws Exception {
+  void compactionKeepsTheLatestStateAndDeletions() throws Exception {
     EmbeddedStore store = open();
     NamedDomain kept = made(store, "kept.example", true);
     NamedDomain gone = made(store, "gone.example", false);
@@ -293,7 +293,7 @@ class DomainsTest {
   }
 
   @Test
-  void aDomainOutlivesOneDamagedByte() throws Exception {
+  void aDomainSurvivesOneDamagedByte() throws Exception {
     EmbeddedStore store = open();
     NamedDomain domain = made(store, "d.example", true);
     Link link = added(store, domain, "abc");
@@ -319,7 +319,7 @@ class DomainsTest {
   }
 
   @Test
-  void repairCarriesDomainsTheirLinksAndUsedUpNumbers() throws Exception {
+  void repairPreservesDomainsTheirLinksAndUsedNumbers() throws Exception {
     EmbeddedStore store = open();
     NamedDomain domain = made(store, "d.example", true);
     NamedDomain gone = made(store, "gone.example", false);
@@ -341,7 +341,7 @@ class DomainsTest {
   }
 
   @Test
-  void aBackupThatIsTakenAnyTimeOpensToTheSameDomains() throws Exception {
+  void aBackupTakenAtAnyTimeHasTheSameDomains() throws Exception {
     EmbeddedStore store = open();
     NamedDomain domain = made(store, "d.example", true);
     Link link = added(store, domain, "abc");

@@ -40,7 +40,7 @@ class DroppedSegmentsTest {
   @TempDir private Path directory;
 
   @Test
-  void theDiskOfADroppedSegmentIsReallyFreeSoonAfter() throws Exception {
+  void theDiskSpaceOfADroppedSegmentIsFreedPromptly() throws Exception {
     try (EmbeddedStore store = BusyStore.open(directory, BusyStore.NO_HISTORY)) {
       for (int i = 0; i < LINKS; i++) {
         store.add(key("k" + i), "http://t/" + i);

@@ -27,7 +27,7 @@ class EmbeddedStoreTest extends SearchingStoreContract {
   }
 
   @Test
-  void allIsThereAfterARestart() throws Exception {
+  void everythingSurvivesARestart() throws Exception {
     byte[] secret;
     List<Link> before;
     long nextNumber;
@@ -52,7 +52,7 @@ class EmbeddedStoreTest extends SearchingStoreContract {
 
   /** An interrupt during a write would close the file under it. */
   @Test
-  void anInterruptedThreadClosesTheStoreInOrderAndStaysInterrupted() throws Exception {
+  void anInterruptedThreadClosesTheStoreCleanlyAndStaysInterrupted() throws Exception {
     EmbeddedStore store = open("a", false);
     join(store.add(key("k"), "http://a/"));
     Thread.currentThread().interrupt();
@@ -70,7 +70,7 @@ class EmbeddedStoreTest extends SearchingStoreContract {
   }
 
   @Test
-  void foldingIsRecordedWhenTheStoreIsMade() throws Exception {
+  void caseFoldingIsRecordedWhenTheStoreIsCreated() throws Exception {
     open("folding", true).close();
     try (EmbeddedStore again = open("folding", false)) {
       assertThat(again.domain().foldsCase()).isTrue();
@@ -83,7 +83,7 @@ class EmbeddedStoreTest extends SearchingStoreContract {
   }
 
   @Test
-  void aSecondOwnerIsRefusedByName() throws Exception {
+  void aSecondOwnerIsRefusedAndTheErrorNamesTheFirst() throws Exception {
     try (EmbeddedStore owner = open("a", false)) {
       assertThatThrownBy(() -> open("a", false))
           .isInstanceOf(OpenException.class)
@@ -107,7 +107,7 @@ class EmbeddedStoreTest extends SearchingStoreContract {
   }
 
   @Test
-  void aFileInTheDirectorysPlaceIsRefused() throws Exception {
+  void aFileInPlaceOfTheDirectoryIsRefused() throws Exception {
     Files.writeString(parent.resolve("a"), "not a directory");
     assertThatThrownBy(() -> open("a", false))
         .isInstanceOf(OpenException.class)

@@ -29,7 +29,7 @@ class EmbeddedTagsTest {
   private final SimDisk disk = new SimDisk(1);
 
   @Test
-  void whatABatchDecidesIsCountedInItsOrder() throws Exception {
+  void tagChangesInOneBatchAreCountedInOrder() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
     store.add(key("a"), tagged("http://a/", "x", "y"));
     store.tags().delete(name("x"));
@@ -74,7 +74,7 @@ class EmbeddedTagsTest {
   }
 
   @Test
-  void aStopInOrderKeepsNamesAndCounts() throws Exception {
+  void aCleanShutdownKeepsNamesAndCounts() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
     store.add(key("a"), tagged("http://a/", "x", "Ä b"));
     store.add(key("b"), tagged("http://b/", "x"));
@@ -89,7 +89,7 @@ class EmbeddedTagsTest {
 
   /** New links behind the mark, edits of old ones, and both, with and without names that change. */
   @Test
-  void aCrashBehindACheckpointKeepsCountsExact() throws Exception {
+  void aCrashAfterACheckpointKeepsCountsExact() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
     for (int i = 0; i < 20; i++) {
       store.add(key("old" + i), tagged("http://a/", "all", "t" + i % 3));
@@ -123,7 +123,7 @@ class EmbeddedTagsTest {
   }
 
   @Test
-  void thereAreNoMoreTagsThanThereMayBe() throws Exception {
+  void theNumberOfTagsIsLimited() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
     int made = 0;
     while (made < TagStore.MAX_TAGS) {

@@ -46,7 +46,7 @@ class FormatDocTest {
   private final Map<String, String> expected = new LinkedHashMap<>();
 
   @Test
-  void payloadsAreAsTheDocumentShowsThem() throws IOException {
+  void payloadsMatchTheDocumentedFormat() throws IOException {
     byte[] secret = HexFormat.of().parseHex("a0a1a2a3a4a5a6a7a8a9aaabacadaeaf");
     row(
         "1 birth, case-insensitive",

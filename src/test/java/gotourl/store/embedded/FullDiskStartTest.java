@@ -23,7 +23,7 @@ class FullDiskStartTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aStartServesWhatIsThereAndSavesAsSoonAsItCan(boolean wasKilled) throws Exception {
+  void startupServesExistingLinksAndSavesAsSoonAsPossible(boolean wasKilled) throws Exception {
     EmbeddedStore before = SimStore.open(disk);
     for (int i = 0; i < LINKS; i++) {
       assertThat(add(before, "a" + i)).isNotInstanceOf(Unsaved.class);

@@ -45,7 +45,7 @@ class GoldenJournalTest {
 
   @ParameterizedTest
   @ValueSource(strings = "format-0")
-  void itOpensAndHoldsWhatWasWritten(String format) throws Exception {
+  void readsABasicJournal(String format) throws Exception {
     SimDisk disk = disk(format);
     assertWhole(disk);
     EmbeddedStore store = SimStore.open(disk);
@@ -70,7 +70,7 @@ class GoldenJournalTest {
 
   @ParameterizedTest
   @ValueSource(strings = "format-0-compacted")
-  void soDoesOneWithGenerationsAPurgeAndFields(String format) throws Exception {
+  void readsAJournalWithGenerationsAPurgeAndFields(String format) throws Exception {
     SimDisk disk = disk(format);
     assertThat(disk.list())
         .contains("manifest")
@@ -125,7 +125,7 @@ class GoldenJournalTest {
 
   @ParameterizedTest
   @ValueSource(strings = "format-0-credentials")
-  void soDoesOneWithCredentials(String format) throws Exception {
+  void readsAJournalWithCredentials(String format) throws Exception {
     SimDisk disk = disk(format);
     assertThat(disk.list()).anyMatch(name -> name.matches("\\w{16}.\\w{8}.seg"));
     Set<Integer> kinds = new TreeSet<>();
@@ -171,7 +171,7 @@ class GoldenJournalTest {
 
   @ParameterizedTest
   @ValueSource(strings = "format-0-terms")
-  void soDoesOneWithTermsAndWords(String format) throws Exception {
+  void readsAJournalWithSettingsAndMetadata(String format) throws Exception {
     SimDisk disk = disk(format);
     assertThat(disk.list()).anyMatch(name -> name.matches("\\w{16}.\\w{8}.seg"));
     Set<Integer> kinds = new TreeSet<>();
@@ -195,7 +195,7 @@ class GoldenJournalTest {
 
   @ParameterizedTest
   @ValueSource(strings = "format-0-domains")
-  void soDoesOneWithDomains(String format) throws Exception {
+  void readsAJournalWithDomains(String format) throws Exception {
     SimDisk disk = disk(format);
     assertThat(disk.list()).anyMatch(name -> name.matches("\\w{16}.\\w{8}.seg"));
     Set<Integer> kinds = new TreeSet<>();
@@ -239,7 +239,7 @@ class GoldenJournalTest {
 
   @ParameterizedTest
   @ValueSource(strings = "format-0-tags")
-  void soDoesOneWithTags(String format) throws Exception {
+  void readsAJournalWithTags(String format) throws Exception {
     SimDisk disk = disk(format);
     assertThat(disk.list()).anyMatch(name -> name.matches("\\w{16}.\\w{8}.seg"));
     Set<Integer> kinds = new TreeSet<>();
@@ -259,7 +259,7 @@ class GoldenJournalTest {
 
   @ParameterizedTest
   @ValueSource(strings = "format-0-visits")
-  void soDoesOneWithVisitsAndALossThatMayHideSome(String format) throws Exception {
+  void readsAJournalWithVisitsAndALossThatMayHideSome(String format) throws Exception {
     SimDisk disk = disk(format);
     assertThat(disk.list()).anyMatch(name -> name.matches("\\w{16}.\\w{8}.seg"));
     List<JournalRecord> visits = new ArrayList<>();
@@ -286,7 +286,7 @@ class GoldenJournalTest {
 
   @ParameterizedTest
   @ValueSource(strings = "format-0-moved")
-  void soDoesOneWithLinksFromElsewhereAndAnAdoptedSecret(String format) throws Exception {
+  void readsAJournalWithImportedLinksAndAnAdoptedSecret(String format) throws Exception {
     SimDisk disk = disk(format);
     assertWhole(disk);
     EmbeddedStore store = SimStore.open(disk);

@@ -32,7 +32,7 @@ class LinkTableTest {
 
   /** Its removal was lost with a damaged stretch of the journal. */
   @Test
-  void aLinkWhoseKeyHasANewOwnerIsNotListed() throws Exception {
+  void aLinkWhoseCodeWasReassignedIsNotListed() throws Exception {
     Link owner = link(2, 1, "k");
     StoreTables tables = recovered(put(link(1, 1, "k")), put(owner));
     assertThat(listed(tables)).containsExactly(owner);
@@ -44,7 +44,7 @@ class LinkTableTest {
 
   /** The removal of the first and the add of the second were lost. */
   @Test
-  void aLinkWhoseKeyWasRemovedIsNotListed() throws Exception {
+  void aLinkWhoseCodeWasDeletedIsNotListed() throws Exception {
     StoreTables tables = recovered(put(link(1, 1, "k")), tombstone(2, 2, "k"));
     assertThat(listed(tables)).isEmpty();
     assertThat(tables.links().find(key("k"))).isNull();
@@ -58,7 +58,7 @@ class LinkTableTest {
   }
 
   @Test
-  void aVersionWithoutFieldsHasNone() throws Exception {
+  void aVersionWithoutFieldsClearsTheEarlierFields() throws Exception {
     StoreTables tables =
         recovered(
             new JournalRecord.Put(link(1, 1, "k"), LinkFrame.NO_SEGMENT, new byte[] {9, 1, 1}),

@@ -59,7 +59,7 @@ class LostLinksTest {
   }
 
   @Test
-  void oneFlippedBitNamesTheLink() throws Exception {
+  void aLinkWithOneFlippedBitIsIdentified() throws Exception {
     flip(at("http://a/7"));
     Verification found = Verification.verify(disk, findings::add);
     assertThat(found.unreadable()).isEqualTo(1);
@@ -70,7 +70,7 @@ class LostLinksTest {
   }
 
   @Test
-  void twoNameWhatTheDamagedFrameLooksLike() throws Exception {
+  void aLinkWithTwoFlippedBitsIsReportedWithItsApparentTarget() throws Exception {
     int target = at("http://a/7");
     flip(target);
     flip(target + 1);
@@ -84,7 +84,7 @@ class LostLinksTest {
 
   /** Each of them may hide that a link leads elsewhere by now. */
   @Test
-  void everyOneOfSeveralDamagedFramesInARowIsLookedAt() throws Exception {
+  void eachOfSeveralConsecutiveDamagedFramesIsExamined() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
     for (int i = 3; i < 6; i++) {
       store.replace(key("k" + i), 1, "http://b/" + i);
@@ -123,7 +123,7 @@ class LostLinksTest {
   }
 
   @Test
-  void aCopyNamesWhatIsLostAndWhatLeadsElsewhere() throws Exception {
+  void comparingWithABackupReportsLostAndChangedLinks() throws Exception {
     SimDisk copy = new SimDisk(2);
     for (String file : disk.list()) {
       copy.plant(file, disk.bytes(file));
@@ -157,7 +157,7 @@ class LostLinksTest {
   }
 
   @Test
-  void anotherStoreIsNoCopy() throws Exception {
+  void aBackupOfAnotherStoreIsRefused() throws Exception {
     SimDisk other = new SimDisk(2);
     SimStore.open(other, 77).close();
     try (Snapshot now = Snapshot.read(disk, line -> {});
@@ -169,13 +169,13 @@ class LostLinksTest {
 
   /** The last link of a segment has no neighbour behind it. */
   @Test
-  void soItIsWithTheLastLinkOfASegment() throws Exception {
+  void aDamagedLastLinkOfASegmentIsCountedAsUnreadable() throws Exception {
     flip(at("http://a/" + (LINKS - 1)));
     assertThat(Verification.verify(disk, findings::add).unreadable()).isEqualTo(1);
   }
 
   @Test
-  void whereNoCodeIsLeftTheNumbersThatAreMissingAreCounted() throws Exception {
+  void missingNumbersAreCountedWhenNoCodeIsReadable() throws Exception {
     byte[] bytes = disk.bytes(SEGMENT);
     Arrays.fill(bytes, at("k5http"), at("k8http"), (byte) 0);
     disk.plant(SEGMENT, bytes);
@@ -184,7 +184,7 @@ class LostLinksTest {
   }
 
   @Test
-  void aLinkOfWhichALaterVersionIsThereIsNotLost() throws Exception {
+  void aLinkWithALaterVersionIsNotLost() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
     store.replace(key("k7"), 1, "http://b/7");
     store.saveOnce();
@@ -198,7 +198,7 @@ class LostLinksTest {
   }
 
   @Test
-  void nobodyMakesAnotherLinkUnderItsCode() throws Exception {
+  void theCodeOfALostLinkCannotBeUsedForAnotherTarget() throws Exception {
     flip(at("http://a/7"));
     EmbeddedStore store = SimStore.open(disk);
     assertThat(store.peek(key("k7"))).isEqualTo(Peek.Absent.ABSENT);
@@ -214,7 +214,7 @@ class LostLinksTest {
 
   /** As an import from a copy does, or whoever has noted it. */
   @Test
-  void theSameLinkCanBeMadeAgain() throws Exception {
+  void aLostLinkCanBeRecreatedWithTheSameTarget() throws Exception {
     flip(at("http://a/7"));
     EmbeddedStore store = SimStore.open(disk);
     assertThat(saved(store, store.add(key("k7"), "http://a/7")))

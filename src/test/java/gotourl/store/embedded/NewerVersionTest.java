@@ -117,7 +117,7 @@ class NewerVersionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"120101", "1f00", "4000"})
-  void anyOtherFieldIsPassedOver(String fields) throws Exception {
+  void otherUnknownFieldsAreIgnored(String fields) throws Exception {
     guarded(fields);
     EmbeddedStore store = SimStore.open(disk);
     assertThat(store.peek(key("guarded"))).isInstanceOf(Peek.Found.class);
@@ -125,8 +125,7 @@ class NewerVersionTest {
   }
 
   @Test
-  void aLaterVersionThatIsUnderstoodIsServedAgainAndTheHistoryGoesOnBeyondTheOther()
-      throws Exception {
+  void aLaterReadableVersionIsServedAndHistorySkipsTheUnreadableOne() throws Exception {
     guarded("200101");
     Link asItIs =
         new Link(1, 2, key("guarded"), LinkContent.to("http://open/"), now(disk), now(disk));
@@ -148,7 +147,7 @@ class NewerVersionTest {
   }
 
   @Test
-  void itIsCountedApartAndIsNoDamage() throws Exception {
+  void newerFramesAreCountedSeparatelyFromDamage() throws Exception {
     guarded("200101");
     NewerVersionFrames.append(
         disk,
@@ -174,7 +173,7 @@ class NewerVersionTest {
   }
 
   @Test
-  void aRepairWouldLoseItAndIsRefused() throws Exception {
+  void repairIsRefusedBecauseItWouldLoseNewerFrames() throws Exception {
     guarded("200101");
     SimDisk clean = new SimDisk(2);
     assertThatThrownBy(() -> Repair.repair(disk, clean, line -> {}, new Random(3)))
@@ -184,7 +183,7 @@ class NewerVersionTest {
   }
 
   @Test
-  void compactionCarriesItOnAsItIs() throws Exception {
+  void compactionPreservesNewerFramesUnchanged() throws Exception {
     guarded("200101");
     EmbeddedStore store =
         SimStore.open(disk, 1 << 12, new SimStore.TestClock(), new Retention(Duration.ZERO, 0));
@@ -205,7 +204,7 @@ class NewerVersionTest {
 
   /** The other one would make another credential, domain or tag of that number. */
   @Test
-  void theNumberOfASecretThatIsNotUnderstoodIsNotGivenAgain() throws Exception {
+  void theNumberOfAnUnreadableApiKeyIsNotReused() throws Exception {
     guarded("");
     NewerVersionFrames.append(
         disk,
@@ -226,7 +225,7 @@ class NewerVersionTest {
    * its own: whoever changes this list raises the last byte of the checkpoint's magic.
    */
   @Test
-  void whatIsUnderstoodBelongsToTheLayoutOfTheCheckpoint() {
+  void theKnownFrameKindsAndFlagsAreTiedToTheCheckpointVersion() {
     assertThat(CheckpointFile.MAGIC & 0xff).isEqualTo(7);
     assertThat(
             understood(0, 128, kind -> RecordCodec.decode(SEGMENT, kind, ByteBuffer.allocate(0))))

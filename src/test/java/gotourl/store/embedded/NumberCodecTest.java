@@ -22,7 +22,7 @@ class NumberCodecTest {
   private final SplittableRandom random = IndexKeys.random(NumberCodecTest.class);
 
   @Test
-  void whatIsWrittenIsReadAgain() {
+  void numbersRoundTrip() {
     for (int round = 0; round < Seed.rounds(50, 1_000); round++) {
       long first = round * 2L * COUNT;
       long[] entries = someEntries();
@@ -57,7 +57,7 @@ class NumberCodecTest {
   }
 
   @Test
-  void aLinkThatFollowsAnotherTakesAByte() {
+  void aConsecutiveLinkTakesOneByte() {
     for (int i = 0; i < COUNT; i++) {
       numbers.put(i, 5000 + 80L * i);
     }
@@ -65,7 +65,7 @@ class NumberCodecTest {
   }
 
   @Test
-  void bytesThatEndTooEarlyOrSayMoreNumbersThanThereAreAreRefused() {
+  void truncatedInputAndTooManyNumbersAreRefused() {
     long[] read = new long[10];
     assertThatThrownBy(() -> NumberCodec.decode(new byte[] {1, 1, 1}, 10, read))
         .isInstanceOf(IndexOutOfBoundsException.class);

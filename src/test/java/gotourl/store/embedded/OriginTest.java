@@ -81,7 +81,7 @@ class OriginTest {
   }
 
   @Test
-  void itIsThereAfterARestartWithACheckpointAndWithoutOne() throws Exception {
+  void importedLinksSurviveARestartWithOrWithoutACheckpoint() throws Exception {
     EmbeddedStore store = open();
     List<Link> links = bring(store);
     assertAllThere(store, links);
@@ -94,7 +94,7 @@ class OriginTest {
   }
 
   @Test
-  void itIsThereAfterAPowerCut() throws Exception {
+  void importedLinksSurviveAPowerFailure() throws Exception {
     EmbeddedStore store = open();
     List<Link> links = bring(store);
     disk.crash();
@@ -104,7 +104,7 @@ class OriginTest {
   }
 
   @Test
-  void itIsThereAfterCompaction() throws Exception {
+  void importedLinksSurviveCompaction() throws Exception {
     EmbeddedStore store = open();
     for (int i = 0; i < LINKS; i++) {
       added(store, store.add(key("gone" + i), "http://gone/" + i));
@@ -133,7 +133,7 @@ class OriginTest {
   }
 
   @Test
-  void numbersThatWereLeftOutAreLeftOutForGood() throws Exception {
+  void skippedNumbersStaySkippedAfterACrash() throws Exception {
     EmbeddedStore store = open();
     long far = 40L * LinkStore.MAX_NUMBERS_AHEAD;
     store.claim(LinkStore.NUMBERS, far - 1, 1);
@@ -148,7 +148,7 @@ class OriginTest {
 
   /** What a lost segment may have used up is bounded for numbers, unlike for codes. */
   @Test
-  void anAcceptedLossLeavesOutNoMoreNumbersThanASegmentCanHave() throws Exception {
+  void anAcceptedLossSkipsNoMoreNumbersThanASegmentCanHold() throws Exception {
     EmbeddedStore store = open();
     bring(store);
     store.close();
@@ -179,7 +179,7 @@ class OriginTest {
   }
 
   @Test
-  void anAdoptedSecretIsInForceAfterAPowerCutAndFromACheckpoint() throws Exception {
+  void anAdoptedSecretSurvivesAPowerFailureAndACheckpoint() throws Exception {
     EmbeddedStore store = open();
     byte[] secret = store.secret();
     secret[3]++;
@@ -199,7 +199,7 @@ class OriginTest {
 
   /** Codes that the first store has published or retired; the second never gives one of them. */
   @Test
-  void aStoreThatGoesOnFromAnotherGivesNoneOfItsCodes() throws Exception {
+  void aStoreThatContinuesAnotherNeverReusesItsCodes() throws Exception {
     UrlPolicy policy =
         new UrlPolicy(new UrlPolicy.Options(new BaseUrl("http", "localhost:3000"), Set.of()));
     Set<String> published = new HashSet<>();

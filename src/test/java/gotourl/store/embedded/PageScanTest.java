@@ -33,7 +33,7 @@ class PageScanTest {
 
   @Test
   @Tag("long")
-  void aScanOfBytesFindsWhatAPlainListHas() {
+  void aByteScanMatchesAReferenceList() {
     for (int round = 0; round < Seed.rounds(30, 3_000); round++) {
       FrameSource source = someLinks();
       if (random.nextBoolean()) {
@@ -50,7 +50,7 @@ class PageScanTest {
   }
 
   @Test
-  void aTextThatIsNowhereCostsNoDecoding() {
+  void aTextWithoutMatchesNeedsAlmostNoDecoding() {
     FrameSource source = new FrameSource(random);
     for (int number = 0; number < 5_000; number++) {
       source.put(link(number, 1, "http://t/" + number));
@@ -63,7 +63,7 @@ class PageScanTest {
   }
 
   @Test
-  void ofTwoTextsBothMustBeThereBeforeAnythingIsDecoded() {
+  void bothTextsMustMatchBeforeAFrameIsDecoded() {
     FrameSource source = new FrameSource(random);
     for (int number = 0; number < 5_000; number++) {
       source.put(link(number, 1, "http://everywhere/" + number));
@@ -74,7 +74,7 @@ class PageScanTest {
   }
 
   @Test
-  void aCommonWordBesideARareOneCostsNoDecoding() {
+  void aCommonWordWithARareOneNeedsAlmostNoDecoding() {
     for (String words : List.of("everywhere 4321", "4321 everywhere", "everywhere/ /4321")) {
       FrameSource source = new FrameSource(random);
       for (int number = 0; number < 5_000; number++) {
@@ -95,7 +95,7 @@ class PageScanTest {
 
   /** The text has two forms: as it is, and folded. */
   @Test
-  void inAStretchEitherFormOfATextIsEnough() {
+  void aByteScanMatchesEitherCaseOfANonAsciiText() {
     for (String letter : List.of("\u00e4", "\u00c4")) {
       FrameSource source = new FrameSource(random);
       for (int number = 0; number < 5_000; number++) {
@@ -111,7 +111,7 @@ class PageScanTest {
 
   /** Some 700 KB of them, which no stretch may have. */
   @Test
-  void aBlockOfLongLinksIsSearchedAsSeveralStretches() throws Exception {
+  void aBlockOfLongLinksIsSearchedInSeveralChunks() throws Exception {
     SimDisk disk = new SimDisk(1);
     EmbeddedStore written = SimStore.open(disk);
     for (int number = 0; number < BlockScan.NUMBERS; number++) {
@@ -132,7 +132,7 @@ class PageScanTest {
   }
 
   @Test
-  void aTimeThatNoLinkHasCostsNoDecoding() {
+  void aTimeRangeWithoutLinksNeedsNoDecoding() {
     FrameSource source = new FrameSource(random);
     for (int number = 0; number < 5_000; number++) {
       source.put(link(number, 1, "http://t/" + number));
@@ -147,7 +147,7 @@ class PageScanTest {
 
   /** Each would cost a read of its own. */
   @Test
-  void framesThatLieAloneAreNotSearchedButRead() {
+  void isolatedFramesAreDecodedWithoutAByteScan() {
     FrameSource source = new FrameSource(random);
     for (int number = 0; number < BlockScan.MIN_FRAMES - 1; number++) {
       source.put(link(number, 1, "http://t/" + number));
@@ -161,7 +161,7 @@ class PageScanTest {
 
   /** The text stands in the frame of the version before, which lies between two live frames. */
   @Test
-  void aFormerVersionIsNotFound() {
+  void anEarlierVersionIsNotFound() {
     FrameSource source = new FrameSource(random);
     for (int number = 0; number < 100; number++) {
       source.put(link(number, 1, "http://former/"));
@@ -189,7 +189,7 @@ class PageScanTest {
   }
 
   @Test
-  void aScanThatIsEndedGoesOnWhereItStood() {
+  void anInterruptedScanResumesFromItsCursor() {
     FrameSource source = someLinks();
     for (Order order : List.of(Order.NEWEST, Order.OLDEST)) {
       List<Link> links =

@@ -22,7 +22,7 @@ class PurgeTrackerTest {
 
   /** Its client was told that it is not saved; its bytes are in the file all the same. */
   @Test
-  void whatWasRefusedWhenADiskFailedGoesAsWell() throws Exception {
+  void aPurgeAlsoErasesDataFromFailedWrites() throws Exception {
     EmbeddedStore store = open();
     add(store, "wicked", "http://a/");
     // Full segments, which nobody joins for being small: the refused bytes get into one that has no
@@ -44,7 +44,7 @@ class PurgeTrackerTest {
 
   /** A purge that waits for a repair is no reason to let the disk fill. */
   @Test
-  void aPurgeThatCannotEndKeepsNothingElseFromBeingCompacted() throws Exception {
+  void aStuckPurgeDoesNotBlockOtherCompaction() throws Exception {
     EmbeddedStore store = open();
     for (int i = 0; i < 400; i++) {
       add(store, "k" + i, "http://t/" + "x".repeat(50));

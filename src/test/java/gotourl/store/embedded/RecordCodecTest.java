@@ -64,8 +64,8 @@ class RecordCodecTest {
   }
 
   @Test
-  void termsAndWordsAreReadBack() {
-    Random random = new Random(Seed.next("termsAndWordsAreReadBack"));
+  void settingsAndMetadataAreReadBack() {
+    Random random = new Random(Seed.next("settingsAndMetadataAreReadBack"));
     for (int i = 0; i < 2_000; i++) {
       LinkContent draft = RandomLinkContent.of(random, "http://example.org/");
       byte[] unknown = random.nextBoolean() ? LinkFrameCodec.NO_BYTES : new byte[] {9, 1, 7};
@@ -166,7 +166,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void rulesThatCannotBeAreRefused() {
+  void invalidRulesAreRefused() {
     for (byte[] rules :
         new byte[][] {
           {1}, // no rule
@@ -191,7 +191,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void whoeverHasNoTermsHasTheOneObjectThatSaysSo() {
+  void aLinkWithoutSettingsUsesTheSharedEmptyInstance() {
     LinkContent noted =
         new LinkContent(
             "http://example.org/", LinkSettings.NONE, new LinkMetadata("a title", ""), 7);
@@ -207,7 +207,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void fieldsThatCannotBeAreRefused() {
+  void invalidFieldsAreRefused() {
     for (byte[] fields :
         new byte[][] {
           {2, 1, 16}, // a flag that a later version has
@@ -253,7 +253,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void aDomainThatThereCannotBeIsRefused() {
+  void anInvalidDomainIsRefused() {
     for (byte[] fields :
         new byte[][] {
           {1, 1, 0}, // that of links without the field
@@ -275,7 +275,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void aClaimOfASequenceThatThereIsNotIsRefused() {
+  void aClaimOfAnUnknownSequenceIsRefused() {
     ByteBuffer claim = ByteBuffer.wrap(new byte[] {16, 1});
     assertThatThrownBy(() -> RecordCodec.decode(SEGMENT, RecordCodec.CLAIM, claim))
         .isInstanceOf(MalformedRecordException.class);
@@ -324,7 +324,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void numbersHaveOneForm() {
+  void varintsHaveOneCanonicalEncoding() {
     Random random = new Random(1);
     for (int i = 0; i < 10_000; i++) {
       long value = random.nextLong() >> random.nextInt(64);

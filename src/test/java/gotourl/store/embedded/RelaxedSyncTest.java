@@ -20,7 +20,7 @@ class RelaxedSyncTest {
 
   @ParameterizedTest
   @EnumSource(names = {"EACH_SECOND", "NEVER"})
-  void noPowerCutTakesAClaimBack(SyncPolicy policy) throws Exception {
+  void aClaimSurvivesAPowerFailure(SyncPolicy policy) throws Exception {
     assertThat(claim(open(policy)).end()).isEqualTo(64);
     disk.crash();
     assertThat(claim(open(policy)).first()).isEqualTo(64);
@@ -39,7 +39,7 @@ class RelaxedSyncTest {
 
   @ParameterizedTest
   @EnumSource(SyncPolicy.class)
-  void anOrderlyStopLosesNothing(SyncPolicy policy) throws Exception {
+  void aCleanShutdownLosesNothing(SyncPolicy policy) throws Exception {
     EmbeddedStore store = open(policy);
     store.add(key("a"), "http://a/");
     store.close();
@@ -50,7 +50,7 @@ class RelaxedSyncTest {
   /** What a power cut may take is the newest version, and then the one before it is still there. */
   @ParameterizedTest
   @EnumSource(names = {"EACH_SECOND", "NEVER"})
-  void compactionDropsNothingForWhatIsNotDurable(SyncPolicy policy) throws Exception {
+  void compactionNeverDropsAVersionWhoseSuccessorIsNotDurable(SyncPolicy policy) throws Exception {
     Retention none = new Retention(Duration.ZERO, 0);
     for (int seed = 0; seed < 10; seed++) {
       SimDisk forgetful = new SimDisk(seed);

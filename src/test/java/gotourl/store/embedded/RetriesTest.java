@@ -68,7 +68,7 @@ class RetriesTest {
   }
 
   @Test
-  void itIsRememberedAcrossCrashesForADay() throws Exception {
+  void anIdempotencyKeyIsRememberedAcrossCrashesForADay() throws Exception {
     EmbeddedStore store = open();
     Instant made = clock.now;
     assertThat(add(store, "a", RETRY)).isInstanceOf(Saved.class);
@@ -88,7 +88,7 @@ class RetriesTest {
   }
 
   @Test
-  void aCheckpointHasIt() throws Exception {
+  void aCheckpointIncludesIdempotencyKeys() throws Exception {
     EmbeddedStore store = open();
     add(store, "a", RETRY);
     store.close();
@@ -97,7 +97,7 @@ class RetriesTest {
   }
 
   @Test
-  void whoseCodeWasTakenHasMadeNothing() throws Exception {
+  void aRequestWhoseCodeWasTakenIsNotRemembered() throws Exception {
     EmbeddedStore store = open();
     saved(store, store.add(key("a"), "http://other/"));
     assertThat(add(store, "a", RETRY)).isInstanceOf(LinkStore.Taken.class);
@@ -124,7 +124,7 @@ class RetriesTest {
   }
 
   @Test
-  void afterADayALinkIsEditedWithoutIt() throws Exception {
+  void anEditAfterADayDropsTheIdempotencyKey() throws Exception {
     EmbeddedStore store = open();
     add(store, "a", RETRY);
     saved(store, store.replace(key("a"), 1, "http://b/"));
@@ -137,7 +137,7 @@ class RetriesTest {
   }
 
   @Test
-  void aRemovedLinkIsGoneAndNotMadeAgain() throws Exception {
+  void aDeletedLinkIsReportedAsGoneAndNotRecreated() throws Exception {
     EmbeddedStore store = open();
     add(store, "a", RETRY);
     saved(store, store.remove(key("a"), LinkStore.ANY_VERSION));
@@ -147,7 +147,7 @@ class RetriesTest {
   }
 
   @Test
-  void whileAsManyAreRememberedAsCanBeNoneIsMadeUnderAnother() throws Exception {
+  void aFullTableAcceptsNoNewKeysUntilOneExpires() throws Exception {
     RetryTable table = new RetryTable();
     for (int i = 0; i < RetryTable.MAX_ENTRIES; i++) {
       assertThat(table.tryMakeSpace(clock.now)).isTrue();
@@ -161,7 +161,7 @@ class RetriesTest {
   }
 
   @Test
-  void noCrashForgetsWhatWasAcknowledgedOrMakesUpWhatWasNot() throws Exception {
+  void aCrashNeverLosesAcknowledgedKeysOrInventsOthers() throws Exception {
     long seed = Seed.next("RetriesTest");
     Random random = new Random(seed);
     Map<IdempotencyKey, Link> made = new HashMap<>();

@@ -35,7 +35,7 @@ class ReuseIndexTest {
   }
 
   @Test
-  void afterAStartItIsFilledBitByBit() throws Exception {
+  void theIndexIsFilledInTheBackgroundAfterStartup() throws Exception {
     EmbeddedStore first = open();
     saved(first, first.add(key("a"), "http://a/"));
     first.close();
@@ -49,7 +49,7 @@ class ReuseIndexTest {
   }
 
   @Test
-  void equalLinksOfOneBatchKnowOfEachOther() throws Exception {
+  void identicalLinksInOneBatchAreReused() throws Exception {
     EmbeddedStore store = open();
     LinkContent noted =
         new LinkContent("http://a/", LinkSettings.NONE, new LinkMetadata("a", ""), 3);
@@ -81,7 +81,7 @@ class ReuseIndexTest {
   }
 
   @Test
-  void ofManyLinksWithOneTargetSomeAreLookedAt() throws Exception {
+  void onlyALimitedNumberOfLinksWithTheSameTargetAreCompared() throws Exception {
     EmbeddedStore store = open();
     int count = 10 * ReuseIndex.MAX_CANDIDATES;
     for (int i = 0; i < count; i++) {
@@ -98,7 +98,7 @@ class ReuseIndexTest {
   }
 
   @Test
-  void itTakesTwelveBytesALink() throws Exception {
+  void usesAboutTwelveBytesPerLink() throws Exception {
     ReuseIndex index = new ReuseIndex(new byte[16], number -> (Link) null);
     int count = 1_000_000;
     for (int i = 0; i < count; i++) {

@@ -42,14 +42,14 @@ class ScanLoopTest {
   }
 
   @Test
-  void aPageWithoutAFilterIsThereAtOnce() {
+  void anUnfilteredPageIsReturnedImmediately() {
     PendingPage page = loop.submit(ListRequest.first(Order.NEWEST, 10));
     assertThat(((Page) page.resultNow()).links()).hasSize(10);
     assertThat(loop.scanOnce()).isFalse();
   }
 
   @Test
-  void aPageWithoutAFilterThatTakesLongIsLookedForLikeAFilteredOne() {
+  void aSlowUnfilteredPageIsQueuedLikeAFilteredOne() {
     for (long number = 1; number < LINKS; number++) {
       source.remove(number);
     }
@@ -62,7 +62,7 @@ class ScanLoopTest {
   }
 
   @Test
-  void aPageOfAllThatIsNotInTheBinIsThereAtOnceUnlessNearlyAllIs() {
+  void aPageThatExcludesTrashIsImmediateUnlessMostLinksAreTrashed() {
     ListRequest unbinned =
         ListRequest.first(Order.NEWEST, 10).withFilter(LinkFilter.of(new LinkFilter.NotInTrash()));
     assertThat(((Page) loop.submit(unbinned).resultNow()).links()).hasSize(10);
@@ -78,7 +78,7 @@ class ScanLoopTest {
   }
 
   @Test
-  void oneSearchAtATimeFirstComeFirstServed() {
+  void searchesRunOneAtATimeInArrivalOrder() {
     PendingPage first = search("x");
     PendingPage second = search("t");
     for (int turn = 0; turn < 4; turn++) {
@@ -92,7 +92,7 @@ class ScanLoopTest {
   }
 
   @Test
-  void noMoreMayWaitThanTheQueueHolds() {
+  void searchesBeyondTheQueueCapacityAreRefused() {
     List<PendingPage> waiting = new ArrayList<>();
     for (int i = 0; i < ScanLoop.MAX_WAITING; i++) {
       waiting.add(search("x"));
@@ -109,7 +109,7 @@ class ScanLoopTest {
   }
 
   @Test
-  void whoHasWaitedTooLongIsToldSoWhileAnotherIsServed() {
+  void aQueuedSearchTimesOutWhileAnotherIsRunning() {
     PendingPage served = search("x");
     loop.scanOnce();
     PendingPage late = search("x");
@@ -124,7 +124,7 @@ class ScanLoopTest {
   }
 
   @Test
-  void aPageThatTakesTooLongIsShortAndGoesOnBehindTheOthers() {
+  void aSlowSearchReturnsAPartialPageAndYieldsToOthers() {
     PendingPage page = search("K" + (LINKS - 1));
     PendingPage other = search("x");
     loop.scanOnce();
@@ -137,7 +137,7 @@ class ScanLoopTest {
   }
 
   @Test
-  void aSearchOfOnePageIsWholeHoweverManyTurnsItTakes() {
+  void aSinglePageSearchCompletesOverSeveralTurns() {
     OnePage search = new OnePage(5);
     PendingPage page = loop.submit(search);
     PendingPage other = search("x");
@@ -157,7 +157,7 @@ class ScanLoopTest {
   }
 
   @Test
-  void aSearchOfOnePageThatTakesTooLongIsRefusedAndNeverShort() {
+  void aSlowSinglePageSearchIsRefusedRatherThanTruncated() {
     OnePage search = new OnePage(Integer.MAX_VALUE);
     PendingPage page = loop.submit(search);
     for (int turns = 0; !page.isDone(); turns++) {
@@ -170,7 +170,7 @@ class ScanLoopTest {
   }
 
   @Test
-  void aSearchThatWaitsForAnotherTurnCanBeGivenUp() {
+  void aSearchWaitingForAnotherTurnCanBeCancelled() {
     PendingPage page = loop.submit(new OnePage(5));
     endTurn();
     page.cancel(false);
@@ -203,7 +203,7 @@ class ScanLoopTest {
   }
 
   @Test
-  void closingAnswersAllThatWaitAndAllThatCome() {
+  void closingRefusesPendingAndLaterSearches() {
     PendingPage current = search("x");
     loop.scanOnce();
     PendingPage waiting = search("x");
@@ -215,7 +215,7 @@ class ScanLoopTest {
 
   /** An open file of a dropped segment keeps its place on the disk. */
   @Test
-  void whatASearchHasOpenIsGivenBackHoweverItEnds() {
+  void aSearchReleasesItsResourcesHoweverItEnds() {
     var _ = search("t");
     loop.scanOnce();
     assertThat(source.closed).isEqualTo(1);
@@ -232,7 +232,7 @@ class ScanLoopTest {
   }
 
   @Test
-  void aThreadAnswersAndEndsWithTheLoop() {
+  void theScanThreadServesSearchesAndStopsWithTheLoop() {
     loop.start("goto-scan-test");
     for (int i = 0; i < 100; i++) {
       assertThat(((Page) search("k4").join()).links()).hasSize(10);

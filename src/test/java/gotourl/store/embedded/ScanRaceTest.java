@@ -45,7 +45,7 @@ class ScanRaceTest {
   }
 
   @Test
-  void whatPassesAllTheWhileIsListedOnceWhateverMoves() throws Exception {
+  void aMatchingLinkIsListedOnceDespiteConcurrentEditsAndCompaction() throws Exception {
     for (int round = 0; round < Seed.rounds(2, 100); round++) {
       created.clear();
       try (EmbeddedStore store = filled()) {
@@ -66,7 +66,7 @@ class ScanRaceTest {
 
   /** Edited one after another, so that the frames of the edits are a stretch. */
   @Test
-  void anEditedLinkKeepsTheTimeOfItsCreation() throws Exception {
+  void anEditedLinkKeepsItsCreationTime() throws Exception {
     try (EmbeddedStore store = filled()) {
       for (int number = 0; number < LINKS; number++) {
         clock.now = clock.now.plusMillis(1);

@@ -73,7 +73,7 @@ class SegmentDumpTest {
   }
 
   @Test
-  void everyFrameIsALineWithItsPlaceKindAndValues() throws Exception {
+  void everyFrameIsALineWithItsPositionKindAndValues() throws Exception {
     life();
     List<String> lines = dump(dir);
     assertThat(lines).hasSize(12);
@@ -115,7 +115,7 @@ class SegmentDumpTest {
   }
 
   @Test
-  void theRetryKeyOfALinkIsNamedAndOnlyWhatIsUnknownIsCalledSo() throws Exception {
+  void theIdempotencyKeyIsPrintedByNameRatherThanAsUnknown() throws Exception {
     try (EmbeddedStore store =
         EmbeddedStore.open(new EmbeddedStore.Options(dir, SyncPolicy.ALWAYS, 100, false))) {
       AddOptions options = new AddOptions(Optional.of(new IdempotencyKey(0xab, 0xcd, 1)), false);
@@ -130,7 +130,7 @@ class SegmentDumpTest {
 
   /** Whoever is shown a dump could try values against them. */
   @Test
-  void hashesOfSecretsAreLeftOut() throws Exception {
+  void apiKeyHashesAreOmitted() throws Exception {
     life();
     byte[] hash = SECRET.hash().bytes();
     String text = String.join("\n", dump(dir)).toLowerCase(Locale.ROOT);
@@ -145,7 +145,7 @@ class SegmentDumpTest {
   }
 
   @Test
-  void oneSegmentUnderAnyNameIsReadToo() throws Exception {
+  void readsASingleSegmentWithAnyFileName() throws Exception {
     life();
     Path alone = dir.resolve("sent by mail");
     Files.copy(dir.resolve(SEGMENT), alone);
@@ -153,7 +153,7 @@ class SegmentDumpTest {
   }
 
   @Test
-  void damageIsALineAndWhatIsBehindItIsRead() throws Exception {
+  void damageIsPrintedAsALineAndLaterFramesAreRead() throws Exception {
     life();
     Path file = dir.resolve(SEGMENT);
     byte[] bytes = Files.readAllBytes(file);

@@ -15,7 +15,7 @@ class SimilarCodesTest {
 
   /** Whoever may choose codes can make very many of them. */
   @Test
-  void ofManyThatDifferInCaseAloneTheFirstIsStillFoundWhenTheOthersAreGone() throws Exception {
+  void theFirstOfManyCaseVariantsIsFoundAfterTheOthersAreDeleted() throws Exception {
     try (EmbeddedStore store = SimStore.open(disk)) {
       int count = 3 * ReuseIndex.MAX_CANDIDATES;
       for (int i = 1; i <= count; i++) {

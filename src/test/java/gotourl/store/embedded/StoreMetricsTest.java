@@ -36,7 +36,7 @@ class StoreMetricsTest {
   }
 
   @Test
-  void whatACheckpointLacksGoesWhenOneIsWritten() throws Exception {
+  void writingACheckpointReducesTheCheckpointLag() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
     Metrics metrics = measured(store);
     assertThat(value(metrics, "goto_checkpoint_timestamp_seconds")).isZero();
@@ -69,7 +69,7 @@ class StoreMetricsTest {
   }
 
   @Test
-  void damageThatIsMetIsCountedEachTimeAndNamedOnce() throws Exception {
+  void damageIsCountedOnEachReadAndLoggedOnce() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
     add(store, 3);
     store.close();
@@ -98,7 +98,7 @@ class StoreMetricsTest {
   }
 
   @Test
-  void aDiskThatFailsIsAConditionSinceThenUntilItWorks() throws Exception {
+  void aDiskFailureIsReportedUntilTheDiskRecovers() throws Exception {
     EmbeddedStore store = SimStore.open(disk);
     add(store, 1);
     try (LogLines _ = LogLines.of(SaveLoop.class)) {

@@ -75,7 +75,7 @@ class StoreStandbyTest {
   }
 
   @Test
-  void aServerOnTheCopyHasEveryLinkOfThePassBefore() throws Exception {
+  void aServerOnTheStandbyHasEveryLinkFromTheLastPass() throws Exception {
     for (int round = 0; round < 20; round++) {
       standby.followOnce();
       assertThat(served()).isEqualTo(SimStore.links(store));
@@ -104,7 +104,7 @@ class StoreStandbyTest {
   }
 
   @Test
-  void aFailingTargetIsSaidOnceAndFollowedAgainWhenItCan() throws Exception {
+  void aFailingDestinationIsReportedOnceAndCopyingResumesLater() throws Exception {
     standby.followOnce();
     messages.clear();
     target.capacity(target.usedBytes());
@@ -120,7 +120,7 @@ class StoreStandbyTest {
   }
 
   @Test
-  void fallingBehindIsSaidOnceAndCatchingUpToo() throws Exception {
+  void fallingBehindAndCatchingUpAreEachReportedOnce() throws Exception {
     standby.followOnce();
     messages.clear();
     for (int i = 0; i < 3; i++) {
@@ -139,7 +139,7 @@ class StoreStandbyTest {
   }
 
   @Test
-  void everyFewSecondsTheCopyAndItsWatcherAreToldHowFarItReaches() throws Exception {
+  void theStandbyTimeIsSavedAndReportedEveryFewSeconds() throws Exception {
     Instant before = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     for (int i = 0; i < 26; i++) {
       standby.followOnce();
@@ -150,7 +150,7 @@ class StoreStandbyTest {
   }
 
   @Test
-  void whileNothingCanBeCopiedTheTimeStays() throws Exception {
+  void theStandbyTimeDoesNotAdvanceWhileCopyingFails() throws Exception {
     standby.followOnce();
     target.capacity(target.usedBytes());
     add(1);
@@ -161,7 +161,7 @@ class StoreStandbyTest {
   }
 
   @Test
-  void aCopyOfACopyIsOfTheSameTime() throws Exception {
+  void aBackupOfABackupKeepsTheOriginalTime() throws Exception {
     Instant first = StoreBackup.create(source, target, Companion.NONE, _ -> true).time();
     SimDisk disk = new SimDisk(4);
     assertThat(StoreBackup.create(target, disk, Companion.NONE, _ -> true).time()).isEqualTo(first);
@@ -170,7 +170,7 @@ class StoreStandbyTest {
   }
 
   @Test
-  void aDirectoryThatAServerHasAppendedToIsNoCopyOfAnyTime() throws Exception {
+  void aBackupLosesItsTimeOnceAServerAppendsToIt() throws Exception {
     StoreBackup.create(source, target, Companion.NONE, _ -> true);
     EmbeddedStore opened = SimStore.open(target);
     opened.add(key("new"), "http://t/new");
@@ -180,7 +180,7 @@ class StoreStandbyTest {
   }
 
   @Test
-  void anEmptyMountPointInThePlaceOfTheCopyIsNotFilled() throws Exception {
+  void anEmptyMountPointInPlaceOfTheStandbyIsNotFilled() throws Exception {
     standby.followOnce();
     List.copyOf(target.list()).forEach(target::remove);
     for (int i = 0; i < 3; i++) {
@@ -191,7 +191,7 @@ class StoreStandbyTest {
   }
 
   @Test
-  void aJournalThatIsAwayForAWhileIsWaitedForAndTheCopyKept() throws Exception {
+  void waitsForATemporarilyMissingJournalAndKeepsTheStandby() throws Exception {
     standby.followOnce();
     final List<Link> before = served();
     SimDisk away = new SimDisk(3);
@@ -210,14 +210,14 @@ class StoreStandbyTest {
   }
 
   @Test
-  void whatCannotBeCuredEndsIt() throws Exception {
+  void anUnrecoverableErrorStopsTheStandby() throws Exception {
     standby.followOnce();
     SimStore.open(target).close();
     assertThatThrownBy(standby::followOnce).isInstanceOf(CopyRefusedException.class);
   }
 
   @Test
-  void aBackupOpensAsItIs() throws Exception {
+  void aBackupCanBeOpenedAsAStore() throws Exception {
     SimDisk disk = new SimDisk(4);
     StoreBackup.create(source, disk, Companion.NONE, _ -> true);
     EmbeddedStore opened = SimStore.open(disk);
@@ -227,7 +227,7 @@ class StoreStandbyTest {
 
   /** Without the salt, nobody can trace the numbers of visitors in a copy back to addresses. */
   @Test
-  void noCopyHasTheSaltOfTheVisitors(@TempDir Path directory) throws Exception {
+  void backupsNeverContainTheVisitorSalt(@TempDir Path directory) throws Exception {
     Path data = Files.createDirectory(directory.resolve("data"));
     DailyVisitors.open(data, InstantSource.system(), key -> new SipHash(key)::hash);
     source.plant(DailyVisitors.FILE, Files.readAllBytes(data.resolve(DailyVisitors.FILE)));
@@ -245,7 +245,7 @@ class StoreStandbyTest {
   }
 
   @Test
-  void aBackupThatWasNotFinishedIsNoStore() throws Exception {
+  void anIncompleteBackupCannotBeOpened() throws Exception {
     SimDisk disk = new SimDisk(4);
     disk.faultAfter(8, SimDisk.Fault.ERROR);
     assertThatThrownBy(() -> StoreBackup.create(source, disk, Companion.NONE, _ -> true))

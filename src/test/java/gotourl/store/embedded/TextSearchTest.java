@@ -15,7 +15,7 @@ class TextSearchTest {
 
   /** Bytes as chars: the plain way to the same answer. */
   @Test
-  void itFindsWhatAPlainSearchFindsAtEveryAlignmentAndBorder() {
+  void matchesANaiveSearchAtEveryAlignmentAndBoundary() {
     Random random = new Random(Seed.next("TextSearchTest"));
     try (Arena arena = Arena.ofConfined()) {
       for (int round = 0; round < Seed.rounds(20_000, 2_000_000); round++) {
@@ -36,7 +36,7 @@ class TextSearchTest {
   }
 
   @Test
-  void aTextIsFoundAtEachPlaceOfALongStretchAndNowhereElse() {
+  void aTextIsFoundAtEachOffsetOfALongRangeAndNowhereElse() {
     String text = "Needle/7".toLowerCase(Locale.ROOT);
     TextSearch search = new TextSearch(text);
     byte[] bytes = new byte[300];
@@ -53,7 +53,7 @@ class TextSearchTest {
 
   /** So many false finds that other bytes of the text are looked for. */
   @Test
-  void inALongStretchOfWhatIsNearlyTheTextItFindsAllThatAPlainSearchFinds() {
+  void matchesANaiveSearchInALongRangeOfNearMatches() {
     Random random = new Random(Seed.next("TextSearchTest, long"));
     for (int round = 0; round < Seed.rounds(300, 30_000); round++) {
       StringBuilder letters = new StringBuilder();
@@ -80,7 +80,7 @@ class TextSearchTest {
 
   /** The other bytes lie farther from the text's start than those of the beginning. */
   @Test
-  void whenOtherBytesAreLookedForNothingBeyondTheRangeIsTouched() {
+  void switchingSearchBytesNeverReadsBeyondTheRange() {
     String text = "xq" + "a".repeat(40);
     String near = ("xq" + "a".repeat(38) + "b").repeat(60);
     MemorySegment segment = MemorySegment.ofArray(near.getBytes(StandardCharsets.UTF_8));
@@ -89,7 +89,7 @@ class TextSearchTest {
   }
 
   @Test
-  void nothingBeyondTheRangeIsTouched() {
+  void neverReadsBeyondTheRange() {
     MemorySegment segment = MemorySegment.ofArray(new byte[100]);
     for (int length = 1; length < 100; length++) {
       TextSearch search = new TextSearch("x".repeat(length));
@@ -100,7 +100,7 @@ class TextSearchTest {
   }
 
   @Test
-  void bytesBeyondAsciiAreOnlyThemselves() {
+  void nonAsciiBytesMatchOnlyThemselves() {
     MemorySegment segment =
         MemorySegment.ofArray("caf\u00c9 CAF\u00e9".getBytes(StandardCharsets.UTF_8));
     assertThat(new TextSearch("caf\u00e9").find(segment, 0, segment.byteSize())).isEqualTo(6);

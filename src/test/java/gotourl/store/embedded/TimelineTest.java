@@ -51,7 +51,7 @@ class TimelineTest {
   }
 
   @Test
-  void twentyCopiesRestoredAtRandomMomentsWhileAllOthersGoOnMakeNoCodeTwice() throws Exception {
+  void twentyRandomlyRestoredBackupsInParallelNeverGenerateTheSameCode() throws Exception {
     List<Range> claimed = new ArrayList<>();
     List<Life> lives = new ArrayList<>(List.of(new Life(new SimDisk(random.nextLong()))));
     long codes = 0;
@@ -74,7 +74,7 @@ class TimelineTest {
   }
 
   @Test
-  void aDirectoryThatIsStartedAgainGoesOnWhereItWas() throws Exception {
+  void aRestartedDirectoryContinuesItsSequence() throws Exception {
     SimDisk disk = new SimDisk(1);
     for (int start = 0; start < 3; start++) {
       Life life = new Life(disk);
@@ -85,7 +85,7 @@ class TimelineTest {
   }
 
   @Test
-  void aCopyBeginsOneTimelineNotOneWithEachStart() throws Exception {
+  void aCopyStartsOneNewTimelineRatherThanOnePerRestart() throws Exception {
     SimDisk copy = copyOfALife();
     Life first = new Life(copy);
     Range range = first.claims(10);
@@ -95,7 +95,7 @@ class TimelineTest {
   }
 
   @Test
-  void aCopyThatNobodyHasAddedToIsStillACopyAtTheNextStart() throws Exception {
+  void anUnusedCopyIsStillDetectedAtTheNextStartup() throws Exception {
     SimDisk copy = copyOfALife();
     Life idle = new Life(copy);
     idle.store.maintenance().maintainOnce();
@@ -104,7 +104,7 @@ class TimelineTest {
   }
 
   @Test
-  void aDiskThatRefusesTheFirstClaimLeavesTheNextOneToBegin() throws Exception {
+  void ifTheFirstClaimFailsTheNextOneStartsTheTimeline() throws Exception {
     SimDisk copy = copyOfALife();
     Life life = new Life(copy);
     copy.capacity(0);
@@ -116,7 +116,7 @@ class TimelineTest {
   }
 
   @Test
-  void aDirectoryCopiedByAnyProgramIsACopy() throws Exception {
+  void aDirectoryCopiedByAnyProgramIsDetected() throws Exception {
     Life life = new Life(new SimDisk(1));
     life.claims(10);
     life.store.maintenance().maintainOnce();
@@ -130,7 +130,7 @@ class TimelineTest {
   }
 
   @Test
-  void aRepairedDirectoryBeginsATimeline() throws Exception {
+  void aRepairedDirectoryStartsANewTimeline() throws Exception {
     Life life = new Life(new SimDisk(1));
     life.claims(10);
     life.store.close();
@@ -140,7 +140,7 @@ class TimelineTest {
   }
 
   @Test
-  void soDoesAnAcceptedLossEvenIfTheServerStopsBeforeItMakesACode() throws Exception {
+  void anAcceptedLossStartsANewTimelineEvenIfNoCodeIsGeneratedYet() throws Exception {
     SimDisk disk = new SimDisk(1);
     for (int start = 0; start < 3; start++) {
       Life life = new Life(disk);
@@ -155,7 +155,7 @@ class TimelineTest {
   }
 
   @Test
-  void aStoreThatTakesUpAnothersLinksMakesOtherCodesAlsoAfterAnotherStart() throws Exception {
+  void aStoreThatAdoptsAnotherGeneratesDifferentCodesEvenAfterARestart() throws Exception {
     Life original = new Life(new SimDisk(1));
     original.claims(10);
     for (boolean startsAgain : new boolean[] {false, true}) {
@@ -183,7 +183,7 @@ class TimelineTest {
   }
 
   @Test
-  void allLengthsGoTheirOwnWayAtOnce() throws Exception {
+  void aNewTimelineAppliesToAllCodeLengthsAtOnce() throws Exception {
     Life life = new Life(copyOfALife());
     life.claims(1);
     assertThat(claim(life.store, 8, 1).first()).isGreaterThan(1_000_000);
@@ -191,7 +191,7 @@ class TimelineTest {
   }
 
   @Test
-  void aDirectoryIsKnownByItsFileOnARealDisk(@TempDir Path dir) throws Exception {
+  void aMarkerFileTellsACopyFromAMoveOnARealDisk(@TempDir Path dir) throws Exception {
     Path original = Files.createDirectory(dir.resolve("original"));
     FileDisk disk = FileDisk.open(original);
     assertThat(CopyDetector.isNew(disk)).isFalse();

@@ -44,7 +44,7 @@ class VersionHistoryTest {
   }
 
   @Test
-  void aSearchThatIsInterruptedAfterEachStepGoesOnWhereItWas() throws Exception {
+  void aSearchInterruptedAfterEachStepResumesCorrectly() throws Exception {
     try (EmbeddedStore store = open()) {
       write(store, 30, 20);
       Search search = store.searches().historySearch(LINK);
@@ -59,7 +59,7 @@ class VersionHistoryTest {
   }
 
   @Test
-  void segmentsThatAreCompactedMeanwhileAreReadWhereTheirFramesAreNow() throws Exception {
+  void segmentsCompactedDuringASearchAreReadAtTheirNewLocation() throws Exception {
     try (EmbeddedStore store = open()) {
       write(store, 30, 20);
       Search search = store.searches().historySearch(LINK);
@@ -83,7 +83,7 @@ class VersionHistoryTest {
   }
 
   @Test
-  void aDamagedFrameHidesNoVersionBehindIt() throws Exception {
+  void aDamagedFrameDoesNotHideVersionsBeyondIt() throws Exception {
     try (EmbeddedStore store = open()) {
       save(store, store.add(key("damaged"), FILLING));
       write(store, 5, 3);
@@ -97,7 +97,7 @@ class VersionHistoryTest {
   }
 
   @Test
-  void noMoreVersionsAreListedThanCanBeAskedToBeKept() throws Exception {
+  void theHistoryIsLimitedToTheMaximumNumberOfVersions() throws Exception {
     try (EmbeddedStore store = open()) {
       write(store, VersionHistory.MAX_VERSIONS + 10, 0);
       List<Link> history = SimStore.history(store, LINK);
@@ -107,7 +107,7 @@ class VersionHistoryTest {
   }
 
   @Test
-  void oneVersionEachOfManyLinksIsFoundInOneSearch() throws Exception {
+  void oneSearchFindsOneVersionOfEachOfManyLinks() throws Exception {
     try (EmbeddedStore store = open()) {
       Map<LinkKey, Integer> wanted = new HashMap<>();
       for (int i = 0; i < 10; i++) {

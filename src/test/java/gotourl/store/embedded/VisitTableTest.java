@@ -19,13 +19,13 @@ class VisitTableTest {
   private VisitTable table = new VisitTable();
 
   @Test
-  void whatWasNeverVisitedHasNone() {
+  void anUnvisitedLinkHasZeroVisits() {
     assertThat(table.visits(0)).isZero();
     assertThat(table.visits(Long.MAX_VALUE >> 2)).isZero();
   }
 
   @Test
-  void countsOnlyRise() {
+  void countsNeverDecrease() {
     say(7, 3);
     say(7, 2);
     assertThat(table.visits(7)).isEqualTo(3);
@@ -34,7 +34,7 @@ class VisitTableTest {
   }
 
   @Test
-  void itIsAMapThatForgetsWhatIsGone() {
+  void behavesLikeAMapAndDropsDeletedLinks() {
     Random random = new Random(Seed.next("VisitTableTest"));
     Map<Long, Integer> model = new HashMap<>();
     for (int i = 0; i < 100_000; i++) {
@@ -55,7 +55,7 @@ class VisitTableTest {
   }
 
   @Test
-  void whatIsInDoubtIsUnknownUntilItIsSaidAgain() {
+  void anUncertainCountIsUnknownUntilItIsRecordedAgain() {
     say(1, 5);
     say(9, 6);
     table.apply(new VisitsInDoubt(9, JournalRecord.NO_TIME));
@@ -73,7 +73,7 @@ class VisitTableTest {
   }
 
   @Test
-  void itsRecordsMakeTheSameTable() {
+  void replayingItsRecordsRebuildsTheSameTable() {
     say(1, 5);
     say(2, 6);
     say(30, 1);
@@ -89,7 +89,7 @@ class VisitTableTest {
   }
 
   @Test
-  void whatItDoubtsAnotherCanBeToldBehindItsOwn() {
+  void uncertainCountsCanBeTransferredToAnotherTable() {
     say(1, 5);
     table.apply(new VisitsInDoubt(10, JournalRecord.NO_TIME));
     say(2, 7);
@@ -113,7 +113,7 @@ class VisitTableTest {
 
   /** While the table grows under it, a reader sees counts that were true at some time. */
   @Test
-  void aReaderNeverSeesLessThanBefore() throws Exception {
+  void aReaderNeverSeesACountDecrease() throws Exception {
     AtomicBoolean wrong = new AtomicBoolean();
     AtomicBoolean done = new AtomicBoolean();
     VisitTable read = table;

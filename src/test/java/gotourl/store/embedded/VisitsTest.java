@@ -47,7 +47,7 @@ class VisitsTest {
   private SimDisk disk = new SimDisk(1);
 
   @Test
-  void chargesOfOneBatchKnowOfEachOther() throws Exception {
+  void visitsInOneBatchSeeEachOther() throws Exception {
     EmbeddedStore store = open();
     Link link = add(store, "a", 3);
     List<CompletableFuture<Charged>> all = new ArrayList<>();
@@ -68,7 +68,7 @@ class VisitsTest {
   }
 
   @Test
-  void whatOthersDecideInTheSameBatchCounts() throws Exception {
+  void visitsSeeEditsAndDeletionsInTheSameBatch() throws Exception {
     EmbeddedStore store = open();
     Link link = add(store, "a", 1);
     var raised = store.replace(link.key(), 1, draft(2));
@@ -86,7 +86,7 @@ class VisitsTest {
   }
 
   @Test
-  void theCountIsThereAfterAStopAndAfterAPowerCut() throws Exception {
+  void theCountSurvivesAShutdownAndAPowerFailure() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
     EmbeddedStore again = reopen(store);
@@ -98,7 +98,7 @@ class VisitsTest {
   }
 
   @Test
-  void inARelaxedModeAVisitIsSyncedAllTheSame() throws Exception {
+  void aVisitIsSyncedEvenInARelaxedSyncMode() throws Exception {
     for (SyncPolicy relaxed : List.of(SyncPolicy.NEVER, SyncPolicy.EACH_SECOND)) {
       for (int seed = 0; seed < 50; seed++) {
         disk = new SimDisk(seed);
@@ -116,7 +116,7 @@ class VisitsTest {
   }
 
   @Test
-  void aVisitThatTheDiskRefusesIsNotGranted() throws Exception {
+  void aVisitThatCannotBeSavedIsNotGranted() throws Exception {
     for (int operations = 0; operations < 4; operations++) {
       disk = new SimDisk(operations);
       EmbeddedStore store = open();
@@ -139,7 +139,7 @@ class VisitsTest {
   }
 
   @Test
-  void aStartFromACheckpointKnowsAllAndWhatCameAfterIt() throws Exception {
+  void startupRestoresTheCheckpointAndLaterVisits() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
     store.maintenance().maintainOnce();
@@ -152,7 +152,7 @@ class VisitsTest {
   }
 
   @Test
-  void compactionKeepsTheNewestOfEachLink() throws Exception {
+  void compactionKeepsTheLatestCountOfEachLink() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
     Link gone = add(store, "gone", 9);
@@ -168,7 +168,7 @@ class VisitsTest {
 
   /** Nothing else is ever saved here, and what is superseded has to be noticed all the same. */
   @Test
-  void visitsAloneDoNotFillTheDisk() throws Exception {
+  void countingVisitsDoesNotFillTheDisk() throws Exception {
     EmbeddedStore store = open();
     Link link = add(store, "a", 1_000_000);
     for (int i = 0; i < 5_000; i++) {
@@ -181,7 +181,7 @@ class VisitsTest {
   }
 
   @Test
-  void aBackupKnowsWhatWasChargedBeforeIt() throws Exception {
+  void aBackupIncludesEarlierVisits() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
     SimDisk copy = new SimDisk(2);
@@ -193,7 +193,7 @@ class VisitsTest {
   }
 
   @Test
-  void aRepairedCopyKnowsTheSame() throws Exception {
+  void aRepairedCopyHasTheSameCounts() throws Exception {
     EmbeddedStore store = open();
     Life life = new Life(store);
     store.close();
@@ -204,7 +204,7 @@ class VisitsTest {
   }
 
   @Test
-  void whatIsSoundIsFoundSound() throws Exception {
+  void verificationFindsNoDamageInIntactData() throws Exception {
     EmbeddedStore store = open();
     new Life(store);
     store.close();
@@ -216,7 +216,7 @@ class VisitsTest {
   // Damage.
 
   @Test
-  void oneDamagedByteAnywhereGivesNoVisitBack() throws Exception {
+  void aDamagedByteNeverGrantsExtraVisits() throws Exception {
     EmbeddedStore store = open();
     Link link = add(store, "a", 5);
     for (int i = 0; i < 3; i++) {
@@ -238,7 +238,7 @@ class VisitsTest {
   }
 
   @Test
-  void whereDamageMayHideVisitsALinkIsUsedUpUntilItsLimitIsSetAnew() throws Exception {
+  void aLinkWhoseVisitsMayBeDamagedIsUsedUpUntilItsLimitIsChanged() throws Exception {
     EmbeddedStore store = open();
     Link hidden = add(store, "hidden", 5);
     Link charged = add(store, "charged", 5);
@@ -282,7 +282,7 @@ class VisitsTest {
   }
 
   @Test
-  void aRepairedCopyDoubtsWhatTheDamageMayHide() throws Exception {
+  void repairTreatsPossiblyDamagedCountsAsUsedUp() throws Exception {
     EmbeddedStore store = open();
     Link hidden = add(store, "hidden", 5);
     Link known = add(store, "known", 5);
@@ -303,7 +303,7 @@ class VisitsTest {
   }
 
   @Test
-  void soDoesAStartThatAcceptsALossAndAnyAfterIt() throws Exception {
+  void anAcceptedLossTreatsPossiblyLostCountsAsUsedUpAcrossRestarts() throws Exception {
     EmbeddedStore store = open();
     Link hidden = add(store, "hidden", 5);
     Link known = add(store, "known", 5);

@@ -33,7 +33,7 @@ class CaseCollisionsTest {
   }
 
   @Test
-  void eachTwinHasAPlaceOfItsOwnByNumber() throws IOException {
+  void eachCaseVariantGetsItsOwnRankInNumberOrder() throws IOException {
     Random random = new Random(Seed.next("TwinsTest"));
     for (int i = 0; i < 50_000; i++) {
       StringBuilder code = new StringBuilder();
@@ -60,7 +60,7 @@ class CaseCollisionsTest {
   }
 
   @Test
-  void withoutTwinsThereIsOnePlace() throws IOException {
+  void thereIsOneRankWithoutCaseVariants() throws IOException {
     for (int i = 0; i < 10_000; i++) {
       listed.add("c" + i, "https://example.com/");
     }
@@ -73,7 +73,7 @@ class CaseCollisionsTest {
   }
 
   @Test
-  void whatIsRemovedOrMadeMeanwhileChangesNobodysPlace() throws IOException {
+  void concurrentDeletionsAndCreationsDoNotChangeRanks() throws IOException {
     listed.add("abc", "https://example.com/");
     listed.add("ABC", "https://example.com/");
     listed.add("aBc", "https://example.com/");

@@ -70,7 +70,7 @@ class HtmlPagesTest {
   }
 
   @Test
-  void aLinkIsAPageThatLeadsOnWithoutAScript() throws IOException {
+  void aLinkIsAPageThatRedirectsWithoutAScript() throws IOException {
     listed.add("docs/a", "https://example.com/?a=1&b='2'\"#<x>");
 
     Path root = written();
@@ -89,7 +89,7 @@ class HtmlPagesTest {
 
   /** Without the file {@code .nojekyll} GitHub Pages leaves out what it takes for a source. */
   @Test
-  void codesThatGitHubPagesWouldTakeForSourcesAreServed() throws IOException {
+  void codesThatGitHubPagesWouldTreatAsSourcesAreServed() throws IOException {
     listed.add("_jobs", TARGET);
     listed.add(".nojekyll", TARGET);
     listed.add(".NoJekyll/a", TARGET);
@@ -106,7 +106,7 @@ class HtmlPagesTest {
 
   /** All that can stand between quotes or tags stays there. */
   @Test
-  void noTargetEndsItsAttribute() {
+  void aTargetCannotBreakOutOfItsAttribute() {
     StringBuilder all = new StringBuilder(TARGET);
     for (char c = '!'; c < 0x7F; c++) {
       all.append(c);
@@ -130,7 +130,7 @@ class HtmlPagesTest {
   }
 
   @Test
-  void furtherDomainsHaveDirectoriesOfTheirOwn() throws IOException {
+  void additionalDomainsHaveTheirOwnDirectories() throws IOException {
     listed = new ListedLinks(new DomainList(MAIN, List.of(OTHER)));
     listed.add("a", TARGET);
     listed.add(OTHER, "a", TARGET, LinkSettings.NONE);
@@ -140,7 +140,7 @@ class HtmlPagesTest {
   }
 
   @Test
-  void nothingIsWrittenOutside() throws IOException {
+  void nothingIsWrittenOutsideTheDirectory() throws IOException {
     for (String code :
         List.of(
             "../a",
@@ -169,7 +169,7 @@ class HtmlPagesTest {
   }
 
   @Test
-  void thePlaceItselfLeadsNobodyOut() throws IOException {
+  void theDirectoryRejectsPathTraversalAndSymlinks() throws IOException {
     Path root = dir.resolve("pages");
     try (DirectoryPages pages = DirectoryPages.in(root)) {
       Files.createSymbolicLink(root.resolve("link"), dir);
@@ -183,7 +183,7 @@ class HtmlPagesTest {
   }
 
   @Test
-  void aCodeThatIsCalledAsAPageIsLeftOut() throws IOException {
+  void aCodeContainingIndexHtmlIsOmitted() throws IOException {
     listed.add("a", TARGET);
     listed.add("a/index.html", TARGET);
     listed.add("index.html", TARGET);
@@ -194,7 +194,7 @@ class HtmlPagesTest {
   }
 
   @Test
-  void codesThatDifferByCaseOnlyAreNamed() throws IOException {
+  void codesThatDifferOnlyInCaseAreReported() throws IOException {
     listed.add("abc", TARGET);
     listed.add("ABC", TARGET);
     listed.add("Éa", TARGET);
@@ -209,7 +209,7 @@ class HtmlPagesTest {
 
   /** As on a disk that takes both for one. */
   @Test
-  void aPlaceThatIsTakenIsNamed() throws IOException {
+  void aTakenOrInvalidFileNameIsReported() throws IOException {
     listed.add("a", TARGET);
     listed.add("b", TARGET);
     PageSink place =
@@ -231,7 +231,7 @@ class HtmlPagesTest {
   }
 
   @Test
-  void onlyANewOrAnEmptyDirectoryIsTaken() throws IOException {
+  void onlyANewOrEmptyDirectoryIsAccepted() throws IOException {
     Files.createDirectory(dir.resolve("pages"));
     listed.add("a", TARGET);
     Path root = written();
@@ -247,7 +247,7 @@ class HtmlPagesTest {
   }
 
   @Test
-  void whatIsNotFinishedIsTakenAway() throws IOException {
+  void anUnfinishedExportIsDeleted() throws IOException {
     Path root = dir.resolve("pages");
     Path outside = Files.writeString(dir.resolve("outside"), "x");
     try (DirectoryPages pages = DirectoryPages.in(root)) {

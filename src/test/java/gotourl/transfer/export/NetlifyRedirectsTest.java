@@ -74,7 +74,7 @@ class NetlifyRedirectsTest {
   }
 
   @Test
-  void whatTheFormHasAnotherMeaningForIsLeftOutAndNamed() throws IOException {
+  void linksThatTheFormatWouldMisinterpretAreOmittedAndReported() throws IOException {
     listed.add("a*", "https://example.com/");
     listed.add("b", "https://example.com/:splat");
     listed.add("c", "mailto:a@example.com");
@@ -102,7 +102,7 @@ class NetlifyRedirectsTest {
   }
 
   @Test
-  void whatOneHostDoesNotKnowIsNamed() throws IOException {
+  void limitationsOfASingleHostAreReported() throws IOException {
     listed.add("b", "https://example.com/" + "b".repeat(1_000));
     listed.add("c", "https://example.com/?c", LinkSettings.NONE.withForwardsQuery(true));
 
@@ -114,7 +114,7 @@ class NetlifyRedirectsTest {
   }
 
   @Test
-  void aLinkThatGitLabPagesWouldLeadAstrayIsNamed() throws IOException {
+  void aLinkThatGitLabPagesWouldMishandleIsReported() throws IOException {
     listed.add("wiki", "https://example.org/wiki/Special:Random");
     listed.add("port", "https://example.org:8080/a:1");
     listed.add("Promo", "https://example.com/1");
@@ -135,7 +135,7 @@ class NetlifyRedirectsTest {
   }
 
   @Test
-  void moreLinesThanAHostTakesAreSaidAndOnlyThose() throws IOException {
+  void onlyExceededRuleLimitsOfHostsAreReported() throws IOException {
     for (int i = 0; i < 1_000; i++) {
       listed.add("c" + i, "https://example.com/");
     }
@@ -159,7 +159,7 @@ class NetlifyRedirectsTest {
   }
 
   @Test
-  void aFileThatGitLabPagesDoesNotReadIsNamed() throws IOException {
+  void aFileTooLargeForGitLabPagesIsReported() throws IOException {
     for (int i = 0; i < 100; i++) {
       listed.add("c" + i, "https://example.com/" + "a".repeat(700));
     }
@@ -172,7 +172,7 @@ class NetlifyRedirectsTest {
 
   /** What is read is what was meant, link by link, whatever the link is. */
   @Test
-  void aStrictReaderFindsEachLinkThatIsNotNamed() throws IOException {
+  void aStrictParserFindsEveryLinkThatIsNotReportedAsOmitted() throws IOException {
     Random random = new Random(Seed.next("NetlifyRedirectsTest"));
     for (int i = 0; i < 20_000; i++) {
       String code = text(random, CODES, 1 + random.nextInt(8));

@@ -57,7 +57,7 @@ class NginxMapTest {
   }
 
   @Test
-  void aRowHasItsKeyInItsValue() throws IOException {
+  void aMapValueHoldsTheKeyStatusAndTarget() throws IOException {
     listed.add("aB", TARGET);
     listed.add(
         OTHER, "a", TARGET, LinkSettings.NONE.withRedirectStatus(308).withForwardsQuery(true));
@@ -91,7 +91,7 @@ class NginxMapTest {
   }
 
   @Test
-  void twinsAreInDifferentMaps() throws IOException {
+  void caseVariantsAreInDifferentMaps() throws IOException {
     listed.add("ab", TARGET);
     listed.add("é", TARGET);
     listed.add("AB", TARGET);
@@ -108,7 +108,7 @@ class NginxMapTest {
   }
 
   @Test
-  void aLongValueGoesOnInFurtherMapsInOrder() throws IOException {
+  void aLongValueContinuesInFurtherMapsInOrder() throws IOException {
     listed.add("long", LONG);
 
     String file = written(10);
@@ -124,7 +124,7 @@ class NginxMapTest {
   }
 
   @Test
-  void moreOfTheLongestThanThereIsRoomForAreNamed() throws IOException {
+  void veryLongTargetsOverTheLimitAreOmittedAndReported() throws IOException {
     for (int i = 0; i < 200; i++) {
       listed.add("long" + i, LONG);
     }
@@ -138,7 +138,7 @@ class NginxMapTest {
   }
 
   @Test
-  void moreTwinsThanThereArePlacesAreNamed() throws IOException {
+  void caseVariantsOverTheLimitAreOmittedAndReported() throws IOException {
     for (int bits = 0; bits < 128; bits++) {
       StringBuilder code = new StringBuilder("abcdefg");
       for (int i = 0; i < 7; i++) {
@@ -153,7 +153,7 @@ class NginxMapTest {
   }
 
   @Test
-  void aCodeThatIsNoWordIsNamed() throws IOException {
+  void codesWithWhitespaceOrInvalidUnicodeAreOmittedAndReported() throws IOException {
     listed.add("a b", TARGET);
     listed.add("a\tb", TARGET);
     listed.add("a\ud800", TARGET);
@@ -163,7 +163,7 @@ class NginxMapTest {
   }
 
   @Test
-  void whatNginxCannotDoWithAQueryOrWithCapitalsIsNamed() throws IOException {
+  void nginxLimitationsOnQueriesAndLetterCaseAreReported() throws IOException {
     listed.add("q", TARGET + "?a=b", LinkSettings.NONE.withForwardsQuery(true));
     listed.add(OTHER, "ä", TARGET, LinkSettings.NONE);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class NginxTextTest {
 
   @Test
-  void quotesAndBackslashesAreEscapedAndInAKeyADollarIsOne() {
+  void quotesAndBackslashesAreEscapedButADollarInAKeyIsLiteral() {
     assertThat(NginxText.plain("~a\"b\\$c'")).isEqualTo("\"~a\\\"b\\\\$c'\"");
   }
 
@@ -22,7 +22,7 @@ class NginxTextTest {
   }
 
   @Test
-  void noWordIsLongerThanNginxReadsAndTogetherTheyAreTheText() {
+  void longValuesAreSplitLosslesslyIntoTokensThatNginxAccepts() {
     Random random = new Random(Seed.next("NginxTextTest"));
     for (int round = 0; round < 200; round++) {
       StringBuilder text = new StringBuilder();

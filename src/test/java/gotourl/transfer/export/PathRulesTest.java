@@ -149,7 +149,7 @@ class PathRulesTest {
   }
 
   @Test
-  void whatNginxCannotForwardIsReported() throws IOException {
+  void forwardingThatNginxDoesNotSupportIsReported() throws IOException {
     links.add("a", TARGET + "x".repeat(NginxText.MAX_WORD_BYTES), APPEND);
     links.add("b;c", TARGET, APPEND);
     links.add("mail", "mailto:a@example.com", APPEND);

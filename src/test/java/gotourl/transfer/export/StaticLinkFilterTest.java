@@ -63,7 +63,7 @@ class StaticLinkFilterTest {
   }
 
   @Test
-  void whatNeedsAServerIsLeftOutAndNamed() throws IOException {
+  void linksThatNeedAServerAreOmittedAndReported() throws IOException {
     listed.add("p", TARGET, LinkSettings.NONE.withPassword(Optional.of(password())));
     listed.add("m", TARGET, LinkSettings.NONE.withMaxVisits(3));
     listed.add("d", TARGET, LinkSettings.NONE.withEnabled(false));
@@ -85,7 +85,7 @@ class StaticLinkFilterTest {
   }
 
   @Test
-  void whatIsSaidLessExactlyIsNamedInOneLine() throws IOException {
+  void unsupportedSettingsOfALinkAreReportedInOneLine() throws IOException {
     listed.add(
         "a",
         TARGET,
@@ -114,7 +114,7 @@ class StaticLinkFilterTest {
   }
 
   @Test
-  void aDomainThatLeadsElsewhereIsNamed() {
+  void omittedDomainFallbacksAreReported() {
     Fallbacks fallbacks =
         new Fallbacks(
             Optional.of("https://example.com/"), Optional.empty(), Optional.empty(), false);

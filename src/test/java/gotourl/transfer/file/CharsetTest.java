@@ -26,7 +26,7 @@ class CharsetTest {
       "; if characters look wrong, specify its charset with -charset";
 
   @Test
-  void aCsvThatExcelSavedOnWindowsOrOnAMacIsReadAndTheGuessIsNamedOnce() throws IOException {
+  void excelCsvFromWindowsOrMacIsReadAndTheGuessedCharsetIsReportedOnce() throws IOException {
     String row = "line 2 a -> https://example.org/a [title=Größe €]";
     assertThat(AnyFile.rows(CSV.getBytes(WINDOWS)))
         .containsExactly(
@@ -42,7 +42,7 @@ class CharsetTest {
   }
 
   @Test
-  void aFileInUtf8IsInUtf8WhereverItsFirstAccentStandsAndThoughARowIsDamaged() throws IOException {
+  void utf8IsDetectedDespiteALateFirstAccentAndADamagedRow() throws IOException {
     StringBuilder csv = new StringBuilder("Code,URL,Title\n");
     for (int i = 0; i < 5_000; i++) {
       csv.append("c").append(i).append(",https://example.org/").append(i).append(",plain\n");
@@ -64,7 +64,7 @@ class CharsetTest {
   }
 
   @Test
-  void aCharsetThatNobodyCanTellIsAskedFor() throws IOException {
+  void anUndetectableCharsetSuggestsTheCharsetFlag() throws IOException {
     byte[] cyrillic =
         "Code,URL,Title\na,https://example.org/a,Привет\nb,https://example.org/b,Plain\n"
             .getBytes(Charset.forName("windows-1251"));
@@ -77,7 +77,7 @@ class CharsetTest {
   }
 
   @Test
-  void allTextsAreReadInUtf16WithAndWithoutAMark() throws IOException {
+  void allTextFormatsAreReadInUtf16WithAndWithoutAByteOrderMark() throws IOException {
     List<String> texts =
         List.of(
             CSV,
@@ -97,7 +97,7 @@ class CharsetTest {
   }
 
   @Test
-  void aDumpSaysItsCharsetWhichOnlyCountsIfItIsNotUtf8() throws IOException {
+  void theDeclaredCharsetOfADumpAppliesOnlyIfTheFileIsNotUtf8() throws IOException {
     String dump =
         """
         /*!40101 SET NAMES %s */;

@@ -73,7 +73,7 @@ class CsvFilesTest {
   }
 
   @Test
-  void shlinksWebClient() throws IOException {
+  void readsAShlinkWebClientExport() throws IOException {
     assertThat(rows("shlink-web.csv"))
         .containsExactly(
             "line 2 abc -> https://example.com/ [domain=s.test, title=Example, tags=one+two words,"
@@ -87,7 +87,7 @@ class CsvFilesTest {
   }
 
   @Test
-  void shlinksList() throws IOException {
+  void readsAShlinkList() throws IOException {
     assertThat(rows("shlink-list.csv"))
         .containsExactly(
             "line 2 abc -> https://example.com/ [title=Example, tags=one+two, visits=12,"
@@ -96,7 +96,7 @@ class CsvFilesTest {
   }
 
   @Test
-  void theExportOfYourlsPlugin() throws IOException {
+  void readsAYourlsPluginExport() throws IOException {
     assertThat(rows("yourls-plugin.csv"))
         .containsExactly(
             "line 2 abc -> https://example.com/ [visits=12]",
@@ -106,7 +106,7 @@ class CsvFilesTest {
   }
 
   @Test
-  void theTableOfYourlsWithoutAHeader() throws IOException {
+  void readsAYourlsTableWithoutAHeader() throws IOException {
     assertThat(rows("yourls-table.csv"))
         .containsExactly(
             "line 1 abc -> https://example.com/ [title=It\\\"s a title, visits=12,"
@@ -125,7 +125,7 @@ class CsvFilesTest {
   }
 
   @Test
-  void aSpreadsheetOfSomebody() throws IOException {
+  void readsAHandwrittenSpreadsheet() throws IOException {
     assertThat(rows("spreadsheet.csv"))
         .containsExactly(
             "line 3 spring -> https://example.com/spring [note=for \\\"us\\\", and others,"
@@ -136,13 +136,13 @@ class CsvFilesTest {
   }
 
   @Test
-  void whatExcelCallsUnicodeText() throws IOException {
+  void readsExcelUnicodeText() throws IOException {
     assertThat(rows("unicode.txt"))
         .containsExactly("line 2 abc -> https://example.com/ [title=Grüße 😀]");
   }
 
   @Test
-  void theCharsetOfExcelOnWindowsSaidOrNot() throws IOException {
+  void readsWindows1252WithOrWithoutTheCharsetOption() throws IOException {
     assertThat(rows("latin1.csv"))
         .containsExactly(
             "line 2 abc -> https://example.com/ [title=Grüße]",
@@ -157,7 +157,7 @@ class CsvFilesTest {
   }
 
   @Test
-  void noAddressOfAnybodyIsTold() throws IOException {
+  void ipAddressesAreNeverReported() throws IOException {
     assertThat(rows("yourls-table.csv").toString()).doesNotContain("192.0.2.7", "2001:db8");
   }
 

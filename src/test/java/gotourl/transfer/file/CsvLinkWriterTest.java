@@ -63,7 +63,7 @@ class CsvLinkWriterTest {
   private int counted;
 
   @Test
-  void aLinkIsARowWithTheFieldsOfTheApi() throws IOException {
+  void aLinkIsWrittenAsARowWithTheApiFields() throws IOException {
     LinkSettings settings =
         LinkSettings.NONE
             .withValidUntil(Optional.of(Instant.parse("2030-01-01T00:00:00Z")))
@@ -101,7 +101,7 @@ class CsvLinkWriterTest {
 
   @Test
   @Tag("slow")
-  void whatIsExportedIsImportedAsItWas() throws IOException {
+  void exportedLinksAreImportedUnchanged() throws IOException {
     Random random = new Random(Seed.next("CsvFormTest.roundTrip"));
     for (int round = Seed.rounds(500, 100_000); round > 0; round--) {
       Link link = any(random);
@@ -112,7 +112,7 @@ class CsvLinkWriterTest {
 
   @Test
   @Tag("slow")
-  void aFileOfOursIsKnownWhateverASpreadsheetDidToIt() throws Exception {
+  void aGotoExportIsRecognizedAfterASpreadsheetHasSavedIt() throws Exception {
     Random random = new Random(Seed.next("CsvFormTest.spreadsheet"));
     for (int round = 0; round < 300; round++) {
       Link link = any(random);
@@ -143,7 +143,7 @@ class CsvLinkWriterTest {
   }
 
   @Test
-  void aLinkWithAPasswordIsNamedAndNeverComesBackOpen() throws IOException {
+  void aPasswordProtectedLinkIsReportedAndNeverImportedUnprotected() throws IOException {
     LinkSettings settings =
         LinkSettings.NONE.withPassword(Optional.of(new PasswordHash("pbkdf2-sha256$1$x$y")));
     String file = export(link(0, key(MAIN, "secret"), settings, LinkMetadata.EMPTY));
@@ -156,7 +156,7 @@ class CsvLinkWriterTest {
   }
 
   @Test
-  void aLinkWithRulesIsNamedAndNeverComesBackWithoutThem() throws IOException {
+  void aLinkWithRulesIsReportedAndNeverImportedWithoutThem() throws IOException {
     List<RuleText> texts =
         List.of(
             new RuleText(
@@ -173,7 +173,7 @@ class CsvLinkWriterTest {
   }
 
   @Test
-  void aBinnedLinkComesBackBinned() throws IOException {
+  void aTrashedLinkIsImportedAsTrashed() throws IOException {
     String file =
         export(link(0, key(MAIN, "a"), LinkSettings.NONE.withTrashed(true), LinkMetadata.EMPTY));
 
@@ -181,7 +181,7 @@ class CsvLinkWriterTest {
   }
 
   @Test
-  void visitsThatNobodyKnowsComeBackAsManyAsMayBe() throws IOException {
+  void anUnknownVisitCountIsImportedAsTheVisitLimit() throws IOException {
     LinkSettings settings = LinkSettings.NONE.withMaxVisits(5);
     String file =
         export(link(LinkStore.VISITS_UNKNOWN, key(MAIN, "a"), settings, LinkMetadata.EMPTY));
@@ -191,7 +191,7 @@ class CsvLinkWriterTest {
   }
 
   @Test
-  void aDiskThatTakesNoMoreIsTold() {
+  void aFullDiskFailsTheExport() {
     OutputStream full =
         new OutputStream() {
           @Override

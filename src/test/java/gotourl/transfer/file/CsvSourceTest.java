@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class CsvSourceTest {
 
   @Test
-  void eachRowIsALinkWithThePlaceWhereItBegins() throws IOException {
+  void eachRowBecomesALinkWithItsStartingLine() throws IOException {
     assertThat(rows("code,url\na,http://x/\n\nb,http://y/\r\nc,http://z/\rd,http://w/"))
         .containsExactly(
             "line 2 a -> http://x/",
@@ -33,7 +33,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void theSeparatorIsTheOneThatMakesAHeader() throws IOException {
+  void theSeparatorIsDetectedFromTheHeader() throws IOException {
     for (String separator : List.of(",", ";", "\t")) {
       assertThat(rows("code#url#title\na#http://x/#t\n".replace("#", separator)))
           .as(separator)
@@ -44,7 +44,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void quotesBetweenTabsAreTextWhereTheyQuoteNothing() throws IOException {
+  void strayQuotesInTabSeparatedFilesAreLiteral() throws IOException {
     assertThat(
             rows(
                 """
@@ -67,12 +67,12 @@ class CsvSourceTest {
   }
 
   @Test
-  void theHeaderMayBeginWithWhatExcelSaysOfTheSeparator() throws IOException {
+  void excelsSepLineMayPrecedeTheHeader() throws IOException {
     assertThat(rows("sep=;\ncode;url\na;http://x/\n")).containsExactly("line 3 a -> http://x/");
   }
 
   @Test
-  void quotesHoldSeparatorsLineEndsAndDoubledQuotes() throws IOException {
+  void quotedCellsMayContainSeparatorsLineBreaksAndDoubledQuotes() throws IOException {
     assertThat(
             rows("code,url,note\na,http://x/,\"1,\"\"2\"\"\r\n3\"\nb,http://y/,a \"word\" in it"))
         .containsExactly(
@@ -81,13 +81,13 @@ class CsvSourceTest {
   }
 
   @Test
-  void namesDifferInCaseBlanksAndDashesOnly() throws IOException {
+  void columnNamesIgnoreCaseSpacesAndDashes() throws IOException {
     assertThat(rows("Short Code,LONG_URL,Valid-Until\na,http://x/,2030-01-01 00:00\n"))
         .containsExactly("line 2 a -> http://x/ [until=2030-01-01T00:00:00Z]");
   }
 
   @Test
-  void columnsThatNobodyKnowsAreNamedOnce() throws IOException {
+  void unknownColumnsAreReportedOnce() throws IOException {
     assertThat(rows("id,code,colour,url\n7,a,red,http://x/\n8,b,blue,http://y/\n"))
         .containsExactly(
             "line 1 warning: ignored columns: \"id\", \"colour\"",
@@ -96,7 +96,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void columnsThatOnlyOurFilesHaveAreIgnoredInOthers() throws IOException {
+  void gotoSpecificColumnsAreIgnoredInOtherFiles() throws IOException {
     assertThat(rows("code,url,rules,version,visitsCounted\na,http://x/,some,2.1,?\n"))
         .containsExactly(
             "line 1 warning: ignored columns: \"rules\", \"version\", \"visitsCounted\"",
@@ -104,14 +104,14 @@ class CsvSourceTest {
   }
 
   @Test
-  void ofTwoColumnsForOneThingTheBetterNameCounts() throws IOException {
+  void theMoreSpecificOfTwoColumnsForAFieldWins() throws IOException {
     assertThat(rows("url,slug,longUrl,shortCode\nno,no,http://x/,a\n"))
         .containsExactly(
             "line 1 warning: ignored columns: \"url\", \"slug\"", "line 2 a -> http://x/");
   }
 
   @Test
-  void aFieldOfTheApiHasItsNameThere() throws IOException {
+  void apiFieldNamesAreAcceptedAsColumnNames() throws IOException {
     assertThat(
             rows(
                 "shortCode,longUrl,domain,title,note,tags,enabled,validSince,validUntil,forwardQuery,"
@@ -126,7 +126,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void codeAndDomainFollowFromAShortUrl() throws IOException {
+  void codeAndDomainAreDerivedFromAShortUrl() throws IOException {
     assertThat(
             rows(
                 """
@@ -149,7 +149,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void theShortUrlCountsWhereACodeBesideItDiffers() throws IOException {
+  void theShortUrlWinsOverAConflictingCode() throws IOException {
     assertThat(
             rows(
                 """
@@ -168,14 +168,14 @@ class CsvSourceTest {
   }
 
   @Test
-  void tagsStandBetweenCommasBarsOrSemicolons() throws IOException {
+  void tagsAreSeparatedByCommasPipesOrSemicolons() throws IOException {
     assertThat(rows("code,url,tags\na,u,\"p, q ,,r\"\nb,u,p|q r\nc,u,p;q\n"))
         .containsExactly(
             "line 2 a -> u [tags=p+q+r]", "line 3 b -> u [tags=p+q r]", "line 4 c -> u [tags=p+q]");
   }
 
   @Test
-  void aTimeWithoutZoneIsOfTheZoneThatIsGiven() throws IOException {
+  void aTimeWithoutAZoneUsesTheGivenZone() throws IOException {
     TextOptions tokyo = new TextOptions(Optional.empty(), ZoneId.of("Asia/Tokyo"));
 
     assertThat(rows("code,url,created\na,u,2024-01-01 09:00:00\n".getBytes(UTF_8), tokyo))
@@ -183,7 +183,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void aCellThatARedirectDoesNotNeedIsLeftOutAndNamed() throws IOException {
+  void anInvalidNonessentialCellIsIgnoredAndReported() throws IOException {
     assertThat(
             rows(
                 """
@@ -209,7 +209,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void aCellThatSaysWhoMayFollowALinkCostsTheRow() throws IOException {
+  void anInvalidCellThatRestrictsAccessRejectsTheRow() throws IOException {
     assertThat(
             rows(
                 """
@@ -227,7 +227,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void manyWordsMeanThatThereIsNoValue() throws IOException {
+  void commonNullPlaceholdersAreReadAsEmpty() throws IOException {
     for (String nothing :
         List.of("", " ", "-", "–", "N/A", "Never", "NULL", "\\N", "none", "NaN")) {
       assertThat(
@@ -257,7 +257,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void aFileThatWasPerhapsCutOffSaysSo() throws IOException {
+  void aPossiblyTruncatedFileGetsAWarning() throws IOException {
     assertThat(rows("code,url,title\na,http://a/,t\nb,http://exam"))
         .containsExactly(
             "line 2 a -> http://a/ [title=t]",
@@ -273,7 +273,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void charactersBehindAClosingQuoteCostOneRow() throws IOException {
+  void textAfterAClosingQuoteRejectsOnlyThatRow() throws IOException {
     assertThat(rows("code,url,title\na,u,\"t\"x\nb,u,\"t\"\n"))
         .containsExactly(
             "line 2 refused: unexpected text after the closing quote of a cell",
@@ -281,7 +281,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void aQuoteThatIsNeverClosedIsOneRowToTheEnd() throws IOException {
+  void anUnclosedQuoteMakesTheRestOfTheFileOneRow() throws IOException {
     assertThat(rows("code,url,title\na,u,t\nb,u,\"torn\nc,u,t\nd,u,t\n"))
         .containsExactly(
             "line 2 a -> u [title=t]",
@@ -292,7 +292,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void aRowOrCellBeyondItsBoundIsPassedOver() throws IOException {
+  void anOversizedRowOrCellIsSkipped() throws IOException {
     String longCell = "n".repeat(CellSplitter.MAX_CELL_CHARS);
 
     assertThat(
@@ -318,7 +318,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void noMoreOfARowIsKeptThanItsBound() throws IOException {
+  void aRowIsBufferedOnlyUpToTheLimit() throws IOException {
     String file = "\"" + "n\n".repeat(2 * CellSplitter.MAX_ROW_CHARS) + "\"";
     CsvTable rows =
         new CsvTable(
@@ -330,7 +330,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void bytesThatAreNoTextCostTheirRowOnly() throws IOException {
+  void undecodableBytesRejectOnlyTheirRow() throws IOException {
     byte[] file = "code,url,title\na,u,Gr?n\nb,u,😀\uFFFD\n".getBytes(UTF_8);
     file["code,url,title\na,u,Gr".length()] = (byte) 0xFC;
 
@@ -341,7 +341,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void theCharsetIsTheOneOfTheMarkOrTheOneThatIsGiven() throws IOException {
+  void aByteOrderMarkOverridesTheGivenCharset() throws IOException {
     String text = "code,url,title\na,u,Grüße\n";
     TextOptions latin =
         new TextOptions(Optional.of(Charset.forName("windows-1252")), ZoneOffset.UTC);
@@ -356,7 +356,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void aFileThatHeadsNoLinksSaysSo() throws IOException {
+  void aFileWithoutAUsableHeaderIsReported() throws IOException {
     assertThat(rows("name,age\nx,1\ny,2\n"))
         .containsExactly(
             "line 1 refused: no column found for the code (or short URL) and the target; line 1"
@@ -370,7 +370,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void aCsvIsKnownByItsHeader() throws IOException {
+  void aCsvIsRecognizedByItsHeader() throws IOException {
     assertThat(begins("Code;Destination\n")).isTrue();
     assertThat(begins("sep=,\nshort link,url")).isTrue();
     assertThat(begins("\"abc\",\"https://x/\",NULL,\"2024-02-01 12:00:00\",\"::1\",\"0\""))
@@ -392,7 +392,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void ourOwnIsKnownByItsHeader() throws IOException {
+  void aGotoExportIsRecognizedByItsHeader() throws IOException {
     String ours = "visitsCounted;hasPassword;longUrl;mine;shortCode\n";
 
     assertThat(isOurs(ours)).isTrue();
@@ -402,7 +402,7 @@ class CsvSourceTest {
   }
 
   @Test
-  void aWindowIsReadToItsEndAsAStream() throws IOException {
+  void aLookaheadBufferIsReadToTheEndAsAStream() throws IOException {
     String file = "code,url,note\n" + "a,u,\"long\n\"\n".repeat(20_000);
     LookaheadBuffer window =
         new LookaheadBuffer(

@@ -16,7 +16,7 @@ class FileKindTest {
   }
 
   @Test
-  void aDatabaseIsNamedWithTheCommandThatExportsItsTable() throws IOException {
+  void aDatabaseFileIsReportedWithTheCommandToExportItsTable() throws IOException {
     String command = "sqlite3 -header -csv DATABASE 'SELECT * FROM urls' > links.csv";
     assertThat(
             reason(
@@ -32,7 +32,7 @@ class FileKindTest {
   }
 
   @Test
-  void whatIsNoFileOfLinksIsNamed() throws IOException {
+  void unsupportedFileTypesAreIdentified() throws IOException {
     assertThat(reason("\u00D0\u00CF\u0011\u00E0\u00A1\u00B1\u001A\u00E1"))
         .contains("password-protected or old (.xls)");
     assertThat(reason("PK\3\4\24\0\0\0\0\0links.csv")).contains("a zip archive; extract it");
@@ -43,7 +43,7 @@ class FileKindTest {
   }
 
   @Test
-  void jsonWithoutLinksIsNamedWithItsMembers() throws IOException {
+  void jsonWithoutLinksIsReportedWithItsMemberNames() throws IOException {
     assertThat(reason("{\"users\":[{\"name\":\"a\"}],\"total\":1}"))
         .contains("JSON, but no fields were recognized", "\"users\", \"total\"");
   }

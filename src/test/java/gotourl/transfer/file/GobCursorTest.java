@@ -62,19 +62,19 @@ class GobCursorTest {
   }
 
   @Test
-  void numbersOfMoreThanEightBytesAreDamage() {
+  void numbersOfMoreThanEightBytesAreInvalid() {
     assertDamage(() -> cursor("f7000000000000000001").unsigned(), "longer than 8 bytes");
   }
 
   @Test
-  void textThatIsNotUtf8IsDamage() {
+  void textThatIsNotUtf8IsInvalid() {
     assertDamage(() -> cursor("02ff81").string(), "not valid UTF-8");
     assertDamage(() -> cursor("02c328").string(), "not valid UTF-8");
     assertDamage(() -> cursor("03eda080").string(), "not valid UTF-8");
   }
 
   @Test
-  void fieldsThatTheTypeDoesNotHaveAreDamage() {
+  void fieldsThatTheTypeDoesNotHaveAreInvalid() {
     assertDamage(() -> cursor("03").field(-1, 2), "does not define");
     assertDamage(() -> cursor("01").field(1, 2), "does not define");
     assertDamage(() -> cursor("f8ffffffffffffffff").field(0, 2), "does not define");

@@ -28,7 +28,7 @@ class GobSourceTest {
   private static final long SEED = Long.getLong("gotourl.seed", System.nanoTime());
 
   @Test
-  void oneLifeIsRead() throws IOException {
+  void readsAFileFromASingleRun() throws IOException {
     assertReads("one-life.gob", links(0, 10));
   }
 
@@ -56,13 +56,13 @@ class GobSourceTest {
   }
 
   @Test
-  void unknownFieldsOfEveryKindAreSteppedOver() throws IOException {
+  void unknownFieldsOfEveryKindAreSkipped() throws IOException {
     assertReads("grown.gob", links(0, 10));
     assertReads("any.gob", links(0, 6));
   }
 
   @Test
-  void valuesThatAreNoLinksAreNamedOneByOne() throws IOException {
+  void valuesThatAreNotLinksAreReportedIndividually() throws IOException {
     List<Row> rows = rows(bytes("visits.gob"));
 
     assertThat(links(rows)).isEqualTo(links(2, 4));
@@ -88,7 +88,7 @@ class GobSourceTest {
   }
 
   @Test
-  void aTornTailIsNamedWithItsPlace() throws IOException {
+  void aTornTailIsReportedWithItsPosition() throws IOException {
     List<Row> rows = rows(bytes("torn-tail.gob"));
 
     assertThat(links(rows)).isEqualTo(links(0, 29));
@@ -97,7 +97,7 @@ class GobSourceTest {
   }
 
   @Test
-  void aTornRecordInTheMiddleCostsOnlyItself() throws IOException {
+  void aTornRecordInTheMiddleAffectsNoOtherRecord() throws IOException {
     List<Row> rows = rows(bytes("torn-middle.gob"));
 
     assertThat(links(rows)).isEqualTo(plus(links(0, 9), links(10, 20)));
@@ -105,7 +105,7 @@ class GobSourceTest {
   }
 
   @Test
-  void aLifeTornAnywhereCostsOnlyItsTornMessage() throws IOException {
+  void aRunTruncatedAnywhereLosesOnlyItsTornMessage() throws IOException {
     byte[] one = bytes("one-life.gob");
     byte[] two = bytes("two-lives.gob");
     byte[] second = Arrays.copyOfRange(two, one.length, two.length);
@@ -130,7 +130,7 @@ class GobSourceTest {
   /** Every one of the 8 bits of every byte: at most two records differ, and none comes twice. */
   @Test
   @Tag("slow")
-  void aFlippedBitCostsOrAltersOnlyItsOwnMessage() throws IOException {
+  void aFlippedBitAffectsOnlyItsOwnMessage() throws IOException {
     byte[] three = bytes("three-lives.gob");
     List<String> original = links(0, 30);
     for (int bit = 0; bit < three.length * 8; bit++) {
@@ -150,7 +150,7 @@ class GobSourceTest {
   }
 
   @Test
-  void noBytesAtAllEndInAnExceptionOrWithoutEnd() throws IOException {
+  void randomDamageNeverCausesAnExceptionOrAnEndlessLoop() throws IOException {
     System.out.println("gotourl.seed=" + SEED);
     Random random = new Random(SEED);
     byte[] grown = bytes("grown.gob");
@@ -168,7 +168,7 @@ class GobSourceTest {
   }
 
   @Test
-  void aLengthBeyondTheBoundIsDamageAndReadingGoesOn() throws IOException {
+  void aLengthOverTheLimitIsReportedAndReadingContinues() throws IOException {
     byte[] life = bytes("one-life.gob");
     byte[] huge = HexFormat.of().parseHex("fc7fffffff");
     byte[] beyond = HexFormat.of().parseHex("fd100001");
@@ -181,7 +181,7 @@ class GobSourceTest {
   }
 
   @Test
-  void aTypeThatContainsItselfEndsInDamage() throws IOException {
+  void aRecursiveTypeIsReportedAsDamage() throws IOException {
     // Type 65 is a slice of type 65; its value is one element, which is one element, which is …
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     byte[] body = HexFormat.of().parseHex("ff81 02 01 02ff8200 01ff82 00 00".replace(" ", ""));

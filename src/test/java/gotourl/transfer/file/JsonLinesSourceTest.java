@@ -26,7 +26,7 @@ class JsonLinesSourceTest {
   }
 
   @Test
-  void theLastLineNeedsNoEnd() throws IOException {
+  void theLastLineNeedsNoNewline() throws IOException {
     assertThat(rows("\n\n {\"Key\":\"a\",\"URL\":\"u\"}")).containsExactly(read(3, "a", "u"));
   }
 
@@ -39,12 +39,12 @@ class JsonLinesSourceTest {
   }
 
   @Test
-  void theMarkBeforeUtf8IsPassedOver() throws IOException {
+  void aUtf8ByteOrderMarkIsSkipped() throws IOException {
     assertThat(rows("\uFEFF{\"Key\":\"a\",\"URL\":\"u\"}")).containsExactly(read(1, "a", "u"));
   }
 
   @Test
-  void escapesAreResolvedAndBracesInTextsAreText() throws IOException {
+  void escapesAreDecodedAndBracesInStringsAreLiteral() throws IOException {
     assertThat(rows("{\"Key\":\"\\u00fc}\\\"{\\\\\",\"URL\":\"http://x/?a=1\\u0026b\\u003c\"}"))
         .containsExactly(read(1, "ü}\"{\\", "http://x/?a=1&b<"));
   }
@@ -64,7 +64,7 @@ class JsonLinesSourceTest {
   }
 
   @Test
-  void doubledMembersAreRefused() throws IOException {
+  void duplicateMembersAreRefused() throws IOException {
     assertThat(
             rows(
                 "{\"Key\":\"a\",\"URL\":\"u\",\"Key\":\"b\"}\n{\"URL\":\"u\",\"URL\":\"u\",\"Key\":\"b\"}"))
@@ -72,7 +72,7 @@ class JsonLinesSourceTest {
   }
 
   @Test
-  void membersThatAreNoTextsAreRefused() throws IOException {
+  void nonStringMembersAreRefused() throws IOException {
     assertThat(
             rows(
                 "{\"Key\":7,\"URL\":\"u\"}{\"Key\":\"k\",\"URL\":[\"u\"]}{\"Key\":\"a\",\"URL\":\"u\"}"))
@@ -83,7 +83,7 @@ class JsonLinesSourceTest {
   }
 
   @Test
-  void aBadLineCostsOnlyItself() throws IOException {
+  void aBadLineAffectsNoOtherLine() throws IOException {
     List<Row> rows =
         rows(
             "{\"Key\":\"a\",\"URL\":\"u\"}\n"
@@ -102,7 +102,7 @@ class JsonLinesSourceTest {
   }
 
   @Test
-  void aLineBeyondTheBoundIsRefusedAndPassedOver() throws IOException {
+  void anOversizedLineIsRefusedAndSkipped() throws IOException {
     String tooLong =
         "{\"Key\":\"a\",\"URL\":\"" + "u".repeat(3 * JsonLinesSource.MAX_ROW_BYTES) + "\"}";
 
@@ -126,7 +126,7 @@ class JsonLinesSourceTest {
   }
 
   @Test
-  void noBytesAtAllEndInAnExceptionOrWithoutEnd() throws IOException {
+  void randomDamageNeverCausesAnExceptionOrAnEndlessLoop() throws IOException {
     System.out.println("gotourl.seed=" + SEED);
     Random random = new Random(SEED);
     byte[] whole =

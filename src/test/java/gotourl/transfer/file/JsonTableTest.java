@@ -24,7 +24,7 @@ class JsonTableTest {
   }
 
   @Test
-  void aListOfLinksIsFoundWhereverItStands() throws IOException {
+  void findsATopLevelOrNestedListOfLinks() throws IOException {
     List<String> expected =
         List.of(
             "a -> https://example.org/a [note=first, tags=x y+z]",
@@ -38,7 +38,7 @@ class JsonTableTest {
   }
 
   @Test
-  void membersOfInnerObjectsAreThoseOfTheLink() throws IOException {
+  void membersOfNestedObjectsAreReadAsLinkFields() throws IOException {
     assertThat(
             links(
                 """
@@ -62,7 +62,7 @@ class JsonTableTest {
   }
 
   @Test
-  void linksByAnyKeyComeAllHoweverManyThereAre() throws IOException {
+  void readsAllLinksOfALargeObjectWithArbitraryKeys() throws IOException {
     String json =
         IntStream.range(0, 5_000)
             .mapToObj(i ->
@@ -73,7 +73,7 @@ class JsonTableTest {
   }
 
   @Test
-  void tablesOfPandasComeInOrSayHowTheyWould() throws IOException {
+  void pandasTablesAreReadOrRefusedWithAdvice() throws IOException {
     String row = "{\"slug\":\"a\",\"url\":\"https://example.org/a\"}";
     List<String> expected = List.of("a -> https://example.org/a");
     assertThat(links("[" + row + "]")).isEqualTo(expected);
@@ -91,7 +91,7 @@ class JsonTableTest {
   }
 
   @Test
-  void theAnswerOfKuttsApiComesIn() throws IOException {
+  void readsAKuttApiResponse() throws IOException {
     assertThat(
             links(
                 """
@@ -106,7 +106,7 @@ class JsonTableTest {
   }
 
   @Test
-  void whatPythonAndPeopleWriteIsReadToo() throws IOException {
+  void acceptsCommentsNanFloatsAndTrailingCommas() throws IOException {
     assertThat(
             links(
                 """
@@ -121,7 +121,7 @@ class JsonTableTest {
   }
 
   @Test
-  void aDamagedLineCostsNoOther() throws IOException {
+  void aDamagedLineAffectsNoOtherLine() throws IOException {
     assertThat(
             AnyFile.rows(
                 """
@@ -139,7 +139,7 @@ class JsonTableTest {
   }
 
   @Test
-  void ofADocumentThatIsCutOffTheLinksBeforeTheCutComeIn() throws IOException {
+  void aTruncatedDocumentYieldsTheLinksBeforeTheCut() throws IOException {
     assertThat(AnyFile.rows(TWO.substring(0, TWO.length() - 20)))
         .containsExactly(
             "line 1 a -> https://example.org/a [note=first, tags=x y+z]",
@@ -147,7 +147,7 @@ class JsonTableTest {
   }
 
   @Test
-  void valuesThatAreTooDeepAreNamedInPlainWords() throws IOException {
+  void tooDeeplyNestedValuesGetAClearError() throws IOException {
     String deep = "[".repeat(100) + "]".repeat(100);
     assertThat(
             AnyFile.rows(
@@ -161,7 +161,7 @@ class JsonTableTest {
   }
 
   @Test
-  void linksOfOurApiComeAsTheyAreFromADocumentAndFromLines() throws IOException {
+  void readsGotoApiLinksFromADocumentOrJsonLines() throws IOException {
     String rules =
         "[{\"longUrl\":\"https://example.org/ios\",\"conditions\":[{\"type\":\"device\",\"value\":\"ios\"}]}]";
     String link =
@@ -194,7 +194,7 @@ class JsonTableTest {
   }
 
   @Test
-  void linesOfOurFormAreNotTakenForOthersThoughEachHasAFault() throws IOException {
+  void gotoJsonLinesAreRecognizedEvenIfEveryLineIsInvalid() throws IOException {
     String line =
         "{\"shortCode\":\"a\",\"longUrl\":\"https://a.test\",\"createdAt\":\"2024-01-01 10:00\"}\n";
     assertThat(AnyFile.rows(line.repeat(2)))
@@ -204,7 +204,7 @@ class JsonTableTest {
   }
 
   @Test
-  void manyLinksOnOneLineComeAll() throws IOException {
+  void readsManyLinksOnOneLine() throws IOException {
     String json =
         IntStream.range(0, 20_000)
             .mapToObj(i -> "{\"slug\":\"c" + i + "\",\"url\":\"https://example.org/" + i + "\"}")

@@ -72,7 +72,7 @@ class NumberedColumnsTest {
   }
 
   @Test
-  void aKnownHeaderGivesTheOtherColumnsAndRowsAboveItAreNamed() throws IOException {
+  void aKnownHeaderMapsTheOtherColumnsAndRowsAboveItAreReported() throws IOException {
     assertThat(rows("Links\nWord,URL,Title\na,/inside,A\nb,https://b.test/,B\n"))
         .containsExactly(
             "line 1 warning: the row \"Links\" was skipped because it is above the header at line"
@@ -82,7 +82,7 @@ class NumberedColumnsTest {
   }
 
   @Test
-  void aHeaderGivesTheOtherColumnsWhateverItCallsTheTarget() throws IOException {
+  void aHeaderMapsTheOtherColumnsRegardlessOfTheTargetColumnName() throws IOException {
     for (String name : List.of("Ziel/URL", "Ziel: URL", "Ziel (https://…)", "2. Ziel", "*", "")) {
       List<String> rows = rows("Kurz," + name + ",Expires\na,https://a.test/,2020-01-01 12:00\n");
 
@@ -99,7 +99,7 @@ class NumberedColumnsTest {
   }
 
   @Test
-  void aRowThatMayBeAHeaderIsNamed() throws IOException {
+  void aRowThatLooksLikeAHeaderIsReported() throws IOException {
     assertThat(rows("key,expired\nb,https://b.test/\n"))
         .containsExactly(
             "line 1 warning: the row \"key\" was skipped because it looks like a header",
@@ -117,7 +117,7 @@ class NumberedColumnsTest {
   }
 
   @Test
-  void aLinkAboveAHeaderIsNamedWithoutTheOptionToo() throws IOException {
+  void aLinkAboveAHeaderIsReportedEvenWithoutTheOption() throws IOException {
     assertThat(AnyFile.rows("Our links\na,https://a.test/\nCode,URL\nb,https://b.test/\n"))
         .containsExactly(
             "line 2 warning: the row \"a\" was skipped because it is above the header at line 3",
@@ -126,7 +126,7 @@ class NumberedColumnsTest {
 
   @Test
   @Tag("slow")
-  void everyRowThatIsNotBlankIsReadRefusedOrNamed() throws IOException {
+  void everyNonBlankRowIsReadRefusedOrReported() throws IOException {
     Random random = new Random(Seed.next("NumberedColumnsTest"));
     for (int round = 0; round < Seed.rounds(150, 5_000); round++) {
       String separator = pick(random, ",", ";", "\t", "|", " ");

@@ -23,7 +23,7 @@ class ReadAheadTest {
   }
 
   @Test
-  void rowsComeInTheirOrderToTheLast() throws IOException {
+  void allRowsArriveInOrder() throws IOException {
     try (ReadAhead ahead = new ReadAhead(source(10_000, new AtomicLong()))) {
       for (long i = 1; i <= 10_000; i++) {
         assertThat(Objects.requireNonNull(ahead.next()).position().number()).isEqualTo(i);
@@ -34,7 +34,7 @@ class ReadAheadTest {
   }
 
   @Test
-  void aFailureComesBehindTheRowsBeforeIt() throws IOException {
+  void aFailureIsThrownAfterThePrecedingRows() throws IOException {
     AtomicLong read = new AtomicLong();
     Source failing =
         () -> {
@@ -52,7 +52,7 @@ class ReadAheadTest {
   }
 
   @Test
-  void aDefectOfASourceIsNotSwallowed() {
+  void aRuntimeExceptionOfTheSourceIsNotSwallowed() {
     try (ReadAhead ahead =
         new ReadAhead(() -> {
           throw new IllegalStateException("a defect");
@@ -62,7 +62,7 @@ class ReadAheadTest {
   }
 
   @Test
-  void nobodyReadsOnOnceItIsClosed() throws Exception {
+  void closingStopsReading() throws Exception {
     AtomicLong read = new AtomicLong();
     ReadAhead ahead = new ReadAhead(source(Long.MAX_VALUE - 1, read));
     var _ = ahead.next();

@@ -44,7 +44,7 @@ class SiteConfigImportTest {
   }
 
   @Test
-  void eachVercelRuleThatIsNoLinkIsRefusedOnItsOwn() throws IOException {
+  void eachVercelRuleThatIsNotALinkIsRefusedIndividually() throws IOException {
     String json =
         """
         {"rewrites": [{"source": "/a", "destination": "https://x.test/"}],
@@ -103,7 +103,7 @@ class SiteConfigImportTest {
   }
 
   @Test
-  void eachNetlifyRuleThatIsNoLinkIsRefusedOnItsOwn() throws IOException {
+  void eachNetlifyRuleThatIsNotALinkIsRefusedIndividually() throws IOException {
     String toml =
         """
         [[redirects]]

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class TableFilesTest {
 
   @Test
-  void bitlysExportBringsTheBackHalvesThatPeopleChose() throws IOException {
+  void importsTheCustomBackHalvesOfABitlyExport() throws IOException {
     assertThat(
             rows(
                 """
@@ -78,7 +78,7 @@ class TableFilesTest {
   }
 
   @Test
-  void theTablesOfOtherServersComeInWithTheirDeadLinksDisabled() throws IOException {
+  void inactiveLinksInTablesOfOtherServersAreImportedAsDisabled() throws IOException {
     assertThat(
             links(
                 """
@@ -127,7 +127,7 @@ class TableFilesTest {
   }
 
   @Test
-  void linksThatAreNotFollowedInTheirSourceAreSkippedByChoice() throws IOException {
+  void inactiveLinksCanBeSkipped() throws IOException {
     TableOptions skip = new TableOptions(Map.of(), Optional.empty(), TableOptions.Inactive.SKIP);
 
     assertThat(rows("code,url,status\na,http://a/,live\nb,http://b/,deleted\n", skip))
@@ -137,7 +137,7 @@ class TableFilesTest {
   }
 
   @Test
-  void tablesWithoutAHeaderAreKnownByTheirCells() throws IOException {
+  void tablesWithoutAHeaderAreRecognizedByTheirCells() throws IOException {
     assertThat(
             links(
                 "https://example.com/1,one,First,2030-01-01,,me@example.com,301\nhttps://x.test,,\n"))
@@ -172,7 +172,7 @@ class TableFilesTest {
   }
 
   @Test
-  void longRowsWithoutAHeaderAreKnownByTheOnesThatAreWhole() throws IOException {
+  void aHeaderlessTableWithLongRowsIsRecognizedByItsCompleteRows() throws IOException {
     String table = ("one;https://example.com/" + "x".repeat(6_000) + ";First\n").repeat(10);
 
     byte[] head = table.substring(0, CsvSource.LOOKAHEAD_BYTES).getBytes(UTF_8);
@@ -181,7 +181,7 @@ class TableFilesTest {
   }
 
   @Test
-  void headersOfPeopleAreKnownAlsoBelowATitle() throws IOException {
+  void handwrittenHeadersAreRecognizedEvenBelowATitle() throws IOException {
     for (String header :
         List.of(
             "Kurzlink;Ziel",
@@ -204,7 +204,7 @@ class TableFilesTest {
   }
 
   @Test
-  void theSourceOfACampaignIsNoCode() throws IOException {
+  void aCampaignSourceColumnIsNotMistakenForTheCode() throws IOException {
     assertThat(
             links(
                 "Source,Medium,URL,Short URL\nmail,email,http://a/,bit.ly/x\nmail,email,http://b/,\n"))
@@ -237,7 +237,7 @@ class TableFilesTest {
   }
 
   @Test
-  void aListOfColumnsThatSaysNothingIsRefused() {
+  void anInvalidColumnMappingIsRefused() {
     for (String list : List.of("code", "code=", "=Alias", "colour=Red", "code=A,shortCode=B")) {
       assertThatThrownBy(() -> TableOptions.columns(list))
           .as(list)
@@ -248,7 +248,7 @@ class TableFilesTest {
   }
 
   @Test
-  void oneDateSettlesTheOrderForAll() throws IOException {
+  void oneUnambiguousDateDeterminesTheDateOrder() throws IOException {
     assertThat(
             links("code,url,created,expires\na,u,1/2/2024,\nb,u,,3/4/2030\nc,u,5/31/2024 14:05,\n"))
         .containsExactly(
@@ -258,7 +258,7 @@ class TableFilesTest {
   }
 
   @Test
-  void rowsThatWaitForTheOrderOfDatesStayAsTheyAre() throws IOException {
+  void rowsBufferedUntilTheDateOrderIsKnownAreUnchanged() throws IOException {
     String table =
         "code,url,created\n"
             + "a,u,1/2/2024\n".repeat(30)
@@ -274,7 +274,7 @@ class TableFilesTest {
   }
 
   @Test
-  void datesThatStayAmbiguousAreAskedFor() throws IOException {
+  void ambiguousDatesRequireTheDatesFlag() throws IOException {
     String table = "code,url,created\na,u,2024-02-01\nb,u,1/2/2024\nc,u,3/3/2024\n";
 
     assertThatThrownBy(() -> rows(table))
@@ -287,14 +287,14 @@ class TableFilesTest {
   }
 
   @Test
-  void invisibleCharactersAroundACellAreNoPartOfIt() throws IOException {
+  void invisibleCharactersAroundACellAreTrimmed() throws IOException {
     assertThat(
             links("\u200Bcode,url\u00A0\n\u00A0a,http://a/\u200B\nb\u2060,\uFEFFhttp://b/\u3000\n"))
         .containsExactly("a -> http://a/", "b -> http://b/");
   }
 
   @Test
-  void aShortUrlInTheColumnOfTheCodeStandsForItsCode() throws IOException {
+  void aShortUrlInTheCodeColumnIsReducedToItsCode() throws IOException {
     assertThat(
             links(
                 "code,url\nbit.ly/one,http://1/\nhttps://s.test/two,http://2/\nv1.2/x,http://3/\n"))

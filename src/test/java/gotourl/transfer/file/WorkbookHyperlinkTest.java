@@ -49,7 +49,7 @@ class WorkbookHyperlinkTest {
   }
 
   @Test
-  void aCellThatShowsAnotherUrlIsNamed() throws IOException {
+  void aCellThatShowsAnotherUrlIsReported() throws IOException {
     assertThat(target(new Linked("https://example.org/new", "https://example.org/old")))
         .containsExactly(
             "line 2 warning: code \"a\": longUrl shows \"https://example.org/new\", but its"
@@ -61,7 +61,7 @@ class WorkbookHyperlinkTest {
   }
 
   @Test
-  void aCellThatShowsAnotherUrlWithoutHttpIsNamed() throws IOException {
+  void aCellThatShowsAnotherUrlWithoutHttpIsReported() throws IOException {
     String url = "https://example.org/a?v=1&w=2";
 
     for (String shown :
@@ -187,7 +187,7 @@ class WorkbookHyperlinkTest {
   }
 
   @Test
-  void rowsThatWaitForTheOrderOfDatesKeepTheirHyperlinksAndFormats() throws IOException {
+  void rowsBufferedUntilTheDateOrderIsKnownKeepTheirHyperlinksAndFormats() throws IOException {
     Xlsx workbook =
         new Xlsx()
             .sheet(

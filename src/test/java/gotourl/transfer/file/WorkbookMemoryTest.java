@@ -36,7 +36,7 @@ class WorkbookMemoryTest {
   }
 
   @Test
-  void aHugeCellOrRowCostsOnlyThatRow() throws IOException {
+  void aHugeCellOrRowAffectsOnlyThatRow() throws IOException {
     String huge = "x".repeat(1 << 20);
     Object[] wide = new Object[5];
     Arrays.fill(wide, "x".repeat(60_000));

@@ -35,7 +35,7 @@ class WorkbookSourceTest {
   }
 
   @Test
-  void cellsComeAsTheirOwnerSeesThem() throws IOException {
+  void cellsAreReadAsTheyAreDisplayed() throws IOException {
     byte[] file =
         new Xlsx()
             .sheet(
@@ -65,7 +65,7 @@ class WorkbookSourceTest {
   }
 
   @Test
-  void daysOfAnOldMacAreCountedFrom1904() throws IOException {
+  void supportsThe1904DateSystem() throws IOException {
     byte[] file =
         new Xlsx()
             .from1904()
@@ -80,7 +80,7 @@ class WorkbookSourceTest {
   }
 
   @Test
-  void theFirstSheetWithLinksIsReadAndTheOthersAreNamed() throws IOException {
+  void theFirstSheetWithLinksIsReadAndTheOthersAreReported() throws IOException {
     byte[] file =
         new Xlsx()
             .sheet("Read & me", row("Please do not edit"))
@@ -201,7 +201,7 @@ class WorkbookSourceTest {
   /** The platform's XML parser counts each reference to a character, up to a limit. */
   @Test
   @Tag("slow")
-  void manyLinksWithManyParametersComeAll() throws IOException {
+  void readsManyLinksWithManyParameters() throws IOException {
     Object[][] rows = new Object[30_001][];
     rows[0] = row("Code", "URL");
     for (int i = 1; i < rows.length; i++) {
@@ -215,7 +215,7 @@ class WorkbookSourceTest {
   }
 
   @Test
-  void noTemporaryFileStaysBehindThoughNobodyReadsToTheEnd() throws Exception {
+  void noTemporaryFileRemainsEvenIfReadingStopsEarly() throws Exception {
     byte[] file = new Xlsx().sheet("A", row("Code", "URL"), row("a", "https://a.test")).bytes();
     String json = "[{\"slug\":\"a\",\"url\":\"https://a.test\"}]";
     List<Path> ofOtherProcesses = copies();
@@ -246,7 +246,7 @@ class WorkbookSourceTest {
 
   @Test
   @Tag("slow")
-  void aDamagedWorkbookIsAnErrorThatSaysSo() throws IOException {
+  void aDamagedWorkbookGivesAClearError() throws IOException {
     byte[] file =
         new Xlsx().sheet("Links", row("Code", "URL"), row("a", "https://example.org/a")).bytes();
     Random random = new Random(Seed.next("WorkbookSourceTest"));

@@ -90,7 +90,7 @@ class WorkbookValueTest {
           yyyy              | -1                  | -1
           General           | 1234567890123456789 | 1234567890123460000
           """)
-  void aFormatThatCannotBeReproducedIsNamed(String format, String number, String value)
+  void aFormatThatCannotBeReproducedIsReported(String format, String number, String value)
       throws IOException {
     assertThat(code(format, number))
         .containsExactly(
@@ -140,7 +140,7 @@ class WorkbookValueTest {
   }
 
   @Test
-  void anErrorIsLeftOutOrCostsTheRow() throws IOException {
+  void anErrorCellIsIgnoredOrRejectsTheRow() throws IOException {
     Xlsx workbook =
         new Xlsx()
             .sheet(

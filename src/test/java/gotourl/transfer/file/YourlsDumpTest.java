@@ -19,7 +19,7 @@ class YourlsDumpTest {
   private static final String ROW = "'2024-02-01 12:00:00','192.0.2.7',0)";
 
   @Test
-  void aDumpOfMysqldump() throws IOException {
+  void readsAMysqldumpDump() throws IOException {
     assertThat(file("mysqldump.sql"))
         .containsExactly(
             "line 36 abc -> https://example.com/?a=1&b=2 [title=It's \\\"a\\\" title, visits=12,"
@@ -31,7 +31,7 @@ class YourlsDumpTest {
   }
 
   @Test
-  void aDumpOfPhpMyAdmin() throws IOException {
+  void readsAPhpMyAdminDump() throws IOException {
     assertThat(file("phpmyadmin.sql"))
         .containsExactly(
             "line 19 yourls -> https://yourls.org/ [title=YOURLS: Your Own URL Shortener, visits=5,"
@@ -43,7 +43,7 @@ class YourlsDumpTest {
   }
 
   @Test
-  void aDamagedDumpOfMariadb() throws IOException {
+  void readsADamagedMariadbDump() throws IOException {
     assertThat(file("mariadb-damaged.sql"))
         .containsExactly(
             "line 12 a -> https://example.com/a [title=Grüße, visits=1, created=2024-02-01T12:00:00Z]",
@@ -60,13 +60,13 @@ class YourlsDumpTest {
   }
 
   @Test
-  void noAddressOfAnybodyIsTold() throws IOException {
+  void ipAddressesAreNeverReported() throws IOException {
     assertThat(file("mysqldump.sql").toString() + file("phpmyadmin.sql"))
         .doesNotContain("192.0.2.7", "2001:db8");
   }
 
   @Test
-  void columnsAreInTheOrderOfTheTableOfTheStatementOrElseTheUsual() throws IOException {
+  void columnOrderComesFromTheStatementTheTableOrTheDefault() throws IOException {
     assertThat(
             rows(
                 "CREATE TABLE x_url (url text, `clicks` int, \"keyword\" varchar(9), PRIMARY KEY (keyword));\n"
@@ -82,7 +82,7 @@ class YourlsDumpTest {
   }
 
   @Test
-  void otherTablesArePassedOver() throws IOException {
+  void otherTablesAreSkipped() throws IOException {
     assertThat(
             rows(
                 """
@@ -95,7 +95,7 @@ class YourlsDumpTest {
   }
 
   @Test
-  void escapesAreThoseOfMysql() throws IOException {
+  void decodesMysqlEscapes() throws IOException {
     assertThat(
             rows(
                 "INSERT INTO yourls_url (keyword,url,title) VALUES"
@@ -107,7 +107,7 @@ class YourlsDumpTest {
   }
 
   @Test
-  void timesAreOfTheZoneOfTheDumpOrOfTheOneThatIsGiven() throws IOException {
+  void timesUseTheZoneOfTheDumpOrElseTheGivenZone() throws IOException {
     TextOptions tokyo = new TextOptions(Optional.empty(), ZoneId.of("Asia/Tokyo"));
     String row = "INSERT INTO yourls_url VALUES ('a','u',''," + ROW + ";";
 
@@ -121,7 +121,7 @@ class YourlsDumpTest {
   }
 
   @Test
-  void commentsArePassedOverWhereverTheyStand() throws IOException {
+  void commentsAreSkippedAnywhere() throws IOException {
     assertThat(
             rows(
                 "# (\n-- '\n/* ; ' */ INSERT /* x */ INTO yourls_url (keyword, -- '\n url) VALUES"
@@ -135,13 +135,13 @@ class YourlsDumpTest {
   }
 
   @Test
-  void whatAServerExecutesInAStatementOfItsOwnIsRead() throws IOException {
+  void aStatementInAnExecutableCommentIsRead() throws IOException {
     assertThat(rows("/*!50000 INSERT INTO yourls_url (keyword,url) VALUES ('a','u') */;"))
         .containsExactly("line 1 a -> u");
   }
 
   @Test
-  void damageInAColumnThatIsPassedOverCostsNothing() throws IOException {
+  void anOversizedValueInASkippedColumnIsHarmless() throws IOException {
     String agent = "x".repeat(SqlTokens.MAX_TEXT_CHARS + 1);
 
     assertThat(rows("INSERT INTO yourls_url (keyword,agent,url) VALUES ('a','" + agent + "','u');"))
@@ -149,7 +149,7 @@ class YourlsDumpTest {
   }
 
   @Test
-  void damageCostsTheRestOfItsLine() throws IOException {
+  void aSyntaxErrorSkipsTheRestOfItsLine() throws IOException {
     assertThat(
             rows(
                 """
@@ -163,7 +163,7 @@ class YourlsDumpTest {
   }
 
   @Test
-  void damageOverLinesSaysHowFarItGoes() throws IOException {
+  void multilineDamageReportsTheLastSkippedLine() throws IOException {
     assertThat(
             rows(
                 """
@@ -182,7 +182,7 @@ class YourlsDumpTest {
   }
 
   @Test
-  void aTextBeyondItsBoundCostsItsRow() throws IOException {
+  void anOversizedStringRejectsItsRow() throws IOException {
     String title = "t".repeat(SqlTokens.MAX_TEXT_CHARS + 1);
 
     assertThat(
@@ -196,7 +196,7 @@ class YourlsDumpTest {
   }
 
   @Test
-  void aDumpThatEndsTooEarlySaysSoOnce() throws IOException {
+  void aTruncatedDumpIsReportedOnce() throws IOException {
     assertThat(rows("INSERT INTO yourls_url (keyword,url) VALUES ('a','u'),"))
         .containsExactly(
             "line 1 a -> u", "line 1 refused: the dump ends in the middle of a statement");
@@ -212,14 +212,14 @@ class YourlsDumpTest {
   }
 
   @Test
-  void aDumpWithoutLinksSaysSo() throws IOException {
+  void aDumpWithoutLinksIsReported() throws IOException {
     assertThat(rows("CREATE TABLE t (id int);\nINSERT INTO t VALUES (1);\n"))
         .containsExactly("line 1 refused: the dump has no YOURLS links table");
     assertThat(rows("CREATE TABLE yourls_url (keyword int, url text);\n")).isEmpty();
   }
 
   @Test
-  void aDumpIsKnownByItsFirstStatement() throws IOException {
+  void aDumpIsRecognizedByItsFirstStatement() throws IOException {
     for (String dump :
         List.of(
             "-- MySQL dump 10.13\n\n/*!40101 SET NAMES utf8 */;\n",

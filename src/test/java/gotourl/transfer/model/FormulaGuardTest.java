@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class FormulaGuardTest {
 
   @Test
-  void whatBeginsLikeAFormulaGetsAnApostrophe() {
+  void textThatStartsLikeAFormulaGetsAnApostrophe() {
     for (String text :
         List.of("=1+1", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", "\n=1", "'x", "＝1")) {
       assertThat(FormulaGuard.on(text)).isEqualTo("'" + text);
@@ -16,14 +16,14 @@ class FormulaGuardTest {
   }
 
   @Test
-  void everythingElseStaysAsItIs() {
+  void otherTextIsUnchanged() {
     for (String text : List.of("", "a", "a=1", " =1", "https://x/", "1", "\"=1")) {
       assertThat(FormulaGuard.on(text)).isEqualTo(text);
     }
   }
 
   @Test
-  void takingItAwayGivesBackEveryText() {
+  void removingTheGuardRestoresAnyText() {
     String signs = "=+-@\t\r\n'＝＋－＠a ";
     for (int i = 0; i < signs.length(); i++) {
       for (int j = 0; j < signs.length(); j++) {
@@ -36,7 +36,7 @@ class FormulaGuardTest {
   }
 
   @Test
-  void anApostropheThatSomebodyTypedStays() {
+  void anApostropheThatIsPartOfTheTextIsKept() {
     assertThat(FormulaGuard.off("'tis")).isEqualTo("'tis");
     assertThat(FormulaGuard.off("'")).isEqualTo("'");
   }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class IsoTimeTest {
 
   @Test
-  void anyTimeIsReadAsThePlatformReadsIt() {
+  void parsesTimesLikeTheJdk() {
     Random random = new Random(Seed.next("IsoTimeTest"));
     for (int i = 0; i < 20_000; i++) {
       Instant time = Instant.ofEpochMilli(random.nextLong(253_402_300_800_000L));
@@ -51,7 +51,7 @@ class IsoTimeTest {
         "2024-01-01T00:00:0xZ",
         "2024-01-01T00:00:00.12xZ"
       })
-  void whatIsNoTimeIsNone(String text) {
+  void invalidTimesAreRejected(String text) {
     assertThatThrownBy(() -> IsoTime.parse(text)).isInstanceOf(DateTimeException.class);
   }
 }

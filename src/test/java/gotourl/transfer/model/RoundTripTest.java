@@ -208,7 +208,7 @@ class RoundTripTest {
   }
 
   @Test
-  void whatIsSensitiveMakesTheSameServerAgain() throws IOException {
+  void aSensitiveExportRecreatesTheServer() throws IOException {
     Server first = full();
     byte[] export = first.export(true);
     Server second = new Server();
@@ -230,7 +230,7 @@ class RoundTripTest {
   }
 
   @Test
-  void whatIsNotSensitiveComesBackTheSame() throws IOException {
+  void anOrdinaryExportSurvivesARoundTrip() throws IOException {
     Server first = full();
     first.store.remove(
         key(
@@ -252,7 +252,7 @@ class RoundTripTest {
 
   /** Nobody's secret came along, and who gets one later has made none of these links. */
   @Test
-  void nobodyIsGivenTheNumberOfAnAuthorWhoStayedBehind() throws IOException {
+  void theNumbersOfAuthorsWhoWereNotExportedAreNotReused() throws IOException {
     byte[] export = madeBy(2, 7).export(false);
     Server second = new Server();
 
@@ -269,7 +269,7 @@ class RoundTripTest {
   }
 
   @Test
-  void noneIsGivenLinksWhoHasTheNumberOfAnotherServersAuthor() throws IOException {
+  void importedLinksAreNotAttributedToALocalAuthorWithTheSameNumber() throws IOException {
     Server second = new Server();
     second.credentials.replaceAdminSecret(
         new NewCredential("admin", Set.of(Scope.ADMIN), CredentialLimits.NONE, null), hash(9));
@@ -298,7 +298,7 @@ class RoundTripTest {
   }
 
   @Test
-  void aLinkWhosePasswordIsNotInTheExportStaysOutside() throws IOException {
+  void aLinkWhosePasswordIsNotInTheExportIsRefused() throws IOException {
     Server second = new Server();
 
     Report report = bringIn(second, full().export(false));
@@ -312,7 +312,7 @@ class RoundTripTest {
   }
 
   @Test
-  void theSameExportTwiceChangesNothing() throws IOException {
+  void importingTheSameExportTwiceChangesNothing() throws IOException {
     byte[] export = full().export(true);
     Server second = new Server();
     bringIn(second, export);
@@ -327,7 +327,7 @@ class RoundTripTest {
   /** As after a kill in the middle: whatever of it was saved, the same again makes it whole. */
   @Test
   @Tag("slow")
-  void anExportCutAnywhereIsMadeWholeByTheSameAgain() throws IOException {
+  void importingAFullExportCompletesATruncatedOne() throws IOException {
     byte[] export = full().export(true);
     int cuts = Seed.rounds(300, export.length);
     for (int round = 0; round < cuts; round++) {
@@ -340,7 +340,7 @@ class RoundTripTest {
   }
 
   @Test
-  void aTornExportIsNamed() throws IOException {
+  void aTruncatedExportIsReported() throws IOException {
     byte[] export = full().export(true);
     String whole = new String(export, StandardCharsets.UTF_8);
     String torn = whole.substring(0, whole.indexOf("{\"type\":\"end\""));
@@ -368,7 +368,7 @@ class RoundTripTest {
   }
 
   @Test
-  void aRevokedSecretDoesNotComeBack() throws IOException {
+  void aRevokedApiKeyIsNotRestored() throws IOException {
     byte[] export = full().export(true);
     Server second = new Server();
     bringIn(second, export);
@@ -384,7 +384,7 @@ class RoundTripTest {
   }
 
   @Test
-  void aServerThatHasGivenOutCodesKeepsItsSecretAndSaysSo() throws IOException {
+  void aServerThatHasGeneratedCodesKeepsItsSecretAndReportsIt() throws IOException {
     Server second = new Server();
     second.store.claim(7, 0, 1);
     byte[] other = second.store.secret();
@@ -399,7 +399,7 @@ class RoundTripTest {
   }
 
   @Test
-  void aServerThatTellsCasesApartTakesNoneOfOneThatDoesNot() {
+  void aCaseSensitiveServerRefusesACaseInsensitiveExport() {
     String export = "{\"type\":\"export\",\"format\":1,\"caseSensitive\":false}\n";
     org.assertj.core.api.Assertions.assertThatThrownBy(
             () -> bringIn(new Server(), export.getBytes(StandardCharsets.UTF_8)))
@@ -408,7 +408,7 @@ class RoundTripTest {
   }
 
   @Test
-  void aMemberThatIsNotKnownMakesItsRowNone() throws IOException {
+  void anUnknownFieldRejectsItsRow() throws IOException {
     Server second = new Server();
     bringIn(
         second,

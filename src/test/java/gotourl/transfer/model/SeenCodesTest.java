@@ -12,7 +12,7 @@ class SeenCodesTest {
   private final SeenCodes seen = new SeenCodes();
 
   @Test
-  void aCodeIsMetOnceAndThenKnown() {
+  void aRepeatedCodeReturnsTheHashOfItsFirstTarget() {
     for (int i = 0; i < 100_000; i++) {
       assertThat(seen.add(key("c" + i), "http://a/" + i)).isEmpty();
     }
@@ -24,7 +24,7 @@ class SeenCodesTest {
 
   @Test
   @Tag("slow")
-  void beyondItsBoundNothingMoreIsRemembered() {
+  void codesOverTheLimitAreNotRemembered() {
     for (int i = 0; i < SeenCodes.MAX_CODES; i++) {
       var _ = seen.add(key("c" + i), "http://a/");
     }

@@ -55,7 +55,7 @@ class SourceTimeTest {
   }
 
   @Test
-  void aTimeWithoutZoneIsThatOfTheClockThatWroteIt() throws InvalidRowException {
+  void aTimeWithoutAZoneUsesTheZoneOfTheSource() throws InvalidRowException {
     assertThat(at("2024-02-01 12:00:00")).isEqualTo("2024-02-01T11:00:00Z");
     assertThat(at("2024-07-01T12:00")).isEqualTo("2024-07-01T10:00:00Z");
     assertThat(SourceTime.read("2024-02-01 12:00:00", ZoneOffset.UTC))
@@ -63,7 +63,7 @@ class SourceTimeTest {
   }
 
   @Test
-  void aDayAloneIsItsBeginning() throws InvalidRowException {
+  void aDateWithoutATimeMeansTheStartOfTheDay() throws InvalidRowException {
     assertThat(at("2024-02-01")).isEqualTo("2024-01-31T23:00:00Z");
   }
 
@@ -81,20 +81,20 @@ class SourceTimeTest {
   }
 
   @Test
-  void theDatesOfMailAndHttpAreRead() throws InvalidRowException {
+  void emailAndHttpDatesAreRead() throws InvalidRowException {
     assertThat(at("Thu, 01 Feb 2024 12:00:00 GMT")).isEqualTo("2024-02-01T12:00:00Z");
     assertThat(at("Thu, 1 Feb 2024 12:00:00 +0200")).isEqualTo("2024-02-01T10:00:00Z");
   }
 
   @Test
-  void nothingAndZeroAreNoTime() throws InvalidRowException {
+  void emptyAndZeroValuesMeanNoTime() throws InvalidRowException {
     for (String nothing : new String[] {"", "  ", "0", "0000-00-00", "0000-00-00 00:00:00"}) {
       assertThat(SourceTime.read(nothing, BERLIN)).as(nothing).isEmpty();
     }
   }
 
   @Test
-  void aDateThatMayBeTwoDaysIsRefusedWithoutItsOrder() throws InvalidRowException {
+  void anAmbiguousDateIsRefusedWithoutADateOrder() throws InvalidRowException {
     for (String date : new String[] {"01/02/2024", "01-02-24", "1/2/2024"}) {
       refused(
           date,
@@ -107,7 +107,7 @@ class SourceTimeTest {
   }
 
   @Test
-  void aDateThatSaysItsOrderIsRead() throws InvalidRowException {
+  void anUnambiguousDateIsRead() throws InvalidRowException {
     for (String date :
         new String[] {
           "1/31/2024 14:05",
@@ -149,13 +149,13 @@ class SourceTimeTest {
   }
 
   @Test
-  void theDaysOfExcelAreRead() throws InvalidRowException {
+  void excelSerialDatesAreRead() throws InvalidRowException {
     assertThat(at("45323")).isEqualTo("2024-01-31T23:00:00Z");
     assertThat(at("45323.5")).isEqualTo("2024-02-01T11:00:00Z");
   }
 
   @Test
-  void whatIsNoTimeIsRefused() {
+  void invalidTimesAreRefused() {
     for (String text :
         new String[] {
           "yesterday",
@@ -186,7 +186,7 @@ class SourceTimeTest {
   }
 
   @Test
-  void timesBeforeAndBeyondThoseOfLinksAreRefused() {
+  void timesOutsideTheSupportedRangeAreRefused() {
     refused("1969-12-31T23:59:59Z", "is not between 1970 and 9999");
     refused("0001-01-01 00:00:00", "is not between 1970 and 9999");
   }

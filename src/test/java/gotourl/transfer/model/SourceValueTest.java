@@ -19,7 +19,7 @@ class SourceValueTest {
   }
 
   @Test
-  void whatIsNoCountIsRefused() {
+  void invalidCountsAreRefused() {
     for (String text : List.of("-1", "1.5", "1,23", "1,234.567", "12k", "many", "1.2345E+02")) {
       assertThatThrownBy(() -> SourceValue.count(text))
           .as(text)

@@ -57,7 +57,7 @@ class TextFilesImportTest {
   private final List<String> left = new ArrayList<>();
 
   @Test
-  void ourOwnCsvMakesTheSameLinksAgain() throws IOException {
+  void aGotoCsvExportRecreatesTheLinks() throws IOException {
     MemoryStore before = new MemoryStore();
     before.domains().create("other.example", false, Fallbacks.NONE).toCompletableFuture().join();
     LinkSettings settings =
@@ -88,7 +88,7 @@ class TextFilesImportTest {
   }
 
   @Test
-  void aDumpOfYourlsComesInOnceAndTellsWhatStaysOut() throws IOException {
+  void aYourlsDumpIsImportedOnceAndSkippedRowsAreReported() throws IOException {
     Report report = bringIn(yourls("phpmyadmin.sql"), main());
 
     assertThat(report).isEqualTo(new Report(2, 0, 0, 0, 1, 1));
@@ -105,7 +105,7 @@ class TextFilesImportTest {
   }
 
   @Test
-  void aCsvOfShlinkComesInWithItsLongestCode() throws IOException {
+  void aShlinkCsvIsImportedIncludingItsLongestCode() throws IOException {
     Report report = bringIn(csv(bytes("csv/shlink-web.csv")), main());
 
     assertThat(report).isEqualTo(new Report(3, 0, 0, 0, 0, 1));

@@ -41,7 +41,7 @@ class KuttSourceTest {
   }
 
   @Test
-  void linksComeOldestFirstWhateverTheirNumber() throws IOException {
+  void anyNumberOfLinksIsReadOldestFirst() throws IOException {
     for (int count : new int[] {0, 1, 45, 46, 49, 50, 51, 95, 96, 100, 321}) {
       try (FakeKutt server = FakeKutt.start(Kind.ADMINISTRATOR, KEY)) {
         server.addAll(links(count));
@@ -55,7 +55,7 @@ class KuttSourceTest {
   }
 
   @Test
-  void whoIsNoAdministratorGetsHisOwn() throws IOException {
+  void aNonAdminGetsTheirOwnLinksAndDomains() throws IOException {
     try (FakeKutt server = FakeKutt.start(Kind.USER, KEY)) {
       server.addAll(links(120));
       server.domain("s.example", "\"https://s.example/home\"");
@@ -78,7 +78,7 @@ class KuttSourceTest {
   }
 
   @Test
-  void aLinkBringsAlongWhatKuttKnowsOfIt() throws IOException {
+  void aLinkIsImportedWithItsKuttFields() throws IOException {
     kutt.add(
         Link.of("abc", "https://example.org/?a=\"b\"")
             .with("description", "\"for the fair\"")
@@ -101,7 +101,7 @@ class KuttSourceTest {
   }
 
   @Test
-  void timesWithoutAZoneAreInUtcAsItsDatabaseHasThem() throws IOException {
+  void timesWithoutAZoneAreUtc() throws IOException {
     kutt.add(Link.of("abc", "https://example.org").with("expire_in", "\"2031-05-06 07:08:09\""));
 
     assertThat(Rows.links(rows()).getFirst().settings().validUntil())
@@ -109,7 +109,7 @@ class KuttSourceTest {
   }
 
   @Test
-  void aLinkWithAPasswordDoesNotComeAsAnOpenOne() throws IOException {
+  void aPasswordProtectedLinkIsNotImportedUnprotected() throws IOException {
     kutt.add(Link.of("flag", "https://example.org").with("password", "true"));
     kutt.add(Link.of("hash", "https://example.org").with("password", "\"$2b$12$abc\""));
     kutt.add(Link.of("none", "https://example.org").with("password", "null"));
@@ -146,7 +146,7 @@ class KuttSourceTest {
   }
 
   @Test
-  void manyDomainsComeAll() throws IOException {
+  void readsManyDomains() throws IOException {
     for (int i = 0; i < 130; i++) {
       kutt.domain("d" + i + ".example", "null");
     }
@@ -155,7 +155,7 @@ class KuttSourceTest {
   }
 
   @Test
-  void nastyLinksComeAsTheyStand() throws IOException {
+  void unusualLinksAreReadUnchangedAndInvalidValuesAreReported() throws IOException {
     List<String> codes = List.of("a/b", "🦊", "api", "\"", "\ud83e", "", "ü".repeat(128));
     for (String code : codes) {
       kutt.add(Link.of(code, "ftp://" + code));
@@ -173,7 +173,7 @@ class KuttSourceTest {
   }
 
   @Test
-  void faultsOnTheWayChangeNothing() throws IOException {
+  void transientFailuresDoNotChangeTheResult() throws IOException {
     kutt.addAll(links(700));
     kutt.domain("s.example", "null");
     List<Row> undisturbed = rows();
@@ -187,7 +187,7 @@ class KuttSourceTest {
   }
 
   @Test
-  void linksThatComeAndGoMeanwhileTakeNoOtherAlong() throws IOException {
+  void concurrentAddsAndDeletesDoNotSkipOtherLinks() throws IOException {
     List<Link> leaving = new ArrayList<>();
     for (Link link : links(800)) {
       if (random.nextInt(4) == 0) {
@@ -216,7 +216,7 @@ class KuttSourceTest {
   }
 
   @Test
-  void thatLinksGoFasterThanTheyAreReadIsTold() {
+  void failsIfLinksAreDeletedFasterThanTheyAreRead() {
     kutt.addAll(links(300));
     kutt.before(request -> {
       if (request == 4) {
@@ -231,7 +231,7 @@ class KuttSourceTest {
   }
 
   @Test
-  void aKeyThatIsNotKnownEndsItAtOnce() throws IOException {
+  void anUnknownApiKeyFailsImmediately() throws IOException {
     try (RemoteSource source =
         RemoteSource.kutt(kutt.base(), "another", Optional.empty(), pauses::add)) {
       assertThatThrownBy(source::next)

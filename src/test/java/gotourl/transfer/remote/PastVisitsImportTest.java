@@ -204,7 +204,7 @@ class PastVisitsImportTest {
   }
 
   @Test
-  void eachVisitComesOnceAlthoughNewOnesMoveTheOthersFromPageToPage() throws IOException {
+  void eachVisitIsImportedOnceEvenIfNewVisitsShiftThePages() throws IOException {
     link("a");
     reading.shlink.visit("a", "", visits(0, 3_500));
     int[] more = {3_500};
@@ -224,7 +224,7 @@ class PastVisitsImportTest {
   }
 
   @Test
-  void whatShlinkCountsAndDoesNotListStaysANumber() throws IOException {
+  void visitsThatShlinkCountsButDoesNotListAreKeptAsACount() throws IOException {
     link("a");
     reading.shlink.visit("a", "", visits(0, 30));
     FakeShlink.Link known = reading.shlink.links().getFirst();
@@ -239,7 +239,7 @@ class PastVisitsImportTest {
   }
 
   @Test
-  void anImportThatBrokeOffCountsNothingTwice() throws IOException {
+  void anInterruptedImportCountsNothingTwice() throws IOException {
     for (int i = 0; i < 20; i++) {
       link("c" + i);
       reading.shlink.visit("c" + i, "", visits(0, 10 + i));
@@ -259,7 +259,7 @@ class PastVisitsImportTest {
   }
 
   @Test
-  void aSumFromAnEarlierImportBecomesClicks() throws IOException {
+  void aVisitCountFromAnEarlierImportIsReplacedByClicks() throws IOException {
     link("a");
     reading.shlink.visit("a", "", visits(0, 30));
     bringIn(SUM);
@@ -295,7 +295,7 @@ class PastVisitsImportTest {
   }
 
   @Test
-  void aDryRunCountsTheClicksOfLinksThatItDoesNotMake() throws IOException {
+  void aDryRunCountsTheClicksOfLinksThatItDoesNotCreate() throws IOException {
     link("a");
     reading.shlink.visit("a", "", visits(0, 5));
 
@@ -323,7 +323,7 @@ class PastVisitsImportTest {
   }
 
   @Test
-  void aRunningServerGetsTheSameFromTheCommand() throws IOException {
+  void visitsAreRelayedToARunningServerWithoutUserAgents() throws IOException {
     link("a");
     reading.shlink.visit(
         "a", "", List.of(new Visit(later(7), "https://x.example/", CHROME, "FR", false, "", "")));
@@ -359,7 +359,7 @@ class PastVisitsImportTest {
   }
 
   @Test
-  void theLogOfAYourlsBecomesClicksAndItsVisitorsStayApart() throws IOException {
+  void aYourlsLogBecomesClicksWithDistinctVisitors() throws IOException {
     assertThat(yourls(YOURLS).clicks()).isEqualTo(new ClickReport(4, 0, 2));
 
     assertThat(numbers("abc")).containsExactly(996L, 4L);
@@ -384,7 +384,7 @@ class PastVisitsImportTest {
   }
 
   @Test
-  void aLogBehindTheLinksIsLeftInTheirSum() throws IOException {
+  void aLogTableAfterTheLinksIsReportedAndOnlyCountsAreImported() throws IOException {
     String links = YOURLS.substring(YOURLS.indexOf("CREATE TABLE `yourls_url`"));
     String log = YOURLS.substring(0, YOURLS.length() - links.length());
 

@@ -39,7 +39,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void pausesGrowAndEndWithWhatToDo() throws IOException {
+  void retriesBackOffAndThenFailWithAdvice() throws IOException {
     try (FakeShlink shlink = FakeShlink.start("", KEY, 1)) {
       shlink.fail(_ -> Fault.BROKEN);
 
@@ -59,7 +59,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void aServerIsLeftAloneAsLongAsItAsksFor() throws IOException {
+  void honorsRetryAfter() throws IOException {
     try (FakeShlink shlink = FakeShlink.start("", KEY, 1)) {
       shlink.fail(request -> request == 0 ? Fault.TOO_MANY : Fault.NONE);
 
@@ -69,7 +69,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void itMayAskByADateAndNotForEver() throws IOException {
+  void retryAfterMayBeADateAndIsCapped() throws IOException {
     String inAnHour =
         DateTimeFormatter.RFC_1123_DATE_TIME.format(
             Instant.now().plusSeconds(3_600).atOffset(ZoneOffset.UTC));
@@ -85,7 +85,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void aRedirectIsNotFollowedAndItsHostIsNamed() throws IOException {
+  void aRedirectIsNotFollowedAndItsHostIsReported() throws IOException {
     URI base = answering(301, Map.of("Location", "https://shlink.example/rest?k=" + KEY), "");
 
     assertThatThrownBy(() -> get(base))
@@ -99,7 +99,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void aPageIsNoAnswer() throws IOException {
+  void anHtmlResponseIsRejected() throws IOException {
     URI base = answering(200, Map.of("Content-Type", "text/html"), "<html>");
 
     assertThatThrownBy(() -> get(base))
@@ -109,7 +109,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void whatIsNotThereIsAskedForOnce() throws IOException {
+  void a404IsNotRetried() throws IOException {
     URI base = answering(404, Map.of(), "");
 
     assertThatThrownBy(() -> get(base))
@@ -119,7 +119,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void anAnswerHasABound() throws IOException {
+  void theResponseSizeIsLimited() throws IOException {
     URI base =
         answering(
             200,
@@ -133,7 +133,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void aLongTextWithinTheBoundIsRead() throws IOException, InvalidRowException {
+  void aLongStringWithinTheLimitIsRead() throws IOException, InvalidRowException {
     String text = "x".repeat(RemoteApiClient.MAX_ANSWER_BYTES - 100);
     URI base =
         answering(200, Map.of("Content-Type", "application/json"), "{\"a\":\"" + text + "\"}");
@@ -142,7 +142,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void whatTheOtherSideSaysIsShownWithoutTheKey() throws IOException {
+  void errorsAboutAResponseDoNotRevealTheApiKey() throws IOException {
     URI base =
         answering(
             200,
@@ -157,7 +157,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void whereNobodyListensThatIsSaidAtOnce() throws IOException {
+  void aRefusedConnectionFailsImmediately() throws IOException {
     URI base;
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       base = URI.create("http://127.0.0.1:" + taken.getLocalPort());
@@ -171,7 +171,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void anAnswerThatStopsInTheMiddleIsGivenUpAndAskedForAgain() throws IOException {
+  void aResponseThatStopsMidwayIsAbandonedAndRetried() throws IOException {
     try (FakeShlink shlink = FakeShlink.start("", KEY, 1)) {
       shlink.fail(request -> request == 0 ? Fault.STALLED : Fault.NONE);
       RemoteEndpoint server =
@@ -185,7 +185,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void anInterruptEndsIt() throws IOException {
+  void anInterruptAbortsTheRequest() throws IOException {
     try (FakeShlink shlink = FakeShlink.start("", KEY, 1)) {
       shlink.fail(_ -> Fault.BROKEN);
       RemoteEndpoint server =
@@ -204,7 +204,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void anAddressThatCannotBeAskedIsRefusedWithoutShowingIt() {
+  void anInvalidServerUrlIsRefusedWithoutShowingIt() {
     assertThatThrownBy(() -> server("https://me:" + KEY + "@shlink.example", KEY))
         .hasMessage("the Shlink URL must not contain a username or password");
     assertThatThrownBy(() -> server("ftp://shlink.example", KEY))
@@ -217,7 +217,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void aKeyThatIsNoHeaderIsRefusedWithoutShowingIt() {
+  void anApiKeyThatIsNotAValidHeaderIsRefusedWithoutShowingIt() {
     for (String key : List.of("", "a\nb", "kéy", "a\"b", "x".repeat(2_000))) {
       assertThatThrownBy(() -> server("https://shlink.example", key))
           .hasMessage(
@@ -226,7 +226,7 @@ class RemoteApiClientTest {
   }
 
   @Test
-  void aServerIsShownWithoutItsKey() throws IOException {
+  void toStringOmitsTheApiKey() throws IOException {
     assertThat(server("HTTPS://shlink.example:8443/a/b//", KEY))
         .hasToString("Shlink at https://shlink.example:8443/a/b");
   }

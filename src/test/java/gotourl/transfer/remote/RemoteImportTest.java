@@ -51,7 +51,7 @@ class RemoteImportTest {
   }
 
   @Test
-  void anImportThatBrokeOffIsGoneOnWithByImportingAgain() throws IOException {
+  void anInterruptedImportIsResumedByImportingAgain() throws IOException {
     fill(reading.shlink);
     MemoryStore undisturbed = new MemoryStore(false, CLOCK);
     Report all = bringIn(undisturbed);
@@ -77,7 +77,7 @@ class RemoteImportTest {
   }
 
   @Test
-  void numbersFollowTheOrderInWhichLinksWereMadeThere() throws IOException {
+  void linkNumbersFollowTheCreationOrderInTheSource() throws IOException {
     fill(reading.shlink);
     MemoryStore store = new MemoryStore(false, CLOCK);
 
@@ -89,7 +89,7 @@ class RemoteImportTest {
   }
 
   @Test
-  void whatNoLinkHereCanBeIsRefusedByItsName() throws IOException {
+  void unsupportedLinksAreRefusedAndReportedByCode() throws IOException {
     FakeShlink shlink = reading.shlink;
     shlink.add(FakeShlink.Link.of("ok", "https://example.org", later(1)));
     shlink.add(FakeShlink.Link.of("-/x", "https://example.org", later(2)));
@@ -115,7 +115,7 @@ class RemoteImportTest {
   }
 
   @Test
-  void aKuttComesInWithAllItsDomains() throws IOException {
+  void importsKuttWithAllItsDomains() throws IOException {
     MemoryStore store = new MemoryStore(false, CLOCK);
     try (FakeKutt kutt = FakeKutt.start(FakeKutt.Kind.ADMINISTRATOR, "key")) {
       kutt.domain("s.example", "\"https://s.example/home\"");

@@ -27,7 +27,7 @@ class ShlinkDomainsTest {
   }
 
   @Test
-  void domainsComeFirstAndLeadWhereTheyLed() throws IOException {
+  void domainsAreReadFirstAndKeepTheirRedirects() throws IOException {
     reading.shlink.domains(
         "{\"data\":["
             + domain(
@@ -101,7 +101,7 @@ class ShlinkDomainsTest {
   }
 
   @Test
-  void aDomainLeavesItsPortBehindAndTwoPortsAreOneDomain() throws IOException {
+  void portsAreDroppedAndDomainsThatDifferOnlyInPortAreMerged() throws IOException {
     reading.shlink.domains(
         "{\"data\":["
             + domain("s.test:8080", true, null, null, null, null)
@@ -125,7 +125,7 @@ class ShlinkDomainsTest {
   }
 
   @Test
-  void anEmptyShlinkHasNothingButItsDomain() throws IOException {
+  void anEmptyShlinkYieldsOnlyItsDomain() throws IOException {
     assertThat(reading.rows())
         .containsExactly(
             new Row.OfDomain(

@@ -35,7 +35,7 @@ class ShlinkPagesTest {
   }
 
   @Test
-  void linksComeOldestFirstOverAllPages() throws IOException {
+  void linksAreReadOldestFirstAcrossPages() throws IOException {
     List<Link> links = links(730);
     addShuffled(links);
 
@@ -50,7 +50,7 @@ class ShlinkPagesTest {
   }
 
   @Test
-  void aPageFullOfLinksAndNoMoreIsTheLast() throws IOException {
+  void readsExactlyOneFullPage() throws IOException {
     List<Link> links = links(ShlinkPages.SIZE);
     addShuffled(links);
 
@@ -58,7 +58,7 @@ class ShlinkPagesTest {
   }
 
   @Test
-  void aLinkThatIsRemovedBetweenListAndCountTakesNoOtherAlong() throws IOException {
+  void aDeletionBetweenListingAndCountingSkipsNoOtherLink() throws IOException {
     List<Link> links = links(ShlinkPages.SIZE + 1);
     addShuffled(links);
     reading.shlink.uncounted(1);
@@ -67,7 +67,7 @@ class ShlinkPagesTest {
   }
 
   @Test
-  void faultsOnTheWayChangeNothing() throws IOException {
+  void transientFailuresDoNotChangeTheResult() throws IOException {
     reading.shlink.addAll(links(900));
     List<Row> undisturbed = reading.rows();
     reading.shlink.fail(request ->
@@ -82,7 +82,7 @@ class ShlinkPagesTest {
   }
 
   @Test
-  void linksThatComeAndGoMeanwhileTakeNoOtherAlong() throws IOException {
+  void concurrentAddsAndDeletesDoNotSkipOtherLinks() throws IOException {
     List<Link> staying = links(900);
     List<Link> leaving = new ArrayList<>(links("leaving", 300));
     List<Link> all = new ArrayList<>(staying);
@@ -103,7 +103,7 @@ class ShlinkPagesTest {
   }
 
   @Test
-  void thousandsOfLinksOfOneSecondComeOnceEach() throws IOException {
+  void thousandsOfLinksCreatedInOneSecondAreEachReadOnce() throws IOException {
     List<Link> links = new ArrayList<>(links(150));
     OffsetDateTime imported = later(500);
     for (int i = 0; i < 1_234; i++) {
@@ -120,7 +120,7 @@ class ShlinkPagesTest {
   }
 
   @Test
-  void thatLinksOfACrowdedSecondWereRemovedMeanwhileIsTold() {
+  void failsIfLinksAreDeletedWhilePagingThroughOneSecond() {
     List<Link> links =
         IntStream.range(0, 700)
             .mapToObj(i -> Link.of("imported" + i, "https://example.org", BEGINNING))
@@ -140,7 +140,7 @@ class ShlinkPagesTest {
   }
 
   @Test
-  void equalCodesOfManyDomainsInOneSecondAreNeverLostWithoutAWord() {
+  void equalCodesOfManyDomainsInOneSecondAreNeverLostSilently() {
     for (int i = 0; i < 720; i++) {
       reading.shlink.add(
           Link.of("imported" + i / 3, "https://example.org/" + i, BEGINNING)
@@ -163,7 +163,7 @@ class ShlinkPagesTest {
   }
 
   @Test
-  void linksOfOneSecondComeAllThoughTheDatabaseHasFractionsOfIt() throws IOException {
+  void readsAllLinksOfOneSecondEvenIfTheDatabaseStoresFractions() throws IOException {
     OffsetDateTime imported = later(500);
     List<Link> links = new ArrayList<>(links(20));
     for (int i = 0; i < 455; i++) {
@@ -185,7 +185,7 @@ class ShlinkPagesTest {
 
   /** Before the change the server ran in UTC, which has an hour that its new zone skips. */
   @Test
-  void linksComeAllAfterAChangeOfTheTimeZoneWhicheverPageEndsInTheSkippedHour() throws IOException {
+  void readsAllLinksWhenAPageEndsInTheHourSkippedByAClockChange() throws IOException {
     ZoneId zone = ZoneId.of("Europe/Berlin");
     reading.shlink.zone(zone);
     for (int before : new int[] {0, 1, 100, 150, 199, 200, 350}) {

@@ -44,7 +44,7 @@ class ShlinkRulesTest {
   }
 
   @Test
-  void rulesByBrowserComeAlong() throws IOException {
+  void browserRulesAreImported() throws IOException {
     reading.shlink.add(ruled("a"));
     reading.shlink.rules(
         "a",
@@ -58,7 +58,7 @@ class ShlinkRulesTest {
   }
 
   @Test
-  void rulesComeAlongInTheirOrder() throws IOException {
+  void rulesAreImportedInOrder() throws IOException {
     reading.shlink.add(ruled("a/b ü"));
     reading.shlink.rules(
         "a/b%20%C3%BC",
@@ -108,7 +108,7 @@ class ShlinkRulesTest {
   }
 
   @Test
-  void theRulesOfALinkAreThoseOfItsDomain() throws IOException {
+  void rulesAreFetchedForTheDomainOfTheLink() throws IOException {
     reading.shlink.add(ruled("x"));
     reading.shlink.add(ruled("x").at("other.example"));
     reading.shlink.rules("x", rule("https://one.example", conditionJson("device", null, "ios")));
@@ -122,7 +122,7 @@ class ShlinkRulesTest {
   }
 
   @Test
-  void whereVersionsBefore43SayNothingOfRulesEachLinkIsAskedAbout() throws IOException {
+  void rulesAreFetchedForEveryLinkBeforeShlink43() throws IOException {
     reading.shlink.add(Link.of("x", "https://example.org", BEGINNING).without("hasRedirectRules"));
     reading.shlink.rules("x", rule("https://one.example", conditionJson("device", null, "ios")));
 
@@ -130,7 +130,7 @@ class ShlinkRulesTest {
   }
 
   @Test
-  void aConditionThatIsNotKnownKeepsItsLinkFromComing() throws IOException {
+  void anUnsupportedConditionRejectsItsLink() throws IOException {
     for (String condition :
         List.of(
             conditionJson("geolocation-city-name", null, "Madrid"),
@@ -160,7 +160,7 @@ class ShlinkRulesTest {
   }
 
   @Test
-  void aLinkWhoseRulesAreGoneIsNamed() throws IOException {
+  void aLinkWhoseRulesAreNotFoundIsReported() throws IOException {
     reading.shlink.add(ruled("x").at("other.example"));
 
     assertThat(Rows.unreadable(reading.rows()))
@@ -169,7 +169,7 @@ class ShlinkRulesTest {
   }
 
   @Test
-  void faultsOnTheWayTakeNoRuleAlong() throws IOException {
+  void transientFailuresLoseNoRule() throws IOException {
     for (int i = 0; i < 30; i++) {
       reading.shlink.add(ruled("c" + i));
       reading.shlink.rules(

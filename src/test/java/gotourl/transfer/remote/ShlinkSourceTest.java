@@ -29,7 +29,7 @@ class ShlinkSourceTest {
   }
 
   @Test
-  void aLinkBringsAlongWhatShlinkKnowsOfIt() throws IOException {
+  void aLinkIsImportedWithItsShlinkFields() throws IOException {
     reading.shlink.add(
         Link.of(
                 "12C18",
@@ -63,7 +63,7 @@ class ShlinkSourceTest {
   }
 
   @Test
-  void aLinkOfWhichNothingIsSaidForwardsItsQueryAsShlinkDoes() throws IOException {
+  void queryForwardingIsOnByDefaultAsInShlink() throws IOException {
     reading.shlink.add(Link.of("a", "https://example.org", BEGINNING));
 
     assertThat(Rows.links(reading.rows()))
@@ -74,7 +74,7 @@ class ShlinkSourceTest {
   }
 
   @Test
-  void noMoreVisitsAreUsedUpThanThereMayBe() throws IOException {
+  void usedVisitsAreCappedAtTheVisitLimit() throws IOException {
     reading.shlink.add(
         Link.of("a", "https://example.org", BEGINNING)
             .with("meta", "{\"maxVisits\":3}")
@@ -87,7 +87,7 @@ class ShlinkSourceTest {
   }
 
   @Test
-  void olderVersionsTellTheirVisitsAndNoRules() throws IOException {
+  void olderVersionsProvideVisitCountsButNoRules() throws IOException {
     reading.shlink.add(
         Link.of("a", "https://example.org", BEGINNING)
             .without("visitsSummary")
@@ -103,7 +103,7 @@ class ShlinkSourceTest {
   }
 
   @Test
-  void nastyLinksComeAsTheyStand() throws IOException {
+  void unusualLinksAreReadUnchanged() throws IOException {
     String longCode = "ü".repeat(128);
     List<String> codes =
         List.of("a/b/c", "🦊", "add", "-", "\"quoted\"", "tab\there", "\ud800", "", longCode, "x");
@@ -122,7 +122,7 @@ class ShlinkSourceTest {
   }
 
   @Test
-  void aLinkThatCannotBeReadIsNamedAndTheOthersCome() throws IOException {
+  void anUnreadableLinkIsReportedAndTheOthersAreRead() throws IOException {
     reading.shlink.add(
         Link.of("a", "https://example.org", later(1))
             .with("meta", "{\"validUntil\":\"2024-02-30T00:00:00+00:00\"}"));
@@ -156,7 +156,7 @@ class ShlinkSourceTest {
   }
 
   @Test
-  void aShlinkBehindAPathIsAskedThere() throws IOException {
+  void supportsAShlinkUnderABasePath() throws IOException {
     try (ShlinkFixture behind = new ShlinkFixture("ShlinkSourceTest", "/short/links")) {
       behind.shlink.add(Link.of("a", "https://example.org", BEGINNING));
 
@@ -166,7 +166,7 @@ class ShlinkSourceTest {
   }
 
   @Test
-  void aKeyThatIsNotKnownEndsItAtOnceAndIsNotShown() {
+  void anUnknownApiKeyFailsImmediatelyAndIsNotShown() {
     assertThatThrownBy(() -> reading.rows("another-key"))
         .isInstanceOf(IOException.class)
         .hasMessage(

@@ -63,7 +63,7 @@ class CassandraAccessTest {
   }
 
   @Test
-  void serversThatStartTogetherMakeOneAdminSecretAndTheOthersSayWhereItIs() throws Exception {
+  void serversStartingTogetherCreateOneAdminSecretAndTheOthersReportWhere() throws Exception {
     List<ApiKeyService> servers = startTogether(Map.of());
     List<Path> files = files();
     assertThat(files).hasSize(1);
@@ -80,7 +80,7 @@ class CassandraAccessTest {
   }
 
   @Test
-  void anAdminSecretFromTheSettingsIsInForceAtAllServers() throws Exception {
+  void aConfiguredAdminSecretIsActiveOnAllServers() throws Exception {
     ApiKey given = ApiKey.random(new Random(1));
     startTogether(Map.of(Setting.ADMIN_SECRET.environmentName(), given.reveal()));
     List<ApiKeyService> servers =
@@ -92,7 +92,7 @@ class CassandraAccessTest {
   }
 
   @Test
-  void aLeaseHasOneHolderUntilItIsGivenBackOrEnds() throws Exception {
+  void aLeaseHasOneHolderUntilItIsReleasedOrExpires() throws Exception {
     Duration term = Duration.ofSeconds(12);
     Lease here = new Lease(keyspace.session, "test", term);
     Lease there = new Lease(keyspace.session, "test", term);
@@ -115,7 +115,7 @@ class CassandraAccessTest {
   }
 
   @Test
-  void anAuthorityMayAskAnyServer() {
+  void anyServerCanAnswerAnAcmeChallenge() {
     new CassandraChallenges(keyspace.session).answer("token", "token.print");
     CassandraChallenges there = new CassandraChallenges(keyspace.session);
     assertThat(there.find("token")).contains("token.print");

@@ -62,7 +62,7 @@ class CassandraCredentialsTest extends CredentialStoreContract {
   }
 
   @Test
-  void whatOneServerChangesIsInForceAtTheOthersWithTheirNextLook() {
+  void aChangeTakesEffectOnOtherServersAtTheirNextRefresh() {
     CassandraCredentials here = create();
     CassandraCredentials there = reopen();
     SecretHash secret = random();
@@ -96,7 +96,7 @@ class CassandraCredentialsTest extends CredentialStoreContract {
   }
 
   @Test
-  void changesOfTwoServersAtTheSameTimeLoseAndDoubleNothing() {
+  void concurrentChangesOnTwoServersAreNeitherLostNorDuplicated() {
     List<CassandraCredentials> servers = List.of(create(), reopen());
     List<CompletionStage<CredentialStore.Added>> adding =
         IntStream.range(0, 40)
@@ -118,7 +118,7 @@ class CassandraCredentialsTest extends CredentialStoreContract {
   }
 
   @Test
-  void usesThatServersNoteDoNotUndoEachOther() {
+  void usesRecordedByDifferentServersDoNotOverwriteEachOther() {
     CassandraCredentials here = create();
     join(here.add(request("a"), random()));
     join(here.add(request("b"), random()));

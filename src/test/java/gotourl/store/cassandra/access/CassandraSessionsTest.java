@@ -64,7 +64,7 @@ class CassandraSessionsTest {
   }
 
   @Test
-  void whoSignsInAtOneServerIsSignedInAtAllOfThem() {
+  void signingInOnOneServerSignsInOnAll() {
     String token = signIn(secret);
     assertThat(token).matches("[0-9a-f]{32}");
     assertThat(there.authenticate(token)).isEqualTo(secrets.authenticate(secret));
@@ -75,7 +75,7 @@ class CassandraSessionsTest {
   }
 
   @Test
-  void whoSignsOutIsSignedOutEverywhereWithinASecond() throws Exception {
+  void signingOutTakesEffectEverywhereWithinASecond() throws Exception {
     String token = signIn(secret);
     String another = signIn(secret);
     assertThat(there.authenticate(token)).isPresent();
@@ -112,7 +112,7 @@ class CassandraSessionsTest {
   }
 
   @Test
-  void aUseAtTheSameTimeDoesNotBringAnEndedSessionBack() throws Exception {
+  void aConcurrentUseDoesNotReviveAnEndedSession() throws Exception {
     String token = signIn(secret);
     assertThat(there.authenticate(token)).isPresent();
     here.end(token);
@@ -144,7 +144,7 @@ class CassandraSessionsTest {
   }
 
   @Test
-  void aSessionEndsAfterADaysWork() {
+  void aSessionEndsAfterItsMaximumLifetime() {
     String token = signIn(secret);
     now = now.plus(SessionStore.MAX_LIFE).minusSeconds(1);
     assertThat(here.authenticate(token)).isPresent();
@@ -154,7 +154,7 @@ class CassandraSessionsTest {
   }
 
   @Test
-  void aRevokedSecretEndsItsSessions() {
+  void revokingAnApiKeyEndsItsSessions() {
     String token = signIn(secret);
     secrets.revoke(secret);
     assertThat(there.authenticate(token)).isEmpty();
@@ -178,7 +178,7 @@ class CassandraSessionsTest {
   }
 
   @Test
-  void oneSecretCannotEndTheSessionsOfOthers() {
+  void oneApiKeyCannotEndTheSessionsOfOthers() {
     String others = signIn(secrets.of(Scope.READ));
     List<String> own = new ArrayList<>();
     for (int i = 0; i <= SessionStore.MAX_SESSIONS_OF_SECRET; i++) {
@@ -205,7 +205,7 @@ class CassandraSessionsTest {
   }
 
   @Test
-  void aLinkForSigningInWorksOnceWhicheverServerIsAsked() {
+  void aSignInLinkWorksOnceAcrossAllServers() {
     List<CassandraSignInTokens> servers =
         List.of(
             new CassandraSignInTokens(keyspace.session, new SecureRandom()),

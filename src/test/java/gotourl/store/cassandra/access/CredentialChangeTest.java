@@ -24,7 +24,7 @@ class CredentialChangeTest {
 
   @Test
   @Tag("slow")
-  void whatIsExpiredMakesRoomAndNothingElseDoes() {
+  void onlyExpiredCredentialsAreEvictedToFreeSpace() {
     CredentialChange change = new CredentialChange(NONE, 1, NOW);
     Instant expires = NOW.plusSeconds(60);
     for (int i = 1; i <= CredentialStore.MAX_CREDENTIALS; i++) {

@@ -79,7 +79,7 @@ public abstract class BlockStoreContract {
   }
 
   @Test
-  void blocksComeByTimeInBothDirections() {
+  void blocksAreOrderedByTimeInBothDirections() {
     BlockStore store = blocks();
     Instant before = NOW.minus(Duration.ofDays(70));
     List<Block> inOrder =
@@ -101,7 +101,7 @@ public abstract class BlockStoreContract {
   }
 
   @Test
-  void detailsAreForgottenWhenTheClicksAreAged() {
+  void detailsAreDroppedWhenTheyExpire() {
     Block block = block(7, NOW.plusSeconds(5), ONE, 0, 3);
     now = Instant.parse("2027-01-02T00:00:00Z").minusSeconds(3); // A day after the month.
     BlockStore store = blocks(1, () -> now);
@@ -122,7 +122,7 @@ public abstract class BlockStoreContract {
   }
 
   @Test
-  void aDeletionCoversClicksFromBeforeThatComeLater() {
+  void aDeletionCoversEarlierClicksThatArriveLate() {
     now = Instant.now(); // Deletions have the time of the machine.
     BlockStore store = blocks();
     store.write(List.of(block(7, now.minusSeconds(9), ONE, 0, 3)));
@@ -150,7 +150,7 @@ public abstract class BlockStoreContract {
 
   /** A store may note such a total, since it hardly changes. */
   @Test
-  void theTotalOfAMonthThatIsLongOverHasClicksThatComeLater() {
+  void theTotalOfAnOldMonthIncludesLateClicks() {
     now = Instant.now();
     BlockStore store = blocks();
     Instant before = Instant.parse("2026-03-05T10:00:00Z");
@@ -164,7 +164,7 @@ public abstract class BlockStoreContract {
   }
 
   @Test
-  void aMergedBlockTakesThePlaceOfOthersEvenIfTheyComeAgain() {
+  void aMergedBlockReplacesItsPartsEvenIfTheyAreWrittenAgain() {
     BlockStore store = blocks();
     List<Block> parts =
         List.of(
@@ -193,7 +193,7 @@ public abstract class BlockStoreContract {
   }
 
   @Test
-  void ofTwoSumsInOnePlaceThatWithMoreClicksStays() {
+  void theAggregateWithMoreClicksWinsForTheSameKey() {
     SumStore store = sums(FULL_DAYS, () -> now);
     long today = NOW.getEpochSecond() / 86_400;
     store.write(

@@ -41,7 +41,7 @@ class CassandraClicksTest extends BlockStoreContract {
   }
 
   @Test
-  void allServersHaveTheSameSaltOnOneDay() {
+  void allServersUseTheSameDailySalt() {
     LocalDate today = LocalDate.of(2026, 12, 23);
     Instant[] now = {Instant.parse("2026-12-23T23:55:00Z")};
     CassandraSalts one = tables.clicks(1, () -> now[0]).salts();

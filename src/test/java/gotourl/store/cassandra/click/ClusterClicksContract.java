@@ -98,7 +98,7 @@ abstract class ClusterClicksContract {
   }
 
   @Test
-  void everyAnswerIsThatOfTheList() throws IOException {
+  void everyQueryMatchesAReferenceList() throws IOException {
     Random random = new Random(Seed.next("ClusterClicksTest"));
     InstantSource clock = InstantSource.fixed(ClusterServer.NOW);
     List<ClusterServer> servers =

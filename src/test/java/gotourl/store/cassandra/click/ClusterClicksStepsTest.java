@@ -77,7 +77,7 @@ class ClusterClicksStepsTest {
   }
 
   @Test
-  void aVisitorCountsOnceWhicheverServerHeMet() throws IOException {
+  void aVisitorCountsOnceAcrossServers() throws IOException {
     for (ClusterServer server : List.of(one, other)) {
       server.record(click(3, 77));
       server.record(click(3, 78));
@@ -222,7 +222,7 @@ class ClusterClicksStepsTest {
   }
 
   @Test
-  void agedClicksLoseTheirDetails() throws IOException {
+  void expiredClicksLoseTheirDetails() throws IOException {
     Click click =
         new Click(3, now, 1, false, "news.example", "news.example/a", "DE", "", "", "", "", 9);
     one.record(click);
@@ -243,7 +243,7 @@ class ClusterClicksStepsTest {
   }
 
   @Test
-  void clicksWaitWhileTheDiskRefusesThem() throws IOException {
+  void clicksWaitWhileTheDiskFails() throws IOException {
     one.record(click(3, 1));
     one.journals().disks().forEach(disk -> disk.faultAfter(0, Fault.ERRORS));
     one.record(click(3, 2));
@@ -267,7 +267,7 @@ class ClusterClicksStepsTest {
   }
 
   @Test
-  void aServerLeavesNothingBehindThatIsShared() throws IOException {
+  void localFilesAreDeletedOnceTheirClicksAreShared() throws IOException {
     ClusterClicks first = open();
     first.rings().newRing().count(3, now.toEpochMilli());
     blocks.failAfter(0);
@@ -310,7 +310,7 @@ class ClusterClicksStepsTest {
 
   /** One machine remembers how many there were. */
   @Test
-  void theVisitorsOfAgedClicksAreNotKnown() throws IOException {
+  void visitorsAreUnknownOnceClickDetailsExpire() throws IOException {
     one.record(click(3, 1), click(3, 2));
     one.clicks().share();
     assertThat(statistics(one.clicks(), LinkNumbers.of(3)).visitors()).isEqualTo(2);
@@ -321,7 +321,7 @@ class ClusterClicksStepsTest {
 
   /** In India a day begins at half past six in the evening, UTC. */
   @Test
-  void sumsKnowWholeHoursOnly() throws IOException {
+  void aggregatesAreExactOnlyForWholeHours() throws IOException {
     now = Instant.parse("2026-12-22T18:45:00Z");
     one.record(click(3, 1));
     one.clicks().share();
@@ -358,7 +358,7 @@ class ClusterClicksStepsTest {
   }
 
   @Test
-  void sumsNameTheMostFrequentValuesOfADay() throws IOException {
+  void aggregatesKeepTheMostFrequentValuesOfADay() throws IOException {
     one.record(
         IntStream.rangeClosed(1, 5_000)
             .mapToObj(i -> click(i % 2 == 0 ? 7 : 10_000 + i, 1))
@@ -384,7 +384,7 @@ class ClusterClicksStepsTest {
 
   /** Each has a row in docs/cluster.md. */
   @Test
-  void whatWouldReadAllClicksIsRefused() {
+  void queriesThatWouldScanAllClicksAreRefused() {
     ClusterClicks clicks = one.clicks();
     ClickFilter germans = ClickFilter.ALL.with(Map.of(Dimension.COUNTRY, Set.of("DE")));
     refuses(
@@ -405,7 +405,7 @@ class ClusterClicksStepsTest {
   }
 
   @Test
-  void visitsWithoutALinkAreAddedUpAndCanBeListedByDomain() throws IOException {
+  void orphanVisitsAreAggregatedAndCanBeListedByDomain() throws IOException {
     long unknown = Orphan.UNKNOWN.number(2);
     one.record(click(unknown, 1));
     one.clicks().share();

@@ -49,7 +49,7 @@ class ClusterClicksTest extends ClusterClicksContract {
    * clicks durable first, so all of them have to be there from then on.
    */
   @Test
-  void aClickCountsOnceWhateverStopsAServer() throws IOException {
+  void aClickCountsOnceHoweverAServerStops() throws IOException {
     long seed = Seed.next("ClusterClicksTest");
     Random random = new Random(seed);
     ClusterServer server = server(seed);

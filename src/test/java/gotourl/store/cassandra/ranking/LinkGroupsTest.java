@@ -43,7 +43,7 @@ class LinkGroupsTest {
   }
 
   @Test
-  void aLinkBelongsToItsDomainAndToEachTagHoweverThatIsSpelled() {
+  void aLinkBelongsToItsDomainAndToEachTagInAnySpelling() {
     Link plain = add("a", tagged());
     Link tagged = add("b", tagged("Shop", "news"));
     assertThat(of(plain, tagged))
@@ -57,7 +57,7 @@ class LinkGroupsTest {
   }
 
   @Test
-  void aFormerCodeHasTheTagsOfItsLink() {
+  void aPreviousCodeHasTheTagsOfItsLink() {
     Link former = add("old", tagged());
     var _ =
         store
@@ -68,7 +68,7 @@ class LinkGroupsTest {
   }
 
   @Test
-  void whatWasFoundHoldsForAMinute() {
+  void resultsAreCachedForAMinute() {
     Link link = add("a", tagged("shop"));
     assertThat(of(link)).containsEntry(link.number(), List.of(DOMAIN, SHOP));
     var _ = store.replace(key("a"), link.version(), tagged()).toCompletableFuture().join();

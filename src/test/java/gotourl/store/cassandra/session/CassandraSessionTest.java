@@ -31,7 +31,7 @@ class CassandraSessionTest {
   }
 
   @Test
-  void theDatacenterIsThatOfTheNamedNodesUnlessItIsNamed() throws Exception {
+  void theDatacenterDefaultsToThatOfTheConfiguredNodes() throws Exception {
     ClusterAddress address = CassandraKeyspaces.empty(false);
     for (ClusterAddress each : new ClusterAddress[] {address, in("dc1", address)}) {
       try (CassandraSession session = CassandraSession.open(each)) {

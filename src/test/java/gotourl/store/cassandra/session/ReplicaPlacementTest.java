@@ -11,7 +11,7 @@ class ReplicaPlacementTest {
 
   @ParameterizedTest
   @CsvSource({"3,0,true", "3,2,true", "3/1,2,true", "3,3,false", "2,3,false", "0,3,false"})
-  void onlyADatacenterWithAMajorityIsHome(String here, String there, boolean isHome) {
+  void onlyADatacenterWithAMajorityIsTheHomeDatacenter(String here, String there, boolean isHome) {
     Map<String, String> replication =
         Map.of(
             "class", "org.apache.cassandra.locator.NetworkTopologyStrategy", "a", here, "b", there);
@@ -20,7 +20,7 @@ class ReplicaPlacementTest {
   }
 
   @Test
-  void aKeyspaceThatIgnoresDatacentersIsAtHomeEverywhere() {
+  void withSimpleStrategyEveryDatacenterIsAHomeDatacenter() {
     Map<String, String> replication = Map.of("class", "SimpleStrategy", "replication_factor", "3");
 
     assertThat(ReplicaPlacement.of("a", replication).isHome()).isTrue();

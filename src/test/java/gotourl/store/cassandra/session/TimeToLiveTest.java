@@ -11,7 +11,7 @@ class TimeToLiveTest {
   private static final Instant NOW = Instant.parse("2026-12-24T00:00:00Z");
 
   @Test
-  void rowsEndInTimeOrNeverIfCassandraKnowsNoSuchEnd() {
+  void aTtlBeyondCassandrasMaximumMeansNoExpiry() {
     assertThat(TimeToLive.seconds(Duration.ofDays(90), NOW)).isEqualTo(90 * 86_400);
     assertThat(TimeToLive.seconds(Duration.ofDays(4_040), NOW)).isEqualTo(4_040 * 86_400);
     assertThat(TimeToLive.seconds(Duration.ofDays(4_045), NOW)).isEqualTo(TimeToLive.NO_EXPIRY);

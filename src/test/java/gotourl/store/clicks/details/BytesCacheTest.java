@@ -25,7 +25,7 @@ class BytesCacheTest {
           });
 
   @Test
-  void whatIsAskedOftenIsParsedOnce() {
+  void aFrequentlyRequestedValueIsParsedOnce() {
     for (int i = 0; i < 1_000; i++) {
       assertThat(get("one")).isEqualTo("<one>");
       assertThat(get("")).isEqualTo("<>");
@@ -63,7 +63,7 @@ class BytesCacheTest {
   }
 
   @Test
-  void aFloodOfNewOnesPushesOutWhatIsNotAskedMeanwhile() {
+  void aFloodOfNewValuesEvictsUnusedEntries() {
     get("rare");
     for (int i = 0; i < 10_000; i++) {
       get("new " + i);
@@ -74,7 +74,7 @@ class BytesCacheTest {
   }
 
   @Test
-  void theAnswerIsAlwaysThatOfTheParser() {
+  void theResultAlwaysMatchesTheParser() {
     Random random = new Random(Seed.next("BytesCacheTest"));
     int asked = 200_000;
     for (int i = 0; i < asked; i++) {

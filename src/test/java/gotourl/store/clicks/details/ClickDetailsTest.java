@@ -78,7 +78,7 @@ class ClickDetailsTest {
   }
 
   @Test
-  void aClickHasWhatTheRequestSaysButNeitherAddressNorUserAgent() {
+  void aClickHasTheRequestDetailsButNoIpAddressOrUserAgent() {
     Click click = click("https://www.news.example/a?b=c", CHROME, "de-CH,de;q=0.9", "192.0.2.7");
     assertThat(click.visitor()).isNotZero();
     assertThat(click)
@@ -166,7 +166,7 @@ class ClickDetailsTest {
   }
 
   @Test
-  void aClientThatSaysNothingIsStillAVisitor() {
+  void aClientWithoutHeadersIsStillAVisitor() {
     Click click = click("", "", "", "192.0.2.7");
     assertThat(click.visitor()).isNotZero();
     assertThat(click.target()).isEqualTo(3);
@@ -204,7 +204,7 @@ class ClickDetailsTest {
 
   @Test
   @Tag("slow")
-  void whatIsCachedIsWhatTheHeadersMean() {
+  void cachedDetailsMatchTheParsedHeaders() {
     Random random = new Random(Seed.next("ClickDetailsTest"));
     for (int i = 0; i < 30_000; i++) {
       int many = random.nextBoolean() ? 20 : 100_000;
@@ -241,7 +241,7 @@ class ClickDetailsTest {
   }
 
   @Test
-  void ofALongUserAgentOnlyTheStartCounts() {
+  void onlyTheStartOfALongUserAgentIsUsed() {
     String start = CHROME + "x".repeat(600);
     assertThat(click("", start + "1", "", "192.0.2.7"))
         .isEqualTo(click("", start + "2", "", "192.0.2.7"));

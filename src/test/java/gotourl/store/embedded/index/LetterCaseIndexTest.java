@@ -33,7 +33,7 @@ class LetterCaseIndexTest {
   }
 
   @Test
-  void theIndexKeepsWhatAMapKeeps() {
+  void behavesLikeAMap() {
     Map<Integer, Set<Integer>> model = new HashMap<>();
     for (int phase = 0; phase < 6; phase++) {
       int adds = random.nextInt(101);

@@ -23,7 +23,7 @@ class LetterCaseTest {
         "annualreport2026-Z",
         "annual-report-Of-The-year"
       })
-  void aUsualCodeIsMadeAgainFromItsFoldedForm(String code) {
+  void aTypicalCodeIsRestoredFromItsFoldedForm(String code) {
     int letterCase = LetterCase.of(code, folded(code));
     assertThat(letterCase).isBetween(1, LetterCase.MASK);
     assertThat(LetterCase.apply(letterCase, folded(code))).isEqualTo(code);
@@ -31,17 +31,17 @@ class LetterCaseTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Über", "ÜBER", "AnnualGeneralMeetingOfMembers", "menu"})
-  void othersAreNotDescribed(String code) {
+  void otherCodesHaveNoCasePattern(String code) {
     assertThat(LetterCase.of(code, folded(code))).isEqualTo(LetterCase.NONE);
   }
 
   @Test
-  void aCodeOfAnotherLengthIsNotDescribed() {
+  void aCodeWhoseLengthChangesWhenFoldedHasNoCasePattern() {
     assertThat(LetterCase.of("☀️Sun", "☀sun")).isEqualTo(LetterCase.NONE);
   }
 
   @Test
-  void whatIsDescribedIsAlwaysRight() {
+  void aCasePatternAlwaysRestoresTheOriginalCode() {
     SplittableRandom random = IndexKeys.random(LetterCaseTest.class);
     for (int i = 0; i < 100_000; i++) {
       StringBuilder code = new StringBuilder();

@@ -16,7 +16,7 @@ class LinkKeyIndexModelTest {
   private final SplittableRandom random = IndexKeys.random(LinkKeyIndexModelTest.class);
 
   @Test
-  void theIndexKeepsWhatAMapKeeps() {
+  void behavesLikeAMap() {
     int rounds = Seed.rounds(10, 1_000);
     for (int round = 0; round < rounds; round++) {
       life(new LinkKeyIndex());
@@ -26,7 +26,7 @@ class LinkKeyIndexModelTest {
   /** Where there are no mappings of the system's. */
   @Test
   @SuppressWarnings("MustBeClosedChecker") // the index closes it
-  void soItDoesWithTheMemoryOfAnArena() {
+  void behavesLikeAMapWithArenaMemory() {
     life(new LinkKeyIndex(new SystemMemory.OfArena(Arena.ofShared())));
   }
 

@@ -35,13 +35,13 @@ class LinkKeyIndexStressTest {
   private volatile boolean over;
 
   @Test
-  void readersSeeWhatIsTrueBesideTheWriter() throws Exception {
+  void readersSeeCorrectResultsDuringWrites() throws Exception {
     run(1_500_000);
   }
 
   @Test
   @Tag("long")
-  void readersSeeWhatIsTrueBesideTheWriterForLong() throws Exception {
+  void readersSeeCorrectResultsDuringWritesInALongRun() throws Exception {
     run(300_000_000);
   }
 

@@ -31,7 +31,7 @@ class LinkKeyIndexTest {
   }
 
   @Test
-  void whatWasAddedIsFound() {
+  void addedEntriesAreFound() {
     index.add(HASH, 77);
     assertThat(index.find(HASH, ANY)).isEqualTo(77);
     assertThat(index.find(HASH, at(78))).isEqualTo(NONE);
@@ -42,7 +42,7 @@ class LinkKeyIndexTest {
   }
 
   @Test
-  void everyTagAndPositionCanBeKept() {
+  void everyTagAndPositionCanBeStored() {
     for (long hash : new long[] {0, 1L << 31, -1}) {
       for (long position : new long[] {LinkKeyIndex.MIN_POSITION, LinkKeyIndex.MAX_POSITION}) {
         assertThat(index.find(hash, ANY)).isEqualTo(NONE);
@@ -54,7 +54,7 @@ class LinkKeyIndexTest {
   }
 
   @Test
-  void keysWithTheSameHashAreToldApartByTheCandidate() {
+  void keysWithTheSameHashAreDistinguishedByTheCandidateCheck() {
     for (int i = 1; i <= 5; i++) {
       index.add(HASH, i);
     }
@@ -76,7 +76,7 @@ class LinkKeyIndexTest {
   }
 
   @Test
-  void anEntryThatMovesWhileTheCandidateLooksIsLookedAtAgain() {
+  void aLookupRetriesIfTheEntryMovesDuringTheCandidateCheck() {
     index.add(HASH, 5);
     long found =
         index.find(
@@ -92,7 +92,7 @@ class LinkKeyIndexTest {
   }
 
   @Test
-  void aShardThatGrowsAndAnEntryThatMovesMeanwhileAreLookedAtAgain() {
+  void aLookupRetriesIfTheShardGrowsAndTheEntryMoves() {
     index.add(HASH, 5);
     long found =
         index.find(
@@ -112,7 +112,7 @@ class LinkKeyIndexTest {
   }
 
   @Test
-  void aRemovalLeavesTheWayToTheOthersOpen() {
+  void aRemovalKeepsCollidingEntriesReachable() {
     for (int i = 1; i <= 100; i++) {
       index.add(HASH, i);
     }
@@ -136,7 +136,7 @@ class LinkKeyIndexTest {
   }
 
   @Test
-  void pagesOfAShardThatShrankServeAnother() {
+  void pagesOfAShrunkenShardAreReusedByAnother() {
     for (int i = 0; i < 100_000; i++) {
       index.add(hashIn(1, i), i + 1);
     }
@@ -165,7 +165,7 @@ class LinkKeyIndexTest {
   }
 
   @Test
-  void aDumpThatIsLoadedIsTheSameIndex() {
+  void loadingADumpRestoresTheSameIndex() {
     LinkKeyIndex loaded = new LinkKeyIndex();
     int keys = 300_000;
     for (int i = 0; i < keys; i++) {
@@ -189,7 +189,7 @@ class LinkKeyIndexTest {
   }
 
   @Test
-  void whatIsNoEntryIsNotLoaded() {
+  void invalidEntriesAreNotLoaded() {
     long[] words = {1L << 40};
     assertThatThrownBy(() -> index.load(0, words, 1)).hasMessageContaining("position");
     assertThat(index.size()).isZero();
@@ -230,7 +230,7 @@ class LinkKeyIndexTest {
   }
 
   @Test
-  void whatIsNoPositionIsRefused() {
+  void anInvalidPositionIsRefused() {
     for (long position : new long[] {-1, 0, 1L << 40}) {
       assertThatThrownBy(() -> index.add(HASH, position)).hasMessageContaining("position");
       assertThatThrownBy(() -> index.move(HASH, 1, position)).hasMessageContaining("position");

@@ -18,7 +18,7 @@ class NumberIndexTest {
   private final NumberIndex index = new NumberIndex();
 
   @Test
-  void aNumberNeverPutHasNoEntry() {
+  void anUnusedNumberHasNoEntry() {
     assertThat(index.end()).isZero();
     assertThat(index.bytes()).isZero();
     for (long number : new long[] {0, 1, CHUNK, Long.MAX_VALUE, -1, Long.MIN_VALUE}) {
@@ -27,7 +27,7 @@ class NumberIndexTest {
   }
 
   @Test
-  void whatWasPutIsThereUntilItIsTakenOut() {
+  void anEntryRemainsUntilItIsRemoved() {
     index.put(7, -1);
     index.put(8, 5);
     index.put(7, 0);
@@ -59,14 +59,14 @@ class NumberIndexTest {
   }
 
   @Test
-  void whatIsNoNumberIsRefused() {
+  void anInvalidNumberIsRefused() {
     assertThatThrownBy(() -> index.put(-1, 1)).hasMessageContaining("-1");
     assertThatThrownBy(() -> index.put(NumberIndex.MAX_NUMBER + 1, 1))
         .hasMessageContaining("invalid link number");
   }
 
   @Test
-  void theIndexKeepsWhatAMapKeeps() {
+  void behavesLikeAMap() {
     SplittableRandom random = IndexKeys.random(NumberIndexTest.class);
     Map<Long, Long> model = new HashMap<>();
     long base = 0;
@@ -89,7 +89,7 @@ class NumberIndexTest {
 
   /** Also while the list of chunks is replaced. */
   @Test
-  void aReaderSeesWhatIsBelowTheEnd() throws Exception {
+  void aConcurrentReaderSeesEntriesBelowTheEnd() throws Exception {
     long count = 4 * CHUNK;
     try (ExecutorService reader = Executors.newSingleThreadExecutor()) {
       Future<Long> seen =

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Files in which nearly everything is wrong that can be; those of text files have their own. */
-class NastyFilesTest {
+class MalformedFilesTest {
 
   private static final BaseUrl BASE = new BaseUrl("http", "localhost:3000");
 
@@ -39,7 +39,7 @@ class NastyFilesTest {
   }
 
   @Test
-  void ofAnExportWhatIsGoodComesInAndTheRestIsNamed() {
+  void importsTheValidRowsOfAnExportAndReportsTheRest() {
     Report report = bringIn("goto/nasty.ndjson");
 
     assertThat(Listings.newest(store).reversed())
@@ -64,7 +64,7 @@ class NastyFilesTest {
   }
 
   @Test
-  void ofJsonLinesWhatIsGoodComesInAndTheRestIsNamed() {
+  void importsTheValidRowsOfJsonLinesAndReportsTheRest() {
     Report report = bringIn("jsonl/nasty.json");
 
     assertThat(Listings.newest(store).reversed())

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The packaged server and a real authority: what an operator gets who types {@code -acme}. */
 @Tag("process")
 @Tag("acme")
-class CertificatesServedTest {
+class CertificatesEndToEndTest {
 
   private static final String ISSUED = "a certificate was issued for ";
 
@@ -54,7 +54,7 @@ class CertificatesServedTest {
   }
 
   @Test
-  void theServerAndEachDomainThatComesLaterGetTheirCertificates() throws Exception {
+  void theServerAndEachDomainAddedLaterGetCertificates() throws Exception {
     PebbleProcess pebble = pebble(LONG, "none.example");
     GotoProcess server = serve(pebble);
     awaitIssued(server, "go.example");
@@ -96,7 +96,7 @@ class CertificatesServedTest {
 
   @Test
   @Tag("long")
-  void aCertificateIsRenewedByItself() throws Exception {
+  void aCertificateIsRenewedAutomatically() throws Exception {
     PebbleProcess pebble = pebble(Duration.ofSeconds(15), "none.example");
     GotoProcess server = serve(pebble);
     String said = awaitIssued(server, "go.example");
@@ -107,7 +107,7 @@ class CertificatesServedTest {
 
   @Test
   @Tag("long")
-  void linksAreFollowedWhileTheAuthorityIsAwayAndItsReturnIsNoticed() throws Exception {
+  void linksRedirectWhileTheCaIsDownAndItsRecoveryIsNoticed() throws Exception {
     PebbleProcess pebble = pebble(LONG, "none.example");
     pebble.goAway();
     GotoProcess server = serve(pebble);
@@ -135,7 +135,7 @@ class CertificatesServedTest {
 
   @Test
   @Tag("long")
-  void aRefusedDomainIsNamedAndDoesNotDelayOthers() throws Exception {
+  void aRefusedDomainIsReportedAndDoesNotDelayOthers() throws Exception {
     PebbleProcess pebble = pebble(LONG, "bad.example");
     GotoProcess server = serve(pebble);
     makeDomain(server, "bad.example");

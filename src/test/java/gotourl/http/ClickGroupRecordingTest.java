@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 /** A redirect in a cluster records the domain and tags of its link. */
 @Tag("cluster")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-class ClickGroupsRecordedTest {
+class ClickGroupRecordingTest {
 
   private final RecordedClicks clicks = new RecordedClicks(ClickRings.withGroups());
   private final KnownSecrets secrets = new KnownSecrets();

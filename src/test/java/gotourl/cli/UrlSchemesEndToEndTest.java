@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Links to mail, telephone and other apps, on a server whose setting allows them or not. */
-class SchemesServedTest {
+class UrlSchemesEndToEndTest {
 
   private static final String LINKS =
       """
@@ -42,7 +42,7 @@ class SchemesServedTest {
   }
 
   @Test
-  void linksToOtherAppsComeInAndAreFollowedWhereTheyAreAllowed() throws Exception {
+  void appLinksAreImportedAndRedirectIfTheirSchemeIsAllowed() throws Exception {
     try (CliTestServer server = server("mailto,tel,obsidian")) {
       assertThat(importLinks(server).err())
           .filteredOn(line -> line.startsWith("line "))
@@ -65,7 +65,7 @@ class SchemesServedTest {
   }
 
   @Test
-  void anImportSaysWhichSettingWouldAllowThem() throws Exception {
+  void anImportNamesTheSettingThatWouldAllowAScheme() throws Exception {
     try (CliTestServer server = server("")) {
       assertThat(importLinks(server).err())
           .anyMatch(line ->

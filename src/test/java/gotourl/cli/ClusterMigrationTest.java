@@ -61,7 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code goto import -from-data} into a cluster, and {@code goto export} out of it. */
 @Tag("cluster")
-class MovingToClusterTest {
+class ClusterMigrationTest {
 
   private static final long SEED = 23;
   private static final int LINKS = 30;
@@ -197,7 +197,7 @@ class MovingToClusterTest {
   }
 
   @Test
-  void anExportOfTheClusterIsThatOfTheDirectoryWhichItGot() throws Exception {
+  void theClusterExportsTheSameDataAsTheImportedDirectory() throws Exception {
     try (EmbeddedStore store = directory("d")) {
       fill(store);
     }
@@ -222,7 +222,7 @@ class MovingToClusterTest {
   }
 
   @Test
-  void theNextImportBringsWhatHasChangedSinceAndWhatIsGone() throws Exception {
+  void aSecondImportAppliesChangesAndDeletions() throws Exception {
     try (EmbeddedStore store = directory("d")) {
       fill(store);
     }
@@ -276,7 +276,7 @@ class MovingToClusterTest {
 
   /** Codes and link numbers of both never meet, even if servers use the cluster too early. */
   @Test
-  void codesOfTheClusterAreNoneThatTheOldServerGivesOutMeanwhile() throws Exception {
+  void theClusterAndTheOldServerNeverGenerateTheSameCode() throws Exception {
     Link there;
     Link here;
     try (EmbeddedStore store = directory("d")) {

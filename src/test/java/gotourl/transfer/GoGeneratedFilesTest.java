@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The same as with the golden files, written by the Go of this machine, one process a life. */
 @Tag("go")
-class RealGoTest {
+class GoGeneratedFilesTest {
 
   private static final BaseUrl BASE = new BaseUrl("http", "localhost:3000");
 
@@ -50,7 +50,7 @@ class RealGoTest {
   }
 
   @Test
-  void everyLinkOfEveryLifeIsImportedOnce() throws IOException, InterruptedException {
+  void everyLinkOfEveryRunIsImportedOnce() throws IOException, InterruptedException {
     Path file = directory.resolve("lives.gob");
     for (int life = 1; life <= 3; life++) {
       live(file, 1_000 * (life - 1), 1_000 * life);
@@ -62,7 +62,7 @@ class RealGoTest {
   }
 
   @Test
-  void aTornTailCostsOneLink() throws IOException, InterruptedException {
+  void aTornTailLosesOneLink() throws IOException, InterruptedException {
     Path file = directory.resolve("torn-tail.gob");
     live(file, 0, 10);
     live(file, 10, 20);
@@ -74,7 +74,7 @@ class RealGoTest {
   }
 
   @Test
-  void aCrashBetweenTwoLivesCostsOneLink() throws IOException, InterruptedException {
+  void aCrashBetweenTwoRunsLosesOneLink() throws IOException, InterruptedException {
     Path file = directory.resolve("torn-middle.gob");
     live(file, 0, 10);
     tear(file, 3);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Which requests are clicks, and what is recorded of them, whichever way they are answered. */
-class ClicksRecordedTest {
+class ClickRecordingTest {
 
   private static final String FORM = "application/x-www-form-urlencoded";
   private static final String HTML = "Accept: text/html";
@@ -44,7 +44,7 @@ class ClicksRecordedTest {
       new TestServer(Setup.USUAL.proxies("127.0.0.1,::1,unix").clicks(clicks.rings()), secrets);
   private final ApiClient api = new ApiClient(server, secrets.of(Scope.ADMIN));
 
-  ClicksRecordedTest() throws IOException {}
+  ClickRecordingTest() throws IOException {}
 
   @AfterEach
   void close() {
@@ -77,7 +77,7 @@ class ClicksRecordedTest {
   }
 
   @Test
-  void whatTheRequestSaidIsRecordedOverEveryProtocol() throws IOException {
+  void requestDetailsAreRecordedOverEveryProtocol() throws IOException {
     long link = make("go", "");
     Recorded whole =
         new Recorded(
@@ -165,7 +165,7 @@ class ClicksRecordedTest {
 
   /** By a clock that is set at each tick, and goes on with each read. */
   @Test
-  void theTimeIsThatOfTheRequest() throws IOException {
+  void aClickHasTheTimeOfItsRequest() throws IOException {
     make("go", "");
     make("docs", ",\"password\":\"right\"");
     for (int i = 0; i < 3; i++) {
@@ -181,7 +181,7 @@ class ClicksRecordedTest {
   }
 
   @Test
-  void overTlsTheSame() throws IOException {
+  void requestDetailsAreRecordedOverTls() throws IOException {
     TestTransport.BORINGSSL.begin();
     try (TestServer secure = new TestServer(Setup.USUAL.clicks(clicks.rings()))) {
       secure.link("go", "https://example.org/");
@@ -197,7 +197,7 @@ class ClicksRecordedTest {
   }
 
   @Test
-  void aClickSaysWhichTargetItLedTo() throws IOException {
+  void aClickRecordsItsTarget() throws IOException {
     long link =
         make(
             "go",
@@ -213,7 +213,7 @@ class ClicksRecordedTest {
   }
 
   @Test
-  void aVisitThatIsGrantedCountsAndALaterOneIsAnOrphan() throws IOException {
+  void anAllowedVisitIsAClickAndOneOverTheLimitIsAnOrphanVisit() throws IOException {
     long link = make("go", ",\"maxVisits\":1");
     assertThat(server.ask(TestServer.request("HEAD", "/go")).status()).isEqualTo(302);
     server.get("/go");
@@ -246,7 +246,7 @@ class ClicksRecordedTest {
   }
 
   @Test
-  void aPostThatIsSentOnIsAClick() throws IOException {
+  void aRedirectedPostIsAClick() throws IOException {
     long link = make("keeps", ",\"redirectStatus\":308");
     make("changes", ",\"redirectStatus\":303");
     assertThat(server.ask(TestServer.post("/keeps", FORM, "a=b")).status()).isEqualTo(308);
@@ -255,7 +255,7 @@ class ClicksRecordedTest {
   }
 
   @Test
-  void whatNobodyHasFollowedIsNoClick() throws IOException {
+  void headPrefetchAndPreviewRequestsAreNotClicks() throws IOException {
     make("go", "");
     make("terms", ",\"redirectStatus\":301");
     for (String path : List.of("/go", "/go?x", "/terms")) {
@@ -275,7 +275,7 @@ class ClicksRecordedTest {
   }
 
   @Test
-  void aFormerCodeCountsForTheLinkThatItBecame() throws IOException {
+  void aPreviousCodeCountsForTheCurrentLink() throws IOException {
     make("meun", "");
     assertThat(api.patch(LINKS + "/meun", "{\"shortCode\":\"menu\"}").status()).isEqualTo(200);
     server.get("/menu");
@@ -286,7 +286,7 @@ class ClicksRecordedTest {
   }
 
   @Test
-  void theReferrerLanguageAndAddressOfAVisitorWhoOptsOutAreNotCopied() throws IOException {
+  void theReferrerLanguageAndIpAddressOfAVisitorWhoOptsOutAreNotCopied() throws IOException {
     long link =
         make(
             "go",
@@ -303,7 +303,7 @@ class ClicksRecordedTest {
   }
 
   @Test
-  void visitsThatLeadToNoLinkAreOrphansOfTheirDomain() throws IOException {
+  void visitsThatReachNoLinkAreOrphansOfTheirDomain() throws IOException {
     make("off", ",\"enabled\":false");
     make("past", ",\"validUntil\":\"2020-01-01T00:00:00Z\"");
     make("future", ",\"validSince\":\"2999-01-01T00:00:00Z\"");
@@ -343,7 +343,7 @@ class ClicksRecordedTest {
   }
 
   @Test
-  void whatBrowsersAskForByThemselvesAndOurOwnPagesAreNoOrphans() throws IOException {
+  void automaticBrowserRequestsAndBuiltInPagesAreNotOrphanVisits() throws IOException {
     for (String path :
         List.of(
             "/favicon.ico",
@@ -369,7 +369,7 @@ class ClicksRecordedTest {
   }
 
   @Test
-  void whoIsRefusedForHisGuessesIsNotCounted() throws IOException {
+  void aRateLimitedClientIsNotCounted() throws IOException {
     server.close();
     server =
         new TestServer(

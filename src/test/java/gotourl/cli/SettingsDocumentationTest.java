@@ -10,16 +10,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The documents say what the table of settings says. */
-class DocumentsTest {
+class SettingsDocumentationTest {
 
   @Test
-  void thePageOfTheCommandLineNamesEveryCommand() throws IOException {
+  void theCliReferenceListsEveryCommand() throws IOException {
     assertThat(Files.readString(Path.of("docs/cli.md")))
         .contains(Main.COMMANDS.stream().map(command -> "goto " + command.name()).toList());
   }
 
   @Test
-  void thePageOfTheCommandLineNamesEveryExitCode() throws IOException {
+  void theCliReferenceListsEveryExitCode() throws IOException {
     assertThat(Files.readString(Path.of("docs/cli.md")))
         .contains("| 0 | ", "| 1 | ", "| 2 | ", "| 3 | ");
   }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Domains of the packaged server, from the first call to the start after a kill. */
 @Tag("process")
 @Tag("slow")
-class DomainsServedTest {
+class DomainsEndToEndTest {
 
   @TempDir Path dir;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** However fast one link is clicked, and whatever the reader does: the total is exact. */
 @Tag("slow")
-class ClicksCountedTest {
+class ClickCountingTest {
 
   private static final int CONNECTIONS = 32;
   private static final int TOGETHER = 50;
@@ -65,7 +65,7 @@ class ClicksCountedTest {
   }
 
   @Test
-  void overHttp2TheSame() throws Exception {
+  void overHttp2NoClickIsLostOrCountedTwice() throws Exception {
     assertExact(server -> {
       FrameClient client = FrameClient.connect(server.address());
       return new Client() {

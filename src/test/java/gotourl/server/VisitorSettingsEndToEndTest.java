@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the packaged server with the settings that decide who a visitor is and where. */
 @Tag("process")
 @Tag("slow")
-class VisitorSettingsServedTest {
+class VisitorSettingsEndToEndTest {
 
   private static final Pattern CLOUDFLARE_RECIPE =
       Pattern.compile("## Behind Cloudflare\n.*?```properties\n(.*?)```", Pattern.DOTALL);

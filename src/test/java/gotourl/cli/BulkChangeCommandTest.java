@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code goto rm -} and {@code goto edit -}: each line of input names a link. */
-class ChangeManyTest {
+class BulkChangeCommandTest {
 
   private CliTestServer server;
 
@@ -51,14 +51,14 @@ class ChangeManyTest {
   }
 
   @Test
-  void allThatIsNamedIsChangedOnEachLink() {
+  void allGivenFieldsAreChangedOnEachLink() {
     Output said = server.hand("c1\nc2\n", "edit", "-", "-title=Spring", "-tags=x");
     assertThat(said.out()).containsExactly("edited c1", "edited c2");
     assertThat(server.run("list", "-tag=x").out()).hasSize(2).allMatch(l -> l.contains("Spring"));
   }
 
   @Test
-  void whatIsRefusedIsNamedAndKeepsNoOtherFromBeingDone() {
+  void aRefusedLineIsReportedAndDoesNotAffectOthers() {
     String input = "c1\nnone\nhttp://other.example/c2\nc3\n";
     Output said = server.hand(input, "edit", "-", "-title=A");
     assertThat(said.code()).isEqualTo(1);
@@ -78,7 +78,7 @@ class ChangeManyTest {
   }
 
   @Test
-  void thousandsTakeAFewCalls() {
+  void thousandsOfLinksTakeOnlyAFewCalls() {
     String codes =
         IntStream.range(0, 2_500).mapToObj(i -> "c" + i + "\n").collect(Collectors.joining());
     Output said = server.hand(codes, "rm", "-", "-purge");
@@ -88,13 +88,13 @@ class ChangeManyTest {
   }
 
   @Test
-  void oneVersionIsNotThatOfManyLinks() {
+  void ifVersionOrAnEmptyEditIsAUsageErrorForMultipleLinks() {
     assertThat(server.hand("c1\n", "rm", "-", "-if-version=1").code()).isEqualTo(2);
     assertThat(server.hand("c1\n", "edit", "-").code()).isEqualTo(2);
   }
 
   @Test
-  void oneCodeIsThatOfOneLink() {
+  void theCodeCanBeChangedOnlyForASingleLink() {
     assertThat(server.hand("c1\n", "edit", "-", "-code=new").err().getFirst())
         .contains("-code cannot be used with multiple links");
     assertThat(server.run("edit", "c1", "-code=new").out())

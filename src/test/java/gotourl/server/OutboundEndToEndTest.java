@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the packaged server against a loopback site, which is the target of every link. */
 @Tag("process")
 @Tag("slow")
-class OutboundServedTest {
+class OutboundEndToEndTest {
 
   private static final int MAX_POLLS = 3_000;
 

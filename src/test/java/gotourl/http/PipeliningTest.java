@@ -9,10 +9,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Many requests on one connection: in order, and however their bytes arrive. */
-class OrderTest {
+class PipeliningTest {
 
   @Test
-  void pipelinedRequestsAreAnsweredInTheirOrder() throws IOException {
+  void pipelinedRequestsAreAnsweredInOrder() throws IOException {
     try (TestServer server = new TestServer();
         RawClient client = server.connect()) {
       StringBuilder requests = new StringBuilder();
@@ -28,7 +28,7 @@ class OrderTest {
   }
 
   @Test
-  void anAnswerThatComesLaterHoldsBackTheNextOnes() throws Exception {
+  void aDelayedResponseHoldsBackLaterOnes() throws Exception {
     BlockedAdds held = new BlockedAdds();
     try (TestServer server = new TestServer(held.setup());
         RawClient client = server.connect()) {
@@ -47,7 +47,7 @@ class OrderTest {
   }
 
   @Test
-  void whatComesWhileAnAnswerIsAwaitedIsAnsweredAfterIt() throws Exception {
+  void aRequestThatArrivesWhileAResponseIsPendingIsAnsweredAfterIt() throws Exception {
     BlockedAdds held = new BlockedAdds();
     try (TestServer server = new TestServer(held.setup());
         RawClient client = server.connect()) {
@@ -66,7 +66,7 @@ class OrderTest {
   }
 
   @Test
-  void aClientThatSendsFasterThanItReadsIsWaitedFor() throws Exception {
+  void aClientThatSendsFasterThanItReadsGetsEveryResponse() throws Exception {
     int count = 5_000;
     try (TestServer server = new TestServer();
         RawClient client = server.connect()) {
@@ -125,7 +125,7 @@ class OrderTest {
   }
 
   @Test
-  void whoAsksForTheEndGetsItAfterTheAnswer() throws IOException {
+  void connectionCloseClosesAfterTheResponse() throws IOException {
     try (TestServer server = new TestServer();
         RawClient client = server.connect()) {
       client.send(TestServer.request("GET", "/x", "Connection: close").repeat(3));
@@ -135,7 +135,7 @@ class OrderTest {
   }
 
   @Test
-  void aClientThatHasSaidAllStillGetsItsAnswers() throws Exception {
+  void aHalfClosedClientStillGetsItsResponses() throws Exception {
     answersWhoHasSaidAll();
   }
 
@@ -155,7 +155,7 @@ class OrderTest {
   }
 
   @Test
-  void aClientThatGoesAwayHurtsNobody() throws Exception {
+  void aDisconnectingClientDoesNotAffectOthers() throws Exception {
     BlockedAdds held = new BlockedAdds();
     try (TestServer server = new TestServer(held.setup())) {
       try (RawClient client = server.connect()) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Links that may be followed only so often. */
-class VisitLimitServedTest {
+class VisitLimitRedirectTest {
 
   private static final String TARGET = "https://example.org/a";
   private static final String BOT = "User-Agent: Slackbot-LinkExpanding 1.0";
@@ -42,7 +42,7 @@ class VisitLimitServedTest {
   }
 
   @Test
-  void itIsFollowedAsOftenAsItMayAndThenUnknown() throws IOException {
+  void aLinkRedirectsUpToItsLimitAndIsThenUnknown() throws IOException {
     link("go", LinkSettings.NONE.withMaxVisits(2).withRedirectStatus(301).withCacheSeconds(60));
     for (int visit = 0; visit < 2; visit++) {
       Response response = server.get("/go");
@@ -55,7 +55,7 @@ class VisitLimitServedTest {
   }
 
   @Test
-  void overHttp2TheSame() throws IOException {
+  void theVisitLimitAppliesOverHttp2() throws IOException {
     link("go", LinkSettings.NONE.withMaxVisits(1));
     try (FrameClient client = FrameClient.connect(server.address())) {
       FrameClient.Answer answer = client.answer(client.request("GET", "/go"));
@@ -67,7 +67,7 @@ class VisitLimitServedTest {
   }
 
   @Test
-  void whatIsPipelinedIsAnsweredInOrder() throws IOException {
+  void pipelinedRequestsAreAnsweredInOrder() throws IOException {
     link("go", LinkSettings.NONE.withMaxVisits(2));
     server.link("plain", "https://plain.example/");
     String go = TestServer.request("GET", "/go");
@@ -102,7 +102,7 @@ class VisitLimitServedTest {
   }
 
   @Test
-  void aRequestThatIsRefusedCostsNothing() throws IOException {
+  void aRefusedRequestUsesNoVisit() throws IOException {
     link("go", LinkSettings.NONE.withMaxVisits(1));
     link("kept", LinkSettings.NONE.withMaxVisits(1).withRedirectStatus(307));
     assertThat(server.ask(TestServer.request("POST", "/go", "Content-Length: 0")).status())
@@ -114,7 +114,7 @@ class VisitLimitServedTest {
   }
 
   @Test
-  void aLinkThatIsNotInForceCostsNothing() throws IOException {
+  void anInactiveLinkUsesNoVisit() throws IOException {
     link("go", LinkSettings.NONE.withMaxVisits(1).withEnabled(false));
     assertThat(server.get("/go").status()).isEqualTo(404);
     replace("go", LinkSettings.NONE.withMaxVisits(1));
@@ -125,7 +125,7 @@ class VisitLimitServedTest {
   }
 
   @Test
-  void whileTheDiskDoesNotTakeVisitsOnlyLimitedLinksWait() throws IOException {
+  void aDiskFailureMakesOnlyLimitedLinksUnavailable() throws IOException {
     link("go", LinkSettings.NONE.withMaxVisits(1));
     server.link("plain", "https://plain.example/");
     server.store().refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(9)));
@@ -142,7 +142,7 @@ class VisitLimitServedTest {
   }
 
   @Test
-  void aLinkThatIsSoughtElsewhereIsChargedToo() throws IOException {
+  void aLinkThatIsNotInMemoryAlsoUsesAVisit() throws IOException {
     server.close();
     server =
         new TestServer(
@@ -170,7 +170,7 @@ class VisitLimitServedTest {
   }
 
   @Test
-  void ofManyWhoRaceForTheLastVisitOneIsLetThrough() throws Exception {
+  void exactlyOneOfManyRacingVisitorsGetsTheLastVisit() throws Exception {
     try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int round = 0; round < 20; round++) {
         String path = "/last" + round;
@@ -189,7 +189,7 @@ class VisitLimitServedTest {
   }
 
   @Test
-  void oneWithoutVisitsLeftIsAnsweredAsItsDomainAnswersAnExpiredOne() throws IOException {
+  void aUsedUpLinkGetsItsDomainsResponseForExpiredLinks() throws IOException {
     link("go", LinkSettings.NONE.withMaxVisits(1));
     link("off", LinkSettings.NONE.withMaxVisits(1).withEnabled(false));
     server.get("/go");
@@ -214,7 +214,7 @@ class VisitLimitServedTest {
 
   /** The first that hears of it is told by the store. */
   @Test
-  void whoComesTooLateIsToldTheSameAsWhoComesLater() throws IOException {
+  void losingTheRaceForTheLastVisitGetsTheUsedUpResponse() throws IOException {
     server.close();
     server =
         new TestServer(

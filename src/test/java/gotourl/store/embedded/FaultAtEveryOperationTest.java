@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * operation. D3, D8.
  */
 @Tag("long")
-class EveryOperationTest {
+class FaultAtEveryOperationTest {
 
   /** So many that segments are compacted in the middle of the script. */
   private static final int TURNS = 4;
@@ -45,7 +45,7 @@ class EveryOperationTest {
 
   /** Else the tests above would meet with fewer operations than they say. */
   @Test
-  void theLifeWritesCheckpointsAndCompacts() throws Exception {
+  void theWorkloadWritesCheckpointsAndCompacts() throws Exception {
     int compacted = 0;
     for (int seed = 0; seed < LIVES; seed++) {
       SimDisk disk = new SimDisk(seed);

@@ -15,13 +15,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Who takes too long is ended, as in {@link SlowClientTest}. */
-class Http2SlowTest {
+class Http2SlowClientTest {
 
   private static final Duration SHORT = Duration.ofMillis(100);
   private static final Duration LONG = Duration.ofHours(1);
 
   @Test
-  void aPrefaceThatNeverEndsIsGivenUp() throws IOException {
+  void anIncompletePrefaceTimesOut() throws IOException {
     try (TestServer server = server(SHORT, LONG, LONG);
         FrameClient client = FrameClient.silent(server.address())) {
       client.send(FrameClient.PREFACE.substring(0, 20).getBytes(ISO_8859_1));
@@ -30,7 +30,7 @@ class Http2SlowTest {
   }
 
   @Test
-  void aPrefaceWithoutSettingsIsGivenUp() throws IOException {
+  void aPrefaceWithoutSettingsTimesOut() throws IOException {
     try (TestServer server = server(SHORT, LONG, LONG);
         FrameClient client = FrameClient.silent(server.address())) {
       client.send(FrameClient.PREFACE.getBytes(ISO_8859_1));
@@ -39,7 +39,7 @@ class Http2SlowTest {
   }
 
   @Test
-  void aFrameThatNeverEndsIsGivenUp() throws IOException {
+  void anIncompleteFrameTimesOut() throws IOException {
     byte[] frame = FrameClient.frame(FrameClient.HEADERS, FrameClient.WHOLE, 3, block("GET", "/x"));
     for (int length : new int[] {1, 8, 9, 10, frame.length - 1}) {
       try (TestServer server = server(SHORT, LONG, LONG);
@@ -52,7 +52,7 @@ class Http2SlowTest {
   }
 
   @Test
-  void aHeaderThatDripsIsGivenUpAllTheSame() throws IOException {
+  void aTricklingHeaderStillTimesOut() throws IOException {
     try (TestServer server = server(SHORT, LONG, LONG);
         FrameClient client = FrameClient.connect(server.address())) {
       int stream = client.begin(FrameClient.END_STREAM, block("GET", "/x"));
@@ -75,7 +75,7 @@ class Http2SlowTest {
   }
 
   @Test
-  void aBodyThatDoesNotComeIsGivenUpAndOthersAreNot() throws IOException {
+  void aMissingBodyTimesOutWithoutAffectingOtherStreams() throws IOException {
     try (TestServer server = server(LONG, SHORT, LONG);
         FrameClient client = FrameClient.connect(server.address())) {
       int slow = client.open("POST", "/add");
@@ -87,7 +87,7 @@ class Http2SlowTest {
   }
 
   @Test
-  void aConnectionLeftIdleIsEndedWithAWord() throws IOException {
+  void anIdleConnectionIsClosedWithGoaway() throws IOException {
     try (TestServer server = server(LONG, LONG, SHORT);
         FrameClient client = FrameClient.connect(server.address())) {
       int stream = client.request("GET", "/x");
@@ -99,7 +99,7 @@ class Http2SlowTest {
   }
 
   @Test
-  void pingsDoNotKeepAConnection() throws IOException {
+  void pingsDoNotKeepAConnectionAlive() throws IOException {
     try (TestServer server = server(LONG, LONG, SHORT);
         FrameClient client = FrameClient.connect(server.address())) {
       assertThat(client.answer(client.request("GET", "/x")).status()).isEqualTo(404);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("cluster")
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
-class OnClusterTest {
+class HttpOnClusterTest {
 
   @BeforeAll
   static void begin() {
@@ -39,10 +39,10 @@ class OnClusterTest {
   class LenientLookups extends CorrectedCodeTest {}
 
   @Nested
-  class Terms extends LinkSettingsServedTest {}
+  class Terms extends LinkSettingsRedirectTest {}
 
   @Nested
-  class LimitedVisits extends VisitLimitServedTest {}
+  class LimitedVisits extends VisitLimitRedirectTest {}
 
   @Nested
   class Rules extends LinkWithRulesTest {}
@@ -83,7 +83,7 @@ class OnClusterTest {
 
     /** A cluster always has the index. */
     @Override
-    void withoutAnIndexItCannotBe() {}
+    void reuseRequiresAReadyIndex() {}
   }
 
   @Nested
@@ -121,13 +121,13 @@ class OnClusterTest {
   class BulkAdds extends BulkTest {
 
     @Override
-    void aBodyMayBeLongerThanAnyOther() {}
+    void aBulkBodyMayExceedTheUsualLimit() {}
 
     @Override
-    void overHttp2ABodyMayBeLongerThanAnyOther() {}
+    void anHttp2BulkBodyMayExceedTheUsualLimit() {}
 
     @Override
-    void whoDoesNotReadIsNotReadAndHearsOfEveryRowOnceHeDoes() {}
+    void aSlowReaderGetsBackpressureAndEventuallyEveryResult() {}
   }
 
   @Nested

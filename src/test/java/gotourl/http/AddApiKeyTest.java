@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code /add} where it takes a secret. */
-class AddSecretTest {
+class AddApiKeyTest {
 
   private static final String FORM = "application/x-www-form-urlencoded";
   private static final String HTML = "Accept: text/html,application/xml;q=0.9,*/*;q=0.8";
@@ -42,7 +42,7 @@ class AddSecretTest {
   }
 
   @Test
-  void whoShowsNoSecretAddsNothing() throws IOException {
+  void aRequestWithoutAnApiKeyAddsNothing() throws IOException {
     for (String request :
         List.of(
             TestServer.request("GET", "/add?" + URL),
@@ -59,7 +59,7 @@ class AddSecretTest {
   }
 
   @Test
-  void aScriptShowsItInTheHeader() throws IOException {
+  void theApiKeyCanBeSentInTheHeader() throws IOException {
     String secret = secrets.of(Scope.CREATE);
     assertThat(server.get("/add?" + URL, bearing(secret)).body())
         .isEqualTo("http://goto.example/0");
@@ -68,7 +68,7 @@ class AddSecretTest {
   }
 
   @Test
-  void aPersonShowsItInTheForm() throws IOException {
+  void theApiKeyCanBeSentInTheForm() throws IOException {
     String secret = secrets.of(Scope.CREATE);
     assertThat(server.get("/add", HTML).body())
         .contains("name=\"secret\" type=\"password\"", "method=\"post\"");
@@ -88,7 +88,7 @@ class AddSecretTest {
   }
 
   @Test
-  void theLinkSaysByWhichSecretItWasMade() throws IOException {
+  void aLinkRecordsTheApiKeyThatCreatedIt() throws IOException {
     String nobodys = secrets.of(Scope.READ);
     String secret = secrets.of(Scope.CREATE);
     assertThat(server.get("/add?" + URL, bearing(nobodys)).status()).isEqualTo(403);
@@ -99,7 +99,7 @@ class AddSecretTest {
   }
 
   @Test
-  void aSecretThatNobodyBearsIsNone() throws IOException {
+  void anUnknownOrRevokedApiKeyIsRejected() throws IOException {
     String secret = secrets.of(Scope.CREATE);
     secrets.revoke(secret);
     for (String shown : new String[] {secret, "x", "x".repeat(4_000)}) {
@@ -115,14 +115,14 @@ class AddSecretTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"READ", "WRITE"})
-  void aSecretWithoutTheScopeIsRefused(Scope scope) throws IOException {
+  void anApiKeyWithoutTheScopeIsRefused(Scope scope) throws IOException {
     Response response = server.get("/add?" + URL, bearing(secrets.of(scope)));
     assertThat(response.status()).isEqualTo(403);
     assertThat(server.store().size()).isZero();
   }
 
   @Test
-  void aSecretInTheUrlIsRefusedAndNotLogged() throws Exception {
+  void anApiKeyInTheUrlIsRefusedAndNotLogged() throws Exception {
     Path file = dir.resolve("access.log");
     AccessLog log = new AccessLog(AccessLog.Target.file(file), AccessLogFormat.COMBINED);
     String secret = secrets.of(Scope.ADMIN);
@@ -162,7 +162,7 @@ class AddSecretTest {
   }
 
   @Test
-  void anotherSiteCannotUseASecretThatABrowserHas() throws IOException {
+  void anotherSiteCannotUseABrowsersApiKey() throws IOException {
     String secret = secrets.of(Scope.CREATE);
     for (String field :
         new String[] {"Sec-Fetch-Site: cross-site", "Origin: http://evil.example"}) {
@@ -173,7 +173,7 @@ class AddSecretTest {
   }
 
   @Test
-  void whoAsksFromThisMachineNeedsNoneWhereItIsOpenToIt() throws IOException {
+  void localRequestsNeedNoApiKeyInLocalMode() throws IOException {
     Setup setup = Setup.USUAL.add(AddMode.LOCAL).proxies("127.0.0.1, unix");
     try (TestServer local = new TestServer(setup, secrets)) {
       assertThat(local.get("/add", HTML).body()).doesNotContain("name=\"secret\"");
@@ -188,7 +188,7 @@ class AddSecretTest {
   }
 
   @Test
-  void whereNobodyBearsASecretNobodyAdds() throws IOException {
+  void addingIsRefusedIfNoApiKeysExist() throws IOException {
     try (TestServer none = new TestServer(Setup.USUAL.add(AddMode.SECRET))) {
       assertThat(none.get("/add?" + URL, bearing("x")).status()).isEqualTo(401);
     }

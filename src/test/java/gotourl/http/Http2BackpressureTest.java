@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A client that leaves answers unread gets no further ones made, and is read no further. */
-class Http2UnreadTest {
+class Http2BackpressureTest {
 
   private final MemoryStore store = new MemoryStore();
   private final EventLoopContext loop =
@@ -41,7 +41,7 @@ class Http2UnreadTest {
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private final Shortener shortener;
 
-  Http2UnreadTest() {
+  Http2BackpressureTest() {
     BaseUrl base = BaseUrl.parse("goto.example");
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(base, Set.of()));
     shortener = new Shortener(store, policy, new Shortener.Options(7, true));
@@ -84,7 +84,7 @@ class Http2UnreadTest {
   }
 
   @Test
-  void answersWaitUntilTheEarlierOnesAreTaken() {
+  void responsesWaitUntilTheChannelIsWritable() {
     takesAnswers(false);
     assertThat(channel.config().isAutoRead()).isFalse();
     hear(FrameClient.frame(HEADERS, WHOLE, 1, block("GET", "/go")));
@@ -97,7 +97,7 @@ class Http2UnreadTest {
   }
 
   @Test
-  void whatWasTakenBackMeanwhileIsNotAnswered() {
+  void aRequestResetWhileWaitingIsNotAnswered() {
     takesAnswers(false);
     hear(FrameClient.frame(HEADERS, WHOLE, 1, block("GET", "/go")));
     hear(FrameClient.frame(FrameClient.RST_STREAM, 0, 1, FrameClient.number(8)));

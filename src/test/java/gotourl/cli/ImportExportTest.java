@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code goto import} and {@code goto export} on data directories. */
-class MovingTest {
+class ImportExportTest {
 
   private static final String ROWS =
       """
@@ -66,7 +66,7 @@ class MovingTest {
   }
 
   @Test
-  void whatIsLeftOutIsNamedAndTheRestCounted() throws IOException {
+  void skippedRowsAreReportedAndTheRestCounted() throws IOException {
     assertThat(run("import", rows().toString(), "-file", data("d"))).isEqualTo(ExitCode.DONE);
     assertThat(said())
         .containsExactly(
@@ -99,7 +99,7 @@ class MovingTest {
 
   /** As every release did it: a nightly export to a file of this name can be restored. */
   @Test
-  void aFileNamedCsvHasTheUsualFormatAndTheCommandSaysSo() throws Exception {
+  void aFileNamedCsvGetsTheDefaultFormatAndAHint() throws Exception {
     run("import", rows().toString(), "-file", data("d"));
     String links = ": 1 links (in " + data("d") + ")";
     String hint = "The file is in the goto format, not CSV. For a spreadsheet, use -to csv.";
@@ -114,7 +114,7 @@ class MovingTest {
   }
 
   @Test
-  void whatIsExportedComesInFromStandardInputAndIsTheSame() throws Exception {
+  void anExportRoundTripsThroughStandardInput() throws Exception {
     run("import", rows().toString(), "-file", data("d"));
     assertThat(run("export", data("x"), "-sensitive", "-file", data("d"))).isEqualTo(ExitCode.DONE);
     byte[] export = Files.readAllBytes(dir.resolve("x"));
@@ -129,7 +129,7 @@ class MovingTest {
   }
 
   @Test
-  void aNameThatEndsInGzIsPackedAndWhatIsPackedIsRecognised() throws Exception {
+  void aGzFileNameIsCompressedAndCompressedInputIsDetected() throws Exception {
     run("import", rows().toString(), "-file", data("d"));
     assertThat(run("export", data("x.gz"), "-file", data("d"))).isEqualTo(ExitCode.DONE);
     try (InputStream packed = new GZIPInputStream(Files.newInputStream(dir.resolve("x.gz")))) {
@@ -153,7 +153,7 @@ class MovingTest {
   }
 
   @Test
-  void whatIsNotUnderstoodIsSaidWithTheWord() throws IOException {
+  void anInvalidOptionValueIsQuotedInTheError() throws IOException {
     String rows = rows().toString();
     for (String[] bad :
         new String[][] {

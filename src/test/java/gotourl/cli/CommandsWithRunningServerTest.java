@@ -29,14 +29,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands in the directory of a server that runs. */
-class BesideServerTest {
+class CommandsWithRunningServerTest {
 
   private static final Map<String, String> NOTHING = Map.of();
 
   @TempDir Path dir;
 
   @Test
-  void nothingIsSetAndEverythingWorks() throws Exception {
+  void commandsWorkWithoutAnyConfiguration() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       server.announce();
       useEverything(server, server.url());
@@ -44,7 +44,7 @@ class BesideServerTest {
   }
 
   @Test
-  void alsoWhereTheServerListensOnASocketAlone() throws Exception {
+  void commandsWorkIfTheServerListensOnlyOnASocket() throws Exception {
     Path socket = dir.resolve("s");
     try (CliTestServer server = new CliTestServer(dir, Map.of(Setting.HTTP, "unix:" + socket))) {
       server.announce();
@@ -54,7 +54,7 @@ class BesideServerTest {
 
   /** Its certificate is for the public's name, by an authority that this machine does not know. */
   @Test
-  void alsoWhereTheServerSpeaksTlsAlone() throws Exception {
+  void commandsWorkIfTheServerListensOnlyWithTls() throws Exception {
     X509Bundle certificate =
         new CertificateBuilder()
             .subject("CN=go.example")
@@ -111,7 +111,7 @@ class BesideServerTest {
   }
 
   @Test
-  void aLinkOfAnotherDomainIsPurgedThere() throws Exception {
+  void purgeNeedsTheDomainFlagForALinkOfAnotherDomain() throws Exception {
     String row = "{\"shortCode\":\"a\",\"longUrl\":\"http://a/\",\"domain\":\"x.example\"}\n";
     try (CliTestServer server = new CliTestServer(dir)) {
       server.announce();
@@ -123,7 +123,7 @@ class BesideServerTest {
   }
 
   @Test
-  void aBackupHasNeitherTheAddressNorTheSecret() throws Exception {
+  void aBackupHasNeitherTheServerFileNorTheAdminSecret() throws Exception {
     Path copy = dir.resolve("copy");
     try (CliTestServer server = new CliTestServer(dir)) {
       server.announce();
@@ -138,7 +138,7 @@ class BesideServerTest {
 
   /** As after {@code export GOTO_SERVER=…}, which the page of the command line recommends. */
   @Test
-  void aDirectoryThatIsTypedIsWorkedOnWhateverServerTheEnvironmentNames() throws Exception {
+  void anExplicitDirectoryOverridesTheServerInTheEnvironment() throws Exception {
     Path row = Files.writeString(dir.resolve("x.csv"), "code,url\nnew,https://example.org/\n");
     String copy = dir.resolve("copy").toString();
     String export = dir.resolve("y.ndjson").toString();
@@ -204,7 +204,7 @@ class BesideServerTest {
 
   /** The same sentence, whoever does it. */
   @Test
-  void aServerThatIsNamedSaysWhatTheDataDirectorySays() throws Exception {
+  void commandsPrintTheSameForAServerAndForADataDirectory() throws Exception {
     Path rows =
         Files.writeString(
             dir.resolve("rows.ndjson"),
@@ -244,7 +244,7 @@ class BesideServerTest {
   }
 
   @Test
-  void whoMayNotSeeJobsIsToldHowManyLinksTheExportHas() throws Exception {
+  void anExportReportsItsLinkCountWithoutAccessToJobs() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       server.run("add", "https://example.org/", "-code=docs");
       String reader = server.run("secrets", "new", "r", "-scopes=read").out().getFirst();
@@ -271,10 +271,12 @@ class BesideServerTest {
         "TLS /run/goto.sock                         |",
         "PLAIN fe80::1                              |"
       })
-  void ofSeveralListenersTheNearestIsAsked(String listeners, String where) {
+  void theNearestOfSeveralListenersIsUsed(String listeners, String where) {
     Optional<ServerEndpoint> endpoint =
         ServerEndpoint.ofThisMachine(
-            Arrays.stream(listeners.split(", ")).map(BesideServerTest::listener).toList(),
+            Arrays.stream(listeners.split(", "))
+                .map(CommandsWithRunningServerTest::listener)
+                .toList(),
             BaseUrl.parse("go.example"));
     assertThat(endpoint.map(ServerEndpoint::text)).isEqualTo(Optional.ofNullable(where));
   }

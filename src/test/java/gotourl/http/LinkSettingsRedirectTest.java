@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Links that are followed on terms of their own. */
-class LinkSettingsServedTest {
+class LinkSettingsRedirectTest {
 
   private static final String TARGET = "https://example.org/a?b#c";
   private final Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
@@ -30,7 +30,7 @@ class LinkSettingsServedTest {
   }
 
   @Test
-  void aLinkHasAStatusOfItsOwn() throws IOException {
+  void aLinkCanHaveItsOwnRedirectStatus() throws IOException {
     for (int status : new int[] {301, 302, 303, 307, 308}) {
       link("go" + status, valid(null, status, 0));
       Response response = server.get("/go" + status);
@@ -41,7 +41,7 @@ class LinkSettingsServedTest {
   }
 
   @Test
-  void anAnswerOnTermsIsKeptOnlyAsLongAsTheLinkSays() throws IOException {
+  void aRedirectIsCachedOnlyAsLongAsTheLinkAllows() throws IOException {
     link("never", valid(null, 301, 0));
     link("hour", valid(null, 302, 3600));
     link("usual", valid(now.plus(Duration.ofDays(1)), 0, 0));
@@ -53,7 +53,7 @@ class LinkSettingsServedTest {
   }
 
   @Test
-  void headIsToldTheSame() throws IOException {
+  void headGetsTheSameRedirectAsGet() throws IOException {
     link("go", valid(null, 308, 60));
     try (RawClient client = server.connect()) {
       for (String method : new String[] {"HEAD", "GET", "HEAD"}) {
@@ -67,7 +67,7 @@ class LinkSettingsServedTest {
   }
 
   @Test
-  void overHttp2TheSame() throws IOException {
+  void linkSettingsApplyOverHttp2() throws IOException {
     link("go", valid(null, 307, 60));
     try (FrameClient client = FrameClient.connect(server.address())) {
       FrameClient.Answer answer = client.answer(client.request("GET", "/go"));
@@ -79,7 +79,7 @@ class LinkSettingsServedTest {
   }
 
   @Test
-  void whatLeadsNowhereIsToldLikeAnUnknownKey() throws IOException {
+  void anInactiveLinkLooksLikeAnUnknownCode() throws IOException {
     link("off", flags(false, false));
     link("bin", flags(true, true));
     link("past", valid(now.minusMillis(1), 0, 0));
@@ -93,7 +93,7 @@ class LinkSettingsServedTest {
   }
 
   @Test
-  void onlyAStatusThatKeepsTheMethodAnswersOtherMethods() throws IOException {
+  void onlyAMethodPreservingStatusAcceptsOtherMethods() throws IOException {
     link("keeps", valid(null, 307, 0));
     link("changes", valid(null, 303, 0));
     assertThat(post("/keeps").status()).isEqualTo(307);
@@ -109,7 +109,7 @@ class LinkSettingsServedTest {
   }
 
   @Test
-  void thePreviewShowsWhereALinkOnTermsLeads() throws IOException {
+  void thePreviewShowsTheTargetOfALinkWithSettings() throws IOException {
     link("go", valid(null, 301, 60));
     Response response = server.get("/go+");
     assertThat(response.status()).isEqualTo(200);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Segments that are missing, swapped, doubled, cut off or from elsewhere. PROMISES D6. */
-class LossTest {
+class SegmentLossTest {
 
   private static final int LINKS = 60;
   private static final long CLAIMED = 640;
@@ -57,7 +57,7 @@ class LossTest {
   }
 
   @Test
-  void aMissingSegmentCostsItsLinks() throws Exception {
+  void aMissingSegmentLosesItsLinks() throws Exception {
     for (String missing : files.subList(1, files.size() - 1)) {
       SimDisk disk = disk();
       disk.remove(missing);
@@ -66,7 +66,7 @@ class LossTest {
   }
 
   @Test
-  void severalMissingSegmentsAreNamedTogether() throws Exception {
+  void severalMissingSegmentsAreReportedTogether() throws Exception {
     SimDisk disk = disk();
     disk.remove(files.get(1));
     disk.remove(files.get(2));
@@ -77,7 +77,7 @@ class LossTest {
   }
 
   @Test
-  void swappedSegmentsAreReadInTheirOwnOrder() throws Exception {
+  void swappedSegmentFilesAreDetectedAndRecoveredInOrder() throws Exception {
     for (int i = 1; i + 1 < files.size(); i++) {
       SimDisk disk = disk();
       disk.plant(files.get(i), bytes(files.get(i + 1)));
@@ -88,7 +88,7 @@ class LossTest {
   }
 
   @Test
-  void aDoubledSegmentCostsTheLinksOfTheOneInWhosePlaceItStands() throws Exception {
+  void aDuplicatedSegmentLosesTheLinksOfTheOneItReplaced() throws Exception {
     SimDisk disk = disk();
     disk.plant(files.get(2), bytes(files.get(1)));
     assertRefusedThenAccepted(disk, files.get(2) + " contains segment 2", linksOf(files.get(2)));
@@ -96,7 +96,7 @@ class LossTest {
   }
 
   @Test
-  void anOlderShorterCopyCostsTheLinksThatItLacks() throws Exception {
+  void anOlderShorterCopyLosesTheLinksThatItLacks() throws Exception {
     byte[] whole = bytes(files.get(1));
     List<Link> links = linksOf(files.get(1));
     for (int cut = 20; cut < whole.length - 400; cut += 41) {
@@ -110,7 +110,7 @@ class LossTest {
   }
 
   @Test
-  void aFileThatIsNoSegmentIsKeptAside() throws Exception {
+  void aFileThatIsNotASegmentIsSetAside() throws Exception {
     byte[] garbage = new byte[5_000];
     for (String file : files.subList(1, files.size())) {
       SimDisk disk = disk();
@@ -123,7 +123,7 @@ class LossTest {
   }
 
   @Test
-  void withoutTheBirthFramesThereIsNoStore() throws Exception {
+  void theStoreCannotOpenWithoutItsFirstSegment() throws Exception {
     SimDisk disk = disk();
     disk.remove(files.getFirst());
     assertThatThrownBy(() -> SimStore.openAccepting(disk))
@@ -136,7 +136,7 @@ class LossTest {
   /** D3 for a start that accepts a loss. */
   @Test
   @Tag("slow")
-  void aCrashAtAnyOperationOfAnAcceptingStartLosesNoMore() throws Exception {
+  void aCrashWhileAcceptingALossLosesNothingMore() throws Exception {
     for (int loss = 0; loss < 4; loss++) {
       long operations = acceptWithCrash(loss, 1, Long.MAX_VALUE / 2);
       assertThat(operations).isGreaterThan(10);

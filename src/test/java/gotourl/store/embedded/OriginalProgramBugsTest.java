@@ -22,13 +22,13 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** The faults of the original program, which are our reason to exist. */
-class OriginalFaultsTest {
+class OriginalProgramBugsTest {
 
   private final SimDisk disk = new SimDisk(1);
   private EmbeddedStore store;
   private Shortener shortener;
 
-  OriginalFaultsTest() throws Exception {
+  OriginalProgramBugsTest() throws Exception {
     store = SimStore.open(disk);
     shortener = shortener(true);
   }
@@ -45,7 +45,7 @@ class OriginalFaultsTest {
   }
 
   @Test
-  void theAnswerDoesNotComeBeforeTheBytesAreSafe() {
+  void noResponseIsSentBeforeTheDataIsDurable() {
     made("http://a/");
     CompletableFuture<Shortened> answer = shorten("http://b/");
     assertThat(answer).isNotDone();
@@ -55,7 +55,7 @@ class OriginalFaultsTest {
   }
 
   @Test
-  void aFullQueueDoesNotStopItsClients() {
+  void aFullQueueRejectsAddsInsteadOfBlocking() {
     made("http://a/");
     List<CompletableFuture<Shortened>> answers = new ArrayList<>();
     for (int i = 0; i < 2_000; i++) {
@@ -75,7 +75,7 @@ class OriginalFaultsTest {
   }
 
   @Test
-  void aGapInTheKeysSpinsNobody() {
+  void aGapInTheCodesDoesNotCauseAnEndlessLoop() {
     for (String code : new String[] {"0", "1", "3", "4"}) {
       save(store.add(key(code), "http://a/").toCompletableFuture());
     }
@@ -83,7 +83,7 @@ class OriginalFaultsTest {
   }
 
   @Test
-  void theThirdStartHasEveryLinkAndHandsNoKeyOutAgain() throws Exception {
+  void theThirdStartHasEveryLinkAndReusesNoCode() throws Exception {
     Set<LinkKey> given = new HashSet<>();
     for (int start = 0; start < 4; start++) {
       for (int i = 0; i < 50; i++) {
@@ -97,7 +97,7 @@ class OriginalFaultsTest {
   }
 
   @Test
-  void theKeyAddIsNeverGiven() {
+  void theCodeAddIsNeverGenerated() {
     save(store.claim(0, 39_257, 1).toCompletableFuture());
     shortener = shortener(true);
     assertThat(made("http://a/").code()).isEqualTo("adc");
@@ -105,7 +105,7 @@ class OriginalFaultsTest {
   }
 
   @Test
-  void aWriteErrorIsToldToTheClientAndNotTheEnd() {
+  void aWriteErrorIsReportedToTheClientAndIsNotFatal() {
     made("http://a/");
     disk.faultAfter(0, SimDisk.Fault.ERROR);
     Shortened refused = save(shorten("http://b/"));
@@ -115,7 +115,7 @@ class OriginalFaultsTest {
   }
 
   @Test
-  void notAnyStringIsAUrl() {
+  void anInvalidUrlIsRejected() {
     for (String text : new String[] {"", "hello", "/add", "javascript:alert(1)", "http://"}) {
       assertThat(save(shorten(text))).as(text).isInstanceOf(TargetRefused.class);
     }

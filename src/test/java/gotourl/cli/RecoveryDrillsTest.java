@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 @Tag("root")
 @Tag("long")
-class DrillsTest {
+class RecoveryDrillsTest {
 
   private static final Path PAGE = Path.of("docs", "backup.md");
   private static final Path STAND_INS = Path.of("src", "test", "resources", "drills");
@@ -77,7 +77,7 @@ class DrillsTest {
   }
 
   @Test
-  void copiesAreMadeEachNightAndCarriedToAnotherMachine() throws Exception {
+  void nightlyBackupsAreCreatedAndCopiedToAnotherMachine() throws Exception {
     run(
         steps("Nightly backups")
             + """
@@ -94,7 +94,7 @@ class DrillsTest {
   }
 
   @Test
-  void aCopyIsServedBesideTheServer() throws Exception {
+  void aBackupCanBeTestedWhileTheServerRuns() throws Exception {
     run(
         steps("Nightly backups")
             + steps("Test a backup")
@@ -148,7 +148,7 @@ class DrillsTest {
         STEPS
             .matcher(page.substring(begin, end))
             .results()
-            .map(DrillsTest::unindented)
+            .map(RecoveryDrillsTest::unindented)
             .collect(Collectors.joining());
     assertThat(steps).as(heading).isNotEmpty();
     return steps;

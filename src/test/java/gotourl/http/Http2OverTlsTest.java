@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(names = {"BORINGSSL", "JDK_TLS"})
 @Timeout(60)
 @Tag("slow")
-class Http2InTlsTest {
+class Http2OverTlsTest {
 
   private static final String FORM = "application/x-www-form-urlencoded";
 
@@ -74,7 +74,7 @@ class Http2InTlsTest {
   }
 
   @Test
-  void aPingIsAnsweredWhileAnAnswerIsOwed() throws Exception {
+  void aPingIsAnsweredWhileAResponseIsPending() throws Exception {
     BlockedAdds adds = new BlockedAdds();
     try (TestServer server = new TestServer(adds.setup());
         FrameClient client = connect(server)) {
@@ -90,7 +90,7 @@ class Http2InTlsTest {
   }
 
   @Test
-  void shortBodiesArriveWhileOtherAnswersAreOwed() throws Exception {
+  void shortBodiesArriveWhileOtherResponsesArePending() throws Exception {
     BlockedAdds adds = new BlockedAdds();
     try (TestServer server = new TestServer(adds.setup());
         FrameClient client = connect(server)) {
@@ -109,7 +109,7 @@ class Http2InTlsTest {
   }
 
   @Test
-  void callsInTurnOnOneConnectionAreAllAnswered() throws IOException {
+  void sequentialCallsOnOneConnectionAreAllAnswered() throws IOException {
     try (TestServer server = new TestServer(TestServer.Setup.USUAL, secrets);
         FrameClient client = connect(server)) {
       for (int i = 0; i < 20; i++) {
@@ -122,7 +122,7 @@ class Http2InTlsTest {
   }
 
   @Test
-  void bodiesAndAnswersMayBeLargerThanTheFirstWindows() throws IOException {
+  void requestsAndResponsesMayExceedTheInitialWindows() throws IOException {
     int count = 2_000;
     try (TestServer server = new TestServer(TestServer.Setup.USUAL, secrets);
         FrameClient client = connect(server)) {
@@ -148,7 +148,7 @@ class Http2InTlsTest {
 
   /** TLS knows one end only, and HTTP/2 no half of a connection: there is nobody to answer. */
   @Test
-  void aClientThatEndsTlsWhileAnAnswerIsOwedIsNoEvent() throws Exception {
+  void closingTlsWhileAResponseIsPendingLogsNothing() throws Exception {
     BlockedAdds adds = new BlockedAdds();
     try (LogLines log = LogLines.of(Http2ServerConnection.class);
         TestServer server = new TestServer(adds.setup())) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Moving into and out of the packaged server, and an import that is killed in its middle. */
 @Tag("process")
 @Tag("slow")
-class MovingServedTest {
+class ImportExportEndToEndTest {
 
   private static final int LINKS = 20_000;
 
@@ -64,7 +64,7 @@ class MovingServedTest {
   }
 
   @Test
-  void aRunningServerTakesAFileAndGivesTheSameBack() throws Exception {
+  void aRunningServerImportsAFileAndExportsTheSameData() throws Exception {
     Path source = source();
     try (GotoProcess server = GotoProcess.serve(dir, "-file", "first", "-host", "go.example")) {
       Map<String, String> secret =
@@ -92,7 +92,7 @@ class MovingServedTest {
   /** However often and whenever it is killed: the same import again makes the same end. */
   @Test
   @Tag("long")
-  void anImportThatIsKilledAnywhereEndsTheSameWhenItIsStartedAgain() throws Exception {
+  void anImportKilledAtAnyPointGivesTheSameResultWhenRerun() throws Exception {
     Path source = source();
     end(GotoProcess.start(dir, "import", source.toString(), "-file", "whole"), 0);
     end(GotoProcess.start(dir, "export", "whole.ndjson", "-file", "whole"), 0);
@@ -131,7 +131,7 @@ class MovingServedTest {
 
   @Test
   @Tag("long")
-  void anUploadThatIsCutLeavesAJobThatSaysSo() throws Exception {
+  void anInterruptedUploadIsReportedByItsJob() throws Exception {
     Path source = source();
     Path packed = dir.resolve("links.gz");
     try (GZIPOutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
@@ -157,7 +157,7 @@ class MovingServedTest {
 
   @Test
   @Tag("long")
-  void aServerKeepsACopyOfItsDataWhereItWasToldTo() throws Exception {
+  void aServerWritesABackupToTheConfiguredDirectory() throws Exception {
     try (GotoProcess server =
         GotoProcess.serve(
             dir,

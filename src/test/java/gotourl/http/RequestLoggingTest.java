@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the access log says of requests, whichever way they were answered. */
-class RequestsLoggedTest {
+class RequestLoggingTest {
 
   @TempDir Path dir;
 
@@ -40,7 +40,7 @@ class RequestsLoggedTest {
   }
 
   @Test
-  void otherAnswersAreLoggedWithWhatTheySent() throws Exception {
+  void otherResponsesAreLoggedWithTheirStatusAndSize() throws Exception {
     assertThat(
             logged(
                 "GET /none?x=%0a HTTP/1.1\nHost: h\n\n",
@@ -68,13 +68,13 @@ class RequestsLoggedTest {
   }
 
   @Test
-  void whatIsNoRequestIsALineWithoutOne() throws Exception {
+  void aMalformedRequestIsLoggedWithADash() throws Exception {
     assertThat(logged("GET /go HTTP/1.1\n\n", "\u0000\u001b[31m\n\n"))
         .containsExactlyInAnyOrder("\"-\" 400 26 \"-\" \"-\"", "\"-\" 400 26 \"-\" \"-\"");
   }
 
   @Test
-  void nothingThatIsSentEndsAFieldOrALine() throws Exception {
+  void requestDataCannotBreakOutOfAFieldOrLine() throws Exception {
     assertThat(
             logged(
                 "GET /\"\\x HTTP/1.1\nHost: h\n\n",
