@@ -1,6 +1,7 @@
 package gotourl.access;
 
 import gotourl.access.ApiKey.SecretHash;
+import gotourl.access.CredentialStore.RevokedCredential;
 import gotourl.owner.OwnerDirectory;
 import java.time.Instant;
 import java.time.InstantSource;

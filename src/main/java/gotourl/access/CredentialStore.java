@@ -121,4 +121,7 @@ public interface CredentialStore {
       this(reason, retryAfter, false);
     }
   }
+
+  /** A revoked credential. Its name is retained for link history, but it cannot authenticate. */
+  record RevokedCredential(int number, String name, Instant created, Instant revoked) {}
 }

@@ -2,12 +2,12 @@ package gotourl.access;
 
 import gotourl.access.UserException.Reason;
 import gotourl.owner.Owner;
-import gotourl.webauthn.AuthenticatorResponse.Assertion;
-import gotourl.webauthn.AuthenticatorResponse.Attestation;
-import gotourl.webauthn.RelyingParty;
-import gotourl.webauthn.WebAuthnException;
 import gotourl.webauthn.WebAuthnVerifier;
+import gotourl.webauthn.WebAuthnVerifier.AuthenticatorResponse.Assertion;
+import gotourl.webauthn.WebAuthnVerifier.AuthenticatorResponse.Attestation;
+import gotourl.webauthn.WebAuthnVerifier.RelyingParty;
 import gotourl.webauthn.WebAuthnVerifier.Verified;
+import gotourl.webauthn.WebAuthnVerifier.WebAuthnException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

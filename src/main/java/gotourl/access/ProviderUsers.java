@@ -3,6 +3,7 @@ package gotourl.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.access.SignOnException.Reason;
+import gotourl.access.SignUpRules.ProviderProfile;
 import gotourl.crypto.Hmac;
 import gotourl.owner.Owner;
 import java.security.MessageDigest;

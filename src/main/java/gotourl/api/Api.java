@@ -39,7 +39,7 @@ import gotourl.api.webhook.WebhookApi;
 import gotourl.audit.AuditLog;
 import gotourl.audit.ExternalUserAudit;
 import gotourl.click.ClickStore;
-import gotourl.click.UnsupportedQueryException;
+import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.Passwords;

@@ -23,7 +23,7 @@ import gotourl.transfer.model.Report;
 import gotourl.transfer.model.RowReport;
 import gotourl.transfer.model.TransferException;
 import gotourl.transfer.remote.RemoteInstance;
-import gotourl.transfer.remote.RemoteProduct;
+import gotourl.transfer.remote.RemoteInstance.RemoteProduct;
 import gotourl.webhook.Webhooks;
 import java.io.FilterInputStream;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import gotourl.transfer.ImportOption;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportOptionsParser;
 import gotourl.transfer.file.ImportFormat;
-import gotourl.transfer.remote.RemoteProduct;
+import gotourl.transfer.remote.RemoteInstance.RemoteProduct;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package gotourl.cli;
 
 import gotourl.json.JsonTree;
-import gotourl.transfer.model.ClickReport;
 import gotourl.transfer.model.Report;
+import gotourl.transfer.model.Report.ClickReport;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import gotourl.cli.client.ApiClient;
 import gotourl.cli.client.HttpReply;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
-import gotourl.transfer.UndoReport;
+import gotourl.transfer.JobSummary.UndoReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

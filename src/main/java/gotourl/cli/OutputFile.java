@@ -2,8 +2,8 @@ package gotourl.cli;
 
 import gotourl.console.CommandException;
 import gotourl.console.OperatingSystemUser;
-import gotourl.console.OutputException;
 import gotourl.console.Terminal;
+import gotourl.console.Terminal.OutputException;
 import gotourl.io.AtomicFile;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

@@ -1,5 +1,6 @@
 package gotourl.click;
 
+import gotourl.click.Click.Campaign;
 import java.time.Instant;
 
 /** Builds a {@link Click}, which describes the properties. */

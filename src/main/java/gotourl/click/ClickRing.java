@@ -1,5 +1,6 @@
 package gotourl.click;
 
+import gotourl.click.RecordedClick.OptionalField;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;

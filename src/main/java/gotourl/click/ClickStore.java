@@ -3,6 +3,7 @@ package gotourl.click;
 import static java.util.Objects.requireNonNull;
 
 import gotourl.click.ClickFilter.Links;
+import gotourl.click.QueryBudget.QueryTooLargeException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -187,4 +188,41 @@ public interface ClickStore {
    * visitor ID or a referrer page, and their time is rounded down to 15 minutes.
    */
   boolean areDetailsExpired(Instant time);
+
+  /**
+   * A position in a newest-first list of clicks, ordered by time, link and arrival. New clicks
+   * never change an existing click's cursor, so pages do not repeat clicks.
+   *
+   * @param second the time of the click in Unix seconds
+   * @param index the number of earlier matching clicks with the same link and timestamp
+   */
+  record ClickCursor(long second, long link, int index) implements Comparable<ClickCursor> {
+
+    /** The cursor of the first page. */
+    public static final ClickCursor START = new ClickCursor(Long.MAX_VALUE, Long.MAX_VALUE, 0);
+
+    /** Compares cursors. A greater cursor comes earlier in the list. */
+    @Override
+    public int compareTo(ClickCursor other) {
+      int bySecond = Long.compare(second, other.second);
+      int byLink = bySecond != 0 ? bySecond : Long.compare(link, other.link);
+      return byLink != 0 ? byLink : Integer.compare(index, other.index);
+    }
+  }
+
+  /**
+   * Thrown when a {@link ClickStore} does not support a query because its clicks are distributed
+   * across a cluster. Retrying does not help.
+   */
+  final class UnsupportedQueryException extends RuntimeException {
+
+    /** Creates the exception. {@code reason} is shown to the user and suggests an alternative. */
+    public UnsupportedQueryException(String reason) {
+      super(reason);
+    }
+
+    public String reason() {
+      return String.valueOf(getMessage());
+    }
+  }
 }

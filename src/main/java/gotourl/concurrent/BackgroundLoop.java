@@ -11,7 +11,10 @@ public final class BackgroundLoop {
 
   private volatile @Nullable Thread thread;
 
-  /** Starts the thread and marks it as {@linkplain Vital vital}, so that its failure is fatal. */
+  /**
+   * Starts the thread and marks it as {@linkplain CriticalThread critical}, so that its failure is
+   * fatal.
+   */
   public void start(Thread loop) {
     thread = loop;
     CriticalThread.mark(loop).start();

@@ -9,7 +9,7 @@ import java.lang.System.Logger.Level;
  */
 public final class CriticalThread {
 
-  /** The failure of a vital thread. The cause is the exception that the thread threw. */
+  /** The failure of a critical thread. The cause is the exception that the thread threw. */
   public static final class Failure extends RuntimeException {
 
     private Failure(Thread thread, Throwable cause) {
@@ -19,7 +19,7 @@ public final class CriticalThread {
 
   private CriticalThread() {}
 
-  /** Marks a thread as vital before it is started, and returns it. */
+  /** Marks a thread as critical before it is started, and returns it. */
   public static Thread mark(Thread thread) {
     thread.setUncaughtExceptionHandler(CriticalThread::report);
     return thread;

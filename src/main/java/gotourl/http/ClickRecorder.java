@@ -1,9 +1,9 @@
 package gotourl.http;
 
 import gotourl.click.ClickRing;
-import gotourl.click.OptionalField;
 import gotourl.click.Orphan;
 import gotourl.click.QrMarker;
+import gotourl.click.RecordedClick.OptionalField;
 import gotourl.http.message.BrowserSignals;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.HandlerResult.ClickedLink;

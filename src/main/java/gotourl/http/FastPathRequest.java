@@ -15,7 +15,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import gotourl.accesslog.RequestRing;
 import gotourl.click.ClickRing;
-import gotourl.click.OptionalField;
+import gotourl.click.RecordedClick.OptionalField;
 import gotourl.http.message.BrowserSignals;
 import gotourl.http.message.ConnectionLimits;
 import gotourl.http.message.HeaderLookup;

@@ -2,6 +2,7 @@ package gotourl.journal;
 
 import gotourl.journal.ActiveSegment.TailBuffers;
 import gotourl.journal.JournalRecovery.Sealed;
+import gotourl.journal.ReplayListener.LostSegment;
 import gotourl.journal.ReplayStart.Mark;
 import gotourl.metrics.Histogram;
 import gotourl.metrics.Metric;

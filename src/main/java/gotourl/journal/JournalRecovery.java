@@ -1,5 +1,6 @@
 package gotourl.journal;
 
+import gotourl.journal.ReplayListener.LostSegment;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;

@@ -45,4 +45,34 @@ public interface ReplayListener {
   default void tornTail(String file, long offset, long bytes) {}
 
   default void end() {}
+
+  /**
+   * A range of a file that was once durable but no longer holds what was written.
+   *
+   * @param file the file's name in the data directory
+   * @param reason a short explanation for the operator
+   */
+  record DamagedRange(String file, long offset, long bytes, String reason) {
+
+    @Override
+    public String toString() {
+      return "%s: offset %d (0x%x), %d bytes: %s".formatted(file, offset, offset, bytes, reason);
+    }
+  }
+
+  /**
+   * A file that is missing, misplaced, outdated or from another journal. The server refuses to
+   * start unless the operator accepts the loss.
+   *
+   * @param file the file's name in the data directory
+   * @param problem the problem, phrased to follow the file name, such as "is missing"
+   * @param maxBytes the maximum number of frame bytes that may be lost
+   */
+  record LostSegment(String file, String problem, long maxBytes) {
+
+    @Override
+    public String toString() {
+      return file + " " + problem;
+    }
+  }
 }

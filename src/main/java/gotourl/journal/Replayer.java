@@ -1,6 +1,8 @@
 package gotourl.journal;
 
 import gotourl.journal.ContinuityCheck.SegmentEnd;
+import gotourl.journal.ReplayListener.DamagedRange;
+import gotourl.journal.ReplayListener.LostSegment;
 import gotourl.journal.ReplayStart.Mark;
 import gotourl.journal.SegmentScan.TornTail;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package gotourl.journal;
 
+import gotourl.journal.ReplayListener.DamagedRange;
+import gotourl.journal.ReplayListener.LostSegment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;

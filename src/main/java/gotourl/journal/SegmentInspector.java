@@ -1,5 +1,6 @@
 package gotourl.journal;
 
+import gotourl.journal.ReplayListener.DamagedRange;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,5 +1,6 @@
 package gotourl.journal;
 
+import gotourl.journal.ReplayListener.DamagedRange;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;

@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import gotourl.link.LinkWrites.UnconfirmedWrite;
 import gotourl.link.code.CodeBatch;
 import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.CodeGenerator.Generator;

@@ -8,11 +8,13 @@ import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
 import gotourl.outbound.OutboundException.Kind;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +24,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -165,5 +169,79 @@ public final class OutboundClient implements AutoCloseable {
     deadlines.shutdownNow();
     calls.forEach(OutboundCall::close);
     connector.close();
+  }
+
+  /**
+   * A request and its limits.
+   *
+   * @param headers additional headers, which {@link OutboundClient#get} also sends after a redirect
+   * @param timeout the limit for the whole request, from the DNS lookup to the last byte of the
+   *     body
+   * @param maxBytes the size limit of the body, both before and after decompression
+   * @param permits tests the URL and every URL that it redirects to
+   */
+  public record OutboundRequest(
+      RequestUrl url,
+      Map<String, String> headers,
+      Duration timeout,
+      long maxBytes,
+      Predicate<RequestUrl> permits) {
+
+    public OutboundRequest {
+      headers = Map.copyOf(headers);
+    }
+  }
+
+  /** The final response to a request. Closing it closes the connection without reading the rest. */
+  public static final class OutboundResponse implements AutoCloseable {
+
+    private final RequestUrl url;
+    private final Http1Exchange exchange;
+    private final OutboundCall call;
+    private final long maxBytes;
+
+    OutboundResponse(RequestUrl url, Http1Exchange exchange, OutboundCall call, long maxBytes) {
+      this.url = url;
+      this.exchange = exchange;
+      this.call = call;
+      this.maxBytes = maxBytes;
+    }
+
+    /** Returns the URL that responded, after any redirects. */
+    public RequestUrl url() {
+      return url;
+    }
+
+    public int status() {
+      return exchange.status();
+    }
+
+    public Optional<String> header(String name) {
+      return exchange.header(name);
+    }
+
+    /**
+     * Opens the decompressed body. Call this at most once, and close the stream. Reading it throws
+     * an {@link OutboundException} if the connection fails or a limit is exceeded.
+     */
+    public InputStream body() throws OutboundException {
+      String encoding = header("Content-Encoding").orElse("identity").toLowerCase(Locale.ROOT);
+      try {
+        InputStream received = new LimitedBody(exchange.body(), maxBytes, call);
+        return switch (encoding) {
+          case "", "identity" -> received;
+          case "gzip", "x-gzip" -> new LimitedBody(new GZIPInputStream(received), maxBytes, call);
+          default ->
+              throw new OutboundException(Kind.CONNECTION, "the content encoding is not supported");
+        };
+      } catch (IOException e) {
+        throw call.explain(e);
+      }
+    }
+
+    @Override
+    public void close() {
+      call.close();
+    }
   }
 }

@@ -1,5 +1,6 @@
 package gotourl.qr;
 
+import gotourl.qr.QrCode.ErrorCorrection;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -19,7 +19,7 @@ import gotourl.store.audit.AuditFiles;
 import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.clicks.ServerClicks;
 import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.embedded.StoreStatus;
+import gotourl.store.embedded.EmbeddedStore.StoreStatus;
 import gotourl.store.webhook.WebhookFiles;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;

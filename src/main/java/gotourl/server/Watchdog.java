@@ -12,9 +12,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the server's process when a {@linkplain Vital vital} thread fails or the heap is exhausted,
- * so that a supervisor can restart the server. The watchdog never sees an {@link OutOfMemoryError}
- * that a library catches, so the launch script also passes {@code -XX:+ExitOnOutOfMemoryError}.
+ * Ends the server's process when a {@linkplain CriticalThread critical} thread fails or the heap is
+ * exhausted, so that a supervisor can restart the server. The watchdog never sees an {@link
+ * OutOfMemoryError} that a library catches, so the launch script also passes {@code
+ * -XX:+ExitOnOutOfMemoryError}.
  *
  * <p>The process halts without an orderly shutdown. A shutdown would need the failed thread or more
  * memory, and it could write a checkpoint of state that is no longer consistent. The next start

@@ -1,7 +1,7 @@
 package gotourl.transfer;
 
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.click.ClickBuilder;
 import gotourl.click.FirstClick;
 import gotourl.visitor.Referrer;

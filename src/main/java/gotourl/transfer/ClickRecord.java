@@ -2,8 +2,8 @@ package gotourl.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.click.FirstClick;
 import gotourl.io.ExternalSort;
 import java.io.ByteArrayInputStream;

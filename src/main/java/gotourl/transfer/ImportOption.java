@@ -7,7 +7,7 @@ import static gotourl.text.OptionSpec.text;
 import gotourl.text.OptionSpec;
 import gotourl.text.OptionSpec.Text;
 import gotourl.transfer.file.ImportFormat;
-import gotourl.transfer.remote.RemoteProduct;
+import gotourl.transfer.remote.RemoteInstance.RemoteProduct;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -3,6 +3,7 @@ package gotourl.transfer;
 import gotourl.concurrent.BackgroundLoop;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
+import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import gotourl.transfer.export.ExportTask;
 import gotourl.transfer.model.Diagnostic.Code;

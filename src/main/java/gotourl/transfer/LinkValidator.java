@@ -20,7 +20,7 @@ import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
-import gotourl.transfer.model.RowLink;
+import gotourl.transfer.model.RowReport.RowLink;
 import gotourl.transfer.model.SourceLink;
 import gotourl.transfer.redirects.Refusals;
 import gotourl.transfer.redirects.TargetSite;

@@ -4,6 +4,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.url.UrlPolicy;
 import gotourl.transfer.ChangedLinks.Changed;
+import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.model.QuotedText;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,7 @@ package gotourl.transfer;
 import gotourl.link.UnreachableException;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
+import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.Jobs.BusyException;
 import gotourl.transfer.Jobs.Job;
 import gotourl.transfer.UndoLogReader.LogHeader;

@@ -12,6 +12,7 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.PendingPage;
 import gotourl.link.code.LinkKey;
 import gotourl.transfer.ChangedLinks.Changed;
+import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.UndoDecisions.Count;
 import gotourl.transfer.UndoDecisions.Decision;
 import gotourl.transfer.model.BlockingReads;

@@ -9,6 +9,7 @@ import com.maxmind.db.Networks;
 import com.maxmind.db.Reader;
 import com.maxmind.db.Reader.FileMode;
 import gotourl.io.TemporaryFile;
+import gotourl.visitor.CountryLookup.Location;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger;

@@ -29,8 +29,8 @@ import com.webauthn4j.verifier.exception.BadRpIdException;
 import com.webauthn4j.verifier.exception.BadSignatureException;
 import com.webauthn4j.verifier.exception.MaliciousCounterValueException;
 import com.webauthn4j.verifier.exception.UserNotVerifiedException;
-import gotourl.webauthn.AuthenticatorResponse.Assertion;
-import gotourl.webauthn.AuthenticatorResponse.Attestation;
+import gotourl.webauthn.WebAuthnVerifier.AuthenticatorResponse.Assertion;
+import gotourl.webauthn.WebAuthnVerifier.AuthenticatorResponse.Attestation;
 import java.security.interfaces.RSAPublicKey;
 import java.util.List;
 import java.util.Objects;
@@ -188,5 +188,53 @@ public final class WebAuthnVerifier {
           default -> "is not a valid WebAuthn response";
         };
     return new WebAuthnException(reason, cause);
+  }
+
+  /** What a browser sends to finish a ceremony. All values are in base64url, without padding. */
+  public static final class AuthenticatorResponse {
+
+    private AuthenticatorResponse() {}
+
+    /** The result of {@code navigator.credentials.create}. */
+    public record Attestation(String clientData, String attestationObject) {}
+
+    /** The result of {@code navigator.credentials.get}. */
+    public record Assertion(
+        String credentialId,
+        String userHandle,
+        String clientData,
+        String authenticatorData,
+        String signature) {}
+  }
+
+  /**
+   * The site that passkeys belong to.
+   *
+   * @param id the host name, in lower-case ASCII
+   * @param origin the scheme, host and port of the pages that may use the passkeys
+   */
+  public record RelyingParty(String id, String origin) {
+
+    /** Returns whether any port is allowed, since containers and SSH tunnels map it to another. */
+    boolean isLocal() {
+      return id.equals("localhost");
+    }
+  }
+
+  /** A response that is malformed or fails a check. The message never quotes the response. */
+  public static final class WebAuthnException extends Exception {
+
+    WebAuthnException(String reason) {
+      super(reason);
+    }
+
+    WebAuthnException(String reason, Throwable cause) {
+      super(reason, cause);
+    }
+
+    /** Returns what is wrong with the credential, such as "has a wrong signature". */
+    public String reason() {
+      return Objects.requireNonNull(getMessage());
+    }
   }
 }

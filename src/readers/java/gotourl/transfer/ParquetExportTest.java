@@ -3,12 +3,12 @@ package gotourl.transfer;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.ExtraPath;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.TagName;
 import gotourl.link.Tags;
 import gotourl.link.url.BaseUrl;

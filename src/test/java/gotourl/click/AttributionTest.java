@@ -2,6 +2,7 @@ package gotourl.click;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.click.Click.Campaign;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

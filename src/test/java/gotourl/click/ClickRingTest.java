@@ -3,6 +3,7 @@ package gotourl.click;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.click.RecordedClick.OptionalField;
 import gotourl.support.Seed;
 import java.util.ArrayDeque;
 import java.util.Arrays;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.Listener;
 import gotourl.http.handler.AddMode;
-import gotourl.http.handler.Rate;
+import gotourl.http.handler.ClientRateLimiter.Rate;
 import gotourl.http.handler.UnknownCodeHandler;
 import gotourl.http.proxy.TrustedProxies;
 import gotourl.journal.SyncPolicy;

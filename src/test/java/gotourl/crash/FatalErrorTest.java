@@ -32,7 +32,7 @@ class FatalErrorTest {
   @TempDir Path dir;
 
   @Test
-  void aVitalThreadThatDiesEndsTheProcess() throws Exception {
+  void aCriticalThreadThatDiesEndsTheProcess() throws Exception {
     assertThat(logAfter("interrupt"))
         .contains("SEVERE", "exiting because the thread goto-maintenance failed", "Interrupted");
   }
@@ -62,11 +62,11 @@ class FatalErrorTest {
   }
 
   @Test
-  void everyBackgroundLoopIsVitalAndOtherThreadsAreNot() throws Exception {
+  void everyBackgroundLoopIsCriticalAndOtherThreadsAreNot() throws Exception {
     try (GotoProcess server = start("survey")) {
       server.address();
       Files.createFile(dir.resolve("go"));
-      assertThat(server.out().await(line -> line.startsWith("vital: ")).split(" ", -1))
+      assertThat(server.out().await(line -> line.startsWith("critical: ")).split(" ", -1))
           .contains(
               "goto-save",
               "goto-scan",
@@ -176,8 +176,8 @@ class FatalErrorTest {
               threads.stream()
                   .filter(thread -> !(thread.getUncaughtExceptionHandler() instanceof ThreadGroup))
                   .map(Thread::getName)
-                  .collect(Collectors.joining(" ", "vital: ", "")));
-          throw new IllegalStateException("a bug in a thread that is not vital");
+                  .collect(Collectors.joining(" ", "critical: ", "")));
+          throw new IllegalStateException("a bug in a thread that is not critical");
         }
       }
     }

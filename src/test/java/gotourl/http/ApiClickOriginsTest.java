@@ -4,8 +4,8 @@ import static gotourl.http.ApiClient.LINKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.Scope;
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.click.ClickBuilder;
 import gotourl.click.Dimension;
 import gotourl.click.Orphan;

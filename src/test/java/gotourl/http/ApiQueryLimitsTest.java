@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.access.Scope;
 import gotourl.click.QueryBudget;
-import gotourl.click.QueryTooLargeException;
+import gotourl.click.QueryBudget.QueryTooLargeException;
 import gotourl.http.ApiClient.Reply;
 import gotourl.http.TestServer.Setup;
 import gotourl.support.KnownSecrets;

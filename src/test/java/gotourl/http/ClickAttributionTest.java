@@ -3,8 +3,8 @@ package gotourl.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.Scope;
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.click.ClickRings;
 import gotourl.click.LinkCounts;
 import gotourl.click.RecordedClick;

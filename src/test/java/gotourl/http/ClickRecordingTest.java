@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.Scope;
-import gotourl.click.OptionalField;
 import gotourl.click.Orphan;
+import gotourl.click.RecordedClick.OptionalField;
 import gotourl.http.ApiClient.Reply;
 import gotourl.http.TestServer.Setup;
-import gotourl.http.handler.Rate;
+import gotourl.http.handler.ClientRateLimiter.Rate;
 import gotourl.http.handler.UnknownCodeHandler;
 import gotourl.link.Domains;
 import gotourl.link.domain.Fallbacks;

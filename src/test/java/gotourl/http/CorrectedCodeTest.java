@@ -2,7 +2,7 @@ package gotourl.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.http.handler.Rate;
+import gotourl.http.handler.ClientRateLimiter.Rate;
 import gotourl.http.handler.UnknownCodeHandler;
 import gotourl.link.Domains;
 import gotourl.link.code.LinkKey;

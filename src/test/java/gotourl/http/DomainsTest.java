@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.RawClient.Response;
 import gotourl.http.TestServer.Setup;
-import gotourl.http.handler.Rate;
+import gotourl.http.handler.ClientRateLimiter.Rate;
 import gotourl.http.handler.UnknownCodeHandler;
 import gotourl.link.Domains;
 import gotourl.link.LinkContent;

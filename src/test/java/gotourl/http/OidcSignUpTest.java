@@ -9,11 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.access.ExternalIdentity;
-import gotourl.access.ProviderProfile;
 import gotourl.access.ProviderUsers;
 import gotourl.access.Role;
 import gotourl.access.SignOnException;
 import gotourl.access.SignUpRules;
+import gotourl.access.SignUpRules.ProviderProfile;
 import gotourl.access.User;
 import gotourl.access.UserProfile;
 import gotourl.access.UserService;

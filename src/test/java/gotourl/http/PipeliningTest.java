@@ -105,7 +105,7 @@ class PipeliningTest {
   }
 
   @Test
-  void http10EndsTheConnectionUnlessAskedOtherwise() throws IOException {
+  void http10ClosesTheConnectionUnlessKeepAliveIsRequested() throws IOException {
     try (TestServer server = new TestServer()) {
       server.link("go", "https://example.org/");
       try (RawClient client = server.connect()) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.access.Scope;
 import gotourl.http.RawClient.Response;
 import gotourl.http.TestServer.Setup;
-import gotourl.http.handler.Rate;
+import gotourl.http.handler.ClientRateLimiter.Rate;
 import gotourl.http.handler.UnknownCodeHandler;
 import gotourl.support.KnownSecrets;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package gotourl.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.journal.ReplayListener.DamagedRange;
 import gotourl.support.SimDisk;
 import java.io.FileNotFoundException;
 import java.io.IOException;

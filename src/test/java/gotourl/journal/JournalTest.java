@@ -3,6 +3,7 @@ package gotourl.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import gotourl.journal.ReplayListener.DamagedRange;
 import gotourl.support.EveryByte;
 import gotourl.support.Seed;
 import gotourl.support.SimDisk;
@@ -109,7 +110,7 @@ class JournalTest {
   /** PROMISES D4. Frames of 1 KiB: the shorter the torn one, the sooner it is known for one. */
   @Test
   @Tag("slow")
-  void of64KiBAllThatIsWholeIsServedAndTheRestKeptAsideAtEveryByte() throws IOException {
+  void truncating64KiBAtAnyByteKeepsCompleteFramesAndSetsTheRestAside() throws IOException {
     int frame = 1 << 10;
     List<String> texts =
         IntStream.range(0, 64).mapToObj(i -> "%04d".formatted(i) + "x".repeat(1_013)).toList();

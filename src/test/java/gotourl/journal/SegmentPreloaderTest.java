@@ -2,6 +2,7 @@ package gotourl.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.journal.ReplayListener.DamagedRange;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package gotourl.journal;
 
+import gotourl.journal.ReplayListener.DamagedRange;
+import gotourl.journal.ReplayListener.LostSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -13,6 +13,8 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import gotourl.link.url.RequestUrl;
+import gotourl.outbound.OutboundClient.OutboundRequest;
+import gotourl.outbound.OutboundClient.OutboundResponse;
 import gotourl.outbound.OutboundException.Kind;
 import gotourl.support.LoopbackSite;
 import gotourl.visitor.AddressBlock;

@@ -7,6 +7,7 @@ import gotourl.qr.ImageStyle.Fault;
 import gotourl.qr.ImageStyle.Invalid;
 import gotourl.qr.ImageStyle.StyleRequest;
 import gotourl.qr.ImageStyle.Valid;
+import gotourl.qr.QrCode.ErrorCorrection;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

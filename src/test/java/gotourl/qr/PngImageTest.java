@@ -2,6 +2,7 @@ package gotourl.qr;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.qr.QrCode.ErrorCorrection;
 import gotourl.support.Seed;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;

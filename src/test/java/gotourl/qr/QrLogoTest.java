@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.google.zxing.qrcode.decoder.Decoder;
+import gotourl.qr.QrCode.ErrorCorrection;
 import java.awt.Rectangle;
 import java.awt.image.BufferedImage;
 import java.util.List;

@@ -2,6 +2,7 @@ package gotourl.qr;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.qr.QrCode.ErrorCorrection;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;

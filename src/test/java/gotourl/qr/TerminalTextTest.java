@@ -2,6 +2,7 @@ package gotourl.qr;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.qr.QrCode.ErrorCorrection;
 import gotourl.qr.TerminalText.Background;
 import java.util.List;
 import org.junit.jupiter.api.Test;

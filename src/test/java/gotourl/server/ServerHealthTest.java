@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Verdict;
 import gotourl.journal.SaveLoop;
-import gotourl.store.embedded.StoreStatus;
+import gotourl.store.embedded.EmbeddedStore.StoreStatus;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package gotourl.support;
 
-import gotourl.journal.DamagedRange;
 import gotourl.journal.Disk;
+import gotourl.journal.ReplayListener.DamagedRange;
 import gotourl.journal.SegmentHeader;
 import gotourl.journal.SegmentInspector;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package gotourl.support;
 
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Unsaved;
-import gotourl.link.UnconfirmedWrite;
+import gotourl.link.LinkWrites.UnconfirmedWrite;
 import gotourl.link.UnreachableException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package gotourl.support;
 
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import java.time.Instant;
 import java.util.Random;
 

@@ -1,9 +1,9 @@
 package gotourl.support;
 
-import gotourl.link.ExtraPath;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.PasswordHash;
 import gotourl.link.SocialPreview;
 import gotourl.link.rule.Condition.ConditionText;

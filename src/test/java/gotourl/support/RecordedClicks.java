@@ -2,8 +2,8 @@ package gotourl.support;
 
 import gotourl.click.ClickRings;
 import gotourl.click.LinkCounts;
-import gotourl.click.OptionalField;
 import gotourl.click.RecordedClick;
+import gotourl.click.RecordedClick.OptionalField;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

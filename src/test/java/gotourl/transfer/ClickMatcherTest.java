@@ -2,8 +2,8 @@ package gotourl.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.click.ClickBuilder;
 import gotourl.click.FirstClick;
 import gotourl.support.MemoryClicks;

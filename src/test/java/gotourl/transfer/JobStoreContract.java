@@ -10,6 +10,7 @@ import gotourl.support.MemoryStore;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
+import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.Jobs.Job;
 import gotourl.transfer.model.Report;
 import java.io.InputStream;

@@ -12,6 +12,7 @@ import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.JobSummary.State;
+import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import gotourl.transfer.model.Report;

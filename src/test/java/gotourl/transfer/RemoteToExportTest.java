@@ -11,7 +11,7 @@ import gotourl.support.Listings;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.transfer.remote.RemoteInstance;
-import gotourl.transfer.remote.RemoteProduct;
+import gotourl.transfer.remote.RemoteInstance.RemoteProduct;
 import gotourl.transfer.remote.ShlinkFixture;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -20,6 +20,7 @@ import gotourl.support.LostWrite;
 import gotourl.support.MemoryStore;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.JobSummary.State;
+import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.model.Report;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;

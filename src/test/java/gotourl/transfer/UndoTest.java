@@ -20,6 +20,7 @@ import gotourl.support.RandomLinkContent;
 import gotourl.support.Seed;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.JobSummary.State;
+import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import gotourl.transfer.model.DomainChoice;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.support.LogLines;
+import gotourl.visitor.CountryLookup.Location;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

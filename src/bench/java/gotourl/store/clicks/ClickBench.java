@@ -1,10 +1,10 @@
 package gotourl.store.clicks;
 
 import gotourl.click.Click;
-import gotourl.click.ClickCursor;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.ClickRing;
+import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.ClickStore.Rank;
 import gotourl.click.Dimension;
 import gotourl.click.Interval;

@@ -8,8 +8,8 @@ import static gotourl.json.JsonType.TIME;
 
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
+import gotourl.access.CredentialStore.RevokedCredential;
 import gotourl.access.NewCredential;
-import gotourl.access.RevokedCredential;
 import gotourl.access.Scope;
 import gotourl.access.StoredCredential;
 import gotourl.api.message.ApiTypes;

@@ -8,7 +8,7 @@ import static gotourl.json.JsonType.TIME;
 import gotourl.api.click.LinkLabels.Label;
 import gotourl.api.message.ApiTypes;
 import gotourl.click.Click;
-import gotourl.click.ClickCursor;
+import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.ClickStore.ListedClick;
 import gotourl.click.Dimension;
 import gotourl.click.Orphan;

@@ -4,7 +4,7 @@ import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.Problem;
 import gotourl.click.QueryBudget;
-import gotourl.click.QueryTooLargeException;
+import gotourl.click.QueryBudget.QueryTooLargeException;
 import gotourl.concurrent.TimeSlices;
 import java.io.IOException;
 import java.io.UncheckedIOException;

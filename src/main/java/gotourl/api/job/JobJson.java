@@ -12,9 +12,9 @@ import gotourl.json.JsonType;
 import gotourl.transfer.JobSummary;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
-import gotourl.transfer.UndoReport;
-import gotourl.transfer.model.ClickReport;
+import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.model.Report;
+import gotourl.transfer.model.Report.ClickReport;
 import java.util.List;
 
 /** The JSON form of jobs. */

@@ -15,7 +15,7 @@ import gotourl.audit.AuditAction;
 import gotourl.audit.AuditEvent;
 import gotourl.audit.AuditIds;
 import gotourl.audit.AuditLog;
-import gotourl.audit.AuditQuery;
+import gotourl.audit.AuditLog.AuditQuery;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;

@@ -2,13 +2,13 @@ package gotourl.cli.command;
 
 import gotourl.access.Role;
 import gotourl.click.Interval;
-import gotourl.link.ExtraPath;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.LinkState;
 import gotourl.link.ranking.TagClicks;
 import gotourl.qr.QrOption;
 import gotourl.transfer.ImportOption;
 import gotourl.transfer.export.ExportFormat;
-import gotourl.transfer.remote.RemoteProduct;
+import gotourl.transfer.remote.RemoteInstance.RemoteProduct;
 import gotourl.webhook.WebhookEventType;
 import java.util.List;
 import java.util.Map;

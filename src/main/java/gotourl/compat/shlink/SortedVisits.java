@@ -2,9 +2,9 @@ package gotourl.compat.shlink;
 
 import gotourl.api.message.ApiException;
 import gotourl.click.Click;
-import gotourl.click.ClickCursor;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.ClickCursor;
 import gotourl.io.TemporaryFile;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -2,10 +2,10 @@ package gotourl.compat.shlink;
 
 import gotourl.api.Api.Services;
 import gotourl.api.message.ApiException;
-import gotourl.click.ClickCursor;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.ClickStore.ListedClick;
 import gotourl.click.LinkNumbers;

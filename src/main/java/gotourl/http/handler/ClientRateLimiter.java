@@ -1,11 +1,12 @@
 package gotourl.http.handler;
 
 import gotourl.http.message.HeaderLookup;
-import gotourl.http.proxy.ClientAddress;
 import gotourl.http.proxy.Peer;
+import gotourl.http.proxy.Peer.ClientAddress;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -207,5 +208,14 @@ public final class ClientRateLimiter {
     return bytes.remaining() == 4
         ? 0xffff_0000_0000L | (bytes.getInt() & 0xffff_ffffL)
         : bytes.getLong();
+  }
+
+  public record Rate(int count, Duration time) {
+
+    public Rate {
+      if (count < 1 || !time.isPositive()) {
+        throw new IllegalArgumentException("invalid rate: " + count + " in " + time);
+      }
+    }
   }
 }

@@ -9,6 +9,7 @@ import gotourl.compat.CompatibleApi;
 import gotourl.compat.NativeReply;
 import gotourl.compat.shlink.ShlinkApi;
 import gotourl.compat.yourls.YourlsApi;
+import gotourl.http.handler.ClientRateLimiter.Rate;
 import gotourl.http.message.Form;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;

@@ -9,6 +9,7 @@ import gotourl.api.message.ApiRequest.Parameter;
 import gotourl.audit.AuditLog;
 import gotourl.audit.AuditParty;
 import gotourl.audit.SignInMethod;
+import gotourl.http.handler.ClientRateLimiter.Rate;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Header;
 import gotourl.http.message.Request;

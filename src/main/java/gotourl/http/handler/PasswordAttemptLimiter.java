@@ -1,7 +1,8 @@
 package gotourl.http.handler;
 
 import gotourl.api.message.PasswordAttempts;
-import gotourl.http.proxy.ClientAddress;
+import gotourl.http.handler.ClientRateLimiter.Rate;
+import gotourl.http.proxy.Peer.ClientAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;

@@ -11,7 +11,7 @@ import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.message.StandardResponses.Notice;
 import gotourl.http.message.Status;
-import gotourl.http.proxy.ClientAddress;
+import gotourl.http.proxy.Peer.ClientAddress;
 import gotourl.link.Passwords;
 import gotourl.link.redirect.Redirector.Locked;
 import gotourl.visitor.Referrer;

@@ -2,7 +2,7 @@ package gotourl.http.handler;
 
 import gotourl.http.message.HeaderLookup;
 import gotourl.http.proxy.Peer;
-import gotourl.link.redirect.RedirectContext;
+import gotourl.link.redirect.Redirector.RedirectContext;
 import gotourl.link.url.PathSuffix;
 import gotourl.visitor.Visitor;
 import gotourl.visitor.VisitorFactory;

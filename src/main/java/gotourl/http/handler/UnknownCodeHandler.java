@@ -1,5 +1,6 @@
 package gotourl.http.handler;
 
+import gotourl.http.handler.ClientRateLimiter.Rate;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.PercentDecoder;
 import gotourl.http.message.Request;

@@ -1,8 +1,8 @@
 package gotourl.http.message;
 
 import gotourl.access.RemoteUser;
-import gotourl.http.proxy.ClientAddress;
 import gotourl.http.proxy.Peer;
+import gotourl.http.proxy.Peer.ClientAddress;
 import gotourl.link.url.BasePath;
 import gotourl.memory.Footprint;
 import io.netty.handler.codec.http.HttpHeaderNames;

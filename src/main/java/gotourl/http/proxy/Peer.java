@@ -3,6 +3,7 @@ package gotourl.http.proxy;
 import gotourl.access.RemoteUser;
 import gotourl.visitor.CountryLookup;
 import gotourl.visitor.IpAddressParser;
+import io.netty.util.NetUtil;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -163,5 +164,21 @@ public record Peer(
    */
   private static boolean isPrivate(byte[] address, boolean four) {
     return four ? address[0] == 100 && (address[1] & 0xc0) == 0x40 : (address[0] & 0xfe) == 0xfc;
+  }
+
+  /**
+   * The client of a request, as far as the server can tell.
+   *
+   * @param address the IP address, or {@code null} on a Unix domain socket
+   * @param secure whether the client's own connection is encrypted
+   * @param distinct whether the address identifies a single client. It is false for localhost and
+   *     possible proxies, where a rate limit would affect every client behind them.
+   */
+  public record ClientAddress(@Nullable InetAddress address, boolean secure, boolean distinct) {
+
+    /** Returns the IP address as text, or an empty string if there is none. */
+    public String text() {
+      return address == null ? "" : NetUtil.toAddressString(address);
+    }
   }
 }

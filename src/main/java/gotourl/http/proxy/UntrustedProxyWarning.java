@@ -1,5 +1,6 @@
 package gotourl.http.proxy;
 
+import gotourl.http.proxy.Peer.ClientAddress;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;

@@ -15,10 +15,10 @@ import static gotourl.link.field.ValueType.oneOf;
 import static gotourl.link.field.ValueType.text;
 import static gotourl.link.field.ValueType.url;
 
-import gotourl.link.ExtraPath;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.SocialPreview;
 import gotourl.link.Tags;
 import gotourl.link.rule.Rules;

@@ -12,6 +12,7 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.PendingPage;
 import gotourl.link.ranking.RankCursor.Measure;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -221,5 +222,31 @@ public final class LinkRanking {
           case VISITS -> totals.visits(link);
         };
     return count == 0 && totals.currentLink(link).equals(link);
+  }
+
+  /** Collects a page of links, up to a count and a size limit. */
+  public static final class FoundLinks {
+
+    public final List<Link> links = new ArrayList<>();
+    private final int limit;
+    private int bytes;
+
+    public FoundLinks(int limit) {
+      this.limit = limit;
+    }
+
+    public void add(Link link) {
+      links.add(link);
+      bytes += link.footprint();
+    }
+
+    /** Returns the number of links that the page still has room for. */
+    public int remaining() {
+      return bytes >= ListRequest.MAX_BYTES ? 0 : limit - links.size();
+    }
+
+    public boolean isFull() {
+      return remaining() == 0;
+    }
   }
 }

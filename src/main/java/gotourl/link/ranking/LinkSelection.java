@@ -1,8 +1,8 @@
 package gotourl.link.ranking;
 
 import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkNumbers;
-import gotourl.click.UnsupportedQueryException;
 import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;

@@ -3,8 +3,8 @@ package gotourl.link.ranking;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.visitor.QueryParameters;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;

@@ -1,6 +1,7 @@
 package gotourl.link.redirect;
 
 import gotourl.link.Link;
+import gotourl.link.redirect.Redirector.RedirectContext;
 import gotourl.link.url.PathSuffix;
 import gotourl.visitor.Visitor;
 import gotourl.visitor.VisitorFactory;

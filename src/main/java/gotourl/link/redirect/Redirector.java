@@ -7,13 +7,14 @@ import gotourl.link.LinkStore;
 import gotourl.link.PasswordHash;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
-import gotourl.link.rule.Explanation;
 import gotourl.link.rule.Rules;
+import gotourl.link.rule.Rules.Explanation;
 import gotourl.link.rule.Visit;
 import gotourl.link.url.ForwardedQuery;
 import gotourl.link.url.PathSuffix;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
+import gotourl.visitor.Visitor;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -280,5 +281,22 @@ public final class Redirector {
     return until.equals(Instant.MAX)
         ? settings.cacheSeconds()
         : (int) Math.min(settings.cacheSeconds(), Duration.between(now, until).toSeconds());
+  }
+
+  /**
+   * The parts of a request that a link's settings may depend on. Each part is computed lazily,
+   * because most redirects do not need any of them.
+   */
+  public interface RedirectContext {
+
+    /** Returns the raw query string without the {@code ?}, or an empty string. */
+    String query();
+
+    Visitor visitor();
+
+    /** Returns the part of the path after the short code. */
+    default PathSuffix suffix() {
+      return PathSuffix.NONE;
+    }
   }
 }

@@ -1,5 +1,6 @@
 package gotourl.link.rule;
 
+import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleFault;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.memory.Footprint;
@@ -151,5 +152,30 @@ public record Rules(List<Rule> rules) {
       results.add(new Explanation.OfRule(rule.target(), holds, conditions));
     }
     return new Explanation(results, decisive);
+  }
+
+  /**
+   * Explains which rule of a link chose the target, and why.
+   *
+   * @param rules the results of all rules in order, including those after the first match
+   * @param decisive the index of the first matching rule, or empty if the link's own target is used
+   */
+  public record Explanation(List<OfRule> rules, OptionalInt decisive) {
+
+    public Explanation {
+      rules = List.copyOf(rules);
+    }
+
+    public record OfRule(String target, boolean holds, List<OfCondition> conditions) {
+
+      public OfRule {
+        conditions = List.copyOf(conditions);
+      }
+    }
+
+    /**
+     * The result of one condition. {@code fact} describes the tested value, without any IP address.
+     */
+    public record OfCondition(ConditionText condition, boolean holds, String fact) {}
   }
 }

@@ -2,8 +2,8 @@ package gotourl.outbound.check;
 
 import gotourl.link.BrokenLinks.Reason;
 import gotourl.link.url.RequestUrl;
+import gotourl.outbound.OutboundClient.OutboundResponse;
 import gotourl.outbound.OutboundException;
-import gotourl.outbound.OutboundResponse;
 import gotourl.outbound.SiteClient;
 import java.lang.System.Logger.Level;
 

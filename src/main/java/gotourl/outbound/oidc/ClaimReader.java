@@ -1,7 +1,7 @@
 package gotourl.outbound.oidc;
 
 import gotourl.access.ExternalIdentity;
-import gotourl.access.ProviderProfile;
+import gotourl.access.SignUpRules.ProviderProfile;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

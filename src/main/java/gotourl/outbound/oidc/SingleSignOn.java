@@ -1,11 +1,11 @@
 package gotourl.outbound.oidc;
 
 import gotourl.access.ApiKeyService;
-import gotourl.access.ProviderProfile;
 import gotourl.access.ProviderUsers;
 import gotourl.access.RefusedUserLog;
 import gotourl.access.SignOnException;
 import gotourl.access.SignOnException.Reason;
+import gotourl.access.SignUpRules.ProviderProfile;
 import gotourl.access.User;
 import gotourl.access.UserException;
 import gotourl.access.UserSessions;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import gotourl.link.url.RequestUrl;
+import gotourl.outbound.OutboundClient.OutboundResponse;
 import gotourl.outbound.OutboundException;
-import gotourl.outbound.OutboundResponse;
 import gotourl.outbound.SiteClient;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

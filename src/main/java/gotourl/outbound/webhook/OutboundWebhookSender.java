@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.link.url.RequestUrl;
 import gotourl.outbound.OutboundClient;
-import gotourl.outbound.OutboundRequest;
-import gotourl.outbound.OutboundResponse;
+import gotourl.outbound.OutboundClient.OutboundRequest;
+import gotourl.outbound.OutboundClient.OutboundResponse;
 import gotourl.outbound.RetryAfter;
 import gotourl.webhook.WebhookSender;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package gotourl.store.clicks;
 import static java.util.Comparator.comparingLong;
 
 import gotourl.click.Dimension;
-import gotourl.click.QueryTooLargeException;
+import gotourl.click.QueryBudget.QueryTooLargeException;
 import gotourl.click.Statistics.Breakdown;
 import gotourl.click.StatisticsQuery;
 import java.lang.foreign.Arena;

@@ -1,7 +1,7 @@
 package gotourl.store.clicks;
 
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.click.ClickBuilder;
 import gotourl.click.Dimension;
 import gotourl.parquet.ParquetColumn;

@@ -1,11 +1,11 @@
 package gotourl.store.clicks;
 
 import gotourl.click.Click;
-import gotourl.click.ClickCursor;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickRings;
+import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.Interval;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;

@@ -2,8 +2,8 @@ package gotourl.store.clicks;
 
 import static java.util.Comparator.comparingLong;
 
-import gotourl.click.ClickCursor;
 import gotourl.click.ClickFilter;
+import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.ClickStore.ListedClick;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;

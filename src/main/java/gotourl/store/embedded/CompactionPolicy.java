@@ -1,6 +1,6 @@
 package gotourl.store.embedded;
 
-import gotourl.journal.SealedSegment;
+import gotourl.journal.SealedSegments.SealedSegment;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

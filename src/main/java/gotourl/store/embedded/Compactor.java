@@ -2,8 +2,8 @@ package gotourl.store.embedded;
 
 import gotourl.journal.Journal;
 import gotourl.journal.SaveLoop;
-import gotourl.journal.SealedSegment;
 import gotourl.journal.SealedSegments;
+import gotourl.journal.SealedSegments.SealedSegment;
 import gotourl.journal.Segments;
 import gotourl.journal.SyncPolicy;
 import gotourl.metrics.ThreadCounters;

@@ -6,7 +6,7 @@ import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
-import gotourl.access.RevokedCredential;
+import gotourl.access.CredentialStore.RevokedCredential;
 import gotourl.access.Scope;
 import gotourl.access.StoredCredential;
 import java.time.Instant;

@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link LinkStore} for a single server, backed by the journal.
@@ -464,4 +465,24 @@ public final class EmbeddedStore implements LinkStore {
   private <O> CompletionStage<O> submit(StoreSave<O> save) {
     return save.submitTo(saveLoop);
   }
+
+  /**
+   * The health of a store, for monitoring.
+   *
+   * @param failing why and since when saves are failing, or {@code null}
+   * @param hasDied whether the save loop has crashed, which requires a restart
+   * @param damagesAtStart damaged ranges found when the store was opened
+   * @param damagedFrames damaged frames found by readers since then
+   * @param linksInDoubt links that are not served because damage may hide an edit or deletion
+   * @param newerFrames frames found at startup that only a newer version of Goto understands
+   * @param newerLinks links that are not served because of those frames
+   */
+  public record StoreStatus(
+      SaveLoop.@Nullable DiskFailure failing,
+      boolean hasDied,
+      int damagesAtStart,
+      int damagedFrames,
+      int linksInDoubt,
+      long newerFrames,
+      long newerLinks) {}
 }

@@ -2,10 +2,10 @@ package gotourl.store.embedded;
 
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
-import gotourl.link.ExtraPath;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.PasswordHash;
 import gotourl.link.SocialPreview;
 import gotourl.link.Tags;

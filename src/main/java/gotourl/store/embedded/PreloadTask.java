@@ -1,6 +1,6 @@
 package gotourl.store.embedded;
 
-import gotourl.journal.DamagedRange;
+import gotourl.journal.ReplayListener.DamagedRange;
 import gotourl.journal.SegmentPreloader;
 import gotourl.journal.Segments;
 import java.lang.System.Logger;

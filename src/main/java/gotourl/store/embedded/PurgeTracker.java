@@ -3,7 +3,7 @@ package gotourl.store.embedded;
 import gotourl.journal.Journal;
 import gotourl.journal.Position;
 import gotourl.journal.SaveLoop;
-import gotourl.journal.SealedSegment;
+import gotourl.journal.SealedSegments.SealedSegment;
 import gotourl.store.embedded.index.NumberEntry;
 import java.io.IOException;
 import java.util.HashSet;

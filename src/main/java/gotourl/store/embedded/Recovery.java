@@ -1,9 +1,9 @@
 package gotourl.store.embedded;
 
 import gotourl.io.MalformedRecordException;
-import gotourl.journal.DamagedRange;
-import gotourl.journal.LostSegment;
 import gotourl.journal.ReplayListener;
+import gotourl.journal.ReplayListener.DamagedRange;
+import gotourl.journal.ReplayListener.LostSegment;
 import gotourl.journal.SegmentHeader;
 import gotourl.store.embedded.index.NumberEntry;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package gotourl.store.embedded;
 import gotourl.journal.FrameReader;
 import gotourl.journal.Position;
 import gotourl.journal.SaveLoop;
-import gotourl.journal.SealedSegment;
+import gotourl.journal.SealedSegments.SealedSegment;
 import gotourl.journal.Segments;
 import java.io.IOException;
 

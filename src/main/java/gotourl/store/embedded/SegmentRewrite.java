@@ -3,7 +3,7 @@ package gotourl.store.embedded;
 import gotourl.io.MalformedRecordException;
 import gotourl.journal.CompactedSegment;
 import gotourl.journal.FrameReader;
-import gotourl.journal.SealedSegment;
+import gotourl.journal.SealedSegments.SealedSegment;
 import gotourl.journal.Segments;
 import gotourl.store.embedded.index.NumberEntry;
 import gotourl.store.embedded.index.OffHeapLongList;

@@ -1,7 +1,7 @@
 package gotourl.store.embedded;
 
 import gotourl.journal.Position;
-import gotourl.journal.SealedSegment;
+import gotourl.journal.SealedSegments.SealedSegment;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package gotourl.store.embedded;
 
-import gotourl.journal.DamagedRange;
 import gotourl.journal.Journal;
-import gotourl.journal.LostSegment;
+import gotourl.journal.ReplayListener.DamagedRange;
+import gotourl.journal.ReplayListener.LostSegment;
 import gotourl.journal.ReplayStart;
 import gotourl.journal.SegmentHeader;
 import java.io.IOException;

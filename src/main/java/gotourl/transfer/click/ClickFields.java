@@ -1,7 +1,7 @@
 package gotourl.transfer.click;
 
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.click.ClickBuilder;
 import gotourl.click.FirstClick;
 import gotourl.click.Orphan;
@@ -9,7 +9,7 @@ import gotourl.text.Utf16;
 import gotourl.text.Whitespace;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
-import gotourl.transfer.model.SourceClick;
+import gotourl.transfer.model.Row.SourceClick;
 import gotourl.transfer.model.SourceTime;
 import gotourl.transfer.model.SourceValue;
 import gotourl.visitor.Referrer;

@@ -3,7 +3,7 @@ package gotourl.transfer.click;
 import gotourl.click.Click;
 import gotourl.click.Orphan;
 import gotourl.json.Timestamp;
-import gotourl.transfer.model.SourceClick;
+import gotourl.transfer.model.Row.SourceClick;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import gotourl.click.ClickStore.LinkName;
 import gotourl.click.Orphan;
 import gotourl.json.JsonWriter;
 import gotourl.transfer.model.FormulaGuard;
-import gotourl.transfer.model.SourceClick;
+import gotourl.transfer.model.Row.SourceClick;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;

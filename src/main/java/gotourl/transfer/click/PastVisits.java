@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import gotourl.access.ApiKey;
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.click.Orphan;
 import gotourl.link.code.SipHash;
 import gotourl.link.ranking.UrlText;
 import gotourl.link.url.UrlParts;
-import gotourl.transfer.model.SourceClick;
+import gotourl.transfer.model.Row.SourceClick;
 import gotourl.visitor.Referrer;
 import gotourl.visitor.UserAgent;
 import java.security.SecureRandom;

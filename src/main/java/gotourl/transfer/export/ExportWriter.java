@@ -33,7 +33,7 @@ import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.transfer.click.ClickWriter;
 import gotourl.transfer.model.ExportNames;
-import gotourl.transfer.model.SourceClick;
+import gotourl.transfer.model.Row.SourceClick;
 import gotourl.transfer.model.SourceDomain;
 import gotourl.transfer.model.SourceLink;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package gotourl.transfer.export;
 
-import gotourl.link.ExtraPath;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.url.PercentEncoding;
 import gotourl.transfer.export.PathRule.Forward;
 import gotourl.transfer.export.PathRule.Gap;

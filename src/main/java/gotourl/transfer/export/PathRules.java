@@ -1,6 +1,6 @@
 package gotourl.transfer.export;
 
-import gotourl.link.ExtraPath;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;

@@ -8,7 +8,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.TagStore;
 import gotourl.link.domain.NamedDomain;
-import gotourl.transfer.model.ExportedLinks;
+import gotourl.transfer.model.LinkWriter.ExportedLinks;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HashSet;

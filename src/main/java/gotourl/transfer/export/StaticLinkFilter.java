@@ -1,8 +1,8 @@
 package gotourl.transfer.export;
 
-import gotourl.link.ExtraPath;
 import gotourl.link.Link;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.LinkState;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.domain.DomainList;

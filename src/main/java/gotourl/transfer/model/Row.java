@@ -4,10 +4,13 @@ import gotourl.access.PackedUser;
 import gotourl.access.StoredCredential;
 import gotourl.access.User;
 import gotourl.audit.AuditEvent;
+import gotourl.click.Click;
+import gotourl.click.Orphan;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.memory.Footprint;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 public sealed interface Row {
@@ -142,4 +145,17 @@ public sealed interface Row {
       return unit.word + " " + number;
     }
   }
+
+  /**
+   * A click that identifies its link by domain and code, because link numbers differ between
+   * servers.
+   *
+   * @param domain empty for the default domain
+   * @param code empty if the visit matched no link
+   * @param orphan the kind of visit, if it matched no link
+   * @param click the remaining data; its link number is ignored
+   * @param isPastVisit whether the link's visit total in the source includes this click
+   */
+  record SourceClick(
+      String domain, String code, Optional<Orphan> orphan, Click click, boolean isPastVisit) {}
 }

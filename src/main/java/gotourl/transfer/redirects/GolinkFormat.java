@@ -1,7 +1,7 @@
 package gotourl.transfer.redirects;
 
-import gotourl.link.ExtraPath;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.url.UrlParts;
 import gotourl.link.url.UrlTemplate;
 import gotourl.transfer.model.Diagnostic.Code;

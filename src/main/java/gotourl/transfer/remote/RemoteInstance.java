@@ -3,7 +3,9 @@ package gotourl.transfer.remote;
 import gotourl.concurrent.Pause;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -27,5 +29,30 @@ public record RemoteInstance(
   @Override
   public String toString() {
     return product.word() + " at " + base;
+  }
+
+  /** The other link shorteners that Goto can import from over their API. */
+  public enum RemoteProduct {
+    SHLINK("shlink"),
+    KUTT("kutt");
+
+    private final String word;
+
+    RemoteProduct(String word) {
+      this.word = word;
+    }
+
+    /** The product's name on the command line. */
+    public String word() {
+      return word;
+    }
+
+    public static Optional<RemoteProduct> named(String word) {
+      return Arrays.stream(values()).filter(product -> product.word.equals(word)).findFirst();
+    }
+
+    public static String names() {
+      return Arrays.stream(values()).map(RemoteProduct::word).collect(Collectors.joining(", "));
+    }
   }
 }

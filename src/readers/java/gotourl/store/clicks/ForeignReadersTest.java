@@ -2,8 +2,8 @@ package gotourl.store.clicks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore.LinkName;

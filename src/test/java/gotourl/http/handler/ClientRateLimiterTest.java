@@ -3,8 +3,9 @@ package gotourl.http.handler;
 import static gotourl.http.proxy.TrustedProxiesTest.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.http.proxy.ClientAddress;
+import gotourl.http.handler.ClientRateLimiter.Rate;
 import gotourl.http.proxy.Peer;
+import gotourl.http.proxy.Peer.ClientAddress;
 import gotourl.http.proxy.TrustedProxies;
 import gotourl.visitor.IpAddressParser;
 import java.net.InetAddress;

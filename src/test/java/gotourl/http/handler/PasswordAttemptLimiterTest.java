@@ -2,7 +2,7 @@ package gotourl.http.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.http.proxy.ClientAddress;
+import gotourl.http.proxy.Peer.ClientAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

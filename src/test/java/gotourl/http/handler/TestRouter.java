@@ -1,5 +1,6 @@
 package gotourl.http.handler;
 
+import gotourl.http.handler.ClientRateLimiter.Rate;
 import gotourl.http.message.Status;
 import gotourl.link.LinkStore;
 import gotourl.link.Passwords;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.RawClient.Response;
 import gotourl.http.TestServer;
+import gotourl.http.handler.ClientRateLimiter.Rate;
 import gotourl.link.Link;
 import gotourl.link.UnreachableException;
 import gotourl.link.code.LinkKey;

@@ -3,6 +3,7 @@ package gotourl.http.proxy;
 import static gotourl.http.proxy.TrustedProxiesTest.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.http.proxy.Peer.ClientAddress;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.net.UnixDomainSocketAddress;

@@ -105,7 +105,7 @@ class TlsTest {
   }
 
   @Test
-  void http11IsSpokenToWhoeverOffersNothingNewer() throws IOException {
+  void usesHttp11IfTheClientOffersNothingNewer() throws IOException {
     try (TestServer server = server()) {
       assertThat(chosen(server, "http/1.1")).isEqualTo("http/1.1");
       assertThat(chosen(server)).isEmpty();
@@ -113,7 +113,7 @@ class TlsTest {
   }
 
   @Test
-  void http2IsSpokenToWhoeverOffersIt() throws Exception {
+  void usesHttp2IfTheClientOffersIt() throws Exception {
     TestServer.Listening hsts = new TestServer.Listening(null, null, 31_536_000, TestServer.BASE);
     try (TestServer server = linked(new TestServer(TestServer.Setup.USUAL.listening(hsts)));
         HttpClient client =

@@ -98,7 +98,7 @@ class LinkKeyTest {
   }
 
   @Test
-  void a255thByteFitsAndA256thDoesNot() {
+  void aCodeHasAtMost255Bytes() {
     assertThat(code("a".repeat(255))).hasSize(255);
     assertFault(Fault.TOO_LONG, "a".repeat(256), "a".repeat(100_000));
     assertThat(code("é".repeat(127) + "a")).hasSize(128);

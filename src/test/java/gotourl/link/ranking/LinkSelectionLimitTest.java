@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.click.ClickStore;
-import gotourl.click.UnsupportedQueryException;
+import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkService;
 import gotourl.link.code.LinkKey;

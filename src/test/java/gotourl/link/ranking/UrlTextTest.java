@@ -3,8 +3,8 @@ package gotourl.link.ranking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.ApiKey;
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import org.junit.jupiter.api.Test;
 
 class UrlTextTest {

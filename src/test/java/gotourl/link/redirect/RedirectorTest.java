@@ -13,6 +13,7 @@ import gotourl.link.redirect.Redirector.Charge;
 import gotourl.link.redirect.Redirector.Decision;
 import gotourl.link.redirect.Redirector.Follow;
 import gotourl.link.redirect.Redirector.FollowWithSettings;
+import gotourl.link.redirect.Redirector.RedirectContext;
 import gotourl.link.redirect.Redirector.Unknown;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;

@@ -4,10 +4,10 @@ import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.Domains;
-import gotourl.link.ExtraPath;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.Fallbacks;

@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Condition.OfShare;
-import gotourl.link.rule.Explanation.OfCondition;
 import gotourl.link.rule.Rule.RuleText;
+import gotourl.link.rule.Rules.Explanation;
+import gotourl.link.rule.Rules.Explanation.OfCondition;
 import gotourl.link.rule.Rules.Valid;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.Visitor;

@@ -24,7 +24,7 @@ import gotourl.transfer.ImportOptions;
 import gotourl.transfer.Transfer;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
-import gotourl.transfer.model.ClickReport;
+import gotourl.transfer.model.Report.ClickReport;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,11 +3,11 @@ package gotourl.store.clicks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.click.Click;
-import gotourl.click.ClickCursor;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickRing;
+import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.ClickStore.ListedClick;
 import gotourl.click.ClickStore.Rank;
 import gotourl.click.Dimension;

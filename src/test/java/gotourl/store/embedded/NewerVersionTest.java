@@ -13,6 +13,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.store.embedded.EmbeddedStore.StoreStatus;
 import gotourl.support.Frames;
 import gotourl.support.SimDisk;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.journal.SaveLoop;
 import gotourl.link.LinkStore;
 import gotourl.metrics.Metrics;
+import gotourl.store.embedded.EmbeddedStore.StoreStatus;
 import gotourl.support.LogLines;
 import gotourl.support.Scrape;
 import gotourl.support.SimDisk;

@@ -2,7 +2,7 @@ package gotourl.transfer.click;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.click.Campaign;
+import gotourl.click.Click.Campaign;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

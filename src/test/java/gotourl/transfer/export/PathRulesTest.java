@@ -3,8 +3,8 @@ package gotourl.transfer.export;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.ExtraPath;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.ShortUrls;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;

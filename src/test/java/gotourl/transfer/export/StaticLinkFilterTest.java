@@ -2,8 +2,8 @@ package gotourl.transfer.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.ExtraPath;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.link.PasswordHash;
 import gotourl.link.SocialPreview;
 import gotourl.link.code.DomainKey;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.link.ExtraPath;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.transfer.file.TableOptions.Inactive;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.RowText;

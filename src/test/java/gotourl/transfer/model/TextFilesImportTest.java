@@ -30,6 +30,7 @@ import gotourl.transfer.file.CsvLinkWriter;
 import gotourl.transfer.file.CsvSource;
 import gotourl.transfer.file.TextOptions;
 import gotourl.transfer.file.YourlsDump;
+import gotourl.transfer.model.LinkWriter.ExportedLinks;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package gotourl.transfer.redirects;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.link.ExtraPath;
 import gotourl.link.LinkSettings;
+import gotourl.link.LinkSettings.ExtraPath;
 import gotourl.transfer.file.SourceFile;
 import gotourl.transfer.file.TextOptions;
 import gotourl.transfer.model.Diagnostic;

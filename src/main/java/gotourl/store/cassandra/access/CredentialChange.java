@@ -3,7 +3,7 @@ package gotourl.store.cassandra.access;
 import gotourl.access.Credential;
 import gotourl.access.CredentialRules;
 import gotourl.access.CredentialStore;
-import gotourl.access.RevokedCredential;
+import gotourl.access.CredentialStore.RevokedCredential;
 import gotourl.access.StoredCredential;
 import gotourl.store.cassandra.access.CredentialList.Revocation;
 import java.time.Instant;

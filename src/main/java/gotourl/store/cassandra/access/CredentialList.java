@@ -1,7 +1,7 @@
 package gotourl.store.cassandra.access;
 
 import gotourl.access.ApiKey.SecretHash;
-import gotourl.access.RevokedCredential;
+import gotourl.access.CredentialStore.RevokedCredential;
 import gotourl.access.StoredCredential;
 import java.util.Collections;
 import java.util.HashMap;

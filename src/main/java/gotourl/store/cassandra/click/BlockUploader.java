@@ -5,7 +5,7 @@ import static java.util.Comparator.comparingLong;
 import gotourl.click.Click;
 import gotourl.store.cassandra.click.BlockStore.Block;
 import gotourl.store.cassandra.click.BlockStore.BlockKey;
-import gotourl.store.clicks.JournalClick;
+import gotourl.store.clicks.JournalContent.JournalClick;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -4,7 +4,7 @@ import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
 import gotourl.link.TagName;
-import gotourl.store.clicks.JournalClick;
+import gotourl.store.clicks.JournalContent.JournalClick;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

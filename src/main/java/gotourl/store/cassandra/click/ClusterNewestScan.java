@@ -4,8 +4,8 @@ import static java.util.Comparator.comparingInt;
 import static java.util.Comparator.comparingLong;
 
 import gotourl.click.Click;
-import gotourl.click.ClickCursor;
 import gotourl.click.ClickFilter;
+import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.ClickStore.ListedClick;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;

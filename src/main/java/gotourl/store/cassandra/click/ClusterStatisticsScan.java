@@ -8,7 +8,7 @@ import gotourl.click.FirstClick;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
-import gotourl.click.QueryTooLargeException;
+import gotourl.click.QueryBudget.QueryTooLargeException;
 import gotourl.click.Statistics;
 import gotourl.click.StatisticsQuery;
 import gotourl.store.cassandra.click.BlockStore.Block;

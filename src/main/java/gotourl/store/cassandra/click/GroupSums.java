@@ -5,7 +5,7 @@ import gotourl.click.LinkGroup;
 import gotourl.store.cassandra.click.SumStore.Deletions;
 import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.cassandra.click.SumStore.SumKey;
-import gotourl.store.clicks.JournalClick;
+import gotourl.store.clicks.JournalContent.JournalClick;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

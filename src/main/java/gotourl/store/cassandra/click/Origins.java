@@ -1,8 +1,8 @@
 package gotourl.store.cassandra.click;
 
 import gotourl.click.Attribution;
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import java.time.Instant;
 import java.util.List;
 

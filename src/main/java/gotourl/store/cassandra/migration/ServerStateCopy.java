@@ -1,8 +1,8 @@
 package gotourl.store.cassandra.migration;
 
 import gotourl.access.CredentialStore;
+import gotourl.access.CredentialStore.RevokedCredential;
 import gotourl.access.PackedUser;
-import gotourl.access.RevokedCredential;
 import gotourl.access.StoredCredential;
 import gotourl.access.UserTable;
 import gotourl.click.LinkNumbers;

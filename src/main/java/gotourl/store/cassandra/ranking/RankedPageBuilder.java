@@ -9,7 +9,7 @@ import gotourl.link.LinkFilter.WithNumber;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.ListRequest.Order;
 import gotourl.link.ranking.EarlierVisits;
-import gotourl.link.ranking.FoundLinks;
+import gotourl.link.ranking.LinkRanking.FoundLinks;
 import gotourl.link.ranking.LinkRanking.Ranked;
 import gotourl.link.ranking.RankCursor;
 import gotourl.store.cassandra.ranking.MatchingLinks.SearchFailedException;

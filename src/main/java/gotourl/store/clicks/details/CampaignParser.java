@@ -2,7 +2,7 @@ package gotourl.store.clicks.details;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import gotourl.click.Campaign;
+import gotourl.click.Click.Campaign;
 import gotourl.click.RecordedClick.Field;
 import gotourl.link.ranking.UrlText;
 import java.util.Arrays;

@@ -1,17 +1,17 @@
 package gotourl.store.clicks.details;
 
 import gotourl.access.ApiKey;
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.click.FirstClick;
-import gotourl.click.OptionalField;
 import gotourl.click.Orphan;
 import gotourl.click.RecordedClick;
 import gotourl.click.RecordedClick.Field;
+import gotourl.click.RecordedClick.OptionalField;
 import gotourl.link.ranking.UrlText;
 import gotourl.visitor.CountryLookup;
+import gotourl.visitor.CountryLookup.Location;
 import gotourl.visitor.DailyVisitors;
-import gotourl.visitor.Location;
 import gotourl.visitor.PreferredLanguage;
 import gotourl.visitor.Referrer;
 import gotourl.visitor.UserAgent;

@@ -1,8 +1,8 @@
 package gotourl.store.clicks.details;
 
-import gotourl.click.OptionalField;
 import gotourl.click.RecordedClick;
 import gotourl.click.RecordedClick.Field;
+import gotourl.click.RecordedClick.OptionalField;
 import gotourl.visitor.ClientHints;
 import gotourl.visitor.DailyVisitors;
 import gotourl.visitor.UserAgent;

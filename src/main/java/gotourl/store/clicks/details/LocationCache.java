@@ -1,8 +1,8 @@
 package gotourl.store.clicks.details;
 
 import gotourl.visitor.CountryLookup;
+import gotourl.visitor.CountryLookup.Location;
 import gotourl.visitor.IpAddressParser;
-import gotourl.visitor.Location;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

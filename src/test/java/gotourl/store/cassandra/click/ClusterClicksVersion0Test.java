@@ -3,8 +3,8 @@ package gotourl.store.cassandra.click;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Audience;
 import gotourl.click.Dimension;
@@ -17,7 +17,7 @@ import gotourl.click.StatisticsQuery;
 import gotourl.store.cassandra.click.BlockStore.Block;
 import gotourl.store.cassandra.click.BlockStore.BlockKey;
 import gotourl.store.cassandra.click.SumStore.Sum;
-import gotourl.store.clicks.JournalClick;
+import gotourl.store.clicks.JournalContent.JournalClick;
 import gotourl.support.MemoryClicks;
 import gotourl.support.ReleasedKeyspace;
 import java.io.IOException;

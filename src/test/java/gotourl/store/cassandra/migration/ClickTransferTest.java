@@ -2,8 +2,8 @@ package gotourl.store.cassandra.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.click.Campaign;
 import gotourl.click.Click;
+import gotourl.click.Click.Campaign;
 import gotourl.click.ClickFilter;
 import gotourl.click.FirstClick;
 import gotourl.click.LinkNumbers;

@@ -3,8 +3,8 @@ package gotourl.store.clicks.details;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.visitor.CountryLookup;
+import gotourl.visitor.CountryLookup.Location;
 import gotourl.visitor.GeoIpFile;
-import gotourl.visitor.Location;
 import gotourl.visitor.TinyMmdb;
 import java.io.IOException;
 import java.net.InetAddress;
