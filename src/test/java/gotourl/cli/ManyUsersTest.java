@@ -12,7 +12,6 @@ import gotourl.access.UserService;
 import gotourl.access.UserStore;
 import gotourl.http.RawClient;
 import gotourl.journal.SyncPolicy;
-import gotourl.store.embedded.CheckpointFile;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.support.TestUsers;
 import java.io.IOException;
@@ -100,7 +99,7 @@ class ManyUsersTest {
 
   private static Path checkpointIn(Path data) throws IOException {
     try (Stream<Path> files = Files.walk(data)) {
-      return files.filter(file -> file.endsWith(CheckpointFile.NAME)).findAny().orElseThrow();
+      return files.filter(file -> file.endsWith("checkpoint")).findAny().orElseThrow();
     }
   }
 

@@ -9,7 +9,7 @@ import gotourl.link.url.UrlPolicy;
 import gotourl.support.Listings;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
-import gotourl.transfer.model.Golden;
+import gotourl.transfer.file.Golden;
 import gotourl.transfer.model.Report;
 import gotourl.transfer.model.RowReport;
 import java.io.IOException;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.link.Link;
-import gotourl.store.cassandra.job.JobTables;
 import gotourl.support.MemoryStore;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.JobSummary.Kind;
@@ -33,6 +32,11 @@ public abstract class JobStoreContract {
   protected final InstantSource clock = () -> now;
 
   @TempDir protected Path directory;
+
+  /** The size of the pieces in which the store keeps a file. */
+  protected int chunkBytes() {
+    return 1 << 16;
+  }
 
   /** Starts the server, or restarts it with its data directory. */
   protected abstract JobStore start();
@@ -65,7 +69,7 @@ public abstract class JobStoreContract {
   void reportsOfAnySizeAreReadBackUnchanged() throws Exception {
     JobStore store = start();
     Jobs jobs = jobs(store);
-    int chunk = JobTables.CHUNK_BYTES;
+    int chunk = chunkBytes();
     for (int size : new int[] {0, chunk - 1, chunk, 2 * chunk + 1}) {
       byte[] report = new byte[size];
       new Random(size).nextBytes(report);

@@ -1,7 +1,7 @@
 package gotourl.store.cassandra;
 
-import static gotourl.support.ReleasedKeyspace.SCHEMA_1;
-import static gotourl.support.ReleasedKeyspace.SCHEMA_4;
+import static gotourl.store.cassandra.click.ReleasedKeyspace.SCHEMA_1;
+import static gotourl.store.cassandra.click.ReleasedKeyspace.SCHEMA_4;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,8 @@ import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.store.cassandra.click.CassandraClicks;
 import gotourl.store.cassandra.click.DaySum;
+import gotourl.store.cassandra.click.ReleasedKeyspace;
+import gotourl.store.cassandra.click.ReleasedKeyspace.Entry;
 import gotourl.store.cassandra.click.SumStore;
 import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.cassandra.session.CassandraSession;
@@ -19,8 +21,6 @@ import gotourl.store.cassandra.session.PreparedQuery;
 import gotourl.support.CassandraNodes;
 import gotourl.support.GotoProcess;
 import gotourl.support.JsonTree;
-import gotourl.support.ReleasedKeyspace;
-import gotourl.support.ReleasedKeyspace.Entry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

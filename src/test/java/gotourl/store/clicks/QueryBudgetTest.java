@@ -24,7 +24,6 @@ import gotourl.parquet.ParquetColumn.ColumnType;
 import gotourl.parquet.ParquetFile;
 import gotourl.parquet.RowGroup;
 import gotourl.store.cassandra.click.ClusterServer;
-import gotourl.store.cassandra.click.LinkBlock;
 import gotourl.store.cassandra.click.MemoryBlocks;
 import gotourl.support.MemoryClicks;
 import gotourl.support.Seed;
@@ -224,7 +223,7 @@ class QueryBudgetTest {
     String path = "a/" + "x".repeat(490);
     add(IntStream.range(0, 600).mapToObj(i -> click(1, FIRST, false, path + i, 1)).toList());
     assertThat(blocks.blocks(1, 0, Integer.MAX_VALUE, false))
-        .allMatch(block -> block.bytes() < 2 * LinkBlock.MAX_TEXT_BYTES);
+        .allMatch(block -> block.bytes() < 2 * ClusterServer.MAX_TEXT_BYTES);
     assertThat(cluster.clicks().count(1).total()).isEqualTo(600);
   }
 

@@ -1,9 +1,9 @@
 package gotourl.transfer.file;
 
-import static gotourl.transfer.model.Golden.bytes;
-import static gotourl.transfer.model.Golden.complaints;
-import static gotourl.transfer.model.Golden.links;
-import static gotourl.transfer.model.Golden.rows;
+import static gotourl.transfer.file.Golden.bytes;
+import static gotourl.transfer.file.Golden.complaints;
+import static gotourl.transfer.file.Golden.links;
+import static gotourl.transfer.file.Golden.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.transfer.model.Row;

@@ -9,6 +9,7 @@ import gotourl.support.Listings;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.transfer.Transfer;
+import gotourl.transfer.file.Golden;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

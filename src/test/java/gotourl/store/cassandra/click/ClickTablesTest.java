@@ -18,7 +18,6 @@ import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.cassandra.click.SumStore.SumKey;
 import gotourl.store.cassandra.session.ClusterException;
 import gotourl.store.cassandra.session.Rows;
-import gotourl.support.ReleasedKeyspace;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;

@@ -19,7 +19,6 @@ import gotourl.store.cassandra.click.BlockStore.BlockKey;
 import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.clicks.JournalContent.JournalClick;
 import gotourl.support.MemoryClicks;
-import gotourl.support.ReleasedKeyspace;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

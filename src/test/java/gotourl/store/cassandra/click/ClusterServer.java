@@ -21,6 +21,7 @@ import java.util.Optional;
 public final class ClusterServer {
 
   public static final int FULL_DAYS = 400;
+  public static final int MAX_TEXT_BYTES = LinkBlock.MAX_TEXT_BYTES;
   public static final Instant NOW = Instant.parse("2026-12-23T12:00:00Z");
 
   /** Few enough for the ring buffer. */

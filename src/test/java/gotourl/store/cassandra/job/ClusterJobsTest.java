@@ -75,6 +75,11 @@ class ClusterJobsTest extends JobStoreContract {
   }
 
   @Override
+  protected int chunkBytes() {
+    return JobTables.CHUNK_BYTES;
+  }
+
+  @Override
   protected ClusterJobs start() {
     JobTables unreliable =
         (JobTables)

@@ -1,4 +1,4 @@
-package gotourl.transfer;
+package gotourl.transfer.file;
 
 import static gotourl.support.Keys.key;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -12,11 +12,14 @@ import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.support.SampleDomains;
+import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportOptions.OnConflict;
+import gotourl.transfer.JobSummary;
+import gotourl.transfer.Jobs;
+import gotourl.transfer.Transfer;
+import gotourl.transfer.UndoOptions;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
-import gotourl.transfer.file.CsvSource;
-import gotourl.transfer.file.TextOptions;
 import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.Report;
 import java.io.ByteArrayInputStream;

@@ -1,4 +1,4 @@
-package gotourl.transfer.model;
+package gotourl.transfer.file;
 
 import static gotourl.support.Keys.key;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -26,11 +26,11 @@ import gotourl.support.MemoryStore;
 import gotourl.support.SampleDomains;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.Transfer;
-import gotourl.transfer.file.CsvLinkWriter;
-import gotourl.transfer.file.CsvSource;
-import gotourl.transfer.file.TextOptions;
-import gotourl.transfer.file.YourlsDump;
+import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.LinkWriter.ExportedLinks;
+import gotourl.transfer.model.Report;
+import gotourl.transfer.model.RowReport;
+import gotourl.transfer.model.Source;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

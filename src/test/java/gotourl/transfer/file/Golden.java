@@ -1,11 +1,14 @@
-package gotourl.transfer.model;
+package gotourl.transfer.file;
 
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportTask;
 import gotourl.transfer.Transfer;
-import gotourl.transfer.file.GobSource;
-import gotourl.transfer.file.LookaheadBuffer;
+import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.Report;
+import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Row.RowPosition;
+import gotourl.transfer.model.RowReport;
+import gotourl.transfer.model.Source;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

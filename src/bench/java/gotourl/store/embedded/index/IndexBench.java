@@ -1,9 +1,5 @@
-package gotourl.store.embedded;
+package gotourl.store.embedded.index;
 
-import gotourl.store.embedded.index.LinkKeyIndex;
-import gotourl.store.embedded.index.NumberIndex;
-import gotourl.store.embedded.index.Shard;
-import gotourl.store.embedded.index.SlotPages;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.management.ManagementFactory;

@@ -1,4 +1,4 @@
-package gotourl.support;
+package gotourl.store.cassandra.click;
 
 import static java.util.Objects.requireNonNull;
 
@@ -7,6 +7,7 @@ import gotourl.store.cassandra.click.BlockStore.Block;
 import gotourl.store.cassandra.click.BlockStore.BlockKey;
 import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.cassandra.click.SumStore.SumKey;
+import gotourl.support.JsonTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
