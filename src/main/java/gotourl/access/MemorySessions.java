@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
  * 600 bytes. A restart ends all sessions. Persisting them would cost a write per request, only to
  * spare users one sign-in after an upgrade.
  */
-public final class MemorySessions implements SessionStore {
+final class MemorySessions implements SessionStore {
 
   /** A session ID grants no access, so it only needs to be unique. */
   private static final int ID_BYTES = 8;
@@ -73,7 +73,7 @@ public final class MemorySessions implements SessionStore {
    * @param nanos a monotonic clock, for timeouts
    * @param random must be cryptographically secure and thread-safe
    */
-  public MemorySessions(
+  MemorySessions(
       Authenticator credentials, InstantSource clock, LongSupplier nanos, RandomGenerator random) {
     this.credentials = credentials;
     this.clock = clock;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * {@code goto add URL}: creates a link on a running server. Without options or an API key it uses
  * the public web form, because some servers let anyone create links.
  */
-public final class AddCommand extends RemoteCommand {
+final class AddCommand extends RemoteCommand {
 
   @Override
   public CommandInfo info() {

@@ -12,9 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The names of a server's API keys, including revoked ones. */
-public final class ApiKeyNames {
+final class ApiKeyNames {
 
-  public record Named(String number, String name, boolean isRevoked, boolean isProxyUser) {
+  record Named(String number, String name, boolean isRevoked, boolean isProxyUser) {
 
     String description() {
       return "API key " + number + " (" + name + (isRevoked ? ", revoked)" : ")");
@@ -27,7 +27,7 @@ public final class ApiKeyNames {
   private ApiKeyNames() {}
 
   /** Fetches the names of all API keys. The request requires the admin scope. */
-  public static ApiKeyNames of(ApiClient api) throws CommandException {
+  static ApiKeyNames of(ApiClient api) throws CommandException {
     return of(api.get("secrets"));
   }
 
@@ -72,7 +72,7 @@ public final class ApiKeyNames {
     return all.stream().filter(each -> each.name.equals(name)).toList();
   }
 
-  public List<Named> active(String name) {
+  List<Named> active(String name) {
     return withName(name).stream().filter(each -> !each.isRevoked).toList();
   }
 }

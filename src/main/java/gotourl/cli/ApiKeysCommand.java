@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * {@code goto secrets}: manages the API keys of a running server. Without a server it can reset the
  * admin secret or generate a value for it.
  */
-public final class ApiKeysCommand implements Command {
+final class ApiKeysCommand implements Command {
 
   private static final CommandOption SCOPES =
       new CommandOption(

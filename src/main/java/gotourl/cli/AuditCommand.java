@@ -16,7 +16,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto audit}: lists the audit log of a running server. */
-public final class AuditCommand extends RemoteCommand {
+final class AuditCommand extends RemoteCommand {
 
   private static final int DEFAULT_LIMIT = 100;
   private static final int MAX_PAGE = 200;

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto backup DIR}: copies the data directory, once or continuously. */
-public final class BackupCommand implements Command {
+final class BackupCommand implements Command {
 
   private static final CommandOption STALE_AFTER =
       new CommandOption(

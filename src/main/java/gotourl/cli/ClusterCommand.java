@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /** {@code goto cluster}: prepares the Cassandra keyspace that the servers of a cluster share. */
-public final class ClusterCommand implements Command {
+final class ClusterCommand implements Command {
 
   private interface Action {
     void run(Configuration configuration, ClusterSettings cluster, ResultPrinter printer)

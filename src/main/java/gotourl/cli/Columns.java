@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats a table with aligned columns that fits the width of the terminal. */
-public final class Columns {
+final class Columns {
 
   private static final String GAP = "  ";
 
@@ -25,19 +25,19 @@ public final class Columns {
   private final List<List<String>> rows = new ArrayList<>();
 
   /** Adds a row. Cells are escaped first, so that widths are measured on the printed text. */
-  public void add(String... cells) {
+  void add(String... cells) {
     rows.add(List.of(cells).stream().map(Terminal::oneLine).toList());
   }
 
   /** Creates a table with a row of headings. */
-  public static Columns headed(String... headings) {
+  static Columns headed(String... headings) {
     Columns table = new Columns();
     table.add(headings);
     return table;
   }
 
   /** Adds a row for each JSON object. Times, whose names end in "At", are shown as dates. */
-  public Columns addAll(List<Map<String, @Nullable Object>> objects, String... members) {
+  Columns addAll(List<Map<String, @Nullable Object>> objects, String... members) {
     for (Map<String, @Nullable Object> object : objects) {
       add(Stream.of(members).map(name -> cell(object, name)).toArray(String[]::new));
     }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * with the locale's charset and replaces invalid bytes with U+FFFD, which would corrupt a link's
  * target.
  */
-public final class DecodingCheck {
+final class DecodingCheck {
 
   private static final char REPLACEMENT = '\uFFFD';
 
@@ -22,7 +22,7 @@ public final class DecodingCheck {
   private DecodingCheck() {}
 
   /** Returns an error message for each argument or variable that could not be decoded. */
-  public static List<String> errors(Map<String, String> environment, String... args) {
+  static List<String> errors(Map<String, String> environment, String... args) {
     List<String> errors = new ArrayList<>();
     for (String arg : args) {
       if (arg.indexOf(REPLACEMENT) >= 0) {

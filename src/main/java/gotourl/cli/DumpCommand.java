@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 
 /** {@code goto dump}: prints the segments of a data directory as text. */
-public final class DumpCommand implements Command {
+final class DumpCommand implements Command {
 
   @Override
   public CommandInfo info() {

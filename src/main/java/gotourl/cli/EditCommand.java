@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto edit LINK}: changes the given fields of a link. */
-public final class EditCommand extends RemoteCommand {
+final class EditCommand extends RemoteCommand {
 
   @Override
   public CommandInfo info() {

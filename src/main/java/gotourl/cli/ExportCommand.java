@@ -28,7 +28,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** {@code goto export FILE}: exports the data of a data directory or a running server. */
-public final class ExportCommand implements Command {
+final class ExportCommand implements Command {
 
   @Override
   public CommandInfo info() {

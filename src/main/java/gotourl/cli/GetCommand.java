@@ -18,10 +18,10 @@ import java.nio.charset.StandardCharsets;
  * {@code goto get LINK}: shows a link on a running server without following it. Without an API key
  * it shows only the target, which is public.
  */
-public final class GetCommand extends RemoteCommand {
+final class GetCommand extends RemoteCommand {
 
   /** The help text for the LINK argument, shared by all commands that take it. */
-  public static final String LINK =
+  static final String LINK =
       "LINK is a short code, such as docs, or a short URL, such as "
           + "https://go.example/docs or go.example/docs.";
 

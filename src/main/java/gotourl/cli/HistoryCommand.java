@@ -15,7 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto history LINK}: shows who changed a link, what changed, and when. */
-public final class HistoryCommand extends RemoteCommand {
+final class HistoryCommand extends RemoteCommand {
 
   /** The fields that are printed in the heading of each version. */
   private static final Set<String> HEADING = Set.of("version", "changedAt", "author", "authorName");

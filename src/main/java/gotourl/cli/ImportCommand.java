@@ -38,7 +38,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /** {@code goto import FILE}: imports links into a data directory or a running server. */
-public final class ImportCommand implements Command {
+final class ImportCommand implements Command {
 
   private static final String STANDARD_INPUT = "-";
 

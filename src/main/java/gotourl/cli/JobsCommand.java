@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto jobs}: shows, cancels and undoes the background jobs of a running server. */
-public final class JobsCommand extends RemoteCommand {
+final class JobsCommand extends RemoteCommand {
 
   private static final CommandOption CANCEL =
       CommandOption.flag("cancel", "cancel the job, keeping the changes that it has already made");

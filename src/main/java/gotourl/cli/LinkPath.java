@@ -12,14 +12,14 @@ import java.util.Optional;
  * @param code the decoded short code
  * @param domain the domain name, or empty for the default domain
  */
-public record LinkPath(String code, Optional<String> domain) {
+record LinkPath(String code, Optional<String> domain) {
 
   String path() {
     return path("", Map.of());
   }
 
   /** Returns the path of a subresource. The suffix must start with a slash. */
-  public String path(String below) {
+  String path(String below) {
     return path(below, Map.of());
   }
 

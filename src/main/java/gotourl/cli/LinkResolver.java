@@ -24,7 +24,7 @@ import java.util.Set;
  * with an unknown host and a scheme or port refers to another server and is rejected. A leading
  * slash, as in {@code /docs}, marks the rest of the text as a short code.
  */
-public final class LinkResolver {
+final class LinkResolver {
 
   interface Site {
 
@@ -44,7 +44,7 @@ public final class LinkResolver {
    * Resolves a short code or short URL to a link on a running server. A code without a slash is
    * resolved without contacting the server.
    */
-  public static LinkPath resolve(ApiClient api, String text) throws CommandException {
+  static LinkPath resolve(ApiClient api, String text) throws CommandException {
     return new Running(api).resolve(text);
   }
 
@@ -56,8 +56,7 @@ public final class LinkResolver {
     return resolve(new Known(root, Set.of()), text).code();
   }
 
-  public static LinkPath resolve(DomainList domains, BaseUrl base, String text)
-      throws CommandException {
+  static LinkPath resolve(DomainList domains, BaseUrl base, String text) throws CommandException {
     Set<String> names = new HashSet<>();
     domains.all().stream().map(NamedDomain::name).forEach(names::add);
     return resolve(new Known(base.scheme() + "://" + base.authority() + base.path(), names), text);

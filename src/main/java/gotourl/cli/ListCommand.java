@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto list}: lists the links of a running server, page by page. */
-public final class ListCommand extends RemoteCommand {
+final class ListCommand extends RemoteCommand {
 
   private static final String SEARCH_EXACT = "searchExact";
 

@@ -19,7 +19,7 @@ import gotourl.server.ServerEndpoint;
 import java.util.Optional;
 
 /** {@code goto login URL}: stores an API key for a server, so that later commands use it. */
-public final class LoginCommand implements Command {
+final class LoginCommand implements Command {
 
   @Override
   public CommandInfo info() {

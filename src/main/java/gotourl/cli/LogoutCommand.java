@@ -13,7 +13,7 @@ import gotourl.link.url.BaseUrl;
 import java.util.Optional;
 
 /** {@code goto logout}: deletes an API key that {@code goto login} has stored. */
-public final class LogoutCommand implements Command {
+final class LogoutCommand implements Command {
 
   @Override
   public CommandInfo info() {

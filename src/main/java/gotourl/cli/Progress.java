@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Shows the progress of a long operation on standard error: a progress bar on a terminal, otherwise
  * a line every few seconds.
  */
-public final class Progress implements AutoCloseable {
+final class Progress implements AutoCloseable {
 
   /** The value to pass when the total size is unknown. */
-  public static final long UNKNOWN = -1;
+  static final long UNKNOWN = -1;
 
   private static final double MEGA = 1_000_000;
 
@@ -50,20 +50,20 @@ public final class Progress implements AutoCloseable {
     this.thread = Thread.ofPlatform().daemon().name("goto-progress").unstarted(this::show);
   }
 
-  public static Progress of(Terminal terminal, LongSupplier rows) {
+  static Progress of(Terminal terminal, LongSupplier rows) {
     Progress progress = new Progress(terminal, rows);
     progress.thread.start();
     return progress;
   }
 
-  public static Progress ofBytes(Terminal terminal) {
+  static Progress ofBytes(Terminal terminal) {
     Progress progress = new Progress(terminal, null);
     progress.thread.start();
     return progress;
   }
 
   /** Wraps a stream to measure progress by the bytes read. */
-  public InputStream counting(InputStream in, long bytes) {
+  InputStream counting(InputStream in, long bytes) {
     Counting counting = new Counting(in);
     done = () -> counting.count;
     inAll = bytes;
@@ -71,7 +71,7 @@ public final class Progress implements AutoCloseable {
   }
 
   /** Sets the total number of rows, and measures progress in rows from now on. */
-  public void ofRows(long count) {
+  void ofRows(long count) {
     done = Objects.requireNonNull(rows);
     inAll = count;
   }
@@ -133,7 +133,7 @@ public final class Progress implements AutoCloseable {
   }
 
   /** Stops reporting and clears the progress bar. */
-  public void end() {
+  void end() {
     ended.countDown();
     try {
       thread.join();

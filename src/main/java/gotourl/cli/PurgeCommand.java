@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** {@code goto purge CODE}: removes a link and all its data from the disk. */
-public final class PurgeCommand implements Command {
+final class PurgeCommand implements Command {
 
   /**
    * The timeout, which is about four times the time needed to rewrite a store of 100 million links.

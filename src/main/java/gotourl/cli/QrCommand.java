@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** {@code goto qr LINK}: draws a QR code of a link's short URL, on the terminal or in a file. */
-public final class QrCommand extends RemoteCommand {
+final class QrCommand extends RemoteCommand {
 
   /** The block characters needed to draw a QR code on a terminal. */
   private static final String BLOCKS = "█▀▄";

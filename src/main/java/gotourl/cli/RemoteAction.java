@@ -10,7 +10,7 @@ import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 
 /** What a command or subcommand does with the API of a running server. */
-public interface RemoteAction {
+interface RemoteAction {
 
   void execute(ApiClient api, CommandInput input, ResultPrinter results) throws CommandException;
 

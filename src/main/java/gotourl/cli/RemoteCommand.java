@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Base class of commands that call the API of a running server. */
-public abstract class RemoteCommand implements Command, RemoteAction {
+abstract class RemoteCommand implements Command, RemoteAction {
 
   /** The help paragraph that explains how the server is chosen. */
-  public static final String SERVER_HELP =
+  static final String SERVER_HELP =
       "Uses the server given by -server, or else the one running on the data directory "
           + "(-file), or else the one from the last \"goto login\". See docs/cli.md for which "
           + "API key is sent.";
 
-  public static final String EXIT_CODES =
+  static final String EXIT_CODES =
       "Exit codes: 0 success, 1 failure, 2 invalid command line, 3 server unreachable or"
           + " temporary failure.";
 
@@ -40,7 +40,7 @@ public abstract class RemoteCommand implements Command, RemoteAction {
   }
 
   /** Returns the command's options other than {@code -json}. */
-  public List<CommandOption> ownOptions() {
+  List<CommandOption> ownOptions() {
     return List.of();
   }
 
@@ -51,7 +51,7 @@ public abstract class RemoteCommand implements Command, RemoteAction {
     return ExitCode.DONE;
   }
 
-  public static final CommandOption IF_VERSION =
+  static final CommandOption IF_VERSION =
       new CommandOption(
           "if-version", "COUNT", "proceed only if the link still has this version number");
 
@@ -69,7 +69,7 @@ public abstract class RemoteCommand implements Command, RemoteAction {
    * Returns the {@code If-Match} value for {@code -if-version}, or an empty string if that option
    * is not set.
    */
-  public static String ifMatch(CommandInput input) throws CommandException {
+  static String ifMatch(CommandInput input) throws CommandException {
     String version = input.last(IF_VERSION).orElse("");
     if (!version.matches("[0-9]{0,10}")) {
       throw CommandException.usageError(

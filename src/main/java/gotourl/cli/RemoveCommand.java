@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** {@code goto rm LINK}: moves a link to the trash or deletes it permanently. */
-public final class RemoveCommand extends RemoteCommand {
+final class RemoveCommand extends RemoteCommand {
 
   private static final String PURGE = "purge";
   private static final String RELEASE = "release";

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Given a backup, the command can also restore permanently deleted links, and can restore many
  * links at once.
  */
-public final class RestoreCommand extends RemoteCommand {
+final class RestoreCommand extends RemoteCommand {
 
   @Override
   public CommandInfo info() {

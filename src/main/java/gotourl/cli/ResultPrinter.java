@@ -12,19 +12,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the result of a command as text or as JSON. */
-public record ResultPrinter(Terminal terminal, boolean json) {
+record ResultPrinter(Terminal terminal, boolean json) {
 
-  public static final CommandOption JSON = CommandOption.flag("json", "print JSON instead of text");
+  static final CommandOption JSON = CommandOption.flag("json", "print JSON instead of text");
 
-  public static ResultPrinter of(Terminal terminal, CommandInput input) throws CommandException {
+  static ResultPrinter of(Terminal terminal, CommandInput input) throws CommandException {
     return new ResultPrinter(terminal, input.isOn(JSON));
   }
 
-  public interface Text {
+  interface Text {
     List<String> of(HttpReply reply) throws CommandException;
   }
 
-  public void print(HttpReply reply, Text text) throws CommandException {
+  void print(HttpReply reply, Text text) throws CommandException {
     if (json) {
       terminal.println(reply.text());
     } else {
@@ -39,19 +39,19 @@ public record ResultPrinter(Terminal terminal, boolean json) {
    * @param result the fields of the JSON result, whose names must never change
    * @param text the result as one line of text
    */
-  public void print(Map<String, ? extends @Nullable Object> result, String text) {
+  void print(Map<String, ? extends @Nullable Object> result, String text) {
     terminal.println(json ? JsonTree.write(result) : text);
   }
 
   /** Prints a remark on standard error, except in JSON mode. */
-  public void note(String text) {
+  void note(String text) {
     if (!json) {
       terminal.printError(text);
     }
   }
 
   /** Returns the terminal for per-row messages, which go to standard error in JSON mode. */
-  public Terminal forRows() {
+  Terminal forRows() {
     return json ? new Terminal(terminal.err(), terminal.err()) : terminal;
   }
 
@@ -60,7 +60,7 @@ public record ResultPrinter(Terminal terminal, boolean json) {
    *
    * @param done the text to print instead if the API key is not allowed to read the link
    */
-  public void printLink(HttpReply reply, String code, String done) throws CommandException {
+  void printLink(HttpReply reply, String code, String done) throws CommandException {
     if (reply.isEmpty()) {
       print(Map.of("shortCode", code), done);
     } else {
@@ -68,7 +68,7 @@ public record ResultPrinter(Terminal terminal, boolean json) {
     }
   }
 
-  public List<String> lines(Columns columns) {
+  List<String> lines(Columns columns) {
     return columns.lines(terminal.columns().getAsInt());
   }
 

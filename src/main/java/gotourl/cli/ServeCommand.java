@@ -31,7 +31,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto} and {@code goto serve}: runs the server. */
-public final class ServeCommand implements Command {
+final class ServeCommand implements Command {
 
   @Override
   public CommandInfo info() {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto shares}: lists, creates and revokes the public URLs of statistics. */
-public final class SharesCommand extends RemoteCommandGroup {
+final class SharesCommand extends RemoteCommandGroup {
 
   private static final String PATH = "shares";
   private static final String USAGE =

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** {@code goto signin}: prints a link that signs a browser in to the dashboard. */
-public final class SignInCommand extends RemoteCommand {
+final class SignInCommand extends RemoteCommand {
 
   @Override
   public CommandInfo info() {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto stats}: shows the clicks on links of a running server, with a chart. */
-public final class StatsCommand extends RemoteCommand {
+final class StatsCommand extends RemoteCommand {
 
   /** The default width for pipes, files and terminals of unknown size. */
   private static final int DEFAULT_WIDTH = 80;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** {@code goto tags}: lists, renames and removes the tags of a running server. */
-public final class TagsCommand extends RemoteCommandGroup {
+final class TagsCommand extends RemoteCommandGroup {
 
   private static final int PAGE_SIZE = 1_000;
 

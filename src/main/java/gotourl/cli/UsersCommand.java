@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto users}: invites, lists, edits and deletes the users of a running server. */
-public final class UsersCommand extends RemoteCommandGroup {
+final class UsersCommand extends RemoteCommandGroup {
 
   private static final CommandOption SEARCH =
       new CommandOption(

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto utm}: lists, saves and removes UTM templates. */
-public final class UtmCommand extends RemoteCommandGroup {
+final class UtmCommand extends RemoteCommandGroup {
 
   private static final String PATH = "utm-templates";
   private static final String USAGE =

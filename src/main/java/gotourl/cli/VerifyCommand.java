@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** {@code goto verify}: checks a data directory for corruption and reports every problem. */
-public final class VerifyCommand implements Command {
+final class VerifyCommand implements Command {
 
   private static final CommandOption AGAINST =
       new CommandOption(

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** {@code goto webhooks}: manages and tests the webhooks of a running server. */
-public final class WebhooksCommand extends RemoteCommandGroup {
+final class WebhooksCommand extends RemoteCommandGroup {
 
   private static final String PATH = "webhooks";
 

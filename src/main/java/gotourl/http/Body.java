@@ -12,18 +12,18 @@ import org.jspecify.annotations.Nullable;
  * Collects the body of a request. It always counts the bytes, but buffers them only if a handler
  * needs them.
  */
-public final class Body {
+final class Body {
 
   private int bytes;
   private @Nullable ByteBuf kept;
 
-  public void begin() {
+  void begin() {
     drop();
     bytes = 0;
   }
 
   /** Adds a received chunk to the body size. Returns false if the body now exceeds the limit. */
-  public boolean count(ByteBuf part) {
+  boolean count(ByteBuf part) {
     bytes += part.readableBytes();
     return bytes <= ConnectionLimits.MAX_BODY_BYTES;
   }
@@ -32,7 +32,7 @@ public final class Body {
    * Buffers a chunk of the body. Nearly all bodies arrive as a single chunk, which is copied only
    * once.
    */
-  public void keep(Request request, ByteBuf part, boolean last, ByteBufAllocator alloc) {
+  void keep(Request request, ByteBuf part, boolean last, ByteBufAllocator alloc) {
     if (kept == null && last) {
       request.body(ByteBufUtil.getBytes(part));
       return;
@@ -43,11 +43,11 @@ public final class Body {
     kept.writeBytes(part);
   }
 
-  public int keptBytes() {
+  int keptBytes() {
     return kept == null ? 0 : kept.readableBytes();
   }
 
-  public void end(Request request) {
+  void end(Request request) {
     if (kept != null) {
       request.body(ByteBufUtil.getBytes(kept));
       drop();
@@ -60,13 +60,13 @@ public final class Body {
    * @param taken the time since the headers were received
    * @param partial the number of bytes that have been received but not counted yet
    */
-  public boolean isSlow(Duration taken, int partial, ConnectionLimits limits) {
+  boolean isSlow(Duration taken, int partial, ConnectionLimits limits) {
     Duration counted = taken.minus(limits.bodyGrace());
     return counted.isPositive()
         && (bytes + partial) * 1000L < counted.toMillis() * limits.bodyBytesPerSecond();
   }
 
-  public void drop() {
+  void drop() {
     if (kept != null) {
       kept.release();
       kept = null;

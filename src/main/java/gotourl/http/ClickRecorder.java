@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * ClickRing}), which another thread drains. {@link HandlerResult.Now#clicked} decides which
  * responses are clicks. HEAD requests and requests from excluded IP addresses never count.
  */
-public final class ClickRecorder {
+final class ClickRecorder {
 
   private static final byte[] NOTHING = {};
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -49,7 +49,7 @@ public final class ClickRecorder {
    * @param excluded the clients whose clicks are not recorded
    * @param proxies receives a sample of the visits, whether or not they are recorded
    */
-  public ClickRecorder(
+  ClickRecorder(
       @Nullable ClickRing ring,
       RequestStats stats,
       List<AddressBlock> excluded,
@@ -78,7 +78,7 @@ public final class ClickRecorder {
    * Records a request from the HTTP decoder. The request is {@code null} if it could not be
    * decoded.
    */
-  public void record(@Nullable Request request, HandlerResult.Now result) {
+  void record(@Nullable Request request, HandlerResult.Now result) {
     ClickedLink clicked = result.clicked();
     if (clicked != null && request != null && !request.isHead()) {
       String unknownPath = isUnknownCode(clicked) ? request.rawPath() : "";
@@ -91,14 +91,14 @@ public final class ClickRecorder {
   }
 
   /** Records a GET request that has no query string and has found its link. */
-  public void recordWithoutQuery(HeaderLookup request, Peer peer, HandlerResult.Now result) {
+  void recordWithoutQuery(HeaderLookup request, Peer peer, HandlerResult.Now result) {
     ClickedLink clicked = result.clicked();
     if (clicked != null) {
       record(request, peer, clicked, "", "");
     }
   }
 
-  public void recordFastPath(FastPathRequest request, Peer peer, HandlerResult.Now result) {
+  void recordFastPath(FastPathRequest request, Peer peer, HandlerResult.Now result) {
     ClickedLink clicked = result.clicked();
     if (clicked != null && !request.isHead()) {
       record(request, peer, clicked, request.query(), "");

@@ -4,7 +4,7 @@ import io.netty.handler.codec.DecoderException;
 import java.io.IOException;
 
 /** Distinguishes connection errors caused by the client from errors of the server. */
-public final class ClientFaults {
+final class ClientFaults {
 
   private ClientFaults() {}
 
@@ -12,7 +12,7 @@ public final class ClientFaults {
    * Returns whether the error is a lost connection or a client's TLS error, which is not worth
    * logging.
    */
-  public static boolean isClientFault(Throwable cause) {
+  static boolean isClientFault(Throwable cause) {
     return cause instanceof IOException
         || (cause instanceof DecoderException && cause.getCause() instanceof IOException);
   }

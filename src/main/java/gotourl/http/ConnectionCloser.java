@@ -5,7 +5,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 
 /** Closes a connection gracefully, over plain TCP or TLS. */
-public interface ConnectionCloser {
+interface ConnectionCloser {
 
   ConnectionCloser PLAIN =
       new ConnectionCloser() {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * client's remaining input, because closing with unread bytes would reset the connection and
  * destroy responses in transit. Confined to its event loop.
  */
-public class ConnectionOutput {
+class ConnectionOutput {
 
   private final EventLoopContext loop;
   private final ConnectionLimits limits;
@@ -30,13 +30,13 @@ public class ConnectionOutput {
   private boolean closing;
   private long closingSinceNanos;
 
-  public ConnectionOutput(EventLoopContext loop, ConnectionLimits limits, ConnectionCloser closer) {
+  ConnectionOutput(EventLoopContext loop, ConnectionLimits limits, ConnectionCloser closer) {
     this.loop = loop;
     this.limits = limits;
     this.closer = closer;
   }
 
-  public ByteBuf buffer(ChannelHandlerContext ctx) {
+  ByteBuf buffer(ChannelHandlerContext ctx) {
     ByteBuf buffer = collected;
     if (buffer == null) {
       buffer = loop.outBuffers().take(ctx.alloc());
@@ -46,12 +46,12 @@ public class ConnectionOutput {
   }
 
   /** Returns whether enough output is buffered that it should be sent. */
-  public boolean isFull() {
+  boolean isFull() {
     return collected != null && collected.readableBytes() >= ConnectionLimits.MAX_OUT_BYTES;
   }
 
   /** Removes and returns the buffered responses, or returns {@code null} if there are none. */
-  public @Nullable ByteBuf take() {
+  @Nullable ByteBuf take() {
     ByteBuf buffer = collected;
     collected = null;
     return buffer;
@@ -62,7 +62,7 @@ public class ConnectionOutput {
    * before them. What the socket does not accept stays buffered. This bypasses the pipeline, so the
    * connection must not use TLS.
    */
-  public void sendDirectly(Channel channel) throws IOException {
+  void sendDirectly(Channel channel) throws IOException {
     ByteBuf buffer = collected;
     if (buffer != null
         && buffer.hasMemoryAddress()
@@ -79,13 +79,13 @@ public class ConnectionOutput {
   }
 
   /** Returns the size of the buffers that are not completely sent. */
-  public static long heldBytes(Channel channel) {
+  static long heldBytes(Channel channel) {
     ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
     return buffer == null ? 0 : buffer.totalPendingWriteBytes();
   }
 
   /** Drops the buffered responses. */
-  public void release() {
+  void release() {
     if (collected != null) {
       collected.release();
       collected = null;
@@ -96,19 +96,19 @@ public class ConnectionOutput {
    * Handles the end of the client's input. A closing connection with nothing left to send is closed
    * immediately.
    */
-  public void endInput(ChannelHandlerContext ctx) {
+  void endInput(ChannelHandlerContext ctx) {
     inputEnded = true;
     if (closing && StallDetector.unsentBytes(ctx.channel()) == 0) {
       closer.closeNow(ctx);
     }
   }
 
-  public boolean inputEnded() {
+  boolean inputEnded() {
     return inputEnded;
   }
 
   /** Returns whether {@link #close} was called, after which nothing may be sent. */
-  public boolean isClosing() {
+  boolean isClosing() {
     return closing;
   }
 
@@ -116,7 +116,7 @@ public class ConnectionOutput {
    * Sends the buffered responses, shuts down the sending side, and keeps reading until the client
    * closes its side.
    */
-  public void close(ChannelHandlerContext ctx) {
+  void close(ChannelHandlerContext ctx) {
     if (closing) {
       return;
     }
@@ -143,12 +143,12 @@ public class ConnectionOutput {
   }
 
   /** Returns whether the client has stopped reading for too long. Called on each timer tick. */
-  public boolean isStalled(ChannelHandlerContext ctx, long nowNanos) {
+  boolean isStalled(ChannelHandlerContext ctx, long nowNanos) {
     return stall.isStalled(StallDetector.unsentBytes(ctx.channel()), nowNanos, limits.writeStall());
   }
 
   /** Returns whether the client has kept its side open too long after the last byte was sent. */
-  public boolean hasLingered(ChannelHandlerContext ctx, long nowNanos) {
+  boolean hasLingered(ChannelHandlerContext ctx, long nowNanos) {
     return closing
         && nowNanos - closingSinceNanos > limits.linger().toNanos()
         && StallDetector.unsentBytes(ctx.channel()) == 0;

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  * The state shared by the connections of one event loop: a clock that is cached per tick, reusable
  * buffers, and the timer that closes slow connections. Confined to its event loop.
  */
-public final class EventLoopContext {
+final class EventLoopContext {
 
   private static final Logger LOG = System.getLogger(EventLoopContext.class.getName());
 
@@ -58,7 +58,7 @@ public final class EventLoopContext {
   private long nowNanos;
   private boolean draining;
 
-  public EventLoopContext(
+  EventLoopContext(
       RequestStats stats,
       RequestLog log,
       ClickRecorder clicks,
@@ -74,31 +74,31 @@ public final class EventLoopContext {
     updateClock();
   }
 
-  public RequestStats stats() {
+  RequestStats stats() {
     return stats;
   }
 
-  public ConnectionMemory memory() {
+  ConnectionMemory memory() {
     return memory;
   }
 
-  public RequestLog log() {
+  RequestLog log() {
     return log;
   }
 
-  public ClickRecorder clicks() {
+  ClickRecorder clicks() {
     return clicks;
   }
 
-  public void opened(TimedConnection connection) {
+  void opened(TimedConnection connection) {
     connections.add(connection);
   }
 
-  public void closed(TimedConnection connection) {
+  void closed(TimedConnection connection) {
     connections.remove(connection);
   }
 
-  public SharedReceiveAllocator readBuffer() {
+  SharedReceiveAllocator readBuffer() {
     return readBuffer;
   }
 
@@ -106,16 +106,16 @@ public final class EventLoopContext {
     return outBuffers;
   }
 
-  public RequestBatch batch() {
+  RequestBatch batch() {
     return batch;
   }
 
-  public FastPathRequest fastPathRequest() {
+  FastPathRequest fastPathRequest() {
     return fastPathRequest;
   }
 
   /** Returns an array of at least this size, which the next caller will overwrite. */
-  public byte[] scratch(int bytes) {
+  byte[] scratch(int bytes) {
     if (bytes > scratch.length) {
       scratch = new byte[bytes];
     }
@@ -123,22 +123,22 @@ public final class EventLoopContext {
   }
 
   /** Returns {@link System#nanoTime} as of the last tick. */
-  public long nowNanos() {
+  long nowNanos() {
     return nowNanos;
   }
 
   /** Returns the Date header line, including its CRLF. */
-  public byte[] dateLine() {
+  byte[] dateLine() {
     return dateLine;
   }
 
   /** Returns the Date header as an HPACK block, for HTTP/2. */
-  public byte[] dateField() {
+  byte[] dateField() {
     return dateField;
   }
 
   /** Returns whether the server is shutting down, in which case keep-alive is off. */
-  public boolean draining() {
+  boolean draining() {
     return draining;
   }
 
@@ -146,7 +146,7 @@ public final class EventLoopContext {
    * Flushes pending clicks and checks all connections for timeouts, in batches spread over the
    * interval until the next tick.
    */
-  public void tick(ScheduledExecutorService executor, Duration untilNext) {
+  void tick(ScheduledExecutorService executor, Duration untilNext) {
     updateClock();
     clicks.tick();
     if (due.isEmpty()) {
@@ -186,7 +186,7 @@ public final class EventLoopContext {
   }
 
   /** Turns off keep-alive, so that each response closes its connection. */
-  public void drain() {
+  void drain() {
     draining = true;
     for (TimedConnection member : new ArrayList<>(connections)) {
       member.drain();
@@ -194,20 +194,20 @@ public final class EventLoopContext {
   }
 
   /** Closes the connections that have no request in progress. */
-  public void closeIdle() {
+  void closeIdle() {
     for (TimedConnection connection : new ArrayList<>(connections)) {
       connection.closeIdle();
     }
   }
 
-  public void closeAll() {
+  void closeAll() {
     for (TimedConnection connection : new ArrayList<>(connections)) {
       connection.abort();
     }
   }
 
   /** Releases the buffers. No connection may read or write afterwards. */
-  public void release() {
+  void release() {
     readBuffer.release();
     outBuffers.release();
   }
@@ -224,7 +224,7 @@ public final class EventLoopContext {
   }
 
   /** A connection that the timer of its {@link EventLoopContext} can check, drain and close. */
-  public interface TimedConnection {
+  interface TimedConnection {
 
     /** Closes the connection if one of its timeouts has expired. */
     void tick(long nowNanos);

@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * RequestBatch}. A later event of the same connection first handles them, so the order of events is
  * unchanged.
  */
-public final class FastPathHandler extends ChannelInboundHandlerAdapter
-    implements RequestBatch.Member {
+final class FastPathHandler extends ChannelInboundHandlerAdapter implements RequestBatch.Member {
 
   private final Http1Connection connection;
   private final Router router;
@@ -49,7 +48,7 @@ public final class FastPathHandler extends ChannelInboundHandlerAdapter
   /** Whether the decoder has received bytes since it was last told that a read is complete. */
   private boolean isDecoding;
 
-  public FastPathHandler(Http1Connection connection, Router router, EventLoopContext loop) {
+  FastPathHandler(Http1Connection connection, Router router, EventLoopContext loop) {
     this.batch = loop.batch();
     this.isBatched = !connection.peer().secure();
     this.connection = connection;

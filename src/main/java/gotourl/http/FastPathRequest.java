@@ -45,13 +45,13 @@ import java.util.Arrays;
  * first byte. Invariant: this parser accepts nothing that the decoder and {@link RequestCheck}
  * together would refuse. Confined to one event loop.
  */
-public final class FastPathRequest implements HeaderLookup {
+final class FastPathRequest implements HeaderLookup {
 
   /**
    * The maximum size of a fast path request. It equals the size of one socket read ({@link
    * SharedReceiveAllocator}) and is enough for a typical browser request.
    */
-  public static final int MAX_BYTES = SharedReceiveAllocator.BYTES;
+  static final int MAX_BYTES = SharedReceiveAllocator.BYTES;
 
   private static final byte[] VERSION = " HTTP/1.1\r\n".getBytes(US_ASCII);
   private static final byte[] KEEP_ALIVE = "keep-alive".getBytes(US_ASCII);
@@ -130,14 +130,14 @@ public final class FastPathRequest implements HeaderLookup {
   }
 
   /** Loads a copy of the readable bytes; does not change the buffer. */
-  public void load(ByteBuf read) {
+  void load(ByteBuf read) {
     load(read, MAX_BYTES);
   }
 
   /**
    * Adds the path of a GET request to a batch, without parsing the rest. Replaces the loaded bytes.
    */
-  public void addCode(ByteBuf read, DomainKey domain, CodeBatch codes) {
+  void addCode(ByteBuf read, DomainKey domain, CodeBatch codes) {
     load(read, getPrefix.length + CodeBatch.MAX_CODE_BYTES + 1);
     if (isAt(0, getPrefix)) {
       codes.add(domain, bytes, getPrefix.length, skip(getPrefix.length, IN_PATH));
@@ -159,7 +159,7 @@ public final class FastPathRequest implements HeaderLookup {
    * Parses the next request. Returns false if the next bytes are not a request that the fast path
    * can handle. On success, {@link #path} and {@link #end} describe the request.
    */
-  public boolean next() {
+  boolean next() {
     head = isAt(end, headPrefix);
     if (!head && !isAt(end, getPrefix)) {
       return false;
@@ -241,12 +241,12 @@ public final class FastPathRequest implements HeaderLookup {
     return has(header) ? valueEnd(lastFields[header.index()]) : 0;
   }
 
-  public boolean isHead() {
+  boolean isHead() {
     return head;
   }
 
   /** Returns whether a path, including its leading slash, is eligible for the fast path. */
-  public static boolean isPath(CharSequence path) {
+  static boolean isPath(CharSequence path) {
     for (int i = 1; i < path.length(); i++) {
       if ((CLASSES[path.charAt(i) & 0xff] & IN_PATH) == 0) {
         return false;
@@ -255,12 +255,12 @@ public final class FastPathRequest implements HeaderLookup {
     return !path.isEmpty() && path.charAt(0) == '/';
   }
 
-  public String path() {
+  String path() {
     return text(pathStart, pathEnd);
   }
 
   /** Returns the undecoded query without the {@code ?}, or an empty string. */
-  public String query() {
+  String query() {
     return pathEnd == targetEnd ? "" : text(pathEnd + 1, targetEnd);
   }
 
@@ -277,11 +277,11 @@ public final class FastPathRequest implements HeaderLookup {
     return new String(bytes, 0, from, to - from);
   }
 
-  public DomainKey domain(DomainList domains, LastHostCache cache) {
+  DomainKey domain(DomainList domains, LastHostCache cache) {
     return cache.of(domains, bytes, start(HOST), end(HOST));
   }
 
-  public boolean isPrefetch() {
+  boolean isPrefetch() {
     return has(SIGNAL) && BrowserSignals.isPrefetch(this);
   }
 
@@ -357,7 +357,7 @@ public final class FastPathRequest implements HeaderLookup {
   }
 
   /** Returns how many of the loaded bytes have been parsed. */
-  public int end() {
+  int end() {
     return end;
   }
 

@@ -12,7 +12,7 @@ package gotourl.http;
  *   <li>Content-Length appears at most once, and never in a trailer.
  * </ul>
  */
-public final class HeaderLineCheck {
+final class HeaderLineCheck {
 
   private static final int HOST = hash("host");
   private static final int CONTENT_LENGTH = hash("content-length");
@@ -37,7 +37,7 @@ public final class HeaderLineCheck {
   private int lengths;
   private boolean inTrailer;
 
-  public void restart() {
+  void restart() {
     inTrailer = false;
     part = Part.BEFORE;
     afterReturn = false;
@@ -49,12 +49,12 @@ public final class HeaderLineCheck {
    * Called before the trailer of a chunked body, where fields that affect routing or framing are
    * refused.
    */
-  public void beginTrailer() {
+  void beginTrailer() {
     inTrailer = true;
   }
 
   /** Returns whether a rule violation has been found. Once true, the result stays true. */
-  public boolean isBroken() {
+  boolean isBroken() {
     return broken;
   }
 
@@ -62,7 +62,7 @@ public final class HeaderLineCheck {
    * Checks the next bytes. It takes an array because iterating over a Netty buffer is three times
    * slower.
    */
-  public void check(byte[] bytes) {
+  void check(byte[] bytes) {
     for (int i = 0; i < bytes.length && !broken; i++) {
       check(bytes[i]);
     }

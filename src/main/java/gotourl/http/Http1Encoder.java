@@ -16,7 +16,7 @@ import io.netty.buffer.ByteBuf;
  * [Connection: … CRLF] CRLF
  * </pre>
  */
-public final class Http1Encoder {
+final class Http1Encoder {
 
   static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(US_ASCII);
 
@@ -43,7 +43,7 @@ public final class Http1Encoder {
     }
   }
 
-  public Http1Encoder(Status redirect) {
+  Http1Encoder(Status redirect) {
     this(redirect, "");
   }
 
@@ -58,7 +58,7 @@ public final class Http1Encoder {
    * Creates an encoder for TLS connections. It sends Strict-Transport-Security unless {@code
    * hstsSeconds} is 0.
    */
-  public static Http1Encoder inTls(Status redirect, int hstsSeconds) {
+  static Http1Encoder inTls(Status redirect, int hstsSeconds) {
     return new Http1Encoder(
         redirect,
         hstsSeconds == 0 ? "" : "Strict-Transport-Security: max-age=" + hstsSeconds + "\r\n");

@@ -11,7 +11,7 @@ import io.netty.channel.ChannelPipeline;
  * Sets up HTTP/2 on a connection, after its preface was detected ({@code ProtocolDetector}) or the
  * TLS handshake negotiated it.
  */
-public final class Http2 {
+final class Http2 {
 
   private static final byte[] NOTHING = {};
 
@@ -20,7 +20,7 @@ public final class Http2 {
   private final byte[] extraFields;
   private final ConnectionLimits limits;
 
-  public Http2(Router router, Status redirect, ConnectionLimits limits) {
+  Http2(Router router, Status redirect, ConnectionLimits limits) {
     this(router, redirect, limits, NOTHING);
   }
 
@@ -35,8 +35,7 @@ public final class Http2 {
    * Creates the setup for TLS connections. It sends Strict-Transport-Security unless {@code
    * hstsSeconds} is 0.
    */
-  public static Http2 inTls(
-      Router router, Status redirect, ConnectionLimits limits, int hstsSeconds) {
+  static Http2 inTls(Router router, Status redirect, ConnectionLimits limits, int hstsSeconds) {
     return new Http2(
         router,
         redirect,
@@ -50,7 +49,7 @@ public final class Http2 {
    * Adds the HTTP/2 handlers to the end of the pipeline. The next input must be the client's
    * preface.
    */
-  public Http2ServerConnection install(
+  Http2ServerConnection install(
       ChannelPipeline pipeline, EventLoopContext loop, ConnectionCloser closer, Peer peer) {
     Http2Output output = new Http2Output(loop, limits, closer);
     Http2FrameEncoder frameEncoder = new Http2FrameEncoder(redirectBlock, extraFields);

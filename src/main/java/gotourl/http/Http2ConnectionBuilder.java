@@ -22,14 +22,14 @@ import io.netty.handler.codec.http2.UniformStreamByteDistributor;
 /**
  * Builds an {@link Http2ServerConnection} and sets the limits that Netty's codec enforces itself.
  */
-public final class Http2ConnectionBuilder
+final class Http2ConnectionBuilder
     extends AbstractHttp2ConnectionHandlerBuilder<Http2ServerConnection, Http2ConnectionBuilder> {
 
   /**
    * The maximum number of concurrent streams, which is more than the number of files that any page
    * loads. Additional streams are rejected with REFUSED_STREAM.
    */
-  public static final int MAX_STREAMS = 100;
+  static final int MAX_STREAMS = 100;
 
   /**
    * Overhead that HTTP/2 counts for each field in addition to its name and value (RFC 9113, section

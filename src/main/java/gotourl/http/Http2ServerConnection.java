@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *     └──── GOAWAY: connection error ──────────────────────────────────────────────────▲
  * </pre>
  */
-public final class Http2ServerConnection extends Http2ConnectionHandler implements TimedConnection {
+final class Http2ServerConnection extends Http2ConnectionHandler implements TimedConnection {
 
   private static final Logger LOG = System.getLogger(Http2ServerConnection.class.getName());
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Caches the domain of a connection's last Host header, since clients repeat it in every request.
  * Confined to one event loop.
  */
-public final class LastHostCache {
+final class LastHostCache {
 
   private static final byte[] NOTHING = {};
 
@@ -29,12 +29,12 @@ public final class LastHostCache {
   }
 
   /** Returns the domain of the last request, or the default domain. */
-  public DomainKey last() {
+  DomainKey last() {
     return domain;
   }
 
   /** Returns the domain for an ASCII host and port. */
-  public DomainKey of(DomainList now, CharSequence authority) {
+  DomainKey of(DomainList now, CharSequence authority) {
     AsciiString ascii = AsciiString.of(authority);
     int from = ascii.arrayOffset();
     return of(now, ascii.array(), from, from + ascii.length());

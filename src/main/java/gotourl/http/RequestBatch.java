@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * <p>A batch never waits for more requests, so a single request is answered at once. Confined to
  * its event loop.
  */
-public final class RequestBatch {
+final class RequestBatch {
   /** The size at which a batch starts early. It then takes about a quarter of a millisecond. */
   static final int MAX_CONNECTIONS = 32;
 
@@ -23,7 +23,7 @@ public final class RequestBatch {
   static final int MIN_PREFETCHED = 4;
 
   /** A connection with unanswered bytes. Its methods must handle their own errors. */
-  public interface Member {
+  interface Member {
     /** Adds the short code that the bytes seem to request, if any. */
     void addCode(CodeBatch codes);
 
@@ -46,7 +46,7 @@ public final class RequestBatch {
     this.stats = stats;
   }
 
-  public void add(Executor eventLoop, Member member) {
+  void add(Executor eventLoop, Member member) {
     members.add(member);
     if (members.size() == MAX_CONNECTIONS) {
       run();

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that a request is well-formed before it is routed. Every refusal closes the connection.
  */
-public final class RequestCheck {
+final class RequestCheck {
 
   private RequestCheck() {}
 
   /** Returns the error response for a malformed request, or {@code null} if it is well-formed. */
-  public static @Nullable Response refusal(HttpRequest request) {
+  static @Nullable Response refusal(HttpRequest request) {
     if (request.decoderResult().isFailure()) {
       return malformed(request.decoderResult().cause());
     }
@@ -50,7 +50,7 @@ public final class RequestCheck {
   }
 
   /** Returns the error response for a malformed chunked body. */
-  public static Response malformedBody(Throwable cause) {
+  static Response malformedBody(Throwable cause) {
     return cause instanceof TooLongHttpHeaderException
         ? StandardResponses.HEADERS_TOO_LARGE
         : StandardResponses.MALFORMED;
@@ -76,7 +76,7 @@ public final class RequestCheck {
     return Request.SERVER.contentEquals(target) && HttpMethod.OPTIONS.equals(method);
   }
 
-  public static boolean isPrintable(CharSequence uri) {
+  static boolean isPrintable(CharSequence uri) {
     for (int i = 0; i < uri.length(); i++) {
       char c = uri.charAt(i);
       if (c <= ' ' || c == 0x7f) {
@@ -125,7 +125,7 @@ public final class RequestCheck {
    * Returns whether the text has the syntax {@code host}, {@code host:port} or {@code
    * [address]:port}.
    */
-  public static boolean isAuthority(CharSequence host) {
+  static boolean isAuthority(CharSequence host) {
     int length = host.length();
     int at = 0;
     if (length > 0 && host.charAt(0) == '[') {

@@ -19,7 +19,7 @@ import java.util.List;
  * Netty's HTTP decoder with the limits of this server and a stricter check of header lines. It also
  * reports when bytes arrive, and can discard all further input.
  */
-public final class RequestDecoder extends HttpRequestDecoder {
+final class RequestDecoder extends HttpRequestDecoder {
 
   private static final HttpDecoderConfig CONFIG =
       new HttpDecoderConfig()

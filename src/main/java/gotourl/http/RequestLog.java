@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the requests of one event loop to the access log, if that is enabled. */
-public final class RequestLog {
+final class RequestLog {
 
   private static final String NO_REQUEST = "";
 
@@ -19,20 +19,20 @@ public final class RequestLog {
   private final Function<Request, String> target;
 
   /** Creates a log. {@code target} returns the request target with any secrets removed. */
-  public RequestLog(@Nullable RequestRing ring, Status redirect, Function<Request, String> target) {
+  RequestLog(@Nullable RequestRing ring, Status redirect, Function<Request, String> target) {
     this.ring = ring;
     this.redirectStatus = redirect.code();
     this.target = target;
   }
 
-  public boolean isOn() {
+  boolean isOn() {
     return ring != null;
   }
 
   /**
    * Logs a request from the HTTP decoder. The request is {@code null} if it could not be decoded.
    */
-  public void log(@Nullable Request request, HandlerResult.Now result) {
+  void log(@Nullable Request request, HandlerResult.Now result) {
     RequestRing log = ring;
     if (log == null) {
       return;
@@ -50,7 +50,7 @@ public final class RequestLog {
     log.end();
   }
 
-  public void logFastPath(FastPathRequest request, HandlerResult.Now result) {
+  void logFastPath(FastPathRequest request, HandlerResult.Now result) {
     RequestRing log = ring;
     if (log == null) {
       return;

@@ -12,10 +12,10 @@ import gotourl.metrics.ThreadCounters;
  * updates the counters, so counting a redirect costs a single addition. The clock is read twice per
  * socket read or {@link RequestBatch}. Any thread may read the counters.
  */
-public final class RequestStats {
+final class RequestStats {
 
   /** Why an inactive connection was closed. */
-  public enum CloseReason {
+  enum CloseReason {
     SILENT,
     IDLE,
     STALLED,
@@ -41,7 +41,7 @@ public final class RequestStats {
   private long redirectsBefore;
 
   /** Marks the start of a socket read. Further calls during the same read have no effect. */
-  public void beginRead() {
+  void beginRead() {
     if (!reads) {
       reads = true;
       redirectsBefore = counters.get(REDIRECTED);
@@ -54,7 +54,7 @@ public final class RequestStats {
   }
 
   /** Called when all bytes of the read are processed and the immediate responses are written. */
-  public void endRead() {
+  void endRead() {
     if (reads) {
       reads = false;
       long redirects = counters.get(REDIRECTED) - redirectsBefore;
@@ -64,7 +64,7 @@ public final class RequestStats {
     }
   }
 
-  public void answered(HandlerResult.Now answer) {
+  void answered(HandlerResult.Now answer) {
     switch (answer) {
       case HandlerResult.Redirect redirect -> counters.add(REDIRECTED);
       case Response reply when reply == StandardResponses.PREFETCH_DECLINED ->
@@ -73,7 +73,7 @@ public final class RequestStats {
     }
   }
 
-  public void closed(CloseReason ending) {
+  void closed(CloseReason ending) {
     counters.add(at(ending));
   }
 
@@ -88,12 +88,12 @@ public final class RequestStats {
   }
 
   /** Returns the number of redirects to link targets. */
-  public long redirected() {
+  long redirected() {
     return counters.get(REDIRECTED);
   }
 
   /** Returns the number of declined prefetches. Despite their status, they are not errors. */
-  public long declinedPrefetches() {
+  long declinedPrefetches() {
     return counters.get(PREFETCHES);
   }
 
@@ -101,15 +101,15 @@ public final class RequestStats {
    * Returns the number of responses with this status, excluding redirects to link targets and
    * declined prefetches.
    */
-  public long replied(Status status) {
+  long replied(Status status) {
     return counters.get(at(status));
   }
 
-  public long closedFor(CloseReason ending) {
+  long closedFor(CloseReason ending) {
     return counters.get(at(ending));
   }
 
-  public Histogram redirectNanos() {
+  Histogram redirectNanos() {
     return redirectNanos;
   }
 }

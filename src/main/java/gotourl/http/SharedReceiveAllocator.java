@@ -7,7 +7,7 @@ import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 /**
  * Allocates the receive buffers of an event loop: its connections share {@link ReusableBuffers}.
  */
-public final class SharedReceiveAllocator extends DefaultMaxMessagesRecvByteBufAllocator {
+final class SharedReceiveAllocator extends DefaultMaxMessagesRecvByteBufAllocator {
 
   /** The buffer size, which fits a typical browser request. Larger requests take several reads. */
   static final int BYTES = 2048;

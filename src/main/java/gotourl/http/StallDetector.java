@@ -5,7 +5,7 @@ import io.netty.channel.ChannelOutboundBuffer;
 import java.time.Duration;
 
 /** Detects a client that has stopped reading its responses. Called on each timer tick. */
-public final class StallDetector {
+final class StallDetector {
 
   private long sinceNanos;
   private long waitingThen;
@@ -16,7 +16,7 @@ public final class StallDetector {
    * @param waiting a measure of unsent data that changes whenever the client reads, or 0 if there
    *     is none
    */
-  public boolean isStalled(long waiting, long nowNanos, Duration timeout) {
+  boolean isStalled(long waiting, long nowNanos, Duration timeout) {
     if (waiting == 0 || waiting != waitingThen) {
       waitingThen = waiting;
       sinceNanos = nowNanos;
@@ -26,7 +26,7 @@ public final class StallDetector {
   }
 
   /** Returns the number of bytes written to the channel but not yet to the socket. */
-  public static long unsentBytes(Channel channel) {
+  static long unsentBytes(Channel channel) {
     ChannelOutboundBuffer buffer = channel.unsafe().outboundBuffer();
     return buffer == null || buffer.isEmpty()
         ? 0

@@ -34,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>When the server closes first.</b> After the server's close_notify, the socket's sending
  * side is shut down, and any further input is read and dropped without being decrypted.
  */
-public final class TlsConnectionCloser extends ChannelInboundHandlerAdapter
-    implements ConnectionCloser {
+final class TlsConnectionCloser extends ChannelInboundHandlerAdapter implements ConnectionCloser {
 
   private static final int HEADER_BYTES = 5;
   private static final int ALERT = 21;
@@ -62,17 +61,17 @@ public final class TlsConnectionCloser extends ChannelInboundHandlerAdapter
   private boolean forwardsAll;
   private boolean acceptsInput = true;
 
-  public TlsConnectionCloser(SslHandler tls) {
+  TlsConnectionCloser(SslHandler tls) {
     this.tls = tls;
   }
 
   /** Delays the client's TLS alerts while a response is pending, as needed for HTTP/1.1. */
-  public void holdAlertsWhile(BooleanSupplier pending) {
+  void holdAlertsWhile(BooleanSupplier pending) {
     hasPendingRequests = pending;
   }
 
   /** Stops delaying possible TLS alerts, because short HTTP/2 frames look like alerts. */
-  public void forwardAll() {
+  void forwardAll() {
     forwardsAll = true;
   }
 

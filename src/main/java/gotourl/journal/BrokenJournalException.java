@@ -8,7 +8,7 @@ import java.util.List;
  * Thrown if segments are missing, belong to another journal, were written by a newer version, or do
  * not form an unbroken sequence.
  */
-public final class BrokenJournalException extends IOException {
+final class BrokenJournalException extends IOException {
   BrokenJournalException(String message) {
     super(message);
   }

@@ -3,12 +3,12 @@ package gotourl.qr;
 import org.jspecify.annotations.Nullable;
 
 /** An sRGB colour: eight bits each of red, green and blue. */
-public record Colour(int rgb) {
+record Colour(int rgb) {
 
-  public static final Colour BLACK = new Colour(0);
-  public static final Colour WHITE = new Colour(0xFFFFFF);
+  static final Colour BLACK = new Colour(0);
+  static final Colour WHITE = new Colour(0xFFFFFF);
 
-  public Colour {
+  Colour {
     if (rgb >>> 24 != 0) {
       throw new IllegalArgumentException("a color must fit into 24 bits");
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * fields, whereas decoding into a map would allocate whatever size a damaged record claims. The
  * types are public because the reader calls their constructors by reflection.
  */
-public sealed interface GeoIpRecord {
+sealed interface GeoIpRecord {
 
   /** The layouts that read only the country, in the order in which they are tried. */
   List<Class<? extends GeoIpRecord>> COUNTRY_LAYOUTS =
@@ -130,7 +130,7 @@ public sealed interface GeoIpRecord {
     /** MaxMind lists at most two subdivisions. */
     private static final int MAX_INITIAL_CAPACITY = 2;
 
-    public LazyList(int size) {
+    LazyList(int size) {
       super(Math.min(size, MAX_INITIAL_CAPACITY));
     }
   }

@@ -5,7 +5,7 @@ import gotourl.json.JsonObject;
 import java.util.Map;
 
 /** The place of a record in the event log. */
-public record EventPosition(String segment, long offset) {
+record EventPosition(String segment, long offset) {
   private static final JsonField<String> SEGMENT = StoredFields.text("segment");
   private static final JsonField<Number> OFFSET = StoredFields.number("offset");
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides who may add links at {@code /add}. */
-public final class AddAuthorization {
+final class AddAuthorization {
 
   private static final CreationAuthorization.Result ANONYMOUS =
       new CreationAuthorization.Anonymous();
@@ -32,7 +32,7 @@ public final class AddAuthorization {
   private final @Nullable SessionCookies cookies;
 
   /** Creates an instance. {@code authorization} is {@code null} if the API is turned off. */
-  public AddAuthorization(
+  AddAuthorization(
       AddMode mode, @Nullable CreationAuthorization authorization, BaseUrl base, Domains domains) {
     this.mode = mode;
     this.domains = domains;

@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * URL, as plain text or as an HTML page. If an API key is required, the client sends it in a header
  * or in the form. Sending the key in the form also signs the browser in.
  */
-public final class AddPage {
+final class AddPage {
 
   static final String PATH = "add";
 
@@ -59,7 +59,7 @@ public final class AddPage {
       new BlockingTasks("goto-add", MAX_SIGNED_IN, StandardResponses.BUSY);
 
   /** Creates the page. {@code nanos} records how long it takes to save each link. */
-  public AddPage(
+  AddPage(
       AddAuthorization authorization,
       BaseUrl base,
       Shortener shortener,

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The path of each script and style sheet contains a hash of all these files. Browsers can
  * therefore cache the files forever and never mix files from two server versions.
  */
-public final class Dashboard {
+final class Dashboard {
 
   static final String PATH = "-/";
   private static final String WITHOUT_SLASH = "-";
@@ -75,7 +75,7 @@ public final class Dashboard {
   private @Nullable CompletableFuture<Assets> assets;
 
   /** Creates the dashboard. {@code providerLabel} is empty without OpenID Connect. */
-  public Dashboard(Site site, String providerLabel) {
+  Dashboard(Site site, String providerLabel) {
     this.providerLabel = providerLabel;
     this.site = site;
   }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *       404 page links to this page there.
  * </ul>
  */
-public final class MissingLinkPage {
+final class MissingLinkPage {
 
   static final String PATH = "-/missing/";
 
@@ -51,7 +51,7 @@ public final class MissingLinkPage {
   /** The server's short name, unless that is its main host. */
   private final Optional<String> shortName;
 
-  public MissingLinkPage(ShortUrls urls, Site site, SignedInUsers users) {
+  MissingLinkPage(ShortUrls urls, Site site, SignedInUsers users) {
     this.urls = urls;
     this.site = site;
     this.users = users;

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * one that it comes back to. Errors are shown by the dashboard, which also offers the other ways to
  * sign in.
  */
-public final class OidcPages {
+final class OidcPages {
 
   static final String PREFIX = "-/oidc/";
 
@@ -67,8 +67,7 @@ public final class OidcPages {
   private final ClientRateLimiter failures =
       new ClientRateLimiter(Optional.of(FAILED_CALLBACKS), System::nanoTime);
 
-  public OidcPages(
-      SingleSignOn signOn, UserSessions sessions, AuditLog audit, BaseUrl base, Site site) {
+  OidcPages(SingleSignOn signOn, UserSessions sessions, AuditLog audit, BaseUrl base, Site site) {
     this.audit = audit;
     this.signOn = signOn;
     this.sessions = sessions;

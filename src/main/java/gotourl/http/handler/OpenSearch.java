@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * Lets browsers use a domain as a search engine, so that typing {@code go jira ABC-1} opens {@code
  * /jira/ABC-1}. It implements OpenSearch 1.1 and its Suggestions extension.
  */
-public final class OpenSearch {
+final class OpenSearch {
 
   static final String DESCRIPTION = "-/opensearch.xml";
   static final String SEARCH = "-/search";
@@ -44,7 +44,7 @@ public final class OpenSearch {
   private final Site site;
   private final SignedInUsers users;
 
-  public OpenSearch(ShortUrls urls, Site site, SignedInUsers users) {
+  OpenSearch(ShortUrls urls, Site site, SignedInUsers users) {
     this.urls = urls;
     this.site = site;
     this.users = users;

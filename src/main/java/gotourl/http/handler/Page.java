@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * {{>file}}              another template, file.html
  * </pre>
  */
-public final class Page {
+final class Page {
 
   /** Allows only the server's own files, no inline scripts or styles, and no framing. */
   private static final String CONTENT_SECURITY_POLICY =

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Asks for the password of a protected link and checks it. Browsers get a form, because they would
  * remember HTTP Basic credentials and resend them without asking. Other clients get HTTP Basic.
  */
-public final class PasswordChallenge {
+final class PasswordChallenge {
 
   /** The Retry-After time, which is long enough for the queue in {@link Passwords} to drain. */
   private static final int BUSY_RETRY_SECONDS = 4;
@@ -54,7 +54,7 @@ public final class PasswordChallenge {
   private final Page form;
   private final Page continuePage;
 
-  public PasswordChallenge(Passwords passwords, PasswordAttemptLimiter attempts, Site site) {
+  PasswordChallenge(Passwords passwords, PasswordAttemptLimiter attempts, Site site) {
     this.passwords = passwords;
     this.attempts = attempts;
     this.form = Page.of("password", site);

@@ -12,12 +12,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Shows a link's target without redirecting, at {@code /CODE+}. */
-public final class PreviewPage {
+final class PreviewPage {
 
   private final ShortUrls urls;
   private final Page page;
 
-  public PreviewPage(ShortUrls urls, Site site) {
+  PreviewPage(ShortUrls urls, Site site) {
     this.urls = urls;
     this.page = Page.of("preview", site);
   }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>That page posts the token, gets the pass as a cookie, and returns to the remembered URL.
  * </ol>
  */
-public final class PrivateVisits {
+final class PrivateVisits {
   private static final String FINISH = "-/visit";
   private static final String START = "-/visit/start";
   private static final String TOKEN_HEADER = "Visit-Token";
@@ -72,7 +72,7 @@ public final class PrivateVisits {
   private record SignIn(Api api, SessionCookies cookies) {}
 
   /** Creates an instance. If {@code api} is {@code null}, no visitor is admitted. */
-  public PrivateVisits(@Nullable Api api, ShortUrls urls, Site site) {
+  PrivateVisits(@Nullable Api api, ShortUrls urls, Site site) {
     this.urls = urls;
     this.page = Page.of("private", site);
     this.signIn =

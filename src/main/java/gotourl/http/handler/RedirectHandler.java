@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * Handles {@code /CODE} with a redirect and {@code /CODE+} with a preview. This is the hot path, so
  * it runs on the event loop and never blocks. A link without settings needs only the request path.
  */
-public final class RedirectHandler {
+final class RedirectHandler {
 
   private static final byte[] NO_BODY = {};
 
@@ -64,7 +64,7 @@ public final class RedirectHandler {
   private final UncountedVisits uncounted;
   private final PrivateVisits privateVisits;
 
-  public RedirectHandler(
+  RedirectHandler(
       LinkStore store,
       RedirectServices services,
       Status redirect,

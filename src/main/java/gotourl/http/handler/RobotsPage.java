@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class is thread-safe and never blocks.
  */
-public final class RobotsPage {
+final class RobotsPage {
 
   static final String PATH = "robots.txt";
 
@@ -55,7 +55,7 @@ public final class RobotsPage {
 
   private record CachedPage(Assets.Asset page, long nanos) {}
 
-  public RobotsPage(RobotsTxt robots, LongSupplier nanoTime) {
+  RobotsPage(RobotsTxt robots, LongSupplier nanoTime) {
     this.robots = robots;
     this.withoutLinks = asset(robots.withoutLinks());
     this.nanoTime = nanoTime;

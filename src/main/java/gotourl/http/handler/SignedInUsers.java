@@ -19,7 +19,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Gives signed-in users their own version of a response that anyone may request. */
-public final class SignedInUsers {
+final class SignedInUsers {
 
   /**
    * The limit on concurrent responses, which keeps suggestions from crowding out other searches.
@@ -39,7 +39,7 @@ public final class SignedInUsers {
       new BlockingTasks("goto-suggest", MAX_TASKS, StandardResponses.BUSY);
 
   /** Creates an instance. If {@code api} is {@code null}, every visitor is anonymous. */
-  public SignedInUsers(@Nullable Api api, BaseUrl base) {
+  SignedInUsers(@Nullable Api api, BaseUrl base) {
     this.api = api;
     this.cookies =
         api == null ? null : new SessionCookies(api.creationAuthorization().sessions(), base);

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** What the server's pages show about the server itself. */
-public final class Site {
+final class Site {
 
   private final String name;
   private final Optional<Logo> logo;
@@ -17,7 +17,7 @@ public final class Site {
    *
    * @throws java.io.UncheckedIOException if the logo is unusable; its cause says why
    */
-  public Site(String name, Optional<Path> logoFile, boolean hasDashboard, BasePath basePath) {
+  Site(String name, Optional<Path> logoFile, boolean hasDashboard, BasePath basePath) {
     this.name = name;
     this.logo = logoFile.isPresent() ? Optional.of(Logo.read(logoFile.get())) : Optional.empty();
     this.hasDashboard = hasDashboard;

@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Gives link preview bots a link's {@link SocialPreview} as Open Graph and Twitter card tags. */
-public final class SocialPreviewPage {
+final class SocialPreviewPage {
 
   private final ShortUrls urls;
   private final Page page;
 
-  public SocialPreviewPage(ShortUrls urls, Site site) {
+  SocialPreviewPage(ShortUrls urls, Site site) {
     this.urls = urls;
     this.page = Page.standalone("social", site);
   }

@@ -10,7 +10,7 @@ import gotourl.visitor.Visitor;
  * @param previews whether link preview bots are exempt. Requests from tools and other bots always
  *     count, because those clients keep the content that they fetch.
  */
-public record UncountedVisits(boolean previews) {
+record UncountedVisits(boolean previews) {
 
   boolean includes(Request request) {
     return request.isHead() || (previews && Visitor.isPreviewBot(request.header("User-Agent")));

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Guesses the intended short code when a path has stray characters. Email clients, chat apps and
  * people often include a neighboring period, bracket, quote, space, slash or invisible character.
  */
-public final class CodeSpellings {
+final class CodeSpellings {
 
   /** The maximum number of stray characters. More than this is unlikely to be accidental. */
   static final int MAX_STRAY_CHARS = 16;
@@ -23,7 +23,7 @@ public final class CodeSpellings {
    * Returns the path without parameters that were appended with {@code &} instead of {@code ?}, as
    * in {@code docs&utm_source=x}. Returns null if it has none.
    */
-  public static @Nullable String withoutParameters(String path) {
+  static @Nullable String withoutParameters(String path) {
     if (path.indexOf('&') < 0) {
       return null;
     }
@@ -37,7 +37,7 @@ public final class CodeSpellings {
    * {@code abc)} and {@code abc}. The list is empty if the path has no stray characters or too
    * many.
    */
-  public static List<String> of(String path) {
+  static List<String> of(String path) {
     int begin = 0;
     while (begin < path.length() && isLeadingStray(path.codePointAt(begin))) {
       begin += Character.charCount(path.codePointAt(begin));

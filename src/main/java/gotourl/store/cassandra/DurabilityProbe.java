@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 /** Reads the settings of a keyspace and of the nodes in the local datacenter. Not thread-safe. */
-public final class DurabilityProbe {
+final class DurabilityProbe {
 
   private final CassandraSession session;
   private final String keyspace;
@@ -23,13 +23,13 @@ public final class DurabilityProbe {
   /** The last known settings by node address, which stand in for nodes that are down. */
   private final Map<String, CommitLog> logs = new HashMap<>();
 
-  public DurabilityProbe(CassandraSession session, String keyspace) {
+  DurabilityProbe(CassandraSession session, String keyspace) {
     this.session = session;
     this.keyspace = keyspace;
   }
 
   /** Queries each node. Throws {@link UnreachableException} if none responds. */
-  public Durability read() {
+  Durability read() {
     Row options =
         Objects.requireNonNull(
             session

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Keeps a server's knowledge of the {@link Durability} current, and logs each change. */
-public final class DurabilityWatch {
+final class DurabilityWatch {
 
   private static final Logger LOG = System.getLogger(DurabilityWatch.class.getName());
 
@@ -20,13 +20,13 @@ public final class DurabilityWatch {
   private volatile Optional<Durability> last = Optional.empty();
   private long readAt;
 
-  public DurabilityWatch(Supplier<Durability> probe, LongSupplier nanos) {
+  DurabilityWatch(Supplier<Durability> probe, LongSupplier nanos) {
     this.probe = probe;
     this.nanos = nanos;
   }
 
   /** Reads the settings unless they were read recently. Call it periodically from one thread. */
-  public void refresh() {
+  void refresh() {
     if (last.isPresent() && nanos.getAsLong() - readAt < INTERVAL_NANOS) {
       return;
     }
@@ -39,7 +39,7 @@ public final class DurabilityWatch {
   }
 
   /** Returns the latest result, or empty before the first one. Never blocks. */
-  public Optional<Durability> last() {
+  Optional<Durability> last() {
     return last;
   }
 }

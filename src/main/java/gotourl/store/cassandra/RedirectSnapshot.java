@@ -14,7 +14,7 @@ import java.util.Set;
  * @param domains all domains, the default one first
  * @param certificates the certificate files by name
  */
-public record RedirectSnapshot(
+record RedirectSnapshot(
     String shareSalt,
     long domainsRevision,
     List<NamedDomain> domains,
@@ -22,5 +22,5 @@ public record RedirectSnapshot(
     List<SavedLink> links) {
 
   /** A link and the numbers of its tags. The tags in the link's own metadata are not saved. */
-  public record SavedLink(Link link, Set<Integer> tags) {}
+  record SavedLink(Link link, Set<Integer> tags) {}
 }

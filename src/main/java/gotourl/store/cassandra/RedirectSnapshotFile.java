@@ -18,9 +18,9 @@ import java.util.zip.CRC32C;
  * Stores a {@link RedirectSnapshot} in a file that only its owner can read. The file consists of a
  * format number, the snapshot, and a checksum of both. Not thread-safe.
  */
-public final class RedirectSnapshotFile {
+final class RedirectSnapshotFile {
 
-  public static final String NAME = "redirect-snapshot";
+  static final String NAME = "redirect-snapshot";
 
   /** The size limit, which is well above the largest snapshot that a server creates. */
   private static final int MAX_BYTES = 64 << 20;
@@ -30,7 +30,7 @@ public final class RedirectSnapshotFile {
   /** The checksum of the last write, or -1. */
   private long written = -1;
 
-  public RedirectSnapshotFile(Path directory) {
+  RedirectSnapshotFile(Path directory) {
     this.directory = directory;
   }
 
@@ -39,7 +39,7 @@ public final class RedirectSnapshotFile {
    *
    * @throws IOException if the file is unreadable, damaged or in another format
    */
-  public Optional<RedirectSnapshot> read() throws IOException {
+  Optional<RedirectSnapshot> read() throws IOException {
     Path file = directory.resolve(NAME);
     if (Files.notExists(file)) {
       return Optional.empty();
@@ -64,7 +64,7 @@ public final class RedirectSnapshotFile {
   }
 
   /** Replaces the file atomically, unless it already has this content. */
-  public void write(RedirectSnapshot snapshot) throws IOException {
+  void write(RedirectSnapshot snapshot) throws IOException {
     ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(buffer);
     out.writeInt(SnapshotFormat.VERSION);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * the table {@code retries} with idempotency keys, and change only by compare-and-set. All methods
  * make blocking queries.
  */
-public final class ReuseClaims {
+final class ReuseClaims {
 
   /** The lifetime of a claim that is never released. No write is in progress for so long. */
   private static final Duration TTL = Duration.ofHours(1);
@@ -29,7 +29,7 @@ public final class ReuseClaims {
    * @param id the ID of its write, or {@code null} if the claim has partly expired
    * @param seen the value that its write expects in the column {@code head} of {@code key}
    */
-  public record Holder(@Nullable UUID id, LinkKey key, @Nullable UUID seen) {}
+  record Holder(@Nullable UUID id, LinkKey key, @Nullable UUID seen) {}
 
   private final CassandraSession session;
   private final PreparedQuery claim;
@@ -37,7 +37,7 @@ public final class ReuseClaims {
   private final PreparedQuery release;
   private final PreparedQuery evict;
 
-  public ReuseClaims(CassandraSession session) {
+  ReuseClaims(CassandraSession session) {
     this.session = session;
     String ttl = " USING TTL " + TTL.toSeconds();
     String ifHeld = " WHERE high = :high AND low = :low IF claim = :claim";
@@ -60,7 +60,7 @@ public final class ReuseClaims {
   }
 
   /** Claims a hash for a write to {@code key}. Returns the holder if another request has it. */
-  public Optional<Holder> tryClaim(UUID hash, UUID id, LinkKey key) {
+  Optional<Holder> tryClaim(UUID hash, UUID id, LinkKey key) {
     Refusal refusal =
         session.compareAndSet(
             bind(claim, hash, id).setInt("domain", key.domain()).setString("code", key.code()));
@@ -74,16 +74,16 @@ public final class ReuseClaims {
   }
 
   /** Records the head that the next write expects. Returns false if the claim was lost. */
-  public boolean tryRenew(UUID hash, UUID id, @Nullable UUID seen) {
+  boolean tryRenew(UUID hash, UUID id, @Nullable UUID seen) {
     return session.compareAndSet(bind(renew, hash, id).setUuid("seen", seen)) == null;
   }
 
-  public void release(UUID hash, UUID id) {
+  void release(UUID hash, UUID id) {
     var _ = session.compareAndSet(bind(release, hash, id));
   }
 
   /** Deletes the claim of another request, unless that request has renewed it. */
-  public void evict(UUID hash, Holder holder) {
+  void evict(UUID hash, Holder holder) {
     var _ = session.compareAndSet(bind(evict, hash, holder.id).setUuid("seen", holder.seen));
   }
 }

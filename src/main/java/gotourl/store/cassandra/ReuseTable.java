@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * derived from number and version, so writes may arrive in any order, and if two links share a
  * slot, the newer one keeps it.
  */
-public final class ReuseTable {
+final class ReuseTable {
 
   private static final int SHARDS = 16;
   private static final int SLOTS = 256;
@@ -56,7 +56,7 @@ public final class ReuseTable {
   private final PreparedQuery delete;
   private final PreparedQuery read;
 
-  public ReuseTable(CassandraSession session) {
+  ReuseTable(CassandraSession session) {
     this.session = session;
     String row = " WHERE hash = :hash AND shard = :shard AND slot = :slot";
     insert =
@@ -70,7 +70,7 @@ public final class ReuseTable {
                 .formatted(shards, MAX_CANDIDATES));
   }
 
-  public static UUID hash(Link link) {
+  static UUID hash(Link link) {
     return hash(link.key().domain(), link.content());
   }
 
@@ -80,7 +80,7 @@ public final class ReuseTable {
    * title, the note and the imported visits are left out, so that a link can be found without
    * knowing them.
    */
-  public static UUID hash(int domain, LinkContent content) {
+  static UUID hash(int domain, LinkContent content) {
     LinkSettings settings = content.settings();
     String fields =
         Stream.of(
@@ -121,7 +121,7 @@ public final class ReuseTable {
    * Returns the numbers of the oldest and the newest links that may have this hash, oldest first.
    * The newest ones include the link that an earlier repetition of a request has created.
    */
-  public List<Long> candidates(UUID hash) {
+  List<Long> candidates(UUID hash) {
     List<Long> all =
         CassandraSession.awaitRows(session.start(read.bind().setUuid("hash", hash))).stream()
             .map(row -> row.getLong("number"))
@@ -133,38 +133,38 @@ public final class ReuseTable {
         .toList();
   }
 
-  public CompletionStage<AsyncResultSet> insertAsync(Link link) {
+  CompletionStage<AsyncResultSet> insertAsync(Link link) {
     return session.start(
         bind(insert, hash(link), link.number(), 2L * link.version())
             .setLong("number", link.number()));
   }
 
   /** Indexes an existing link. It is safe to repeat this, and to change the link meanwhile. */
-  public List<CompletionStage<AsyncResultSet>> reindex(Link link) {
+  List<CompletionStage<AsyncResultSet>> reindex(Link link) {
     return List.of(insertAsync(link));
   }
 
   /** Adds the row of the next version, before that is saved. */
-  public void prepare(Link before, Link next) {
+  void prepare(Link before, Link next) {
     if (!hash(before).equals(hash(next))) {
       var _ = CassandraSession.await(insertAsync(next));
     }
   }
 
   /** Deletes the row of the previous version, after the next one has been saved. */
-  public void settle(Link before, Link next) {
+  void settle(Link before, Link next) {
     if (!hash(before).equals(hash(next))) {
       deleteAsync(before);
     }
   }
 
   /** Deletes the row of a version that is gone, or that could not be added. */
-  public void deleteAsync(Link link) {
+  void deleteAsync(Link link) {
     CleanUp.start(session, () -> bind(delete, hash(link), link.number(), 2L * link.version() + 1));
   }
 
   /** Deletes the row of a purged link, whichever version wrote it. */
-  public void erase(UUID hash, long number) {
+  void erase(UUID hash, long number) {
     session.run(bind(delete, hash, number, LAST_STEP));
   }
 

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * normalized like the text of a {@link SearchTerm}. They are stored, so a change to these rules
  * requires indexing all links again.
  */
-public final class SearchWords {
+final class SearchWords {
 
   /** Emoji, and scripts in which spaces do not separate words. Each character counts as a word. */
   private static final String UNSPACED =
@@ -36,7 +36,7 @@ public final class SearchWords {
   private SearchWords() {}
 
   /** Returns the distinct words of a text in order. Punctuation separates words. */
-  public static List<String> ofText(String text) {
+  static List<String> ofText(String text) {
     return split(text).stream().distinct().toList();
   }
 
@@ -48,7 +48,7 @@ public final class SearchWords {
    * Returns the last words of a host name, without {@code www} and the top-level domain, which most
    * links have in common. They include the words of every parent domain that contains a dot.
    */
-  public static List<String> ofHost(String name) {
+  static List<String> ofHost(String name) {
     int lastDot = name.lastIndexOf('.');
     String rest = lastDot < 0 ? name : name.substring(0, lastDot);
     List<String> words = split(IDN.toUnicode(rest, IDN.ALLOW_UNASSIGNED));
@@ -60,7 +60,7 @@ public final class SearchWords {
   }
 
   /** Returns the words of a term. If it looks like a URL or its beginning, only the host counts. */
-  public static List<String> ofTerm(SearchTerm term) {
+  static List<String> ofTerm(SearchTerm term) {
     String rest = SCHEME.matcher(term.text()).replaceFirst("");
     String authority = AUTHORITY_END.split(rest, 2)[0];
     boolean isUrl = rest.length() < term.text().length() || authority.indexOf('.') > 0;
@@ -79,7 +79,7 @@ public final class SearchWords {
   }
 
   /** Returns whether a word is an emoji or a character of a script without spaces. */
-  public static boolean isSingleCharacter(String word) {
+  static boolean isSingleCharacter(String word) {
     return SINGLE_CHARACTER.matcher(word).matches();
   }
 }

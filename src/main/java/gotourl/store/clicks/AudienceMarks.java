@@ -9,12 +9,12 @@ import java.util.stream.IntStream;
  * and bot clicks on a day, and a bot click comes first, then the first human click is not flagged
  * (and vice versa). Such rows are rare, so a file lists them in a footer property.
  */
-public final class AudienceMarks {
+final class AudienceMarks {
 
-  public static final AudienceMarks NONE = new AudienceMarks(new int[0]);
+  static final AudienceMarks NONE = new AudienceMarks(new int[0]);
 
   /** The limit on rows listed per column, needed because open files keep the lists on the heap. */
-  public static final int MAX_ROWS = 1 << 15;
+  static final int MAX_ROWS = 1 << 15;
 
   private final int[] rows;
 
@@ -23,7 +23,7 @@ public final class AudienceMarks {
   }
 
   /** Returns the name of the footer property that supplements a first-click column. */
-  public static String property(ClickColumn column) {
+  static String property(ClickColumn column) {
     return "goto." + column.column().name() + ".audience";
   }
 
@@ -32,7 +32,7 @@ public final class AudienceMarks {
    *
    * @throws NumberFormatException if the property contains anything else
    */
-  public static AudienceMarks parse(String property) {
+  static AudienceMarks parse(String property) {
     return property.isEmpty()
         ? NONE
         : new AudienceMarks(
@@ -40,7 +40,7 @@ public final class AudienceMarks {
   }
 
   /** Returns the listed rows that fall within one row group, renumbered from its first row. */
-  public AudienceMarks slice(long from, int count) {
+  AudienceMarks slice(long from, int count) {
     return new AudienceMarks(
         IntStream.of(rows)
             .filter(row -> row >= from && row < from + count)

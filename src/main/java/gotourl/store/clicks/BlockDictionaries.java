@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The string dictionaries of one block, each decoded on first use. Not thread-safe. */
-public final class BlockDictionaries {
+final class BlockDictionaries {
 
   private final Map<ClickColumn, List<String>> columns = new EnumMap<>(ClickColumn.class);
 

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A block of clicks in columnar form, with rows numbered from 0. Any thread may read it. */
-public interface ClickBlock {
+interface ClickBlock {
 
   /** The number of rows read at a time, small enough to fit in the L1 cache. */
   int BATCH_ROWS = 4_096;
@@ -20,7 +20,7 @@ public interface ClickBlock {
   /** Reusable buffers for reading batches. Not thread-safe. */
   final class Batch {
 
-    public final int[] numbers = new int[BATCH_ROWS];
+    final int[] numbers = new int[BATCH_ROWS];
 
     final Scratch scratch = new Scratch();
 

@@ -23,9 +23,9 @@ import java.util.regex.Pattern;
  *
  * Files with other names are ignored, so users may put their own files there.
  */
-public record ClickDirectories(Disk months, Disk orphans, Disk deltas) {
+record ClickDirectories(Disk months, Disk orphans, Disk deltas) {
 
-  public static final String SUMMARY_SUFFIX = ".summary";
+  static final String SUMMARY_SUFFIX = ".summary";
 
   static final String SUFFIX = ".parquet";
 
@@ -39,12 +39,12 @@ public record ClickDirectories(Disk months, Disk orphans, Disk deltas) {
   }
 
   /** Returns the names of the monthly files in a directory, oldest first. */
-  public static List<String> monthsIn(Disk disk) throws IOException {
+  static List<String> monthsIn(Disk disk) throws IOException {
     return names(disk, MONTH);
   }
 
   /** Returns the names of the delta files, oldest first. */
-  public List<String> deltaNames() throws IOException {
+  List<String> deltaNames() throws IOException {
     return names(deltas, DELTA);
   }
 
@@ -57,7 +57,7 @@ public record ClickDirectories(Disk months, Disk orphans, Disk deltas) {
    * that opened the files between those calls sees each click exactly once, even while a server is
    * merging files.
    */
-  public Map<String, String> state() throws IOException {
+  Map<String, String> state() throws IOException {
     Map<String, String> state = new HashMap<>();
     for (String name : deltaNames()) {
       state.put(name, "");
@@ -96,7 +96,7 @@ public record ClickDirectories(Disk months, Disk orphans, Disk deltas) {
    * Deletes the damaged files, reports each one to {@code findings}, and returns how many were
    * deleted. Call this method only on a copy of the data.
    */
-  public int deleteDamaged(Consumer<String> findings) throws IOException {
+  int deleteDamaged(Consumer<String> findings) throws IOException {
     return deleteDamaged(months, monthsIn(months), findings)
         + deleteDamaged(orphans, monthsIn(orphans), findings)
         + deleteDamaged(deltas, deltaNames(), findings);

@@ -15,12 +15,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Streams the clicks that match a filter, month by month and link by link. */
-public final class ClickExport {
+final class ClickExport {
 
   private ClickExport() {}
 
-  public static void forEach(ClickFilter filter, ClickSnapshot snapshot, Sink sink)
-      throws IOException {
+  static void forEach(ClickFilter filter, ClickSnapshot snapshot, Sink sink) throws IOException {
     for (List<ClickBlock> blocks : fileIds(snapshot).values()) {
       List<MergeInput> inputs = inputs(filter, blocks);
       List<BlockDictionaries> texts =

@@ -32,13 +32,13 @@ import java.util.function.Consumer;
  *
  * <p>Queries read a {@link ClickSnapshot}, and {@link ClickMerger} writes the files.
  */
-public final class ClickFiles implements AutoCloseable {
+final class ClickFiles implements AutoCloseable {
 
   /** The footer property that holds the click position up to which a monthly file is complete. */
-  public static final String THROUGH = "goto.through";
+  static final String THROUGH = "goto.through";
 
   /** The number of delta files that forces a merge, since every query has to read all of them. */
-  public static final int MAX_DELTA_FILES = 256;
+  static final int MAX_DELTA_FILES = 256;
 
   /**
    * The maximum number of attempts to open the files while a running server is replacing them. A
@@ -73,7 +73,7 @@ public final class ClickFiles implements AutoCloseable {
    *
    * @param problems receives a line for each damaged file, whenever the damage is found
    */
-  public static ClickFiles open(ClickDirectories directories, Consumer<String> problems)
+  static ClickFiles open(ClickDirectories directories, Consumer<String> problems)
       throws IOException {
     for (int i = 1; ; i++) {
       Map<String, String> before = directories.state();
@@ -163,22 +163,22 @@ public final class ClickFiles implements AutoCloseable {
     parts.add(part);
   }
 
-  public void totals(TotalVisitor totals) {
+  void totals(TotalVisitor totals) {
     parts().forEach(part -> part.blocks().forEach(block -> block.totals(totals)));
   }
 
   /** Returns the position up to which all clicks are in files. */
-  public synchronized long sealed() {
+  synchronized long sealed() {
     return sealed;
   }
 
   /** Returns the exclusive upper limit of the click positions in all files, even damaged ones. */
-  public synchronized long end() {
+  synchronized long end() {
     return Math.max(end, sealed);
   }
 
   /** Returns the time of the latest stored click, or {@link Instant#EPOCH} if there is none. */
-  public Instant latest() {
+  Instant latest() {
     return Instant.ofEpochSecond(
         parts().stream()
             .flatMap(part -> part.blocks().stream())
@@ -187,7 +187,7 @@ public final class ClickFiles implements AutoCloseable {
             .orElse(0));
   }
 
-  public void check() {
+  void check() {
     parts().stream()
         .map(Part::file)
         .distinct()
@@ -195,16 +195,16 @@ public final class ClickFiles implements AutoCloseable {
         .forEach(file -> problems.accept(file.name() + " is damaged"));
   }
 
-  public synchronized long bytes() {
+  synchronized long bytes() {
     return parts.stream().map(Part::file).distinct().mapToLong(MappedFile::bytes).sum();
   }
 
   /** Makes a block of recent clicks visible to queries. */
-  public synchronized void add(RecentClicks clicks) {
+  synchronized void add(RecentClicks clicks) {
     recent.add(clicks);
   }
 
-  public synchronized ClickSnapshot snapshot() {
+  synchronized ClickSnapshot snapshot() {
     List<Part> seen = List.copyOf(parts);
     seen.forEach(part -> part.file().retain());
     List<RecentClicks> blocks = List.copyOf(recent);
@@ -219,7 +219,7 @@ public final class ClickFiles implements AutoCloseable {
   }
 
   /** Stops using a damaged file, and passes each link's lost clicks to {@code lost}. */
-  public void drop(DamagedClicksException damage, TotalVisitor lost) {
+  void drop(DamagedClicksException damage, TotalVisitor lost) {
     List<Part> dropped = remove(damage.clicks());
     if (!dropped.isEmpty()) {
       problems.accept(
@@ -255,10 +255,10 @@ public final class ClickFiles implements AutoCloseable {
    * @param deltas the number of delta files
    * @param mergedRows the number of clicks in the monthly files that the merge will rewrite
    */
-  public record Backlog(int deltas, long mergedRows) {}
+  record Backlog(int deltas, long mergedRows) {}
 
   /** Returns the merge backlog, assuming that the recent clicks belong to the given month. */
-  public synchronized Backlog backlog(YearMonth current) {
+  synchronized Backlog backlog(YearMonth current) {
     List<Part> unmerged = parts.stream().filter(this::canBeMerged).toList();
     Set<YearMonth> months =
         unmerged.stream().map(part -> part.fileId().month()).collect(toCollection(HashSet::new));
@@ -284,7 +284,7 @@ public final class ClickFiles implements AutoCloseable {
     return !part.isMerged() && !unreadable.contains(part.fileId());
   }
 
-  public ClickDirectories directories() {
+  ClickDirectories directories() {
     return directories;
   }
 

@@ -28,7 +28,7 @@ import java.util.function.Predicate;
  * <p>One thread may call {@link #seal} while another calls the other methods. Any thread may call
  * {@link #stop}.
  */
-public final class ClickMerger {
+final class ClickMerger {
 
   private static final BitSet NONE = new BitSet();
 
@@ -40,20 +40,20 @@ public final class ClickMerger {
   private final ClickSorter sorter = new ClickSorter(stop::check);
   private final SummaryFiles summaries;
 
-  public ClickMerger(ClickFiles files) {
+  ClickMerger(ClickFiles files) {
     this.files = files;
     this.directories = files.directories();
     this.summaries = new SummaryFiles(files, stop);
   }
 
-  public void cleanUp() throws IOException {
+  void cleanUp() throws IOException {
     directories.deleteLeftovers();
   }
 
   /**
    * Writes recent clicks to a delta file. The block must be non-empty and must no longer change.
    */
-  public void seal(RecentClicks clicks) throws IOException {
+  void seal(RecentClicks clicks) throws IOException {
     RecentClicks.View view = clicks.view();
     DeltaFile delta = new DeltaFile(clicks.position(), clicks.position() + view.rows());
     Map<MonthFileId, SortedClicks> fileIds = sorter.sort(view);
@@ -73,7 +73,7 @@ public final class ClickMerger {
   }
 
   /** See {@link SummaryFiles#update}. */
-  public boolean summarize(LongUnaryOperator budget) throws IOException {
+  boolean summarize(LongUnaryOperator budget) throws IOException {
     return summaries.update(budget);
   }
 
@@ -81,7 +81,7 @@ public final class ClickMerger {
    * Merges the delta files before a position into the monthly files. Click details are omitted from
    * the months that match {@code isAged}.
    */
-  public void merge(long end, Predicate<MonthFileId> isAged) throws IOException {
+  void merge(long end, Predicate<MonthFileId> isAged) throws IOException {
     List<DeltaFile> deltas = files.deltas().stream().filter(delta -> delta.to() <= end).toList();
     if (!deltas.isEmpty()) {
       long through = deltas.getLast().to();
@@ -93,7 +93,7 @@ public final class ClickMerger {
   }
 
   /** Removes the click details from the monthly files that match {@code isAged}. */
-  public void age(Predicate<MonthFileId> isAged) throws IOException {
+  void age(Predicate<MonthFileId> isAged) throws IOException {
     for (Part part : files.parts()) {
       if (part.isMerged() && !isAged(part) && isAged.test(part.fileId())) {
         rewrite(part.fileId(), part.through(), true, block -> NONE);
@@ -112,7 +112,7 @@ public final class ClickMerger {
    * @param periods the time range to delete, in whole minutes
    * @param deleted receives the number of clicks deleted from each link
    */
-  public void purge(long end, ClickFilter filter, Periods periods, TotalVisitor deleted)
+  void purge(long end, ClickFilter filter, Periods periods, TotalVisitor deleted)
       throws IOException {
     for (Part part : files.parts()) {
       if (part.through() > end) {
@@ -205,12 +205,12 @@ public final class ClickMerger {
   }
 
   /** Throws if {@link #stop} has been called, because the files may already be closed. */
-  public void checkRunning() throws InterruptedIOException {
+  void checkRunning() throws InterruptedIOException {
     stop.check();
   }
 
   /** Aborts the writes and merges running on other threads, and rejects later ones. */
-  public void stop() {
+  void stop() {
     stop.stop();
   }
 }

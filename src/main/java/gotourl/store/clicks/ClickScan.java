@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Finds the rows of a block that match a filter, batch by batch. Each condition reads one column of
  * the batch and keeps the matching rows.
  */
-public final class ClickScan {
+final class ClickScan {
 
-  public interface Visitor {
+  interface Visitor {
 
     /**
      * Receives the rows of a batch that match the filter.
@@ -82,7 +82,7 @@ public final class ClickScan {
    * Visits the rows that match the filter and fall within the periods. The filter's own time range
    * is ignored.
    */
-  public static void scan(ClickBlock block, ClickFilter filter, Periods periods, Visitor visitor) {
+  static void scan(ClickBlock block, ClickFilter filter, Periods periods, Visitor visitor) {
     if (overlaps(block, periods)) {
       Buffers buffers = Objects.requireNonNullElseGet(SPARE.getAndSet(null), Buffers::new);
       ClickScan scan = new ClickScan(block, filter, periods, visitor, buffers);
@@ -91,7 +91,7 @@ public final class ClickScan {
     }
   }
 
-  public static boolean overlaps(ClickBlock block, Periods periods) {
+  static boolean overlaps(ClickBlock block, Periods periods) {
     long[] starts = periods.starts();
     return block.rows() > 0
         && block.latest() >= starts[0]

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * Sorts recent clicks by monthly file, link and arrival, with a radix sort that starts at the least
  * significant digit. It reuses its buffers, which take 10 bytes per row. Not thread-safe.
  */
-public final class ClickSorter {
+final class ClickSorter {
 
   /** The width of a digit. It also suffices to number the monthly files of 600 years. */
   private static final int DIGIT_BITS = 14;
@@ -29,19 +29,18 @@ public final class ClickSorter {
 
   private int[] spare = {};
 
-  public ClickSorter(ProgressCheck progress) {
+  ClickSorter(ProgressCheck progress) {
     this.progress = progress;
   }
 
   /** Like {@link #sort}, but the result stays valid. */
-  public static Map<MonthFileId, SortedClicks> sortOnce(RecentClicks.View clicks)
+  static Map<MonthFileId, SortedClicks> sortOnce(RecentClicks.View clicks)
       throws InterruptedIOException {
     return new ClickSorter(() -> {}).sort(clicks);
   }
 
   /** Returns the sorted clicks of each monthly file. They are valid until the next call. */
-  public Map<MonthFileId, SortedClicks> sort(RecentClicks.View clicks)
-      throws InterruptedIOException {
+  Map<MonthFileId, SortedClicks> sort(RecentClicks.View clicks) throws InterruptedIOException {
     rows = clicks.rows();
     if (order.length < rows) {
       digits = new char[rows];

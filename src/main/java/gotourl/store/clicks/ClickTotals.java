@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * entry   clicks u32 | bot clicks u32
  * </pre>
  */
-public final class ClickTotals {
+final class ClickTotals {
 
   private static final int PAGE_SHIFT = 12;
   private static final int PAGE_LINKS = 1 << PAGE_SHIFT;
@@ -62,12 +62,12 @@ public final class ClickTotals {
   private long prefetched;
 
   /** Creates totals whose pages are freed by the garbage collector. */
-  public ClickTotals() {
+  ClickTotals() {
     this(garbageCollectedMemory());
   }
 
   /** Creates totals whose pages come from {@code memory}, which must return them zeroed. */
-  public ClickTotals(SegmentAllocator memory) {
+  ClickTotals(SegmentAllocator memory) {
     this.memory = memory;
   }
 
@@ -89,14 +89,14 @@ public final class ClickTotals {
    * @param clicks fewer than 2^30
    * @param byBots how many of the clicks came from bots, with the same sign
    */
-  public void add(long link, int clicks, int byBots) {
+  void add(long link, int clicks, int byBots) {
     all.add(clicks);
     bots.add(byBots);
     addToEntry(link, clicks, byBots);
   }
 
   /** Adds one click to each of the first {@code count} links. */
-  public void addEach(long[] links, boolean[] areBots, int count) {
+  void addEach(long[] links, boolean[] areBots, int count) {
     // Plain reads wait for memory in parallel, whereas each atomic addition would wait on its own.
     long read = 0;
     for (int i = 0; i < count; i++) {
@@ -157,7 +157,7 @@ public final class ClickTotals {
     return page;
   }
 
-  public interface CountConsumer {
+  interface CountConsumer {
     void drain(long link, int clicks, int bots);
   }
 
@@ -166,7 +166,7 @@ public final class ClickTotals {
    *
    * @return the link at which to resume, or -1 after the last one
    */
-  public long drain(long from, int max, CountConsumer consumer) {
+  long drain(long from, int max, CountConsumer consumer) {
     int left = max;
     @Nullable MemorySegment[] all = pages;
     for (long link = from; link >>> PAGE_SHIFT < all.length; link++) {
@@ -192,7 +192,7 @@ public final class ClickTotals {
     return -1;
   }
 
-  public Count count(long link) {
+  Count count(long link) {
     int at = Math.toIntExact(link >>> PAGE_SHIFT);
     @Nullable MemorySegment[] all = pages;
     MemorySegment page = at < all.length ? all[at] : null;
@@ -204,12 +204,12 @@ public final class ClickTotals {
     return large.isEmpty() ? small : small.plus(large.getOrDefault(link, Count.NONE));
   }
 
-  public Count count() {
+  Count count() {
     return new Count(all.sum(), bots.sum());
   }
 
   /** Returns a number that is greater than the number of every link that has clicks. */
-  public long end() {
+  long end() {
     @Nullable MemorySegment[] all = pages;
     for (long link = ((long) all.length << PAGE_SHIFT) - 1; link >= 0; link--) {
       if (all[(int) (link >>> PAGE_SHIFT)] == null) {
@@ -222,7 +222,7 @@ public final class ClickTotals {
   }
 
   /** Implements {@link gotourl.click.ClickStore#ranking} with one pass over the clicked links. */
-  public List<Rank> ranking(Rank after, int limit) {
+  List<Rank> ranking(Rank after, int limit) {
     PriorityQueue<Rank> best = new PriorityQueue<>(limit + 1, ORDER);
     @Nullable MemorySegment[] all = pages;
     // Ties go to the higher number. Starting there, a link with equal clicks never displaces

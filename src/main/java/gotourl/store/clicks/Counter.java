@@ -3,7 +3,7 @@ package gotourl.store.clicks;
 import gotourl.click.ClickFilter.Audience;
 
 /** The numbers that a summary has for each 15-minute interval and {@link Audience}. */
-public enum Counter {
+enum Counter {
   CLICKS,
   /** The clicks without a visitor ID, unless all IDs of the month have expired. */
   WITHOUT_VISITOR,

@@ -5,7 +5,7 @@ package gotourl.store.clicks;
  * file and repeats the query.
  */
 @SuppressWarnings("serial") // Never serialized.
-public final class DamagedClicksException extends RuntimeException {
+final class DamagedClicksException extends RuntimeException {
 
   private final StoredClicks clicks;
 
@@ -14,7 +14,7 @@ public final class DamagedClicksException extends RuntimeException {
     this.clicks = clicks;
   }
 
-  public StoredClicks clicks() {
+  StoredClicks clicks() {
     return clicks;
   }
 }

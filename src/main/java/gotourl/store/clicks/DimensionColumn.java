@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The values of one dimension in a block, as indexes into a list of strings. Not thread-safe. */
-public interface DimensionColumn {
+interface DimensionColumn {
 
   /** Returns the strings, which may be decoded lazily. A string can occur more than once. */
   List<String> values();

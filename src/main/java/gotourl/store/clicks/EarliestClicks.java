@@ -16,7 +16,7 @@ import java.util.Arrays;
  * <p>If the keys do not fit, the clicks are scanned several times. Each pass covers one range of
  * hashes. A pass that fills the table is repeated with a smaller range. Not thread-safe.
  */
-public final class EarliestClicks {
+final class EarliestClicks {
 
   /** The limit on slots, which then take 8 MiB. */
   private static final int MAX_SLOTS = 1 << 19;
@@ -25,7 +25,7 @@ public final class EarliestClicks {
   private static final int MIN_SLOTS = 8 * BATCH_ROWS;
 
   /** The number of keys that fit into one pass. */
-  public static final int MAX_KEYS = maxKeys(MAX_SLOTS);
+  static final int MAX_KEYS = maxKeys(MAX_SLOTS);
 
   /** The exclusive upper limit of {@link #hash}. */
   private static final long HASHES = 1L << 62;
@@ -33,12 +33,12 @@ public final class EarliestClicks {
   /** How full a pass is planned to be, so that it rarely has to be repeated. */
   private static final double PLANNED_LOAD = 0.9;
 
-  public interface Clicks {
+  interface Clicks {
     /** Passes all clicks to {@link #offer}. */
     void scan() throws InterruptedIOException;
   }
 
-  public interface Results {
+  interface Results {
     void accept(long[] values, int count);
   }
 
@@ -73,7 +73,7 @@ public final class EarliestClicks {
   private long accepted;
 
   /** Creates a table for about this many keys. More keys are allowed, but take more passes. */
-  public EarliestClicks(long keys, Arena arena, ProgressCheck progress) {
+  EarliestClicks(long keys, Arena arena, ProgressCheck progress) {
     this.progress = progress;
     this.table =
         arena
@@ -93,7 +93,7 @@ public final class EarliestClicks {
   }
 
   /** Mixes the bits of a key so that keys are spread evenly over passes and slots. */
-  public static long mix(long key) {
+  static long mix(long key) {
     long mixed = (key ^ key >>> 32) * 0xD6E8_FEB8_6659_FD93L;
     mixed = (mixed ^ mixed >>> 32) * 0xD6E8_FEB8_6659_FD93L;
     return mixed ^ mixed >>> 32;
@@ -112,7 +112,7 @@ public final class EarliestClicks {
    * @param first receives the smaller value of each pair, and the values of unpaired keys
    * @param second receives the greater value of each pair
    */
-  public void find(long count, Clicks clicks, Results first, Results second)
+  void find(long count, Clicks clicks, Results first, Results second)
       throws InterruptedIOException {
     slots = Math.min(slots(count), table.capacity() / 2);
     from = 0;
@@ -149,7 +149,7 @@ public final class EarliestClicks {
    * Offers up to {@link ClickBlock#BATCH_ROWS} keys with non-negative values, and overwrites the
    * arrays.
    */
-  public void offer(long[] keys, long[] values, int count) {
+  void offer(long[] keys, long[] values, int count) {
     offered += count;
     if (size <= maxKeys(slots)) {
       accepted += count;

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * The {@linkplain RecordedClick#groups groups} of a block of recent clicks, which only a cluster
  * records. They go to the journal but never to a click file. Not thread-safe.
  */
-public final class GroupColumn {
+final class GroupColumn {
 
   /** The maximum heap size of the strings. A link can have any combination of tags. */
   private static final int MAX_TEXT_BYTES = 4 << 20;
@@ -33,16 +33,16 @@ public final class GroupColumn {
     return texts.size() == StringDictionary.MAX_SIZE || texts.bytes() >= MAX_TEXT_BYTES;
   }
 
-  public int textCount() {
+  int textCount() {
     return texts.size();
   }
 
-  public String text(int number) {
+  String text(int number) {
     return texts.text(number);
   }
 
   /** Returns the index of a row's string. */
-  public int textNumber(int row) {
+  int textNumber(int row) {
     return row < numbers.length ? numbers[row] : 0;
   }
 }

@@ -14,7 +14,7 @@ import gotourl.store.clicks.ClickBlock.LinkCursor;
  * the counts are first added up in a table in which link {@code n} has the slot {@code n % size}.
  * If there are more links than slots, a count is passed on early when another link needs its slot.
  */
-public final class LinkCountScan {
+final class LinkCountScan {
 
   private static final int SLOT_BYTES = 2 * Integer.BYTES;
 
@@ -39,7 +39,7 @@ public final class LinkCountScan {
    *
    * @param linksEnd the highest link number plus one, which only determines the size of the table
    */
-  public static <T extends LinkCounter> T count(
+  static <T extends LinkCounter> T count(
       ClickFilter filter,
       Periods periods,
       ClickSnapshot snapshot,

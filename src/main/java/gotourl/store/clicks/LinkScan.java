@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-public final class LinkScan {
+final class LinkScan {
 
   private static final long NEVER = Long.MIN_VALUE;
 
@@ -24,7 +24,7 @@ public final class LinkScan {
    * Returns the time of each link's last click. The blocks are scanned once, newest first. A sorted
    * block is searched only for the links whose last click could be in that block.
    */
-  public static Map<Long, Instant> last(LinkNumbers links, ClickSnapshot snapshot) {
+  static Map<Long, Instant> last(LinkNumbers links, ClickSnapshot snapshot) {
     Batch batch = new Batch();
     LinkIndexes indexes = new LinkIndexes(links);
     long[] last = new long[links.size()];
@@ -66,8 +66,7 @@ public final class LinkScan {
   }
 
   /** Returns each link's number of clicks per period. */
-  public static int[][] clicks(
-      long[] links, Periods periods, Audience audience, ClickSnapshot snapshot) {
+  static int[][] clicks(long[] links, Periods periods, Audience audience, ClickSnapshot snapshot) {
     LinkNumbers distinct = LinkNumbers.of(links);
     LinkIndexes indexes = new LinkIndexes(distinct);
     int[][] counts = new int[distinct.size()][periods.count()];

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * An open click file. It stays mapped while a {@link ClickSnapshot} uses it, even if the file has
  * been replaced on disk.
  */
-public final class MappedFile {
+final class MappedFile {
 
   /**
    * Files smaller than this are left for the garbage collector to unmap, because explicitly closing

@@ -12,7 +12,7 @@ import java.util.function.Function;
  *
  * @param blocks the row groups of the monthly file
  */
-public record Month(MonthFileId fileId, List<StoredClicks> blocks, ProgressCheck progress) {
+record Month(MonthFileId fileId, List<StoredClicks> blocks, ProgressCheck progress) {
 
   static final int DAY_QUARTERS = 96;
   static final int DAY_SLOTS = 2 * DAY_QUARTERS;

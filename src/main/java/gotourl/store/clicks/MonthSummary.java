@@ -35,7 +35,7 @@ import java.util.zip.CRC32C;
  *
  * The clicks of the last day are listed because newer clicks can come from the same visitors.
  */
-public final class MonthSummary {
+final class MonthSummary {
 
   static final int CLICK_BYTES = Integer.BYTES + Byte.BYTES;
 
@@ -92,7 +92,7 @@ public final class MonthSummary {
    * Reads a summary. Returns empty if it is damaged, or does not match this version and the monthly
    * file's checksum.
    */
-  public static Optional<MonthSummary> read(
+  static Optional<MonthSummary> read(
       MonthFileId fileId, long checksum, ByteBuffer file, ProgressCheck progress)
       throws InterruptedIOException {
     ByteBuffer head = head(checksum);
@@ -121,21 +121,21 @@ public final class MonthSummary {
     return part;
   }
 
-  public long start() {
+  long start() {
     return start;
   }
 
-  public long end() {
+  long end() {
     return end;
   }
 
   /** Returns the start of the last UTC day that has clicks. */
-  public long lastDay() {
+  long lastDay() {
     return lastDay;
   }
 
   /** Returns the size of the file. */
-  public int bytes() {
+  int bytes() {
     return bytes;
   }
 
@@ -144,7 +144,7 @@ public final class MonthSummary {
   }
 
   /** Returns the sum of a counter, or 0 if the range is empty. */
-  public long sum(Counter counter, Audience audience, long from, long until) {
+  long sum(Counter counter, Audience audience, long from, long until) {
     return sumQuarters(counter.series(audience), quarter(from), quarter(until));
   }
 
@@ -156,13 +156,13 @@ public final class MonthSummary {
     return sum;
   }
 
-  public interface ClickVisitor {
+  interface ClickVisitor {
     /** Receives a click's visitor ID and the start of its 15-minute interval. */
     void visit(int visitor, long second);
   }
 
   /** Visits the clicks of the {@linkplain #lastDay last day} that have a visitor ID. */
-  public void forEachOnLastDay(Audience audience, ClickVisitor visitor) {
+  void forEachOnLastDay(Audience audience, ClickVisitor visitor) {
     for (ByteBuffer clicks : lastClicks) {
       for (int at = 0; at < clicks.limit(); at += CLICK_BYTES) {
         int time = Byte.toUnsignedInt(clicks.get(at + Integer.BYTES));
@@ -177,7 +177,7 @@ public final class MonthSummary {
    * Passes on the number of clicks for each value of a dimension. Returns false, and does nothing,
    * if the summary lacks these counts.
    */
-  public boolean tryCount(
+  boolean tryCount(
       Dimension dimension, Audience audience, long from, long until, ObjLongConsumer<String> each) {
     Lists lists = dimensions.get(dimension);
     List<Range> ranges = ranges(quarter(from), quarter(until));

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * pagination cursor and repeatedly widens the time window by a factor of eight until the page is
  * full. This way, only a few exact timestamps have to be read.
  */
-public final class NewestScan {
+final class NewestScan {
 
   private static final long MINUTE = TimeUnit.MINUTES.toSeconds(1);
   private static final int GROWTH = 8;
@@ -59,7 +59,7 @@ public final class NewestScan {
   }
 
   /** Returns the clicks that follow the cursor, newest first. */
-  public static List<ListedClick> newest(
+  static List<ListedClick> newest(
       ClickFilter filter,
       ClickCursor after,
       int limit,

@@ -6,7 +6,7 @@ import java.util.function.IntUnaryOperator;
  * Replaces dictionary indexes with new ones. Each new index is computed once, when its entry first
  * occurs. Not thread-safe.
  */
-public final class Renumbering {
+final class Renumbering {
 
   private final IntUnaryOperator assign;
 
@@ -16,12 +16,12 @@ public final class Renumbering {
   private final int[] known;
 
   /** Creates a mapping for the entries below {@code size}. */
-  public Renumbering(int size, IntUnaryOperator assign) {
+  Renumbering(int size, IntUnaryOperator assign) {
     this.assign = assign;
     this.known = new int[size];
   }
 
-  public void apply(int[] entries, int count) {
+  void apply(int[] entries, int count) {
     for (int at = applyKnown(entries, 0, count); at < count; at = applyKnown(entries, at, count)) {
       known[entries[at]] = assign.applyAsInt(entries[at]) + 1;
     }

@@ -8,7 +8,7 @@ import java.util.List;
  * A view of recent clicks sorted by link and then by arrival, ready to be written to a file. Not
  * thread-safe.
  */
-public final class SortedClicks implements ClickBlock {
+final class SortedClicks implements ClickBlock {
 
   private final RecentClicks.View clicks;
 

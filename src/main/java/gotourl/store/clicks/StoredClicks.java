@@ -18,7 +18,7 @@ import java.util.function.LongPredicate;
  * A row group of a memory-mapped click file. Its rows are sorted by link. The link column is
  * run-length encoded with a sorted dictionary, so it doubles as the link index.
  */
-public final class StoredClicks implements ClickBlock {
+final class StoredClicks implements ClickBlock {
 
   /** The skip index stores the first row of every 16th link, which costs half a byte per link. */
   private static final int SKIP = 16;
@@ -71,7 +71,7 @@ public final class StoredClicks implements ClickBlock {
     return column(ClickColumn.TIME);
   }
 
-  public interface TotalVisitor {
+  interface TotalVisitor {
     void visit(long link, int clicks, int bots);
   }
 
@@ -81,8 +81,7 @@ public final class StoredClicks implements ClickBlock {
    * @throws IllegalArgumentException if one of those columns is damaged
    */
   @SuppressWarnings("EnumOrdinal") // The enum ordinal is never persisted.
-  public static StoredClicks open(
-      RowGroup group, AudienceMarks firstToday, AudienceMarks firstOnLink) {
+  static StoredClicks open(RowGroup group, AudienceMarks firstToday, AudienceMarks firstOnLink) {
     ColumnChunk links = column(group, ClickColumn.LINK);
     if (!links.isIntact() || !column(group, ClickColumn.BOT).isIntact()) {
       throw new IllegalArgumentException("a page has an invalid checksum");
@@ -112,7 +111,7 @@ public final class StoredClicks implements ClickBlock {
     return row;
   }
 
-  public void totals(TotalVisitor totals) {
+  void totals(TotalVisitor totals) {
     Runs runs = links.runs(0);
     BotCounter bots = new BotCounter();
     int row = 0;
@@ -143,7 +142,7 @@ public final class StoredClicks implements ClickBlock {
     }
   }
 
-  public static long totalRows(List<StoredClicks> blocks) {
+  static long totalRows(List<StoredClicks> blocks) {
     return blocks.stream().mapToLong(StoredClicks::rows).sum();
   }
 

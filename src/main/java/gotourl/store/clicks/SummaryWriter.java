@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /** Writes the file that {@link MonthSummary} describes and reads. */
-public final class SummaryWriter {
+final class SummaryWriter {
 
   /** The size limit of one dimension's lists, which are built on the heap. */
   private static final long MAX_LISTS_BYTES = 4 << 20;
@@ -25,7 +25,7 @@ public final class SummaryWriter {
               Stream.of(Dimension.values()).filter(SummaryWriter::isLarge))
           .toList();
 
-  public interface Output {
+  interface Output {
     void write(ByteBuffer bytes) throws IOException;
   }
 
@@ -52,7 +52,7 @@ public final class SummaryWriter {
    * @param budget the number of bytes for the dimensions. What does not fit is left out, and
    *     queries scan the month for it.
    */
-  public static void write(Month month, long checksum, long budget, Output out) throws IOException {
+  static void write(Month month, long checksum, long budget, Output out) throws IOException {
     SummaryWriter writer = new SummaryWriter(month, out);
     writer.write(MonthSummary.head(checksum));
     QuarterCounts counts = QuarterCounts.of(month);

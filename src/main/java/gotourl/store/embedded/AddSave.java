@@ -10,7 +10,7 @@ import gotourl.link.code.LinkKey;
  * Adds a link, doing as much work as possible on the caller's thread. The save loop then reads only
  * this object and {@link #codeAndRest}, so it fetches just four cache lines from the caller's core.
  */
-public final class AddSave extends NewLinkSave {
+final class AddSave extends NewLinkSave {
 
   private final int kind;
   private final byte[] codeAndRest;
@@ -31,7 +31,7 @@ public final class AddSave extends NewLinkSave {
   }
 
   /** Prepares a save for a link, which must not have tags. */
-  public static AddSave of(
+  static AddSave of(
       LinkRecordWriter recordWriter,
       StoreTables tables,
       LinkKey key,

@@ -13,11 +13,11 @@ import java.util.stream.IntStream;
  * documents and users. Each payload begins with a zigzag-encoded time relative to the segment's
  * epoch. The rest of the payload does not depend on the segment.
  */
-public final class AuxiliaryCodec {
+final class AuxiliaryCodec {
 
   private AuxiliaryCodec() {}
 
-  public static boolean isAuxiliary(int kind) {
+  static boolean isAuxiliary(int kind) {
     return CredentialCodec.isCredential(kind)
         || DomainCodec.isDomain(kind)
         || TagCodec.isTag(kind)
@@ -26,7 +26,7 @@ public final class AuxiliaryCodec {
         || UserCodec.isUser(kind);
   }
 
-  public static int maxBytes() {
+  static int maxBytes() {
     return IntStream.of(
             CredentialCodec.maxBytes(),
             VisitCodec.maxBytes(),
@@ -39,7 +39,7 @@ public final class AuxiliaryCodec {
   }
 
   /** Writes a payload with times relative to {@code epochMillis}, and returns the frame's kind. */
-  public static int encode(ByteBuffer out, long epochMillis, JournalRecord.Auxiliary record) {
+  static int encode(ByteBuffer out, long epochMillis, JournalRecord.Auxiliary record) {
     return switch (record) {
       case JournalRecord.OfCredential credential ->
           CredentialCodec.encode(out, epochMillis, credential);
@@ -56,7 +56,7 @@ public final class AuxiliaryCodec {
    *
    * @throws MalformedRecordException if this version of Goto could not have written it
    */
-  public static JournalRecord.Auxiliary decode(long epochMillis, int kind, ByteBuffer in) {
+  static JournalRecord.Auxiliary decode(long epochMillis, int kind, ByteBuffer in) {
     try {
       return decode(Instant.ofEpochMilli(epochMillis + Varint.readZigzag(in)), kind, in);
     } catch (BufferUnderflowException e) {
@@ -83,8 +83,7 @@ public final class AuxiliaryCodec {
   }
 
   /** Copies a payload from another segment, adjusting its time to the new epoch. */
-  public static void encodeMoved(
-      ByteBuffer out, long epochMillis, long fromEpochMillis, ByteBuffer in) {
+  static void encodeMoved(ByteBuffer out, long epochMillis, long fromEpochMillis, ByteBuffer in) {
     Varint.writeZigzag(out, fromEpochMillis + Varint.readZigzag(in) - epochMillis);
     out.put(in);
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** A save that writes auxiliary records and changes no link. */
-public final class AuxiliarySave<O> extends StoreSave<O> {
+final class AuxiliarySave<O> extends StoreSave<O> {
 
   private final AuxiliaryFrames frames;
   private final Function<Batch, O> decision;
@@ -21,7 +21,7 @@ public final class AuxiliarySave<O> extends StoreSave<O> {
    * @param decision appends the records to {@code frames} and returns the outcome
    * @param onUnsaved returns the outcome if the save fails
    */
-  public AuxiliarySave(
+  AuxiliarySave(
       StoreTables tables,
       int maxBytes,
       AuxiliaryFrames frames,
@@ -46,7 +46,7 @@ public final class AuxiliarySave<O> extends StoreSave<O> {
   }
 
   /** Appends the current save's auxiliary records to its batch. Only the save loop may use it. */
-  public static final class AuxiliaryFrames {
+  static final class AuxiliaryFrames {
 
     private final ByteBuffer payload = ByteBuffer.allocate(AuxiliaryCodec.maxBytes());
     private final List<PlacedRecord> records = new ArrayList<>();

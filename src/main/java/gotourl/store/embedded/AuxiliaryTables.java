@@ -9,7 +9,7 @@ import java.util.List;
  * from the journal. One thread writes them (first recovery, then the save loop), and any thread may
  * read them.
  */
-public final class AuxiliaryTables {
+final class AuxiliaryTables {
 
   private final CredentialTable credentials;
   private final DomainTable domains;
@@ -18,7 +18,7 @@ public final class AuxiliaryTables {
   private final DocumentTable documents;
   private final UserRecords users;
 
-  public AuxiliaryTables() {
+  AuxiliaryTables() {
     this(
         new CredentialTable(),
         new DomainTable(),
@@ -43,31 +43,31 @@ public final class AuxiliaryTables {
     this.users = users;
   }
 
-  public CredentialTable credentials() {
+  CredentialTable credentials() {
     return credentials;
   }
 
-  public DomainTable domains() {
+  DomainTable domains() {
     return domains;
   }
 
-  public TagTable tags() {
+  TagTable tags() {
     return tags;
   }
 
-  public VisitTable visits() {
+  VisitTable visits() {
     return visits;
   }
 
-  public DocumentTable documents() {
+  DocumentTable documents() {
     return documents;
   }
 
-  public UserRecords users() {
+  UserRecords users() {
     return users;
   }
 
-  public void apply(JournalRecord.Auxiliary record) {
+  void apply(JournalRecord.Auxiliary record) {
     switch (record) {
       case JournalRecord.OfCredential credential -> credentials.apply(credential);
       case JournalRecord.OfDomain domain -> domains.apply(domain);
@@ -79,7 +79,7 @@ public final class AuxiliaryTables {
   }
 
   /** Returns a copy. The caller must prevent concurrent writes. */
-  public AuxiliaryTables copy() {
+  AuxiliaryTables copy() {
     return new AuxiliaryTables(
         credentials.copy(),
         domains.copy(),
@@ -90,7 +90,7 @@ public final class AuxiliaryTables {
   }
 
   /** Returns records that rebuild these tables. The caller must prevent concurrent writes. */
-  public List<JournalRecord.Auxiliary> records() {
+  List<JournalRecord.Auxiliary> records() {
     List<JournalRecord.Auxiliary> records = new ArrayList<>(credentials.records());
     records.addAll(domains.records());
     records.addAll(tags.records());
@@ -104,7 +104,7 @@ public final class AuxiliaryTables {
    * Returns whether a frame with this record is still needed. A record that is no longer needed
    * never becomes needed again. The result is only valid if the journal is undamaged. Thread-safe.
    */
-  public boolean isNeeded(JournalRecord.Auxiliary record) {
+  boolean isNeeded(JournalRecord.Auxiliary record) {
     return switch (record) {
       case JournalRecord.OfCredential credential -> credentials.isNeeded(credential);
       case JournalRecord.OfDomain domain -> domains.isNeeded(domain);
@@ -116,14 +116,14 @@ public final class AuxiliaryTables {
   }
 
   /** Returns the part of a record to keep, provided that {@link #isNeeded} is true. Thread-safe. */
-  public JournalRecord.Auxiliary reduced(JournalRecord.Auxiliary record) {
+  JournalRecord.Auxiliary reduced(JournalRecord.Auxiliary record) {
     return record instanceof JournalRecord.OfCredential credential
         ? credentials.reduced(credential)
         : record;
   }
 
   /** Returns whether the record is of a kind that is superseded frequently. */
-  public static boolean isShortLived(JournalRecord.Auxiliary record) {
+  static boolean isShortLived(JournalRecord.Auxiliary record) {
     return record instanceof JournalRecord.Used
         || record instanceof JournalRecord.Visited
         || record instanceof JournalRecord.OfUser;
@@ -134,7 +134,7 @@ public final class AuxiliaryTables {
    *
    * @param numbersEnd links with lower numbers may have lost visits in the range
    */
-  public void skipPossiblyUsedNumbers(long damagedBytes, long numbersEnd) {
+  void skipPossiblyUsedNumbers(long damagedBytes, long numbersEnd) {
     credentials.skipPossiblyUsedNumbers(damagedBytes);
     domains.skipPossiblyUsedNumbers(damagedBytes);
     tags.skipPossiblyUsedNumbers(damagedBytes);
@@ -142,14 +142,14 @@ public final class AuxiliaryTables {
   }
 
   /** Skips one number in each table, because an unrecognized frame may have used it. */
-  public void skipOneNumber() {
+  void skipOneNumber() {
     credentials.skipPossiblyUsedNumbers(0);
     domains.skipPossiblyUsedNumbers(0);
     tags.skipPossiblyUsedNumbers(0);
   }
 
   /** Returns the records that make {@code others} skip every number that these tables have used. */
-  public List<JournalRecord.Auxiliary> usedUpBeyond(AuxiliaryTables others, Instant now) {
+  List<JournalRecord.Auxiliary> usedUpBeyond(AuxiliaryTables others, Instant now) {
     List<JournalRecord.Auxiliary> records =
         new ArrayList<>(credentials.usedUpBeyond(others.credentials, now));
     records.addAll(domains.usedUpBeyond(others.domains, now));

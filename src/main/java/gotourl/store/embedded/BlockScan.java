@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  * decoded link. There are no false negatives, because a link's newest frame stores its code,
  * target, title and note as plain text, and its tags as numbers.
  */
-public final class BlockScan {
+final class BlockScan {
 
   /**
    * The number of link numbers per block. A block covers about 100 KB of frames, which takes 30
    * microseconds to search at 3 GB/s. A scan can be stopped between blocks.
    */
-  public static final int NUMBERS = BlockSummaries.NUMBERS;
+  static final int NUMBERS = BlockSummaries.NUMBERS;
 
   /**
    * The largest gap allowed between frames that are searched in one pass. Searching through a gap

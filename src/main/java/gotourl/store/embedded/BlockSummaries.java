@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * next reader summarizes that block again. Adding a link costs nothing, because it only makes the
  * last block longer than its summary.
  */
-public final class BlockSummaries {
+final class BlockSummaries {
 
   /** The number of link numbers per block. Summarizing a block takes about 0.1 ms. */
-  public static final int NUMBERS = 1024;
+  static final int NUMBERS = 1024;
 
   /**
    * The number of blocks per array. Arrays are allocated on demand, since numbers can be sparse.
@@ -47,14 +47,14 @@ public final class BlockSummaries {
    *
    * @param untrashed the number of links outside the trash
    */
-  public record Summary(
+  record Summary(
       long first, int count, int revision, int untrashed, long oldestMillis, long newestMillis) {
 
-    public boolean isEmpty() {
+    boolean isEmpty() {
       return oldestMillis > newestMillis;
     }
 
-    public long last() {
+    long last() {
       return first + count - 1;
     }
   }
@@ -84,7 +84,7 @@ public final class BlockSummaries {
   }
 
   /** Summarizes some blocks of a large store in advance. Only one thread may call this. */
-  public void warmUp() {
+  void warmUp() {
     if (numbers.end() - warmEnd > MAX_COLD_NUMBERS) {
       Walk walk = new Walk(warmEnd, null);
       for (int i = 0; i < WARM_UP_BLOCKS && walk.hasNext(); i++) {
@@ -99,12 +99,12 @@ public final class BlockSummaries {
    * @param preselection if present, a summary may cover only these links. A search for a few links
    *     then does not wait for the cache to fill after a start.
    */
-  public Walk walk(@Nullable Preselection preselection) {
+  Walk walk(@Nullable Preselection preselection) {
     return new Walk(0, preselection);
   }
 
   /** A walk over the blocks that existed when it began. Not thread-safe. */
-  public final class Walk {
+  final class Walk {
 
     private final NumberedLinks links = readers.get();
     private final long end = numbers.end();
@@ -118,7 +118,7 @@ public final class BlockSummaries {
       wholeBlock.set(0, NUMBERS);
     }
 
-    public boolean hasNext() {
+    boolean hasNext() {
       return first < end;
     }
 
@@ -126,7 +126,7 @@ public final class BlockSummaries {
      * Passes up-to-date summaries of the next blocks to {@code visitor}. It stops after the first
      * block whose links had to be read, so that a step is always short.
      */
-    public void step(Consumer<Summary> visitor) {
+    void step(Consumer<Summary> visitor) {
       long groupNumber = first / NUMBERS / GROUP;
       @Nullable Summary[] group = groups.computeIfAbsent(groupNumber, _ -> new Summary[GROUP]);
       boolean hasRead = false;

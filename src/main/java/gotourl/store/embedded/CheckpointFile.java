@@ -18,20 +18,20 @@ import java.util.zip.CRC32C;
  *   blocks | map | length of the map u32 | check of the map u32 | magic u64
  * </pre>
  */
-public final class CheckpointFile implements AutoCloseable {
+final class CheckpointFile implements AutoCloseable {
 
-  public static final String NAME = "checkpoint";
+  static final String NAME = "checkpoint";
 
-  public static final String TEMPORARY_SUFFIX = ".tmp";
+  static final String TEMPORARY_SUFFIX = ".tmp";
 
   /** The magic number. Its last byte is the format version, and other versions are ignored. */
-  public static final long MAGIC = 0x474F544F_43484B07L;
+  static final long MAGIC = 0x474F544F_43484B07L;
 
   static final int TRAILER_BYTES = 16;
 
   /** Thrown if a checkpoint is damaged or was written by another version. */
-  public static final class DamagedException extends IOException {
-    public DamagedException(String reason) {
+  static final class DamagedException extends IOException {
+    DamagedException(String reason) {
       super(reason);
     }
   }
@@ -48,7 +48,7 @@ public final class CheckpointFile implements AutoCloseable {
 
   /** Opens the checkpoint file, which must exist, and reads its block map. */
   @SuppressWarnings("MustBeClosedChecker") // The returned object closes the arena.
-  public static CheckpointFile open(Disk disk) throws IOException {
+  static CheckpointFile open(Disk disk) throws IOException {
     Arena arena = Arena.ofShared();
     try (Disk.Reader reader = disk.open(NAME)) {
       MemorySegment bytes = reader.map(reader.size(), arena);
@@ -88,7 +88,7 @@ public final class CheckpointFile implements AutoCloseable {
     }
   }
 
-  public CheckpointMap map() {
+  CheckpointMap map() {
     return map;
   }
 

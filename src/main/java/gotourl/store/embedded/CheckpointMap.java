@@ -28,7 +28,7 @@ import java.util.UUID;
  * @param numbersEnd one more than the highest link number with an entry
  */
 @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
-public record CheckpointMap(
+record CheckpointMap(
     UUID journal,
     Mark mark,
     List<Segment> segments,
@@ -63,7 +63,7 @@ public record CheckpointMap(
    * @param superseded the number of obsolete bytes in the segment, according to {@link
    *     SupersededBytes}
    */
-  public record Segment(ReplayStart.KnownSegment remembered, long superseded) {}
+  record Segment(ReplayStart.KnownSegment remembered, long superseded) {}
 
   /**
    * A range of the checkpoint file with its own checksum.
@@ -73,7 +73,7 @@ public record CheckpointMap(
    * @param first the first link number whose entry the block holds, or the first word of the owner
    *     index
    */
-  public record Block(int shard, long first, int words, long offset, int bytes, int check) {
+  record Block(int shard, long first, int words, long offset, int bytes, int check) {
     static final int NUMBERS = -1;
     static final int OWNERS = -2;
   }

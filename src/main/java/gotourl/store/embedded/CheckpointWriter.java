@@ -15,7 +15,7 @@ import java.util.List;
  * not a consistent snapshot, and some may be newer than the checkpoint's journal position.
  * Replaying the journal from that position makes them consistent.
  */
-public final class CheckpointWriter implements AutoCloseable {
+final class CheckpointWriter implements AutoCloseable {
 
   /** The buffer is large enough that the cost of write calls is negligible. */
   private static final int BUFFER_BYTES = 1 << 17;
@@ -28,7 +28,7 @@ public final class CheckpointWriter implements AutoCloseable {
   private final List<CheckpointMap.Block> blocks = new ArrayList<>();
   private long offset;
 
-  public CheckpointWriter(Disk.Appender file) {
+  CheckpointWriter(Disk.Appender file) {
     this.file = file;
   }
 
@@ -67,11 +67,11 @@ public final class CheckpointWriter implements AutoCloseable {
     append(bytes.asByteBuffer());
   }
 
-  public List<CheckpointMap.Block> blocks() {
+  List<CheckpointMap.Block> blocks() {
     return blocks;
   }
 
-  public void finish(CheckpointMap map) throws IOException {
+  void finish(CheckpointMap map) throws IOException {
     ByteBuffer bytes = map.encode();
     append(bytes.duplicate());
     ByteBuffer trailer = ByteBuffer.allocate(CheckpointFile.TRAILER_BYTES);

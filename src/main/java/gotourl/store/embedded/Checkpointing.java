@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  * syncs the journal, appends the block map, renames the file and syncs the directory. The journal
  * is synced first because, under a relaxed sync policy, the blocks may refer to unsynced frames.
  */
-public final class Checkpointing implements Maintenance.Task {
+final class Checkpointing implements Maintenance.Task {
 
   private static final Logger LOG = System.getLogger(Checkpointing.class.getName());
 
   /** The number of journal bytes that can be replayed in half a second. */
-  public static final long MIN_BYTES = 64L << 20;
+  static final long MIN_BYTES = 64L << 20;
 
   /** The checkpoint threshold is divided by this at shutdown, so that the next startup is fast. */
   private static final int AT_STOP_DIVISOR = 16;
@@ -59,7 +59,7 @@ public final class Checkpointing implements Maintenance.Task {
    * @param uncoveredBytes the number of bytes replayed at startup
    * @param minBytes the minimum number of bytes to replay that justifies a checkpoint
    */
-  public Checkpointing(
+  Checkpointing(
       Disk disk,
       Journal journal,
       SaveLoop saveLoop,
@@ -89,7 +89,7 @@ public final class Checkpointing implements Maintenance.Task {
   }
 
   /** Writes a checkpoint after the journal was closed, so that the next start replays nothing. */
-  public void atStop() throws IOException {
+  void atStop() throws IOException {
     if (isPossible() && unsaved() >= Math.max(1, minBytes / AT_STOP_DIVISOR)) {
       write(journal.end(), tables.state(), false);
     }
@@ -106,12 +106,12 @@ public final class Checkpointing implements Maintenance.Task {
   }
 
   /** Returns the number of bytes that a restart would have to replay. Thread-safe. */
-  public long unsaved() {
+  long unsaved() {
     return uncoveredBytes + bytesWritten() - writtenBefore;
   }
 
   /** Returns the time of this process's last checkpoint, or null if there is none. Thread-safe. */
-  public @Nullable Instant writtenAt() {
+  @Nullable Instant writtenAt() {
     return writtenAt;
   }
 

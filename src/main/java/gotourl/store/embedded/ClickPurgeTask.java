@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Deletes the clicks of purged links. Compaction keeps a link's tombstone until that has succeeded,
  * so the next start completes a purge that a stop, a crash or a disk error has interrupted.
  */
-public final class ClickPurgeTask implements Maintenance.Task {
+final class ClickPurgeTask implements Maintenance.Task {
 
   /**
    * The number of maintenance rounds to skip after a failure, which amounts to ten seconds. Retries
@@ -28,7 +28,7 @@ public final class ClickPurgeTask implements Maintenance.Task {
   private int turnsToSkip;
 
   /** Creates the task. The caller must ensure that the link table has been fully recovered. */
-  public ClickPurgeTask(LinkTable links) {
+  ClickPurgeTask(LinkTable links) {
     this.waiting = links.purgedWithClicks();
     waiting.addAll(links.purging());
   }
@@ -36,16 +36,16 @@ public final class ClickPurgeTask implements Maintenance.Task {
   /**
    * Keeps purges pending until {@link #deleteFrom} provides a click store, even across restarts.
    */
-  public void expectClicks() {
+  void expectClicks() {
     hasClickFiles = true;
   }
 
-  public void deleteFrom(ClickStore store) {
+  void deleteFrom(ClickStore store) {
     clicks = store;
   }
 
   /** Returns whether any purged link may still have clicks. Thread-safe. */
-  public boolean isWaiting() {
+  boolean isWaiting() {
     return clicks != null && !waiting.isEmpty();
   }
 

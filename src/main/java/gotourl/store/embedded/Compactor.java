@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * After a crash, either the old files exist, or both the old and the new ones. In that case the new
  * file is used, which holds the same links. Not thread-safe, except where noted.
  */
-public final class Compactor {
+final class Compactor {
 
   /** Throttles compaction by pausing between its steps. */
-  public interface Pace {
+  interface Pace {
     /**
      * Pauses after a step. Returns false if compaction must stop until the next maintenance round.
      */
@@ -99,7 +99,7 @@ public final class Compactor {
     }
   }
 
-  public Compactor(
+  Compactor(
       StoreTables tables,
       Segments segments,
       Journal journal,
@@ -124,7 +124,7 @@ public final class Compactor {
    *
    * @throws IOException if the disk fails; the current work is undone or continues later
    */
-  public void perform(Pace pace) throws IOException {
+  void perform(Pace pace) throws IOException {
     if (!journal.losses().isEmpty()) {
       return; // The replacements for lost segments are only loaded at the next start.
     }
@@ -261,23 +261,23 @@ public final class Compactor {
   }
 
   /** Returns whether a compacted segment and the segments it replaces all exist. Thread-safe. */
-  public boolean isDropping() {
+  boolean isDropping() {
     Work now = work;
     return now != null && now.relocation != null;
   }
 
   /** Returns the reason if all pending purges are waiting for a repair. Thread-safe. */
-  public Optional<String> purgeObstacle() {
+  Optional<String> purgeObstacle() {
     return purges.obstacle();
   }
 
   /** Returns the number of bytes written since the store was opened. Thread-safe. */
-  public long bytesWritten() {
+  long bytesWritten() {
     return bytes.get(WRITTEN);
   }
 
   /** Returns the size of the segments deleted since the store was opened. Thread-safe. */
-  public long bytesDropped() {
+  long bytesDropped() {
     return bytes.get(DROPPED);
   }
 
@@ -286,7 +286,7 @@ public final class Compactor {
    * segment is already written, it replaces the old ones; otherwise the compaction is cancelled. If
    * the disk fails, both old and new files remain, and {@link #isDropping} returns true.
    */
-  public void finish() {
+  void finish() {
     try {
       while (isDropping()) {
         step();

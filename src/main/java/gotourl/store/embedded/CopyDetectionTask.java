@@ -9,7 +9,7 @@ import java.io.IOException;
  * first waits until the journal has durably saved the records that prevent the two directories from
  * generating the same short codes.
  */
-public final class CopyDetectionTask implements Maintenance.Task {
+final class CopyDetectionTask implements Maintenance.Task {
 
   private final Disk disk;
   private final StoreTables tables;
@@ -17,7 +17,7 @@ public final class CopyDetectionTask implements Maintenance.Task {
   /** Whether the directory has been marked as a new timeline. Guarded by {@code this}. */
   private boolean isMarked;
 
-  public CopyDetectionTask(Disk disk, StoreTables tables) {
+  CopyDetectionTask(Disk disk, StoreTables tables) {
     this.disk = disk;
     this.tables = tables;
   }
@@ -33,7 +33,7 @@ public final class CopyDetectionTask implements Maintenance.Task {
   /**
    * Makes the next reservation of codes start a new timeline, even if the server restarts first.
    */
-  public synchronized void forkAtNextClaim() throws IOException {
+  synchronized void forkAtNextClaim() throws IOException {
     tables.forkAtNextClaim();
     CopyDetector.end(disk);
     isMarked = false;

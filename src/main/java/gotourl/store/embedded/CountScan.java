@@ -13,7 +13,7 @@ import java.util.Queue;
 import java.util.function.LongSupplier;
 
 /** Counts the links that pass a filter. It decodes only the links whose frames leave doubt. */
-public final class CountScan implements Search {
+final class CountScan implements Search {
 
   /** The time after which the count so far is returned as a lower bound. */
   static final Duration TIME_LIMIT = Duration.ofSeconds(1);
@@ -34,8 +34,7 @@ public final class CountScan implements Search {
   /** The time spent counting, which excludes the turns of other searches. */
   private long spentNanos;
 
-  public CountScan(
-      LinkSource source, BlockSummaries summaries, LinkFilter filter, LongSupplier nanos) {
+  CountScan(LinkSource source, BlockSummaries summaries, LinkFilter filter, LongSupplier nanos) {
     this.source = source;
     this.walk = summaries.walk(source.preselection(filter));
     this.filter = filter;

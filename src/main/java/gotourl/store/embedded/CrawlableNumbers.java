@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The link numbers that search engines may crawl, by domain. This is a cache of the journal. One
  * thread writes it (first recovery, then the save loop), and any thread may read it.
  */
-public final class CrawlableNumbers {
+final class CrawlableNumbers {
 
   private final Map<Integer, NumberSet> byDomain = new ConcurrentHashMap<>();
 
@@ -22,7 +22,7 @@ public final class CrawlableNumbers {
    * A bitmap of one domain's crawlable link numbers, starting at {@code first}, for a checkpoint.
    */
   @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
-  public record Page(int domain, long first, long[] words) {}
+  record Page(int domain, long first, long[] words) {}
 
   void put(int domain, long number, boolean isCrawlable) {
     if (isCrawlable) {
@@ -51,14 +51,14 @@ public final class CrawlableNumbers {
     }
   }
 
-  public boolean has(int domain) {
+  boolean has(int domain) {
     return byDomain.containsKey(domain);
   }
 
   /**
    * Returns a domain's link numbers, newest first. Concurrent changes may or may not be included.
    */
-  public LongStream newestFirst(int domain) {
+  LongStream newestFirst(int domain) {
     NumberSet numbers = byDomain.get(domain);
     return numbers == null ? LongStream.empty() : numbers.newestFirst();
   }

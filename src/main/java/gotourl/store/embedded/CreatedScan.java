@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
  * times roughly follow the link numbers, in either direction, any page reads only a few blocks. If
  * they are shuffled, it reads the time of every link once, but decodes few links.
  */
-public final class CreatedScan implements Search {
+final class CreatedScan implements Search {
 
   /** The time after which the search fails. It is enough for tens of millions of shuffled links. */
   static final Duration TIME_LIMIT = Duration.ofSeconds(5);
@@ -42,7 +42,7 @@ public final class CreatedScan implements Search {
               .thenComparingLong(Summary::first)
               .reversed());
 
-  public CreatedScan(
+  CreatedScan(
       LinkSource source, BlockSummaries summaries, ListRequest listing, LongSupplier nanos) {
     this.source = source;
     this.walk = summaries.walk(source.preselection(listing.filter()));

@@ -27,11 +27,11 @@ import java.util.TreeSet;
  *   use     time | number
  * </pre>
  */
-public final class CredentialCodec {
+final class CredentialCodec {
 
-  public static final int SECRET = 7;
-  public static final int REVOKE = 8;
-  public static final int USE = 9;
+  static final int SECRET = 7;
+  static final int REVOKE = 8;
+  static final int USE = 9;
 
   /** The minimum size of a revoke or use frame: checksum, length, kind, time and number. */
   static final int MIN_FRAME_BYTES = 4 + 1 + 1 + 1 + 1;
@@ -59,7 +59,7 @@ public final class CredentialCodec {
     return kind >= SECRET && kind <= USE;
   }
 
-  public static int maxBytes(NewCredential requested) {
+  static int maxBytes(NewCredential requested) {
     return maxBytes(requested.name(), requested.limits());
   }
 

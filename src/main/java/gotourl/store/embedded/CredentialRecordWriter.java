@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** Writes credential changes to the journal. Only the save loop may use this class. */
-public final class CredentialRecordWriter
+final class CredentialRecordWriter
     extends TableRecordWriter<CredentialTable, JournalRecord.OfCredential> {
 
   CredentialRecordWriter(CredentialTable saved, Supplier<Instant> now) {
@@ -18,12 +18,12 @@ public final class CredentialRecordWriter
   }
 
   /** Returns a {@link CredentialRules} instance that writes its changes to the given batch. */
-  public CredentialRules rules(Batch batch) {
+  CredentialRules rules(Batch batch) {
     return new CredentialRules(new BatchTable(batch), now.get());
   }
 
   /** Ensures that future credentials get numbers of at least {@code next}. */
-  public void skipNumbers(Batch batch, int next) {
+  void skipNumbers(Batch batch, int next) {
     if (next > table().nextNumber()) {
       batch.mustSync();
       append(batch, new JournalRecord.Revoked(next - 1, now.get()));
@@ -31,7 +31,7 @@ public final class CredentialRecordWriter
   }
 
   /** Records last-used times for existing credentials, under the normal sync policy. */
-  public void recordUses(Batch batch, Map<Integer, Instant> uses) {
+  void recordUses(Batch batch, Map<Integer, Instant> uses) {
     uses.forEach((number, time) -> {
       if (table().get(number) != null) {
         append(batch, new JournalRecord.Used(number, time.truncatedTo(ChronoUnit.MILLIS)));
@@ -40,7 +40,7 @@ public final class CredentialRecordWriter
   }
 
   /** Prevents the reuse of credential numbers whose records the journal may have lost. */
-  public void useUpNumbers(Batch batch) {
+  void useUpNumbers(Batch batch) {
     int last = table().nextNumber() - 1;
     if (last >= CredentialTable.MIN_NUMBER && table().get(last) == null) {
       append(batch, new JournalRecord.Revoked(last, now.get()));

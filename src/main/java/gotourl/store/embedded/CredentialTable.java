@@ -25,16 +25,15 @@ import org.jspecify.annotations.Nullable;
  * revoked credentials. One thread writes it (first recovery, then the save loop), and any thread
  * may read it.
  */
-public final class CredentialTable
-    implements AuxiliaryTable<CredentialTable, JournalRecord.OfCredential> {
+final class CredentialTable implements AuxiliaryTable<CredentialTable, JournalRecord.OfCredential> {
 
   /** The placeholder hash of a revoked credential, which matches no API key. */
   private static final SecretHash NO_HASH = SecretHash.of(new byte[SecretHash.BYTES]);
 
   /** The lowest credential number. 0 is reserved for "no credential". */
-  public static final int MIN_NUMBER = 1;
+  static final int MIN_NUMBER = 1;
 
-  public static final int MAX_NUMBER = Integer.MAX_VALUE - 1;
+  static final int MAX_NUMBER = Integer.MAX_VALUE - 1;
 
   /**
    * The active credentials: up to {@link CredentialStore#MAX_CREDENTIALS} each of API keys and
@@ -212,30 +211,30 @@ public final class CredentialTable
   }
 
   /** Returns the next free number, which exceeds {@link #MAX_NUMBER} if none is left. */
-  public int nextNumber() {
+  int nextNumber() {
     return nextNumber;
   }
 
-  public Optional<StoredCredential> find(SecretHash hash) {
+  Optional<StoredCredential> find(SecretHash hash) {
     return Optional.ofNullable(byHash.get(hash));
   }
 
   /** Returns whether this hash belongs to an admin credential that was explicitly revoked. */
-  public boolean isBarred(SecretHash hash) {
+  boolean isBarred(SecretHash hash) {
     return barred.values().stream().anyMatch(stored -> stored.hash().equals(hash));
   }
 
-  public @Nullable StoredCredential get(int number) {
+  @Nullable StoredCredential get(int number) {
     return byNumber.get(number);
   }
 
   /** Returns the active credentials, sorted by number. */
-  public List<StoredCredential> all() {
+  List<StoredCredential> all() {
     return List.copyOf(byNumber.values());
   }
 
   /** Returns the revoked credentials, sorted by number. */
-  public List<RevokedCredential> revoked() {
+  List<RevokedCredential> revoked() {
     return List.copyOf(revoked.values());
   }
 

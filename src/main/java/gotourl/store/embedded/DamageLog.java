@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts and reports damage found on disk. Thread-safe. */
-public final class DamageLog {
+final class DamageLog {
 
   private static final Logger LOG = System.getLogger(DamageLog.class.getName());
 
@@ -31,11 +31,11 @@ public final class DamageLog {
    * would hide the damage from the next startup. Compaction also stops assuming that missing frames
    * were deleted.
    */
-  public void markDamaged() {
+  void markDamaged() {
     isFound = true;
   }
 
-  public boolean isDamaged() {
+  boolean isDamaged() {
     return isFound;
   }
 
@@ -52,12 +52,12 @@ public final class DamageLog {
   }
 
   /** Returns the number of reads that hit a damaged frame. */
-  public long reads() {
+  long reads() {
     return reads.get();
   }
 
   /** Returns the number of damaged frames found by reads, up to {@link #MAX_REPORTED}. */
-  public int frames() {
+  int frames() {
     return reported.size();
   }
 }

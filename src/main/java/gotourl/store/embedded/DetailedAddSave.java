@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Adds an imported or tagged link. Its link and tag numbers are assigned on the save loop, so its
  * frame is encoded there too. {@link AddSave} is the fast path for all other links.
  */
-public final class DetailedAddSave extends NewLinkSave {
+final class DetailedAddSave extends NewLinkSave {
 
   /** Fields written by a newer version of Goto, which are copied unchanged. */
   private final byte[] unknown;
@@ -21,7 +21,7 @@ public final class DetailedAddSave extends NewLinkSave {
   /** The added link, with its tags resolved to tag numbers. */
   private @Nullable Link added;
 
-  public DetailedAddSave(
+  DetailedAddSave(
       LinkRecordWriter recordWriter,
       StoreTables tables,
       LinkKey key,

@@ -15,7 +15,7 @@ import java.util.Optional;
  * document deleted  time | revision | name
  * </pre>
  */
-public final class DocumentCodec {
+final class DocumentCodec {
 
   private static final int SET = 15;
   private static final int DELETE = 16;
@@ -36,7 +36,7 @@ public final class DocumentCodec {
   }
 
   /** Returns the maximum size of a payload whose name and body have this length together. */
-  public static int maxBytes(int chars) {
+  static int maxBytes(int chars) {
     return MAX_NUMBERS_BYTES + chars * MAX_UTF_8_BYTES;
   }
 

@@ -7,14 +7,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Writes document changes to the journal. Only the save loop may use this class. */
-public final class DocumentRecordWriter
-    extends TableRecordWriter<DocumentTable, JournalRecord.Document> {
+final class DocumentRecordWriter extends TableRecordWriter<DocumentTable, JournalRecord.Document> {
 
   DocumentRecordWriter(DocumentTable saved, Supplier<Instant> now) {
     super(saved, now);
   }
 
-  public DocumentStore.Outcome put(Batch batch, String name, String body) {
+  DocumentStore.Outcome put(Batch batch, String name, String body) {
     if (!DocumentStore.hasRoom(table().all(), name, body)) {
       return new DocumentStore.NoRoom();
     }
@@ -23,7 +22,7 @@ public final class DocumentRecordWriter
   }
 
   /** Writes the deletion twice and syncs it, so that a revoked share cannot come back. */
-  public DocumentStore.Outcome delete(Batch batch, String name) {
+  DocumentStore.Outcome delete(Batch batch, String name) {
     if (table().all().containsKey(name)) {
       batch.mustSync();
       append(batch, name, Optional.empty());

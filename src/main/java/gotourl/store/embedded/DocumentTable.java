@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * The table of documents, restored from the journal. One thread writes it (first recovery, then the
  * save loop), and any thread may read it.
  */
-public final class DocumentTable implements AuxiliaryTable<DocumentTable, JournalRecord.Document> {
+final class DocumentTable implements AuxiliaryTable<DocumentTable, JournalRecord.Document> {
 
   private final Map<String, JournalRecord.Document> records = new ConcurrentHashMap<>();
   private final NavigableMap<String, String> bodies = new ConcurrentSkipListMap<>();
@@ -41,11 +41,11 @@ public final class DocumentTable implements AuxiliaryTable<DocumentTable, Journa
   }
 
   /** Returns a live view of the bodies by name. */
-  public NavigableMap<String, String> all() {
+  NavigableMap<String, String> all() {
     return Collections.unmodifiableNavigableMap(bodies);
   }
 
-  public long nextRevision() {
+  long nextRevision() {
     return nextRevision;
   }
 

@@ -29,11 +29,11 @@ import java.util.Objects;
  * The flags and texts are the rows of {@link DomainOption}, in order. An unset text is empty, and
  * so is the name of the default domain.
  */
-public final class DomainCodec {
+final class DomainCodec {
 
-  public static final int SET = 13;
-  public static final int REMOVED = 14;
-  public static final int OPTIONS = 17;
+  static final int SET = 13;
+  static final int REMOVED = 14;
+  static final int OPTIONS = 17;
 
   /** The minimum size of a removal frame: checksum, length, kind, time and number. */
   static final int MIN_FRAME_BYTES = 4 + 1 + 1 + 1 + 1;
@@ -56,16 +56,16 @@ public final class DomainCodec {
     return kind == SET || kind == REMOVED || kind == OPTIONS;
   }
 
-  public static int maxBytes() {
+  static int maxBytes() {
     return Math.max(
         MAX_FIXED_BYTES + DomainName.MAX_CHARS + FALLBACKS.maxTextBytes(), maxOptionsBytes());
   }
 
-  public static int maxOptionsBytes() {
+  static int maxOptionsBytes() {
     return MAX_FIXED_BYTES + OTHER_OPTIONS.maxTextBytes();
   }
 
-  public static int maxBytes(String name, Fallbacks fallbacks) {
+  static int maxBytes(String name, Fallbacks fallbacks) {
     List<String> targets = FALLBACKS.textsOf(NamedDomain.BLANK.withFallbacks(fallbacks));
     return MAX_FIXED_BYTES + name.length() + targets.stream().mapToInt(String::length).sum();
   }

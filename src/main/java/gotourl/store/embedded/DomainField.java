@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
  *   tag 1 | length | number varint
  * </pre>
  */
-public final class DomainField {
+final class DomainField {
 
   static final int TAG = 1;
 
@@ -23,7 +23,7 @@ public final class DomainField {
   private DomainField() {}
 
   /** Prepends the field of this domain to a block of fields. */
-  public static byte[] before(int domain, byte[] fields) {
+  static byte[] before(int domain, byte[] fields) {
     if (domain == DomainKey.DEFAULT_NUMBER) {
       return fields;
     }

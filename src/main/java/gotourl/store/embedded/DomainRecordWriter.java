@@ -16,8 +16,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Writes domain changes to the journal. Only the save loop may use this class. */
-public final class DomainRecordWriter
-    extends TableRecordWriter<DomainTable, JournalRecord.OfDomain> {
+final class DomainRecordWriter extends TableRecordWriter<DomainTable, JournalRecord.OfDomain> {
 
   /** The domains that are being deleted and accept no new links. Thread-safe. */
   private final Set<Integer> closed = ConcurrentHashMap.newKeySet();
@@ -31,14 +30,14 @@ public final class DomainRecordWriter
         || (!closed.contains(domain) && domains().of(domain).isPresent());
   }
 
-  public Domains.CreateOutcome create(
+  Domains.CreateOutcome create(
       Batch batch, String name, boolean foldsCase, Fallbacks fallbacks, DomainOptions options) {
     DomainKey key = new DomainKey(table().nextNumber(), foldsCase);
     NamedDomain domain = new NamedDomain(key, name, fallbacks, options);
     return store(batch, DomainRules.create(domains(), domain));
   }
 
-  public Domains.Changed change(Batch batch, int number, UnaryOperator<NamedDomain> change) {
+  Domains.Changed change(Batch batch, int number, UnaryOperator<NamedDomain> change) {
     return store(batch, DomainRules.change(domains(), number, change));
   }
 
@@ -59,17 +58,17 @@ public final class DomainRecordWriter
   }
 
   /** Blocks new links on a domain. Returns false if the domain is missing or already blocked. */
-  public boolean close(int number) {
+  boolean close(int number) {
     return domains().of(number).isPresent() && closed.add(number);
   }
 
   /** Allows new links on a domain again. Thread-safe. */
-  public void reopen(int number) {
+  void reopen(int number) {
     closed.remove(number);
   }
 
   /** Deletes a domain. The domain must have no links, and {@link #close} must be called first. */
-  public Domains.Removed remove(Batch batch, int number) {
+  Domains.Removed remove(Batch batch, int number) {
     Optional<NamedDomain> found = domains().of(number);
     if (found.isEmpty()) {
       return new Domains.Missing();
@@ -79,7 +78,7 @@ public final class DomainRecordWriter
   }
 
   /** Prevents the reuse of domain numbers whose records the journal may have lost. */
-  public void useUpNumbers(Batch batch) {
+  void useUpNumbers(Batch batch) {
     int last = table().nextNumber() - 1;
     if (last > DomainKey.DEFAULT_NUMBER && domains().of(last).isEmpty()) {
       append(batch, new JournalRecord.DomainRemoved(last, now.get()));

@@ -13,9 +13,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * The table of domains, restored from the journal. One thread writes it (first recovery, then the
  * save loop), and any thread may read it.
  */
-public final class DomainTable implements AuxiliaryTable<DomainTable, JournalRecord.OfDomain> {
+final class DomainTable implements AuxiliaryTable<DomainTable, JournalRecord.OfDomain> {
 
-  public static final int MAX_NUMBER = Integer.MAX_VALUE - 1;
+  static final int MAX_NUMBER = Integer.MAX_VALUE - 1;
 
   private static final int FIRST_NUMBER = DomainKey.DEFAULT_NUMBER + 1;
 
@@ -34,7 +34,7 @@ public final class DomainTable implements AuxiliaryTable<DomainTable, JournalRec
   private volatile DomainList list = list();
 
   /** Sets the default domain, including whether its short codes are case-insensitive. */
-  public void ofDefault(DomainKey domain) {
+  void ofDefault(DomainKey domain) {
     ofDefault = domain;
     list = list();
   }
@@ -81,12 +81,12 @@ public final class DomainTable implements AuxiliaryTable<DomainTable, JournalRec
     return set == null ? domain : domain.withOptions(set.options());
   }
 
-  public DomainList current() {
+  DomainList current() {
     return list;
   }
 
   /** Returns the next free number, which exceeds {@link #MAX_NUMBER} if none is left. */
-  public int nextNumber() {
+  int nextNumber() {
     return nextNumber;
   }
 

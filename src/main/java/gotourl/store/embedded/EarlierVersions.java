@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Finds one earlier version for each of many links. Unlike {@link VersionHistory}, which handles
  * one link, it reads each segment once for all links. The results are unordered.
  */
-public final class EarlierVersions extends VersionSearch {
+final class EarlierVersions extends VersionSearch {
 
   /** The search state of one link whose requested version has not been found yet. */
   private static final class Chain {
@@ -50,8 +50,7 @@ public final class EarlierVersions extends VersionSearch {
 
   private boolean hasBegun;
 
-  public EarlierVersions(
-      LinkTable table, Segments segments, Disk disk, Map<LinkKey, Integer> versions) {
+  EarlierVersions(LinkTable table, Segments segments, Disk disk, Map<LinkKey, Integer> versions) {
     super(table, segments, disk);
     this.versions = Map.copyOf(versions);
   }

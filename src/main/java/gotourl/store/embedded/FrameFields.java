@@ -10,7 +10,7 @@ import java.util.Arrays;
  * Reads the parts of a {@link LinkFrame} that filters test. Unlike {@link LinkFrameCodec}, it does
  * not allocate, because a search tests millions of frames. Not thread-safe.
  */
-public final class FrameFields {
+final class FrameFields {
 
   /** A copy of the code with its length prefix, the fields with theirs, and the target. */
   private ByteBuffer in = ByteBuffer.allocate(0);
@@ -33,7 +33,7 @@ public final class FrameFields {
    *
    * @param payloadBytes the size of the payload that the frame was parsed from
    */
-  public boolean read(LinkFrame frame, int payloadBytes) {
+  boolean read(LinkFrame frame, int payloadBytes) {
     if (payloadBytes > in.capacity()) {
       in = ByteBuffer.allocate(2 * payloadBytes);
     }
@@ -88,11 +88,11 @@ public final class FrameFields {
     in.position(end);
   }
 
-  public boolean isTrashed() {
+  boolean isTrashed() {
     return (flags & LinkFrameCodec.TRASHED) != 0;
   }
 
-  public int author() {
+  int author() {
     return (int) author;
   }
 
@@ -101,7 +101,7 @@ public final class FrameFields {
    *
    * @param sorted the owners' texts in UTF-8, sorted by {@link Arrays#compare(byte[], byte[])}
    */
-  public boolean hasOwner(byte[][] sorted) {
+  boolean hasOwner(byte[][] sorted) {
     int low = 0;
     int high = sorted.length - 1;
     while (low <= high) {
@@ -120,7 +120,7 @@ public final class FrameFields {
   }
 
   /** Returns how many of these sorted tag numbers the link has. */
-  public int countTags(int[] sorted) {
+  int countTags(int[] sorted) {
     int count = 0;
     in.position(tagsAt);
     while (in.position() < tagsEnd) {
@@ -131,7 +131,7 @@ public final class FrameFields {
     return count;
   }
 
-  public boolean hasAsciiCode() {
+  boolean hasAsciiCode() {
     for (int i = 1; i < codeEnd; i++) {
       if (in.get(i) < 0) {
         return false;
@@ -141,7 +141,7 @@ public final class FrameFields {
   }
 
   /** Returns whether the code starts with this lowercase ASCII text, ignoring case. */
-  public boolean codeStartsWith(byte[] text) {
+  boolean codeStartsWith(byte[] text) {
     return 1 + text.length <= codeEnd && isAt(1, text);
   }
 
@@ -149,7 +149,7 @@ public final class FrameFields {
    * Returns whether the code, target, title or note contains this lowercase ASCII text, ignoring
    * the case of ASCII letters.
    */
-  public boolean contains(byte[] text) {
+  boolean contains(byte[] text) {
     return contains(targetAt, in.limit(), text)
         || contains(titleAt, titleEnd, text)
         || contains(1, codeEnd, text)

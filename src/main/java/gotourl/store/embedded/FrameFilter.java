@@ -18,14 +18,14 @@ import java.util.Set;
  * A search filter that is evaluated on a frame, without decoding the link. Times are in Unix
  * milliseconds.
  */
-public final class FrameFilter {
+final class FrameFilter {
 
   private static final FrameCondition[] NO_CONDITIONS = {};
 
   static final FrameFilter ALL =
       new FrameFilter(Long.MIN_VALUE, Long.MAX_VALUE, false, false, NO_CONDITIONS);
 
-  public static final FrameFilter NONE =
+  static final FrameFilter NONE =
       new FrameFilter(Long.MAX_VALUE, Long.MIN_VALUE, false, false, NO_CONDITIONS);
 
   /** The earliest creation time, inclusive. */
@@ -58,7 +58,7 @@ public final class FrameFilter {
     this.conditions = conditions;
   }
 
-  public static FrameFilter of(LinkFilter filter, TagTable table) {
+  static FrameFilter of(LinkFilter filter, TagTable table) {
     if (filter.owners().filter(Set::isEmpty).isPresent()) {
       return NONE;
     }
@@ -115,7 +115,7 @@ public final class FrameFilter {
   }
 
   /** Returns a filter that accepts links with at least one of these tag numbers. */
-  public static FrameFilter ofAnyTag(Set<Integer> numbers) {
+  static FrameFilter ofAnyTag(Set<Integer> numbers) {
     FrameCondition[] tagged = {FrameCondition.hasTags(numbers, 1)};
     return numbers.isEmpty()
         ? NONE
@@ -126,7 +126,7 @@ public final class FrameFilter {
    * Returns this filter, limited to links created at or after {@code from} and before {@code
    * until}.
    */
-  public FrameFilter createdBetween(long from, long until) {
+  FrameFilter createdBetween(long from, long until) {
     return new FrameFilter(
         Math.max(createdFrom, from),
         Math.min(createdUntil, until),
@@ -148,11 +148,11 @@ public final class FrameFilter {
   }
 
   /** Returns whether the filter is expected to exclude few links or none. */
-  public boolean isBroad() {
+  boolean isBroad() {
     return !isSelective && !hasTimeLimit();
   }
 
-  public boolean isNever() {
+  boolean isNever() {
     return createdFrom >= createdUntil;
   }
 
@@ -165,7 +165,7 @@ public final class FrameFilter {
   }
 
   /** Returns whether any link that was created in this period, including both ends, may match. */
-  public boolean overlaps(long oldestMillis, long newestMillis) {
+  boolean overlaps(long oldestMillis, long newestMillis) {
     return !isNever() && newestMillis >= createdFrom && oldestMillis < createdUntil;
   }
 
@@ -193,7 +193,7 @@ public final class FrameFilter {
   }
 
   /** Returns whether a link may match, given its frame's stored kind and its creation time. */
-  public boolean mayPass(int kind, long createdMillis) {
+  boolean mayPass(int kind, long createdMillis) {
     return mayPass(kind) && createdMillis >= createdFrom && createdMillis < createdUntil;
   }
 }

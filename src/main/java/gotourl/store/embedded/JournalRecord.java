@@ -15,7 +15,7 @@ import java.util.Optional;
  * safe as components.
  */
 @SuppressWarnings("ArrayRecordComponent")
-public sealed interface JournalRecord {
+sealed interface JournalRecord {
 
   /**
    * The identity of a store, which is its first frame.
@@ -37,7 +37,7 @@ public sealed interface JournalRecord {
    */
   record Put(Link link, long previousSegment, byte[] unknownFields) implements JournalRecord {
 
-    public LinkFrameCodec fields() {
+    LinkFrameCodec fields() {
       return LinkFrameCodec.of(link.content(), unknownFields);
     }
   }

@@ -4,7 +4,7 @@ import gotourl.owner.Owner;
 import java.util.List;
 
 /** A change that is applied to the {@link StoreTables} after a frame has been saved. */
-public sealed interface LinkChange {
+sealed interface LinkChange {
 
   /** A link has a new version: its newest frame was at {@code from} and is now at {@code to}. */
   record Replaced(long hash, long number, long from, long to, Owner owner) implements LinkChange {}

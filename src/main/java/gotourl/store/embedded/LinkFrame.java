@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  * Parses the frame of a link in place, without allocating, because lookups and recovery read
  * millions of them. See {@link RecordCodec} for the layout. Not thread-safe.
  */
-public final class LinkFrame implements Varint.Source<RuntimeException> {
+final class LinkFrame implements Varint.Source<RuntimeException> {
 
   /**
    * The value of {@link #previousSegment()} if no earlier version of the link is known to be on
    * disk.
    */
-  public static final long NO_SEGMENT = 0;
+  static final long NO_SEGMENT = 0;
 
   private static final byte[] NOTHING = {};
 
@@ -61,7 +61,7 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
   private int fieldsBytes;
   private int domain;
 
-  public static boolean isLink(int kind) {
+  static boolean isLink(int kind) {
     int plain = kind & ~RecordCodec.HAS_FIELDS;
     return plain >= RecordCodec.ADD && plain <= RecordCodec.REMOVE;
   }
@@ -70,8 +70,7 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
    * Reads only the link's creation time in Unix milliseconds, from the payload between {@code from}
    * and {@code to}. The frame must not be a tombstone.
    */
-  public long createdMillis(
-      SegmentHeader segment, int frameKind, ByteBuffer buffer, int from, int to) {
+  long createdMillis(SegmentHeader segment, int frameKind, ByteBuffer buffer, int from, int to) {
     load(buffer, from, Math.min(to - from, MAX_TIMES_BYTES));
     long changed = segment.epochMillis() + Varint.fromZigzag(Varint.read(this));
     if ((frameKind & ~RecordCodec.HAS_FIELDS) == RecordCodec.ADD) {
@@ -84,7 +83,7 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
   }
 
   /** Reads only the link number of a frame for which {@link #isLink} is true. */
-  public long number(SegmentHeader segment, int frameKind, ByteBuffer payload) {
+  long number(SegmentHeader segment, int frameKind, ByteBuffer payload) {
     load(payload, payload.position(), Math.min(payload.remaining(), MAX_NUMBER_BYTES));
     Varint.fromZigzag(Varint.read(this)); // Skip the change time.
     return segment.base()
@@ -93,7 +92,7 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
             : Varint.fromZigzag(Varint.read(this)));
   }
 
-  public LinkFrame of(FrameReader frame) {
+  LinkFrame of(FrameReader frame) {
     return of(frame.segment(), frame.kind(), frame.bytes(), frame.payloadAt(), frame.payloadEnd());
   }
 
@@ -102,7 +101,7 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
    *
    * @throws MalformedRecordException if the payload is invalid
    */
-  public LinkFrame of(SegmentHeader segment, int frameKind, ByteBuffer payload) {
+  LinkFrame of(SegmentHeader segment, int frameKind, ByteBuffer payload) {
     load(payload, payload.position(), payload.remaining());
     return of(segment, frameKind, bytes, at, end);
   }
@@ -118,7 +117,7 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
   }
 
   /** Parses a payload in place. The caller must not modify the buffer while the frame is in use. */
-  public LinkFrame of(SegmentHeader segment, int frameKind, byte[] buffer, int from, int to) {
+  LinkFrame of(SegmentHeader segment, int frameKind, byte[] buffer, int from, int to) {
     kindAndFields = frameKind;
     kind = frameKind & ~RecordCodec.HAS_FIELDS;
     bytes = buffer;
@@ -171,17 +170,17 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
     return new MalformedRecordException("the payload is truncated");
   }
 
-  public boolean isTombstone() {
+  boolean isTombstone() {
     return kind == RecordCodec.REMOVE;
   }
 
   /** Returns whether this is an ADD frame, which always holds version 1 of a link. */
-  public boolean isAdd() {
+  boolean isAdd() {
     return kind == RecordCodec.ADD;
   }
 
   /** Returns the frame kind as stored, including the {@link RecordCodec#HAS_FIELDS} bit. */
-  public int frameKind() {
+  int frameKind() {
     return kindAndFields;
   }
 
@@ -191,29 +190,29 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
     out.put(bytes, from, end - from);
   }
 
-  public long number() {
+  long number() {
     return number;
   }
 
-  public int version() {
+  int version() {
     return version;
   }
 
-  public long changedMillis() {
+  long changedMillis() {
     return changedMillis;
   }
 
-  public long createdMillis() {
+  long createdMillis() {
     return createdMillis;
   }
 
   /** Returns the number of the segment with the previous version, or {@link #NO_SEGMENT}. */
-  public long previousSegment() {
+  long previousSegment() {
     return previousSegment;
   }
 
   /** Returns whether the frame has this domain, and the code in the first {@code count} bytes. */
-  public boolean hasKey(int wantedDomain, byte[] code, int count) {
+  boolean hasKey(int wantedDomain, byte[] code, int count) {
     if (domain != wantedDomain || count != codeBytes) {
       return false;
     }
@@ -225,41 +224,41 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
     return true;
   }
 
-  public long hash(LinkKeyHash hash) {
+  long hash(LinkKeyHash hash) {
     return hash.of(domain, bytes, codeAt, codeBytes);
   }
 
-  public byte[] code() {
+  byte[] code() {
     return copy(codeAt, codeBytes);
   }
 
-  public int domain() {
+  int domain() {
     return domain;
   }
 
-  public LinkKey key() {
+  LinkKey key() {
     // A stored code is already normalized, so the domain's case sensitivity is irrelevant.
     return LinkKey.ofStored(
         new DomainKey(domain, false), new String(code(), StandardCharsets.UTF_8));
   }
 
-  public int fieldsBytes() {
+  int fieldsBytes() {
     return fieldsBytes;
   }
 
   /** Reads only the tag numbers. A trashed link has none, as it is excluded from tag counts. */
-  public int[] countedTags() {
+  int[] countedTags() {
     return TagField.countedIn(bytes, fieldsAt, fieldsBytes);
   }
 
   /** Checks for imported visits or previous codes without decoding the whole link. */
-  public boolean hasEarlierVisits() {
+  boolean hasEarlierVisits() {
     return hasField(
         tag -> tag == LinkFrameCodec.IMPORTED_VISITS || tag == LinkFrameCodec.PREVIOUS_CODES);
   }
 
   /** Returns whether no field can affect redirects, without decoding the fields. */
-  public boolean hasOnlyMetadata() {
+  boolean hasOnlyMetadata() {
     try {
       return !hasField(tag -> !LinkFrameCodec.isMetadata(tag));
     } catch (MalformedRecordException e) {
@@ -283,21 +282,21 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
     }
   }
 
-  public LinkFrameCodec fields() {
+  LinkFrameCodec fields() {
     return LinkFrameCodec.read(bytes, fieldsAt, fieldsBytes);
   }
 
-  public String target() {
+  String target() {
     return new String(bytes, at, end - at, StandardCharsets.ISO_8859_1);
   }
 
-  public Link link(LinkKey key, TagTable tags) {
+  Link link(LinkKey key, TagTable tags) {
     LinkFrameCodec fields = fields();
     return link(key, fields.settings(), fields.metadata(tags), fields.author());
   }
 
   /** Returns the link without any of its optional fields. */
-  public Link bareLink(LinkKey key) {
+  Link bareLink(LinkKey key) {
     return link(key, LinkSettings.NONE, LinkMetadata.EMPTY, LinkContent.NO_AUTHOR);
   }
 
@@ -309,7 +308,7 @@ public final class LinkFrame implements Varint.Source<RuntimeException> {
   }
 
   /** Like {@link #link}, but returns null if the frame requires a newer version of Goto. */
-  public @Nullable Link linkIfUnderstood(LinkKey key, TagTable tags) {
+  @Nullable Link linkIfUnderstood(LinkKey key, TagTable tags) {
     try {
       return link(key, tags);
     } catch (NewerVersionException e) {

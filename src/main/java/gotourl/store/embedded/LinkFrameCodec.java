@@ -38,12 +38,12 @@ import java.util.zip.CRC32C;
  * @param unknown the raw bytes of the fields that this version does not recognize
  */
 @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
-public record LinkFrameCodec(
+record LinkFrameCodec(
     LinkSettings settings, LinkMetadata metadata, int author, int[] tags, byte[] unknown) {
 
-  public static final byte[] NO_BYTES = {};
+  static final byte[] NO_BYTES = {};
 
-  public static final LinkFrameCodec NONE =
+  static final LinkFrameCodec NONE =
       new LinkFrameCodec(
           LinkSettings.NONE,
           LinkMetadata.EMPTY,
@@ -130,7 +130,7 @@ public record LinkFrameCodec(
   private static final int MAX_UTF_8_BYTES = 3;
 
   /** Returns the fields for a link's content, whose tags must already have numbers. */
-  public static LinkFrameCodec of(LinkContent content, byte[] unknown) {
+  static LinkFrameCodec of(LinkContent content, byte[] unknown) {
     int[] tags = NumberedTags.numbersOf(content.metadata().tags());
     return new LinkFrameCodec(
         content.settings(), content.metadata(), content.author(), tags, unknown);
@@ -168,7 +168,7 @@ public record LinkFrameCodec(
   }
 
   /** Returns an upper bound for the length of {@link #write}'s result. */
-  public int maxBytes() {
+  int maxBytes() {
     return isEmpty() ? 0 : maxBytesWithoutRules() + rules().length;
   }
 
@@ -213,7 +213,7 @@ public record LinkFrameCodec(
     return settings.rules().mustBeWithheld() ? afterEnabled(rules) : rules;
   }
 
-  public byte[] write() {
+  byte[] write() {
     if (isEmpty()) {
       return NO_BYTES;
     }
@@ -359,7 +359,7 @@ public record LinkFrameCodec(
   /**
    * Returns the unknown fields to copy to a renumbered link (no idempotency key or visit count).
    */
-  public static byte[] ofNewerVersions(byte[] unknown) {
+  static byte[] ofNewerVersions(byte[] unknown) {
     return without(Set.of(RetryField.TAG, VisitsField.TAG), unknown);
   }
 

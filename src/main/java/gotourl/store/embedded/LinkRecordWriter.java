@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The current batch's changes are not in the table until they are durable. They are tracked in
  * {@link #unsaved}, so that later saves in the same batch can see them.
  */
-public final class LinkRecordWriter {
+final class LinkRecordWriter {
 
   /** The maximum payload size, enough for the longest target, code and fields. */
   private static final int MAX_PAYLOAD_BYTES = 1 << 17;
@@ -62,7 +62,7 @@ public final class LinkRecordWriter {
   private final DocumentRecordWriter documents;
   private final UserRecordWriter users;
 
-  public LinkRecordWriter(StoreTables tables, InstantSource clock, RandomGenerator random) {
+  LinkRecordWriter(StoreTables tables, InstantSource clock, RandomGenerator random) {
     this.tables = tables;
     this.links = tables.links();
     this.clock = clock;
@@ -75,7 +75,7 @@ public final class LinkRecordWriter {
     this.users = new UserRecordWriter(tables.auxiliary().users(), this::now);
   }
 
-  public void forget() {
+  void forget() {
     unsaved.clear();
     sequences.forget();
     credentials.forget();
@@ -91,31 +91,31 @@ public final class LinkRecordWriter {
     now = null;
   }
 
-  public SequenceRecordWriter sequences() {
+  SequenceRecordWriter sequences() {
     return sequences;
   }
 
-  public CredentialRecordWriter credentials() {
+  CredentialRecordWriter credentials() {
     return credentials;
   }
 
-  public VisitRecordWriter visits() {
+  VisitRecordWriter visits() {
     return visits;
   }
 
-  public UserRecordWriter users() {
+  UserRecordWriter users() {
     return users;
   }
 
-  public DocumentRecordWriter documents() {
+  DocumentRecordWriter documents() {
     return documents;
   }
 
-  public TagRecordWriter tags() {
+  TagRecordWriter tags() {
     return tags;
   }
 
-  public DomainRecordWriter domains() {
+  DomainRecordWriter domains() {
     return domains;
   }
 

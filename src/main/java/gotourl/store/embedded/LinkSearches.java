@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Chooses the search for a listing or a link's history, and runs it on the {@link ScanLoop}. */
-public final class LinkSearches {
+final class LinkSearches {
 
   private final LinkTable links;
   private final Segments segments;
@@ -25,7 +25,7 @@ public final class LinkSearches {
   private final Supplier<LinkSource> sources;
   private final ScanLoop scanLoop;
 
-  public LinkSearches(LinkTable links, Segments segments, Disk disk) {
+  LinkSearches(LinkTable links, Segments segments, Disk disk) {
     this.links = links;
     this.segments = segments;
     this.disk = disk;
@@ -34,11 +34,11 @@ public final class LinkSearches {
     this.scanLoop = new ScanLoop(sources, System::nanoTime);
   }
 
-  public ScanLoop loop() {
+  ScanLoop loop() {
     return scanLoop;
   }
 
-  public PendingPage list(ListRequest listing) {
+  PendingPage list(ListRequest listing) {
     if (listing.isCount()) {
       return count(listing.filter());
     }
@@ -60,19 +60,19 @@ public final class LinkSearches {
         : scanLoop.submit(countSearch(filter, System::nanoTime));
   }
 
-  public Search countSearch(LinkFilter filter, LongSupplier nanos) {
+  Search countSearch(LinkFilter filter, LongSupplier nanos) {
     return new CountScan(sources.get(), links.summaries(), filter, nanos);
   }
 
-  public Search createdSearch(ListRequest listing, LongSupplier nanos) {
+  Search createdSearch(ListRequest listing, LongSupplier nanos) {
     return new CreatedScan(sources.get(), links.summaries(), listing, nanos);
   }
 
-  public Search historySearch(LinkKey key) {
+  Search historySearch(LinkKey key) {
     return new VersionHistory(links, segments, disk, key);
   }
 
-  public Search earlierSearch(Map<LinkKey, Integer> versions) {
+  Search earlierSearch(Map<LinkKey, Integer> versions) {
     return new EarlierVersions(links, segments, disk, versions);
   }
 }

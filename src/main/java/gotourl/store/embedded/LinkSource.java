@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * decoded links. One scan thread may use it concurrently with the writer, and may or may not see
  * concurrent changes.
  */
-public interface LinkSource {
+interface LinkSource {
 
   /** The position reported for a link number that has no link. No frame begins at offset 0. */
   long NOWHERE = 0;

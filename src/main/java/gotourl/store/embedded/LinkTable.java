@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  * stay in the journal. Written by one thread (first recovery, then the save loop). Any thread may
  * call {@link #find} and {@link #size}.
  */
-public final class LinkTable {
+final class LinkTable {
 
   /**
    * The maximum number of links per segment, which limits the numbers that can be lost to damage.
    */
-  public static final long MAX_NUMBERS_PER_SEGMENT = 1L << 22;
+  static final long MAX_NUMBERS_PER_SEGMENT = 1L << 22;
 
   private final Segments segments;
   private final LinkKeyHash hash;
@@ -93,24 +93,24 @@ public final class LinkTable {
   }
 
   /** Returns whether no damage was found and every frame was understood. Thread-safe. */
-  public boolean isIntact() {
+  boolean isIntact() {
     return inDoubt.isEmpty() && !damage.isDamaged() && newer.isEmpty();
   }
 
-  public NewerFrames newer() {
+  NewerFrames newer() {
     return newer;
   }
 
-  public DamageLog damage() {
+  DamageLog damage() {
     return damage;
   }
 
-  public LostLinks lost() {
+  LostLinks lost() {
     return lost;
   }
 
   /** Writes the indexes to a checkpoint, and returns the highest link number + 1. Thread-safe. */
-  public long write(CheckpointWriter writer) throws IOException {
+  long write(CheckpointWriter writer) throws IOException {
     writer.shards(index);
     // Recovery relies on a link's entry in the number index being at least as new as its entry in
     // the key index. So the number index is written last here, and updated first by every change.
@@ -121,7 +121,7 @@ public final class LinkTable {
   }
 
   /** Describes these segments for a checkpoint. Thread-safe. */
-  public List<CheckpointMap.Segment> remember(List<ReplayStart.KnownSegment> readable) {
+  List<CheckpointMap.Segment> remember(List<ReplayStart.KnownSegment> readable) {
     return readable.stream()
         .map(each -> new CheckpointMap.Segment(each, superseded.of(each.ordinal())))
         .toList();
@@ -155,12 +155,12 @@ public final class LinkTable {
     return new TableRecovery(tables, index, numbers, inDoubt, purging, segments);
   }
 
-  public HashedKey hashed(LinkKey key) {
+  HashedKey hashed(LinkKey key) {
     return hash.of(key);
   }
 
   /** The result of looking up a short code: a link, no link, or an unreadable link. */
-  public sealed interface Holder {
+  sealed interface Holder {
     /**
      * A link and the position of its newest frame. The link is served unless a later change to it
      * may have been lost to journal damage.
@@ -183,14 +183,14 @@ public final class LinkTable {
    * Adds a new link, given the hash of its short code. The code must not be in use. Adding a link
    * is by far the most frequent change.
    */
-  public void add(long key, long number, long position) {
+  void add(long key, long number, long position) {
     numbers.put(number, NumberEntry.of(position, false, 0));
     index.add(key, position);
     raiseNextNumber(number + 1);
   }
 
   /** Indexes the owner of a link's newest version. Only the writer may call this. */
-  public void setOwner(long number, Owner owner) {
+  void setOwner(long number, Owner owner) {
     owners.put(number, owner);
   }
 
@@ -224,15 +224,15 @@ public final class LinkTable {
   }
 
   /** Creates a reader of links by number, for one thread. */
-  public NumberedLinks byNumber() {
+  NumberedLinks byNumber() {
     return new NumberedLinks(this, numbers, segments);
   }
 
-  public BlockSummaries summaries() {
+  BlockSummaries summaries() {
     return summaries;
   }
 
-  public TagTable tags() {
+  TagTable tags() {
     return tags;
   }
 
@@ -250,7 +250,7 @@ public final class LinkTable {
   }
 
   /** Returns an upper bound for the number of obsolete bytes in each segment. */
-  public SupersededBytes superseded() {
+  SupersededBytes superseded() {
     return superseded;
   }
 
@@ -260,7 +260,7 @@ public final class LinkTable {
    *
    * @param key the hash of the link's key
    */
-  public void relocate(long number, long key, long from, long to) {
+  void relocate(long number, long key, long from, long to) {
     long entry = numbers.get(number);
     if (entry == NumberEntry.NONE || NumberEntry.position(entry) != from) {
       supersede(to);
@@ -275,17 +275,17 @@ public final class LinkTable {
   }
 
   /** Records that one earlier version of this link was deleted from disk. */
-  public void dropOlder(long number) {
+  void dropOlder(long number) {
     numbers.put(number, NumberEntry.withOneFewerOlder(numbers.get(number)));
   }
 
   /** Records that a search of all segments found no earlier version of this link on disk. */
-  public void dropAllOlder(long number) {
+  void dropAllOlder(long number) {
     numbers.put(number, NumberEntry.withoutOlder(numbers.get(number)));
   }
 
   /** Records that the tombstone of this link was deleted from disk. */
-  public void forget(long number, long tombstone) {
+  void forget(long number, long tombstone) {
     long entry = numbers.get(number);
     if (NumberEntry.position(entry) == tombstone && NumberEntry.isRemoved(entry)) {
       numbers.put(number, NumberEntry.NONE);
@@ -293,12 +293,12 @@ public final class LinkTable {
     }
   }
 
-  public long entry(long number) {
+  long entry(long number) {
     return numbers.get(number);
   }
 
   /** Returns the purged link numbers that may still have frames on disk. Thread-safe. */
-  public Set<Long> purging() {
+  Set<Long> purging() {
     return purging;
   }
 
@@ -306,16 +306,16 @@ public final class LinkTable {
    * Returns the purged link numbers whose clicks have not been deleted yet. Compaction keeps their
    * tombstones, so that the deletion resumes after a restart. Thread-safe.
    */
-  public Set<Long> purgedWithClicks() {
+  Set<Long> purgedWithClicks() {
     return purgedWithClicks;
   }
 
   /** Creates a lookup for one thread. */
-  public Lookup lookup() {
+  Lookup lookup() {
     return new Lookup(index, segments);
   }
 
-  public LinkKeyHash keyHash() {
+  LinkKeyHash keyHash() {
     return hash;
   }
 
@@ -324,29 +324,29 @@ public final class LinkTable {
   }
 
   /** Returns true if no existing or lost link has this hash. Only the writer may call this. */
-  public boolean isFree(long key) {
+  boolean isFree(long key) {
     return index.hasNone(key) && !lost.has(key);
   }
 
   /** Prefetches the memory that a lookup of this key will read. Only the writer may call this. */
-  public void touch(long key) {
+  void touch(long key) {
     index.touch(key);
   }
 
-  public void raiseNextNumber(long atLeast) {
+  void raiseNextNumber(long atLeast) {
     if (atLeast > nextNumber) {
       nextNumber = atLeast;
     }
   }
 
-  public long takeNumber() {
+  long takeNumber() {
     long number = nextNumber;
     nextNumber = number + 1;
     return number;
   }
 
   /** Returns the links that are not served because an edit or deletion may have been lost. */
-  public List<Link> inDoubt() {
+  List<Link> inDoubt() {
     NumberedLinks links = byNumber();
     return inDoubt.stream()
         .sorted()
@@ -355,13 +355,13 @@ public final class LinkTable {
         .toList();
   }
 
-  public @Nullable Link find(LinkKey key) {
+  @Nullable Link find(LinkKey key) {
     LinkFrame frame = servedFrame(key);
     return frame == null ? null : frame.linkIfUnderstood(key, tags);
   }
 
   /** Returns the link with this number, or null if it is not being served. Thread-safe. */
-  public @Nullable Link find(long number) {
+  @Nullable Link find(long number) {
     NumberedLinks links =
         Objects.requireNonNullElseGet(spareReader.getAndSet(null), this::byNumber);
     Link link = links.link(number);
@@ -370,7 +370,7 @@ public final class LinkTable {
   }
 
   /** Like {@link #find(LinkKey)}, but omits the metadata and author of a link without settings. */
-  public @Nullable Link findToRedirect(LinkKey key) {
+  @Nullable Link findToRedirect(LinkKey key) {
     LinkFrame frame = servedFrame(key);
     if (frame == null) {
       return null;
@@ -379,7 +379,7 @@ public final class LinkTable {
   }
 
   /** Implements {@link gotourl.link.LinkStore#prefetch}. Thread-safe. */
-  public void prefetch(CodeBatch codes) {
+  void prefetch(CodeBatch codes) {
     lookups.get().prefetch(codes, hash);
   }
 
@@ -395,29 +395,29 @@ public final class LinkTable {
   }
 
   /** Returns the reason why {@link #find} does not return an existing link. Thread-safe. */
-  public Optional<Holder.Unreadable> hidden(LinkKey key) {
+  Optional<Holder.Unreadable> hidden(LinkKey key) {
     return holder(lookups.get(), hash.of(key)) instanceof Holder.Unreadable unreadable
         ? Optional.of(unreadable)
         : Optional.empty();
   }
 
   /** Returns whether an edit or deletion of this link may have been lost to damage. Thread-safe. */
-  public boolean isInDoubt(long number) {
+  boolean isInDoubt(long number) {
     return !inDoubt.isEmpty() && inDoubt.contains(number);
   }
 
   /** Returns the number of links whose latest change may have been lost to damage. Thread-safe. */
-  public int countInDoubt() {
+  int countInDoubt() {
     return inDoubt.size();
   }
 
   /** Returns the off-heap size of the key index. Thread-safe. */
-  public long keyIndexBytes() {
+  long keyIndexBytes() {
     return index.bytes();
   }
 
   /** Returns the off-heap size of the number index. Thread-safe. */
-  public long numberIndexBytes() {
+  long numberIndexBytes() {
     return numbers.bytes();
   }
 
@@ -425,7 +425,7 @@ public final class LinkTable {
    * Returns the link that has this short code, if any, even if that link is not served. Only the
    * writer thread may call this method.
    */
-  public Holder holder(HashedKey key) {
+  Holder holder(HashedKey key) {
     Holder holder = holder(own, key);
     if (own.isDamaged()) {
       damage.report(own.damagedPosition());
@@ -443,7 +443,7 @@ public final class LinkTable {
         : Holder.Nobody.NOBODY;
   }
 
-  public long segmentNumber(long position) {
+  long segmentNumber(long position) {
     SegmentHeader header = segments.header(position);
     return header == null ? LinkFrame.NO_SEGMENT : header.number();
   }
@@ -451,14 +451,14 @@ public final class LinkTable {
   /**
    * Returns the frame's fields that this version does not decode. Only the writer may call this.
    */
-  public byte[] unknownFields(long position) {
+  byte[] unknownFields(long position) {
     return reader.read(position)
         ? new LinkFrame().of(reader).fields().unknown()
         : LinkFrameCodec.NO_BYTES;
   }
 
   /** Returns the size of the fields in the link's newest version. Thread-safe. */
-  public int fieldsBytes(HashedKey key) {
+  int fieldsBytes(HashedKey key) {
     Lookup lookup = lookups.get();
     return lookup.find(key) ? lookup.frame().fieldsBytes() : 0;
   }
@@ -470,15 +470,15 @@ public final class LinkTable {
    * @param raw the frame reader, which several pages may share as long as they do not read
    *     concurrently
    */
-  public LinkSource source(RawFrameReader raw) {
+  LinkSource source(RawFrameReader raw) {
     return new SearchedLinks(numbers, owners, byNumber(), raw);
   }
 
-  public long size() {
+  long size() {
     return index.size() - inDoubt.size() - newer.links();
   }
 
-  public long nextNumber() {
+  long nextNumber() {
     return nextNumber;
   }
 }

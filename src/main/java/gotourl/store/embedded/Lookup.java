@@ -16,7 +16,7 @@ import java.lang.System.Logger.Level;
  *
  * <p>After {@link #find} has returned true, {@link #frame} holds that frame until the next call.
  */
-public final class Lookup implements LinkKeyIndex.Candidate {
+final class Lookup implements LinkKeyIndex.Candidate {
 
   private static final Logger LOG = System.getLogger(Lookup.class.getName());
 
@@ -45,7 +45,7 @@ public final class Lookup implements LinkKeyIndex.Candidate {
   /**
    * Finds the newest frame of a short code. Returns false if there is none or it cannot be read.
    */
-  public boolean find(HashedKey key) {
+  boolean find(HashedKey key) {
     domain = key.key().domain();
     code = key.code();
     codeBytes = code.length;
@@ -126,7 +126,7 @@ public final class Lookup implements LinkKeyIndex.Candidate {
     return position;
   }
 
-  public LinkFrame frame() {
+  LinkFrame frame() {
     return frame;
   }
 }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * numbers, and their content is guessed from the damaged bytes. Their codes stay reserved while the
  * damage exists. Recovery writes this data, and any thread may then read it.
  */
-public final class LostLinks {
+final class LostLinks {
 
   /**
    * The apparent content of a damaged frame.
@@ -110,14 +110,14 @@ public final class LostLinks {
     return List.copyOf(suspects.values());
   }
 
-  public long count() {
+  long count() {
     return count;
   }
 
   /**
    * Returns whether this lost link's content is known for certain and no other link has its code.
    */
-  public boolean isKnown(long number) {
+  boolean isKnown(long number) {
     Suspect suspect = suspects.get(number);
     return suspect != null && suspect.isCertain() && suspect.equals(byHash.get(suspect.hash()));
   }
@@ -128,7 +128,7 @@ public final class LostLinks {
   }
 
   /** Returns whether the lost link with this hash had this target. If so, it may be recreated. */
-  public boolean hadTarget(long hash, String target) {
+  boolean hadTarget(long hash, String target) {
     Suspect suspect = byHash.get(hash);
     return suspect != null && suspect.target().equals(target);
   }

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Runs background tasks on one low-priority thread, so that they never delay a request or a save.
  * The thread repeatedly calls {@link #maintainOnce}, which runs one round of all tasks.
  */
-public final class Maintenance {
+final class Maintenance {
 
-  public interface Task {
+  interface Task {
     /**
      * Performs any pending work. It must return quickly, because closing the store waits for it.
      *
@@ -47,11 +47,11 @@ public final class Maintenance {
   /** The last failure of each task, so that it is logged once rather than in every round. */
   private final Map<Task, String> failing = new ConcurrentHashMap<>();
 
-  public Maintenance(List<Task> tasks) {
+  Maintenance(List<Task> tasks) {
     this.tasks = List.copyOf(tasks);
   }
 
-  public void start(String name) {
+  void start(String name) {
     loop.start(new Thread(this::run, name));
   }
 
@@ -70,7 +70,7 @@ public final class Maintenance {
    * Pauses a long-running task in proportion to the time it has worked. Returns false if the task
    * must return now, because the store is closing or there is no maintenance thread.
    */
-  public boolean rest(long workedNanos) {
+  boolean rest(long workedNanos) {
     if (!loop.isStarted()) {
       return false;
     }
@@ -83,7 +83,7 @@ public final class Maintenance {
     }
   }
 
-  public void maintainOnce() {
+  void maintainOnce() {
     for (Task task : tasks) {
       try {
         task.perform();
@@ -99,7 +99,7 @@ public final class Maintenance {
   }
 
   /** Returns the error if the task failed in its last round. Thread-safe. */
-  public Optional<String> failure(Task task) {
+  Optional<String> failure(Task task) {
     return Optional.ofNullable(failing.get(task));
   }
 
@@ -109,7 +109,7 @@ public final class Maintenance {
   }
 
   /** Stops the maintenance thread, if there is one, after the current round. */
-  public void close() {
+  void close() {
     closing.countDown();
     loop.close();
   }

@@ -1,7 +1,7 @@
 package gotourl.store.embedded;
 
 /** Whether a link passes a filter, as far as its frame shows. */
-public enum Match {
+enum Match {
   NO,
   /** Only the decoded link can tell. */
   MAYBE,

@@ -34,7 +34,7 @@ import java.util.Optional;
  * <p>If a crash interrupts the write, both the old code and the new code redirect, and the change
  * can be retried.
  */
-public final class MoveSave extends StoreSave<Moved> {
+final class MoveSave extends StoreSave<Moved> {
 
   /**
    * The maximum size of the frames for a link (128 KiB) and its previous codes (9 KB each, since a
@@ -50,7 +50,7 @@ public final class MoveSave extends StoreSave<Moved> {
   private final boolean redirectsOldCode;
   private final List<StoreSave<?>> parts = new ArrayList<>();
 
-  public MoveSave(
+  MoveSave(
       LinkRecordWriter recordWriter,
       StoreTables tables,
       HashedKey from,

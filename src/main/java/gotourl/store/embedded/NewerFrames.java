@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
  * Counts frames that were written by a newer version of Goto and that this version cannot read.
  * Such frames are not damaged. Recovery updates the counts, and any thread may read them.
  */
-public final class NewerFrames {
+final class NewerFrames {
 
   /**
    * The links whose newest frame requires a newer version. They can be neither served nor changed.
@@ -42,11 +42,11 @@ public final class NewerFrames {
     linkCount.set(links.newestFirst().count());
   }
 
-  public boolean isEmpty() {
+  boolean isEmpty() {
     return frames.get() == 0;
   }
 
-  public long frames() {
+  long frames() {
     return frames.get();
   }
 
@@ -56,7 +56,7 @@ public final class NewerFrames {
   }
 
   /** Returns the number of links that are not served because they require a newer version. */
-  public long links() {
+  long links() {
     return linkCount.get();
   }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads links by number from their newest frames. Not thread-safe. */
-public final class NumberedLinks {
+final class NumberedLinks {
 
   private static final Logger LOG = System.getLogger(NumberedLinks.class.getName());
 
@@ -37,7 +37,7 @@ public final class NumberedLinks {
   }
 
   /** Returns all links that are being served, sorted by link number. */
-  public Stream<Link> all() {
+  Stream<Link> all() {
     return links(LongStream.range(0, numbers.end()));
   }
 
@@ -47,7 +47,7 @@ public final class NumberedLinks {
         .flatMap(Optional::stream);
   }
 
-  public @Nullable Link link(long number) {
+  @Nullable Link link(long number) {
     return link(number, FrameFilter.ALL);
   }
 
@@ -114,7 +114,7 @@ public final class NumberedLinks {
   }
 
   /** Returns whether this domain has a link that requires a newer version of Goto. */
-  public boolean hasNewer(int ofDomain) {
+  boolean hasNewer(int ofDomain) {
     return table
         .newer()
         .numbers()

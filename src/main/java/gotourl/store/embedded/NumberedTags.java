@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The tags of a link by number, as stored in its frame. Names are resolved on first use. */
-public final class NumberedTags extends Tags {
+final class NumberedTags extends Tags {
 
-  public static final int[] NO_NUMBERS = {};
+  static final int[] NO_NUMBERS = {};
 
   private final int[] numbers;
   private final TagTable table;
@@ -25,7 +25,7 @@ public final class NumberedTags extends Tags {
   }
 
   /** Wraps an array of tag numbers, which the caller must not modify afterwards. */
-  public static Tags of(int[] numbers, TagTable table) {
+  static Tags of(int[] numbers, TagTable table) {
     return numbers.length == 0 ? NONE : new NumberedTags(numbers, table);
   }
 
@@ -41,13 +41,13 @@ public final class NumberedTags extends Tags {
   }
 
   /** Returns the tags whose link counts include this link. A trashed link is not counted. */
-  public static int[] counted(LinkSettings settings, LinkMetadata metadata) {
+  static int[] counted(LinkSettings settings, LinkMetadata metadata) {
     return settings.trashed() ? NO_NUMBERS : numbersOf(metadata.tags());
   }
 
   /** Returns whether {@code tags} is the shared empty instance, which nearly all links use. */
   @SuppressWarnings("ReferenceEquality")
-  public static boolean isNone(Tags tags) {
+  static boolean isNone(Tags tags) {
     return tags == NONE;
   }
 

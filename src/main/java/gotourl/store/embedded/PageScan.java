@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Scans blocks of link numbers to find the matching links for one page in number order. */
-public final class PageScan implements Search {
+final class PageScan implements Search {
 
   private final LinkSource source;
   private final ListRequest listing;
@@ -25,7 +25,7 @@ public final class PageScan implements Search {
 
   private int bytes;
 
-  public PageScan(LinkSource source, ListRequest listing) {
+  PageScan(LinkSource source, ListRequest listing) {
     this.source = source;
     this.listing = listing;
     this.frameFilter = FrameFilter.of(listing.filter(), source.tags());

@@ -8,7 +8,7 @@ import java.lang.System.Logger.Level;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the journal in the background after a start from a checkpoint, and reports damage. */
-public final class PreloadTask implements Maintenance.Task {
+final class PreloadTask implements Maintenance.Task {
 
   private static final Logger LOG = System.getLogger(PreloadTask.class.getName());
 
@@ -21,7 +21,7 @@ public final class PreloadTask implements Maintenance.Task {
   private final LinkTable table;
   private @Nullable SegmentPreloader preloader;
 
-  public PreloadTask(Segments segments, LinkTable table) {
+  PreloadTask(Segments segments, LinkTable table) {
     this.table = table;
     this.preloader = new SegmentPreloader(segments, this::report);
   }

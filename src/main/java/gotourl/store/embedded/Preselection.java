@@ -3,7 +3,7 @@ package gotourl.store.embedded;
 import java.util.BitSet;
 
 /** Narrows down the links that may pass a filter, without reading any frame. Not thread-safe. */
-public interface Preselection {
+interface Preselection {
 
   /**
    * Returns the link numbers that may pass, relative to {@code first}. They may include numbers

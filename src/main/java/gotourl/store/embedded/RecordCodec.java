@@ -26,22 +26,22 @@ import java.time.Instant;
  *   remove   time | number - base, zigzag  | version | previous | code length u8 | code | [fields]
  * </pre>
  */
-public final class RecordCodec {
+final class RecordCodec {
 
-  public static final int CONTENT = 1;
+  static final int CONTENT = 1;
 
   /** An upper bound for the size of a link's frame, excluding code, target and fields. */
-  public static final int FRAME_OVERHEAD_BYTES = 64;
+  static final int FRAME_OVERHEAD_BYTES = 64;
 
-  public static final int BIRTH = 1;
-  public static final int CLAIM = 2;
-  public static final int ADD = 3;
-  public static final int REPLACE = 4;
-  public static final int REMOVE = 5;
-  public static final int PURGE = 6;
+  static final int BIRTH = 1;
+  static final int CLAIM = 2;
+  static final int ADD = 3;
+  static final int REPLACE = 4;
+  static final int REMOVE = 5;
+  static final int PURGE = 6;
 
   /** The bit in a link frame's kind that is set if fields precede the target. */
-  public static final int HAS_FIELDS = 0x40;
+  static final int HAS_FIELDS = 0x40;
 
   /**
    * The largest deltas that keep a frame compact: a time takes at most five bytes, and a link
@@ -59,17 +59,17 @@ public final class RecordCodec {
   private RecordCodec() {}
 
   /** Returns whether a link created now needs a new segment. */
-  public static boolean outgrows(SegmentHeader segment, long nowMillis, long nextNumber) {
+  static boolean outgrows(SegmentHeader segment, long nowMillis, long nextNumber) {
     return Math.abs(nowMillis - segment.epochMillis()) >= MAX_TIME_DELTA
         || nextNumber - segment.base() >= MAX_NUMBER_DELTA;
   }
 
   /** Returns whether the link number fits in this segment's range. */
-  public static boolean fitsNumber(SegmentHeader segment, long number) {
+  static boolean fitsNumber(SegmentHeader segment, long number) {
     return number - segment.base() < MAX_NUMBER_DELTA + LinkStore.MAX_NUMBERS_AHEAD;
   }
 
-  public static int encodeBirth(
+  static int encodeBirth(
       ByteBuffer out, SegmentHeader segment, JournalRecord.StoreIdentity identity, Instant now) {
     out.put((byte) (identity.foldsCase() ? FOLDS_CASE : 0));
     out.put(identity.secret());
@@ -77,7 +77,7 @@ public final class RecordCodec {
     return BIRTH;
   }
 
-  public static int encodeClaim(ByteBuffer out, JournalRecord.Claim claim) {
+  static int encodeClaim(ByteBuffer out, JournalRecord.Claim claim) {
     out.put((byte) claim.sequence());
     Varint.write(out, claim.next());
     return CLAIM;
@@ -88,7 +88,7 @@ public final class RecordCodec {
    *
    * @param fields the result of {@link LinkFrameCodec#write}
    */
-  public static byte[] codeAndRest(LinkKey key, byte[] fields, String target) {
+  static byte[] codeAndRest(LinkKey key, byte[] fields, String target) {
     String code = key.code();
     byte[] unusual =
         isAscii(code) ? LinkFrameCodec.NO_BYTES : code.getBytes(StandardCharsets.UTF_8);
@@ -137,7 +137,7 @@ public final class RecordCodec {
    *
    * @param codeAndRest the result of {@link #codeAndRest}
    */
-  public static void encodeAdd(
+  static void encodeAdd(
       ByteBuffer out, SegmentHeader segment, long nowMillis, long number, byte[] codeAndRest) {
     Varint.writeZigzag(out, nowMillis - segment.epochMillis());
     Varint.write(out, number - segment.base());
@@ -145,7 +145,7 @@ public final class RecordCodec {
   }
 
   /** Writes a version of a link and returns the frame's kind. */
-  public static int encodePut(ByteBuffer out, SegmentHeader segment, JournalRecord.Put put) {
+  static int encodePut(ByteBuffer out, SegmentHeader segment, JournalRecord.Put put) {
     Link link = put.link();
     boolean first = link.version() == 1;
     writeTime(out, segment, link.changed());
@@ -168,7 +168,7 @@ public final class RecordCodec {
     return kind;
   }
 
-  public static int encodeTombstone(
+  static int encodeTombstone(
       ByteBuffer out, SegmentHeader segment, JournalRecord.Tombstone tombstone) {
     writeTime(out, segment, tombstone.removed());
     Varint.writeZigzag(out, tombstone.number() - segment.base());
@@ -183,14 +183,14 @@ public final class RecordCodec {
     return REMOVE | HAS_FIELDS;
   }
 
-  public static int encodePurge(ByteBuffer out, SegmentHeader segment, JournalRecord.Purge purge) {
+  static int encodePurge(ByteBuffer out, SegmentHeader segment, JournalRecord.Purge purge) {
     writeTime(out, segment, purge.purged());
     Varint.writeZigzag(out, purge.number() - segment.base());
     return PURGE;
   }
 
   /** Re-encodes a link's frame that is being moved from another segment to {@code segment}. */
-  public static int encodeMoved(ByteBuffer out, SegmentHeader segment, LinkFrame frame) {
+  static int encodeMoved(ByteBuffer out, SegmentHeader segment, LinkFrame frame) {
     Varint.writeZigzag(out, frame.changedMillis() - segment.epochMillis());
     if (frame.isAdd()) {
       Varint.write(out, frame.number() - segment.base());
@@ -209,7 +209,7 @@ public final class RecordCodec {
   }
 
   /** Re-encodes the store's identity record when it is moved to another segment. */
-  public static int encodeMovedBirth(
+  static int encodeMovedBirth(
       ByteBuffer out, SegmentHeader segment, SegmentHeader from, ByteBuffer in) {
     out.put(in.get());
     out.put(in.slice(in.position(), CodeGenerator.SECRET_BYTES));
@@ -223,7 +223,7 @@ public final class RecordCodec {
    *
    * @throws MalformedRecordException if the payload is invalid
    */
-  public static JournalRecord decode(SegmentHeader segment, int kind, ByteBuffer in) {
+  static JournalRecord decode(SegmentHeader segment, int kind, ByteBuffer in) {
     if (LinkFrame.isLink(kind)) {
       return record(new LinkFrame().of(segment, kind, in));
     }
@@ -256,7 +256,7 @@ public final class RecordCodec {
   }
 
   /** Returns the time of an identity frame, which the decoded record does not include. */
-  public static Instant birthTime(SegmentHeader segment, ByteBuffer payload) {
+  static Instant birthTime(SegmentHeader segment, ByteBuffer payload) {
     ByteBuffer in = payload.duplicate();
     in.position(in.position() + 1 + CodeGenerator.SECRET_BYTES);
     return Instant.ofEpochMilli(segment.epochMillis() + Varint.readZigzag(in));
@@ -269,7 +269,7 @@ public final class RecordCodec {
     return new JournalRecord.StoreIdentity(foldsCase, secret);
   }
 
-  public static JournalRecord.Purge purgeOf(FrameReader reader) {
+  static JournalRecord.Purge purgeOf(FrameReader reader) {
     return decodePurge(reader.segment(), reader.payload());
   }
 
@@ -278,7 +278,7 @@ public final class RecordCodec {
     return new JournalRecord.Purge(segment.base() + Varint.readZigzag(in), purged);
   }
 
-  public static JournalRecord.Claim decodeClaim(ByteBuffer in) {
+  static JournalRecord.Claim decodeClaim(ByteBuffer in) {
     int sequence = in.get() & 0xff;
     long next = Varint.read(in);
     if (sequence > LinkStore.MAX_SEQUENCE || next < 0) {

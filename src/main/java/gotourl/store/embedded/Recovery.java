@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * redirect to an outdated target. Any link that the damaged bytes may refer to is therefore not
  * served until a later frame of that link is read.
  */
-public final class Recovery implements ReplayListener {
+final class Recovery implements ReplayListener {
 
   private final StoreTables tables;
   private final LinkTable links;
@@ -45,7 +45,7 @@ public final class Recovery implements ReplayListener {
   private int losses;
 
   /** Creates a recovery that reports each damaged range or torn write to {@code findings}. */
-  public Recovery(StoreTables tables, Consumer<String> findings) {
+  Recovery(StoreTables tables, Consumer<String> findings) {
     this.tables = tables;
     this.links = tables.links();
     this.recovery = links.recovery(tables);
@@ -235,21 +235,21 @@ public final class Recovery implements ReplayListener {
     }
   }
 
-  public long frames() {
+  long frames() {
     return frames;
   }
 
-  public long bytes() {
+  long bytes() {
     return bytes;
   }
 
   /** Returns the number of damaged ranges, including {@link #losses}. */
-  public int damages() {
+  int damages() {
     return damages;
   }
 
   /** Returns the number of missing or invalid files. */
-  public int losses() {
+  int losses() {
     return losses;
   }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Deletes a link and its previous codes. A purge also erases their frames from disk. If the code is
  * itself a previous code, only that code is deleted, and the renamed link stops listing it.
  */
-public final class RemoveSave extends StoreSave<Removed> {
+final class RemoveSave extends StoreSave<Removed> {
 
   private final LinkRecordWriter recordWriter;
   private final HashedKey key;
@@ -42,7 +42,7 @@ public final class RemoveSave extends StoreSave<Removed> {
 
   private final List<StoreSave<?>> others = new ArrayList<>();
 
-  public RemoveSave(
+  RemoveSave(
       LinkRecordWriter recordWriter,
       StoreTables tables,
       HashedKey key,

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Copies the frames of one journal to a new one in order, through the normal save path. Each new
  * segment gets the same base time and base link number as the original segment.
  */
-public final class RepairWriter implements ReplayListener, Closeable {
+final class RepairWriter implements ReplayListener, Closeable {
 
   /**
    * The maximum size of a chunk of frames. A chunk must fit in one batch, and the limit keeps its
@@ -87,7 +87,7 @@ public final class RepairWriter implements ReplayListener, Closeable {
    * @param skipped the link numbers to leave out
    * @param lost tests whether a damaged link's content could be recovered
    */
-  public RepairWriter(
+  RepairWriter(
       Disk clean,
       JournalRecord.StoreIdentity identity,
       Set<Long> skipped,
@@ -244,7 +244,7 @@ public final class RepairWriter implements ReplayListener, Closeable {
   }
 
   /** Reserves any numbers that damaged frames may have used, and closes the journal. */
-  public void finish(StoreTables counted) throws IOException {
+  void finish(StoreTables counted) throws IOException {
     Journal open = journal;
     if (framesLeft > 0 || open == null) {
       throw new IOException(

@@ -14,7 +14,7 @@ import gotourl.store.embedded.LinkTable.Holder.Nobody;
 import gotourl.store.embedded.LinkTable.Holder.Unreadable;
 import org.jspecify.annotations.Nullable;
 
-public final class ReplaceSave extends StoreSave<Replaced> {
+final class ReplaceSave extends StoreSave<Replaced> {
 
   private final LinkRecordWriter recordWriter;
   private final HashedKey key;
@@ -23,7 +23,7 @@ public final class ReplaceSave extends StoreSave<Replaced> {
   private @Nullable Link from;
   private @Nullable Link to;
 
-  public ReplaceSave(
+  ReplaceSave(
       LinkRecordWriter recordWriter,
       StoreTables tables,
       HashedKey key,

@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
  * 15 | 24 | high u64 | low u64 | request hash u64     (big-endian)
  * </pre>
  */
-public final class RetryField {
+final class RetryField {
 
   static final int TAG = 15;
   private static final int VALUE_BYTES = 3 * Long.BYTES;
 
-  public static final int BYTES = 2 + VALUE_BYTES;
+  static final int BYTES = 2 + VALUE_BYTES;
 
   private RetryField() {}
 
-  public static byte[] write(IdempotencyKey key) {
+  static byte[] write(IdempotencyKey key) {
     return ByteBuffer.allocate(BYTES)
         .put((byte) TAG)
         .put((byte) VALUE_BYTES)
@@ -36,7 +36,7 @@ public final class RetryField {
   }
 
   /** Returns the idempotency key among the unknown fields, or null if there is none. */
-  public static @Nullable IdempotencyKey find(byte[] unknown) {
+  static @Nullable IdempotencyKey find(byte[] unknown) {
     ByteBuffer in = ByteBuffer.wrap(unknown);
     while (in.hasRemaining()) {
       long tag = Varint.read(in);
@@ -50,7 +50,7 @@ public final class RetryField {
   }
 
   /** Returns the unknown fields for a link's next version, dropping an expired idempotency key. */
-  public static byte[] carried(byte[] unknown, Instant created, Instant now) {
+  static byte[] carried(byte[] unknown, Instant created, Instant now) {
     return now.isBefore(created.plus(IdempotencyKey.RETENTION))
         ? unknown
         : LinkFrameCodec.without(Set.of(TAG), unknown);

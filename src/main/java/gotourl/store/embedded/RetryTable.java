@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Maps each {@link IdempotencyKey} to the link that was created with it, until the key expires. One
  * thread writes the table (first recovery, then the save loop), and any thread may read it.
  */
-public final class RetryTable {
+final class RetryTable {
 
   /**
    * The maximum number of idempotency keys, which is enough for three keys per second for a day.
@@ -22,7 +22,7 @@ public final class RetryTable {
    */
   static final int MAX_ENTRIES = 1 << 18;
 
-  public record Entry(IdempotencyKey key, long number, long createdMillis) {
+  record Entry(IdempotencyKey key, long number, long createdMillis) {
 
     boolean isKeptAt(Instant now) {
       return now.isBefore(Instant.ofEpochMilli(createdMillis).plus(IdempotencyKey.RETENTION));
@@ -46,7 +46,7 @@ public final class RetryTable {
    * Evicts expired keys if the table is full, and returns whether there is room for another key.
    * Only the writer thread may call this method.
    */
-  public boolean tryMakeSpace(Instant now) {
+  boolean tryMakeSpace(Instant now) {
     if (byName.size() >= MAX_ENTRIES) {
       evictExpired(now);
     }
@@ -62,7 +62,7 @@ public final class RetryTable {
     }
   }
 
-  public @Nullable Entry find(IdempotencyKey key, Instant now) {
+  @Nullable Entry find(IdempotencyKey key, Instant now) {
     Entry entry = byName.get(key.name());
     return entry != null && entry.isKeptAt(now) ? entry : null;
   }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It is filled in the background after the store opens, and finds nothing until then. The save
  * loop and the background task write to it under a lock, and only the save loop reads it without.
  */
-public final class ReuseIndex {
+final class ReuseIndex {
 
   /**
    * The maximum number of links with the same target to compare. If a target has more links than
@@ -52,11 +52,11 @@ public final class ReuseIndex {
   }
 
   /** Returns whether the index has been fully built. Thread-safe. */
-  public boolean isComplete() {
+  boolean isComplete() {
     return isBuilt;
   }
 
-  public void complete() {
+  void complete() {
     isBuilt = true;
   }
 
@@ -65,7 +65,7 @@ public final class ReuseIndex {
     return index.bytes();
   }
 
-  public void add(LinkContent content, long number) {
+  void add(LinkContent content, long number) {
     writing.lock();
     try {
       long hashed = hash(content);
@@ -91,11 +91,11 @@ public final class ReuseIndex {
   }
 
   /** Adds a link from the current batch that is not saved yet. Only the save loop may call this. */
-  public void addUnsaved(LinkContent requested, Link link) {
+  void addUnsaved(LinkContent requested, Link link) {
     unsaved.putIfAbsent(content(link.key().domain(), requested), link);
   }
 
-  public void clearUnsaved() {
+  void clearUnsaved() {
     unsaved.clear();
   }
 
@@ -107,7 +107,7 @@ public final class ReuseIndex {
    * Returns a link in this domain that has the given content, ignoring the author. Returns null if
    * there is no such link. Only the save loop may call this method.
    */
-  public @Nullable Link find(int domain, LinkContent content) {
+  @Nullable Link find(int domain, LinkContent content) {
     Link decided = unsaved.get(content(domain, content));
     if (decided != null) {
       return decided;
@@ -131,7 +131,7 @@ public final class ReuseIndex {
   }
 
   /** Returns the links in this domain with the content's target and owner. Thread-safe. */
-  public List<Link> candidates(int domain, LinkContent content) {
+  List<Link> candidates(int domain, LinkContent content) {
     SortedSet<Long> numbers = new TreeSet<>();
     writing.lock();
     try {

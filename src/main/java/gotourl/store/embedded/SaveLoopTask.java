@@ -7,16 +7,16 @@ import gotourl.journal.SaveLoop;
 import java.util.concurrent.CompletableFuture;
 
 /** A task that runs on the save loop while the submitting thread waits. */
-public abstract class SaveLoopTask extends Save {
+abstract class SaveLoopTask extends Save {
 
   private final CompletableFuture<Boolean> done = new CompletableFuture<>();
 
-  public SaveLoopTask() {
+  SaveLoopTask() {
     super(0);
   }
 
   /** Runs the task. Returns false if the save loop rejected the task or a disk operation failed. */
-  public final boolean run(SaveLoop loop) {
+  final boolean run(SaveLoop loop) {
     loop.submit(this);
     while (!loop.hasThread() && !done.isDone()) {
       loop.saveOnce();
@@ -46,7 +46,7 @@ public abstract class SaveLoopTask extends Save {
   }
 
   /** Makes all earlier writes durable, even under a relaxed sync policy. */
-  public static final class SyncTask extends SaveLoopTask {
+  static final class SyncTask extends SaveLoopTask {
 
     @Override
     protected void decide(Batch batch) {

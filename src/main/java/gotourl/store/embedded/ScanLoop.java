@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #scanOnce} runs one iteration. A thread calls it repeatedly, and tests call it
  * directly.
  */
-public final class ScanLoop {
+final class ScanLoop {
 
   private static final Logger LOG = System.getLogger(ScanLoop.class.getName());
 
@@ -122,12 +122,12 @@ public final class ScanLoop {
    * @param sources creates a source for each page
    * @param nanos a monotonic clock
    */
-  public ScanLoop(Supplier<LinkSource> sources, LongSupplier nanos) {
+  ScanLoop(Supplier<LinkSource> sources, LongSupplier nanos) {
     this.sources = sources;
     this.nanos = nanos;
   }
 
-  public void start(String name) {
+  void start(String name) {
     loop.start(Thread.ofPlatform().daemon().name(name).unstarted(this::run));
   }
 
@@ -135,7 +135,7 @@ public final class ScanLoop {
    * Submits a search for one page in number order without blocking. The returned future always
    * completes.
    */
-  public PendingPage submit(ListRequest listing) {
+  PendingPage submit(ListRequest listing) {
     if (closing) {
       return PendingPage.of(closed());
     }
@@ -155,7 +155,7 @@ public final class ScanLoop {
   }
 
   /** Queues a search, without first trying to complete it on the caller's thread. */
-  public PendingPage submit(Search search) {
+  PendingPage submit(Search search) {
     return closing ? PendingPage.of(closed()) : enqueue(search);
   }
 
@@ -189,7 +189,7 @@ public final class ScanLoop {
   }
 
   /** Runs one step of one search. Returns false if no search was waiting. */
-  public boolean scanOnce() {
+  boolean scanOnce() {
     refuseOverdue();
     Waiting now = current;
     if (now == null) {
@@ -268,7 +268,7 @@ public final class ScanLoop {
    * Rejects all waiting searches and stops the scan thread if it was started. The loop does not
    * read any index after this method returns.
    */
-  public void close() {
+  void close() {
     closing = true;
     if (loop.isStarted()) {
       loop.close();
@@ -320,7 +320,7 @@ public final class ScanLoop {
   }
 
   /** A search that runs in steps. Not thread-safe. */
-  public interface Search {
+  interface Search {
 
     /** Runs one step of a few milliseconds. Returns false when the page is complete. */
     boolean step();

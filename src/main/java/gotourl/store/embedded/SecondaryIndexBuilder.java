@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Fills {@link SimilarCodes} and the {@link ReuseIndex} in the background with the links that
  * existed when the store was opened.
  */
-public final class SecondaryIndexBuilder implements Maintenance.Task {
+final class SecondaryIndexBuilder implements Maintenance.Task {
 
   /**
    * The number of links to index per maintenance round. A round then takes under a second, and
@@ -21,7 +21,7 @@ public final class SecondaryIndexBuilder implements Maintenance.Task {
   private final long end;
   private long next;
 
-  public SecondaryIndexBuilder(StoreTables tables) {
+  SecondaryIndexBuilder(StoreTables tables) {
     this.links = tables.links().byNumber();
     this.similar = tables.similar();
     this.reuse = tables.secondary().reuse();

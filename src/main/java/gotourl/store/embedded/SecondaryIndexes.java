@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * of them can be rebuilt from the journal. Only the thread that writes the {@link LinkTable}
  * modifies them.
  */
-public final class SecondaryIndexes {
+final class SecondaryIndexes {
 
   private final RetryTable retries = new RetryTable();
   private final CrawlableNumbers crawlable = new CrawlableNumbers();
@@ -19,15 +19,15 @@ public final class SecondaryIndexes {
   /** The index of targets, or null if link reuse is disabled. */
   private @Nullable ReuseIndex reuse;
 
-  public RetryTable retries() {
+  RetryTable retries() {
     return retries;
   }
 
-  public CrawlableNumbers crawlable() {
+  CrawlableNumbers crawlable() {
     return crawlable;
   }
 
-  public @Nullable ReuseIndex reuse() {
+  @Nullable ReuseIndex reuse() {
     return reuse;
   }
 
@@ -38,7 +38,7 @@ public final class SecondaryIndexes {
     return created;
   }
 
-  public void added(
+  void added(
       int ofDomain, LinkContent content, long number, long createdMillis, AddOptions options) {
     if (reuse != null) {
       reuse.add(content, number);
@@ -52,7 +52,7 @@ public final class SecondaryIndexes {
   }
 
   /** Records a change. A new link has a null {@code from}, and a deleted link a null {@code to}. */
-  public void changed(@Nullable Link from, @Nullable Link to) {
+  void changed(@Nullable Link from, @Nullable Link to) {
     crawlable.changed(from, to);
     if (reuse == null || (from != null && to != null && ReuseIndex.isSameEntry(from, to))) {
       return;

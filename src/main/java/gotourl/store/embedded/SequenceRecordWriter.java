@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * Writes the store's identity and sequence claims to the journal. Only the save loop may use this
  * class.
  */
-public final class SequenceRecordWriter {
+final class SequenceRecordWriter {
 
   private final StoreTables saved;
   private final Supplier<Instant> now;
@@ -49,7 +49,7 @@ public final class SequenceRecordWriter {
    * Writes the identity record of the store twice, so that the generator's secret survives a
    * flipped bit.
    */
-  public LinkChange identify(Batch batch, JournalRecord.StoreIdentity identity) {
+  LinkChange identify(Batch batch, JournalRecord.StoreIdentity identity) {
     batch.mustSync();
     for (int copies = 0; copies < 2; copies++) {
       payload.clear();
@@ -59,7 +59,7 @@ public final class SequenceRecordWriter {
   }
 
   /** The first unclaimed number of the sequence, including earlier saves in the batch. */
-  public long claimed(int sequence) {
+  long claimed(int sequence) {
     return claimed.getOrDefault(sequence, saved.claimed(sequence));
   }
 
@@ -67,7 +67,7 @@ public final class SequenceRecordWriter {
    * Continues another store's code sequences. Returns empty if this store has already generated
    * codes with a different secret.
    */
-  public Optional<LinkChange> adopt(Batch batch, Generator generator) {
+  Optional<LinkChange> adopt(Batch batch, Generator generator) {
     JournalRecord.StoreIdentity identity = saved.identity();
     boolean isSame = Arrays.equals(identity.secret(), generator.secret());
     if (!isSame && hasGenerated()) {
@@ -92,7 +92,7 @@ public final class SequenceRecordWriter {
    * Returns whether adopting the generator would make both stores generate the same codes.
    * Thread-safe.
    */
-  public boolean wouldAdopt(Generator generator) {
+  boolean wouldAdopt(Generator generator) {
     return Arrays.equals(saved.identity().secret(), generator.secret())
         ? IntStream.rangeClosed(0, CodeGenerator.MAX_LENGTH)
             .anyMatch(sequence -> follows(sequence, generator.next().get(sequence)))
@@ -114,7 +114,7 @@ public final class SequenceRecordWriter {
    * the same codes as the original. Returns an empty list if the sequences do not need to be moved
    * or have already been moved.
    */
-  public List<LinkChange> fork(Batch batch) {
+  List<LinkChange> fork(Batch batch) {
     if (hasForked || !saved.needsFork()) {
       return List.of();
     }
@@ -132,7 +132,7 @@ public final class SequenceRecordWriter {
     return changes;
   }
 
-  public LinkChange claim(Batch batch, int sequence, long next) {
+  LinkChange claim(Batch batch, int sequence, long next) {
     // Always sync claim records. Otherwise a power failure could cause published short codes to be
     // reused.
     batch.mustSync();

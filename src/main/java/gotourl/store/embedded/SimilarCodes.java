@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  * <p>On a domain that {@linkplain SeparatorRules ignores separators}, a code that has any takes up
  * to 12.5 bytes more, for an entry under its canonical key.
  */
-public final class SimilarCodes {
+final class SimilarCodes {
 
   /** An entry to add or to remove, prepared on the caller's thread. */
-  public record Entry(long hash, int letterCase) {}
+  record Entry(long hash, int letterCase) {}
 
   /**
    * The maximum number of codes compared, as in {@link ReuseIndex}. A user can create millions of
@@ -60,7 +60,7 @@ public final class SimilarCodes {
    * Returns the index entry for a short code, or null if the code does not need an entry.
    * Thread-safe.
    */
-  public @Nullable Entry entry(LinkKey key) {
+  @Nullable Entry entry(LinkKey key) {
     LinkKey similar = key.similar();
     return similar.equals(key) || isGenerated(key)
         ? null
@@ -85,7 +85,7 @@ public final class SimilarCodes {
   }
 
   /** Adds a link's entry, unless it is null or already present. */
-  public void add(@Nullable Entry entry, long number) {
+  void add(@Nullable Entry entry, long number) {
     if (entry == null) {
       return;
     }
@@ -106,7 +106,7 @@ public final class SimilarCodes {
     }
   }
 
-  public void remove(@Nullable Entry entry, long number) {
+  void remove(@Nullable Entry entry, long number) {
     if (entry == null) {
       return;
     }
@@ -123,12 +123,12 @@ public final class SimilarCodes {
   }
 
   /** Indexes a code without its separators, if its domain ignores them. Thread-safe. */
-  public void addSpelling(LinkKey key, long number) {
+  void addSpelling(LinkKey key, long number) {
     add(spellingEntry(key), number);
   }
 
   /** Undoes {@link #addSpelling}. An entry that outlives its link is harmless. */
-  public void removeSpelling(LinkKey key, long number) {
+  void removeSpelling(LinkKey key, long number) {
     remove(spellingEntry(key), number);
   }
 
@@ -143,7 +143,7 @@ public final class SimilarCodes {
   }
 
   /** Returns the link with a similar code, or null unless exactly one link matches. */
-  public @Nullable Link find(LinkKey requested) {
+  @Nullable Link find(LinkKey requested) {
     if (ignoresSeparators(requested)) {
       return SeparatorRules.choose(requested, spellings(requested)).orElse(null);
     }
@@ -153,7 +153,7 @@ public final class SimilarCodes {
   }
 
   /** Returns the links whose codes are equal to this one if separators are also ignored. */
-  public List<Link> spellings(LinkKey requested) {
+  List<Link> spellings(LinkKey requested) {
     LinkKey canonical = SeparatorRules.canonical(requested);
     Set<LinkKey> candidates = candidates(canonical);
     if (SeparatorRules.hasSeparators(requested)) {

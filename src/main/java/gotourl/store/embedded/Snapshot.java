@@ -13,8 +13,7 @@ import java.util.function.Consumer;
  * The links of a journal, fully read and with all checksums verified. Taking a snapshot needs no
  * lock and does not modify the journal.
  */
-public record Snapshot(Segments segments, StoreTables tables, Recovery recovery)
-    implements AutoCloseable {
+record Snapshot(Segments segments, StoreTables tables, Recovery recovery) implements AutoCloseable {
 
   /**
    * A read is retried if a running server deletes segments during it. Deletions are many seconds
@@ -27,7 +26,7 @@ public record Snapshot(Segments segments, StoreTables tables, Recovery recovery)
    *
    * @param findings receives one line for each damaged range or other notable finding
    */
-  public static Snapshot read(Disk disk, Consumer<String> findings) throws IOException {
+  static Snapshot read(Disk disk, Consumer<String> findings) throws IOException {
     IncompleteMarker.requireAbsent(disk);
     for (int i = 1; ; i++) {
       Set<String> before = Set.copyOf(disk.list());

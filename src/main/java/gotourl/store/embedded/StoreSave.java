@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <O> the outcome type, which includes a case for failed saves
  */
-public abstract class StoreSave<O> extends Save {
+abstract class StoreSave<O> extends Save {
 
   private static final long NO_KEY = 0;
 
@@ -30,7 +30,7 @@ public abstract class StoreSave<O> extends Save {
   /**
    * The retry delay after a full queue or disk failure. Retry-After only supports whole seconds.
    */
-  public static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+  static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
   /** The retry delay when the operator has to fix something first. */
   private static final Duration RETRY_AFTER_REPAIR = Duration.ofHours(1);
@@ -48,7 +48,7 @@ public abstract class StoreSave<O> extends Save {
   /** The outcome that the caller receives once the save is durable. */
   private @Nullable O outcome;
 
-  public StoreSave(StoreTables tables, int maxBytes) {
+  StoreSave(StoreTables tables, int maxBytes) {
     this(tables, maxBytes, NO_KEY);
   }
 
@@ -100,12 +100,12 @@ public abstract class StoreSave<O> extends Save {
     };
   }
 
-  public final CompletionStage<O> submitTo(SaveLoop saveLoop) {
+  final CompletionStage<O> submitTo(SaveLoop saveLoop) {
     saveLoop.submit(this);
     return stage;
   }
 
-  public final void decided(O outcome) {
+  final void decided(O outcome) {
     this.outcome = outcome;
   }
 
@@ -115,7 +115,7 @@ public abstract class StoreSave<O> extends Save {
   }
 
   /** Returns the failure to report when a caller tries to change an unreadable link. */
-  public static Unsaved unsaved(Unreadable unreadable) {
+  static Unsaved unsaved(Unreadable unreadable) {
     return new Unsaved(
         switch (unreadable) {
           case DAMAGED -> Unsaved.Cause.DAMAGE;
@@ -133,11 +133,11 @@ public abstract class StoreSave<O> extends Save {
     return outcome;
   }
 
-  public final void change(LinkChange decided) {
+  final void change(LinkChange decided) {
     change = decided;
   }
 
-  public abstract O unsaved(Unsaved unsaved);
+  abstract O unsaved(Unsaved unsaved);
 
   final StoreTables tables() {
     return tables;

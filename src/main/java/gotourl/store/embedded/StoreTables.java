@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * auxiliary tables, the secondary indexes, the identity of the store, and its sequences of codes.
  * Written by one thread (first recovery, then the save loop).
  */
-public final class StoreTables {
+final class StoreTables {
 
   /** The minimum size of a claim frame: checksum, length, kind, sequence and next number. */
   private static final int MIN_CLAIM_BYTES = 8;
@@ -36,44 +36,44 @@ public final class StoreTables {
 
   private volatile JournalRecord.@Nullable StoreIdentity identity;
 
-  public StoreTables(Segments segments, LinkKeyHash hash) {
+  StoreTables(Segments segments, LinkKeyHash hash) {
     links = new LinkTable(segments, hash, auxiliary.tags());
     similar = new SimilarCodes(this);
   }
 
-  public LinkTable links() {
+  LinkTable links() {
     return links;
   }
 
   /** Returns the index for case-insensitive lookups of short codes. */
-  public SimilarCodes similar() {
+  SimilarCodes similar() {
     return similar;
   }
 
   /** Returns the auxiliary tables, which only the writer may change. */
-  public AuxiliaryTables auxiliary() {
+  AuxiliaryTables auxiliary() {
     return auxiliary;
   }
 
   /** Returns the secondary indexes, which only the writer may change. */
-  public SecondaryIndexes secondary() {
+  SecondaryIndexes secondary() {
     return secondary;
   }
 
   /** Enables the index of targets. Call it before other threads see the tables. */
-  public ReuseIndex indexTargets() {
+  ReuseIndex indexTargets() {
     return secondary.indexTargets(links.keyHash().seed(), number -> links.byNumber().link(number));
   }
 
   /** Returns the crawlable links of this domain, newest first. The stream is not thread-safe. */
-  public Stream<Link> crawlable(int ofDomain) {
+  Stream<Link> crawlable(int ofDomain) {
     LongStream numbers = secondary.crawlable().newestFirst(ofDomain);
     return links.byNumber().links(numbers).filter(link -> link.settings().crawlable());
   }
 
   /** The state of the tables except for the positions of frames. */
   @SuppressWarnings("ArrayRecordComponent") // equals() is never called.
-  public record State(
+  record State(
       JournalRecord.StoreIdentity identity,
       long nextNumber,
       long[] claimed,
@@ -85,7 +85,7 @@ public final class StoreTables {
   /**
    * Returns a copy of the state. Call it on the writer thread, or while nothing is being written.
    */
-  public State state() {
+  State state() {
     return new State(
         identity(),
         links.nextNumber(),
@@ -111,7 +111,7 @@ public final class StoreTables {
   }
 
   /** Applies a change that has been saved. Only the writer may call this. */
-  public void apply(LinkChange change) {
+  void apply(LinkChange change) {
     switch (change) {
       case LinkChange.Identified(JournalRecord.StoreIdentity stored) -> identify(stored);
       case LinkChange.Forked _ -> needsFork = false;
@@ -153,7 +153,7 @@ public final class StoreTables {
    * Returns whether a frame with this record is still needed. The result is only valid if the
    * journal is undamaged. Thread-safe.
    */
-  public boolean isNeeded(JournalRecord.Auxiliary record) {
+  boolean isNeeded(JournalRecord.Auxiliary record) {
     return auxiliary.isNeeded(record)
         && !(record instanceof JournalRecord.Visited visited
             && !NumberEntry.isLink(links.entry(visited.number())));
@@ -174,28 +174,28 @@ public final class StoreTables {
    * Makes the next reservation of codes move the code sequences to new positions, so that this copy
    * of a store does not generate the same codes as the original.
    */
-  public void forkAtNextClaim() {
+  void forkAtNextClaim() {
     needsFork = true;
   }
 
   /**
    * Returns whether this copy must still switch to different codes than the original. Thread-safe.
    */
-  public boolean needsFork() {
+  boolean needsFork() {
     return needsFork;
   }
 
   /** Returns the first unclaimed number of the sequence. Thread-safe. */
-  public long claimed(int sequence) {
+  long claimed(int sequence) {
     return claimed.get(sequence);
   }
 
-  public JournalRecord.@Nullable StoreIdentity identityIfAny() {
+  JournalRecord.@Nullable StoreIdentity identityIfAny() {
     return identity;
   }
 
   /** Returns the store's newest identity record. Thread-safe. */
-  public JournalRecord.StoreIdentity identity() {
+  JournalRecord.StoreIdentity identity() {
     JournalRecord.StoreIdentity known = identity;
     if (known == null) {
       throw new IllegalStateException("the store has no identity record");
@@ -206,7 +206,7 @@ public final class StoreTables {
   /**
    * Returns the default domain, which is case-sensitive until the identity record has been read.
    */
-  public DomainKey domain() {
+  DomainKey domain() {
     JournalRecord.StoreIdentity known = identity;
     return DomainKey.ofDefault(known != null && known.foldsCase());
   }

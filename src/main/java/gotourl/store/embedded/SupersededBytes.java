@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * Counts the bytes of superseded frames in each segment. This is an upper bound for what compaction
  * can free, since history and tombstones may still be needed. Thread-safe.
  */
-public final class SupersededBytes {
+final class SupersededBytes {
 
   private final AtomicLongArray byOrdinal = new AtomicLongArray(Position.MAX_ORDINALS);
   private final AtomicLong total = new AtomicLong();
@@ -18,12 +18,12 @@ public final class SupersededBytes {
     total.addAndGet(bytes);
   }
 
-  public long of(int ordinal) {
+  long of(int ordinal) {
     return byOrdinal.get(ordinal);
   }
 
   /** Returns the sum of all bytes ever added. */
-  public long total() {
+  long total() {
     return total.get();
   }
 
@@ -32,7 +32,7 @@ public final class SupersededBytes {
   }
 
   /** Resets the count when an ordinal is released or assigned to a new segment. */
-  public void clear(int ordinal) {
+  void clear(int ordinal) {
     byOrdinal.set(ordinal, 0);
   }
 }

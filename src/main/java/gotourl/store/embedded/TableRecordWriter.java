@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Writes the changes of a small table to the journal. Until the batch is durable, they apply only
  * to a copy, which later saves in the batch see. Only the save loop may use this class.
  */
-public abstract class TableRecordWriter<
+abstract class TableRecordWriter<
     T extends AuxiliaryTable<T, R>, R extends JournalRecord.Auxiliary> {
 
   final Supplier<Instant> now;
@@ -25,7 +25,7 @@ public abstract class TableRecordWriter<
     this.now = now;
   }
 
-  public final AuxiliaryFrames frames() {
+  final AuxiliaryFrames frames() {
     return frames;
   }
 

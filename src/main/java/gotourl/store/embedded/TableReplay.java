@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@link Journal.Owner} that connects the journal to the tables, during replay and afterwards.
  */
-public record TableReplay(
+record TableReplay(
     Recovery recovery, StoreTables tables, InstantSource clock, @Nullable CheckpointFile checkpoint)
     implements Journal.Owner {
 

@@ -15,10 +15,10 @@ import java.time.Instant;
  * delete   time | number
  * </pre>
  */
-public final class TagCodec {
+final class TagCodec {
 
-  public static final int NAME = 11;
-  public static final int DELETE = 12;
+  static final int NAME = 11;
+  static final int DELETE = 12;
 
   /** The minimum size of a delete frame: checksum, length, kind, time and number. */
   static final int MIN_FRAME_BYTES = 4 + 1 + 1 + 1 + 1;
@@ -34,7 +34,7 @@ public final class TagCodec {
     return kind == NAME || kind == DELETE;
   }
 
-  public static int maxBytes() {
+  static int maxBytes() {
     return MAX_NUMBERS_BYTES + TagName.MAX_CHARS * MAX_CHAR_BYTES;
   }
 

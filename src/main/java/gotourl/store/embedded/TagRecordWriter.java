@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Writes tag changes to the journal. Only the save loop may use this class. */
-public final class TagRecordWriter {
+final class TagRecordWriter {
 
   private final TagTable saved;
   private final Supplier<Instant> now;
@@ -45,12 +45,12 @@ public final class TagRecordWriter {
   }
 
   /** Returns the current save's tag records, which are applied before its other changes. */
-  public AuxiliaryFrames frames() {
+  AuxiliaryFrames frames() {
     return frames;
   }
 
   /** Returns the maximum size of the frames that create these tags. */
-  public static int maxBytes(Tags tags) {
+  static int maxBytes(Tags tags) {
     return tags.names().size() * (TagCodec.maxBytes() + RecordCodec.FRAME_OVERHEAD_BYTES);
   }
 
@@ -68,12 +68,12 @@ public final class TagRecordWriter {
   }
 
   /** Returns a {@link TagRules} instance that writes its changes to the given batch. */
-  public TagRules rules(Batch batch) {
+  TagRules rules(Batch batch) {
     return new TagRules(new BatchTable(batch));
   }
 
   /** Prevents the reuse of tag numbers whose records the journal may have lost. */
-  public void useUpNumbers(Batch batch) {
+  void useUpNumbers(Batch batch) {
     int last = saved.nextNumber() - 1;
     if (last >= TagTable.MIN_NUMBER && saved.name(last) == null) {
       frames.append(batch, new JournalRecord.TagDeleted(last, now.get()));

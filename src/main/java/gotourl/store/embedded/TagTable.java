@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * their numbers are not reused. One thread writes it (first recovery, then the save loop), and any
  * thread may read it.
  */
-public final class TagTable {
+final class TagTable {
 
-  public static final int MIN_NUMBER = 1;
+  static final int MIN_NUMBER = 1;
 
-  public static final int MAX_NUMBER = Integer.MAX_VALUE - 1;
+  static final int MAX_NUMBER = Integer.MAX_VALUE - 1;
 
   private static final long[] NO_LINKS = {0};
 
@@ -81,7 +81,7 @@ public final class TagTable {
   }
 
   /** Adds {@code more} to the link count of each of these tags, ignoring deleted ones. */
-  public void count(int[] numbers, int more) {
+  void count(int[] numbers, int more) {
     for (int number : numbers) {
       Named tag = byNumber.get(number);
       if (tag != null) {
@@ -96,11 +96,11 @@ public final class TagTable {
   }
 
   /** Sets the link count of every tag. Tags that are not listed get 0. */
-  public void count(Map<Integer, long[]> links) {
+  void count(Map<Integer, long[]> links) {
     byNumber.forEach((number, tag) -> tag.links = links.getOrDefault(number, NO_LINKS)[0]);
   }
 
-  public Map<Integer, Long> counts() {
+  Map<Integer, Long> counts() {
     return byNumber.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().links));
   }
@@ -155,24 +155,24 @@ public final class TagTable {
     return tag == null ? record.number() >= next : tag.name.text().equals(record.name().text());
   }
 
-  public boolean isEmpty() {
+  boolean isEmpty() {
     return byNumber.isEmpty();
   }
 
-  public int size() {
+  int size() {
     return byNumber.size();
   }
 
   /** Returns the next free number, which exceeds {@link #MAX_NUMBER} if none is left. */
-  public int nextNumber() {
+  int nextNumber() {
     return nextNumber;
   }
 
-  public Optional<Integer> number(TagName name) {
+  Optional<Integer> number(TagName name) {
     return Optional.ofNullable(byName.get(name));
   }
 
-  public Set<Integer> numbers(Predicate<TagName> isWanted) {
+  Set<Integer> numbers(Predicate<TagName> isWanted) {
     Set<Integer> numbers = new HashSet<>();
     byName.forEach((name, number) -> {
       if (isWanted.test(name)) {
@@ -183,17 +183,17 @@ public final class TagTable {
   }
 
   /** Returns the name of the tag with this number, or null if it was deleted. */
-  public @Nullable TagName name(int number) {
+  @Nullable TagName name(int number) {
     Named tag = byNumber.get(number);
     return tag == null ? null : tag.name;
   }
 
-  public Optional<Tag> tag(int number) {
+  Optional<Tag> tag(int number) {
     return Optional.ofNullable(byNumber.get(number)).map(tag -> new Tag(tag.name, tag.links));
   }
 
   /** Returns all tags, sorted by name. */
-  public List<Tag> all() {
+  List<Tag> all() {
     return byNumber.values().stream()
         .map(tag -> new Tag(tag.name, tag.links))
         .sorted(Comparator.comparing(Tag::name, TagName.ORDER))

@@ -21,7 +21,7 @@ import java.util.List;
  * benchmark is {@code TextScan}, and slower alternatives are in {@code bench/alternatives}. Not
  * thread-safe.
  */
-public final class TextSearch {
+final class TextSearch {
 
   static final long NOT_FOUND = -1;
 
@@ -94,7 +94,7 @@ public final class TextSearch {
    *
    * @param text a non-empty string whose ASCII letters are lowercase
    */
-  public TextSearch(String text) {
+  TextSearch(String text) {
     this(text.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -177,7 +177,7 @@ public final class TextSearch {
    * Returns the offset of the first occurrence of the text that lies entirely between {@code from}
    * and {@code to}, or {@link #NOT_FOUND}.
    */
-  public long find(MemorySegment bytes, long from, long to) {
+  long find(MemorySegment bytes, long from, long to) {
     long lastStart = to - text.length;
     falseMatches = 0;
     long at = skip(bytes, from, to);

@@ -15,7 +15,7 @@ import java.util.Optional;
  * user deleted  time | sequence | number
  * </pre>
  */
-public final class UserCodec {
+final class UserCodec {
 
   private static final int SET = 18;
   private static final int DELETE = 19;
@@ -27,7 +27,7 @@ public final class UserCodec {
   }
 
   /** Returns the maximum size of a payload for a packed user of this size, or 0 for a deletion. */
-  public static int maxBytes(int userBytes) {
+  static int maxBytes(int userBytes) {
     return 2 * Varint.MAX_LONG_BYTES + Varint.MAX_INT_BYTES + userBytes;
   }
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  * The users, restored from the journal. One thread writes them (first recovery, then the save
  * loop), and any thread may read them.
  */
-public final class UserRecords implements AuxiliaryTable<UserRecords, JournalRecord.OfUser> {
+final class UserRecords implements AuxiliaryTable<UserRecords, JournalRecord.OfUser> {
 
   private volatile UserTable table = UserTable.EMPTY;
   private volatile long nextSequence;
@@ -31,11 +31,11 @@ public final class UserRecords implements AuxiliaryTable<UserRecords, JournalRec
     }
   }
 
-  public UserTable table() {
+  UserTable table() {
     return table;
   }
 
-  public long nextSequence() {
+  long nextSequence() {
     return nextSequence;
   }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   newest --previous--> segment 7: versions 9, 8, 6 --previous of 6--> segment 2: versions 5, 4
  * </pre>
  */
-public final class VersionHistory extends VersionSearch {
+final class VersionHistory extends VersionSearch {
 
   /** The newest version of a link plus the largest configurable number of earlier versions. */
   static final int MAX_VERSIONS = 1 + 1000;
@@ -34,7 +34,7 @@ public final class VersionHistory extends VersionSearch {
 
   private int foundBytes;
 
-  public VersionHistory(LinkTable table, Segments segments, Disk disk, LinkKey key) {
+  VersionHistory(LinkTable table, Segments segments, Disk disk, LinkKey key) {
     super(table, segments, disk);
     this.key = key;
   }

@@ -14,9 +14,9 @@ import java.time.Instant;
  * visits   time | number | 0             the counts of all links below this number are unknown
  * </pre>
  */
-public final class VisitCodec {
+final class VisitCodec {
 
-  public static final int VISITS = 10;
+  static final int VISITS = 10;
 
   private static final long IN_DOUBT = 0;
 
@@ -24,16 +24,16 @@ public final class VisitCodec {
 
   private VisitCodec() {}
 
-  public static boolean isVisits(int kind) {
+  static boolean isVisits(int kind) {
     return kind == VISITS;
   }
 
-  public static int maxBytes() {
+  static int maxBytes() {
     return MAX_BYTES;
   }
 
   /** Writes a payload with times relative to {@code epochMillis}, and returns the frame's kind. */
-  public static int encode(ByteBuffer out, long epochMillis, JournalRecord.OfVisits record) {
+  static int encode(ByteBuffer out, long epochMillis, JournalRecord.OfVisits record) {
     Varint.writeZigzag(out, record.time().toEpochMilli() - epochMillis);
     switch (record) {
       case JournalRecord.Visited(long number, int count, _) -> {

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * <p>A visit is allowed only after its record is synced, regardless of the sync policy, so that a
  * restart cannot lose it. The visit still counts if the response never reaches the visitor.
  */
-public final class VisitRecordWriter {
+final class VisitRecordWriter {
 
   private final VisitTable saved;
   private final Supplier<Instant> now;
@@ -85,7 +85,7 @@ public final class VisitRecordWriter {
     return here == null ? saved.visits(number) : here;
   }
 
-  public LinkChange.Recorded write(Batch batch, JournalRecord.OfVisits record) {
+  LinkChange.Recorded write(Batch batch, JournalRecord.OfVisits record) {
     batch.mustSync();
     payload.clear();
     int kind = VisitCodec.encode(payload, batch.segment().epochMillis(), record);

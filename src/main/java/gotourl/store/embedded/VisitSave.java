@@ -9,13 +9,13 @@ import gotourl.store.embedded.LinkTable.Holder.Held;
 import gotourl.store.embedded.LinkTable.Holder.Nobody;
 import gotourl.store.embedded.LinkTable.Holder.Unreadable;
 
-public final class VisitSave extends StoreSave<Charged> {
+final class VisitSave extends StoreSave<Charged> {
 
   private final LinkRecordWriter recordWriter;
   private final HashedKey key;
   private final long number;
 
-  public VisitSave(LinkRecordWriter recordWriter, StoreTables tables, HashedKey key, long number) {
+  VisitSave(LinkRecordWriter recordWriter, StoreTables tables, HashedKey key, long number) {
     super(tables, RecordCodec.FRAME_OVERHEAD_BYTES, key);
     this.recordWriter = recordWriter;
     this.key = key;

@@ -20,7 +20,7 @@ import java.util.function.LongPredicate;
  *        count                                     GONE = the link was deleted
  * </pre>
  */
-public final class VisitTable {
+final class VisitTable {
 
   private static final int MIN_CAPACITY = 64;
   private static final int GONE = -1;
@@ -80,7 +80,7 @@ public final class VisitTable {
   }
 
   /** Returns a link's visit count, or {@link LinkStore#VISITS_UNKNOWN} if it may be too low. */
-  public int visits(long number) {
+  int visits(long number) {
     Slots now = slots;
     int at = now.find(number);
     if (at == NOT_FOUND) {
@@ -91,14 +91,14 @@ public final class VisitTable {
   }
 
   /** Returns a lower bound for a link's visits. */
-  public int minVisits(long number) {
+  int minVisits(long number) {
     Slots now = slots;
     int at = now.find(number);
     return at == NOT_FOUND ? 0 : Math.max(0, now.counts.getAcquire(at));
   }
 
   /** Returns the link number below which visits may have been lost, or 0 if none were lost. */
-  public long doubtEnd() {
+  long doubtEnd() {
     return doubtEnd;
   }
 
@@ -127,7 +127,7 @@ public final class VisitTable {
    * Raises a link's visit count to at least {@code count}. If visits may have been lost to journal
    * damage, the count remains marked as uncertain.
    */
-  public void atLeast(long number, int count) {
+  void atLeast(long number, int count) {
     Slots now = slots;
     int at = now.find(number);
     if (at == NOT_FOUND) {
@@ -174,7 +174,7 @@ public final class VisitTable {
   }
 
   /** Marks the visit counts of all links numbered below {@code end} as possibly too low. */
-  public void doubt(long end) {
+  void doubt(long end) {
     doubtEnd = Math.max(doubtEnd, end);
     Slots now = slots;
     for (int at = 0; at < now.capacity(); at++) {
@@ -186,7 +186,7 @@ public final class VisitTable {
   }
 
   /** Removes a link. Its number is not reused. */
-  public void remove(long number) {
+  void remove(long number) {
     Slots now = slots;
     int at = now.find(number);
     if (at != NOT_FOUND) {
@@ -194,7 +194,7 @@ public final class VisitTable {
     }
   }
 
-  public void retainIf(LongPredicate isLive) {
+  void retainIf(LongPredicate isLive) {
     Slots now = slots;
     for (int at = 0; at < now.capacity(); at++) {
       long key = now.keys.getPlain(at);
@@ -243,7 +243,7 @@ public final class VisitTable {
    * Returns the records that tell {@code other} which visit counts may be too low and which are
    * exact.
    */
-  public List<JournalRecord.OfVisits> doubtBeyond(VisitTable other) {
+  List<JournalRecord.OfVisits> doubtBeyond(VisitTable other) {
     List<JournalRecord.OfVisits> records = new ArrayList<>();
     if (doubtEnd > other.doubtEnd) {
       records.add(new JournalRecord.VisitsInDoubt(doubtEnd, JournalRecord.NO_TIME));

@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
  *   17 | length | count varint
  * </pre>
  */
-public final class VisitsField {
+final class VisitsField {
 
   static final int TAG = 17;
 
@@ -22,7 +22,7 @@ public final class VisitsField {
 
   private VisitsField() {}
 
-  public static byte[] write(int count) {
+  static byte[] write(int count) {
     if (count == 0) {
       return LinkFrameCodec.NO_BYTES;
     }
@@ -35,7 +35,7 @@ public final class VisitsField {
   }
 
   /** Returns the visit count among the unknown fields, or 0 if there is none. */
-  public static int find(byte[] unknown) {
+  static int find(byte[] unknown) {
     ByteBuffer in = ByteBuffer.wrap(unknown);
     while (in.hasRemaining()) {
       long tag = Varint.read(in);

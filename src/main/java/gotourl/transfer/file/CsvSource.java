@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads links from a CSV file. Detects the separator and delegates to {@link TableSource}. */
-public final class CsvSource implements Source {
+final class CsvSource implements Source {
 
   /** The bytes read to detect the header: enough for {@link HeaderFinder#MAX_CELLS} long names. */
   static final int LOOKAHEAD_BYTES = 1 << 15;
@@ -33,7 +33,7 @@ public final class CsvSource implements Source {
   private final TextOptions options;
   private @Nullable TableSource links;
 
-  public CsvSource(InputStream in, TextOptions options) {
+  CsvSource(InputStream in, TextOptions options) {
     this.in = in;
     this.options = options;
   }

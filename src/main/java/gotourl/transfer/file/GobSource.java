@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * After damage, reading continues at the next complete message: a type definition, or a record of a
  * known type. Gob has no checksums: a changed byte inside a text cannot be detected.
  */
-public final class GobSource implements Source {
+final class GobSource implements Source {
 
   /** The size limit, far above what a link needs. Longer messages are skipped as damaged. */
   static final int MAX_MESSAGE_BYTES = 1 << 20;
@@ -39,7 +39,7 @@ public final class GobSource implements Source {
   /** The longest length prefix: a count byte and three bytes for {@link #MAX_MESSAGE_BYTES}. */
   private static final int MAX_LENGTH_BYTES = 4;
 
-  public static final int LOOKAHEAD_BYTES = MAX_LENGTH_BYTES + MAX_MESSAGE_BYTES;
+  static final int LOOKAHEAD_BYTES = MAX_LENGTH_BYTES + MAX_MESSAGE_BYTES;
 
   /** A placeholder position for records that are parsed only to check that they are complete. */
   private static final RowPosition HERE = new RowPosition(RowPosition.Unit.BYTE, 0);
@@ -47,7 +47,7 @@ public final class GobSource implements Source {
   private final LookaheadBuffer window;
   private final GobTypes types = new GobTypes();
 
-  public GobSource(LookaheadBuffer window) {
+  GobSource(LookaheadBuffer window) {
     this.window = window;
   }
 

@@ -17,17 +17,17 @@ import java.util.List;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-public final class JsonRules {
+final class JsonRules {
 
   private final JsonParser in;
   private final JsonValues values;
 
-  public JsonRules(JsonParser in, JsonValues values) {
+  JsonRules(JsonParser in, JsonValues values) {
     this.in = in;
     this.values = values;
   }
 
-  public List<RuleText> rules() throws InvalidRowException {
+  List<RuleText> rules() throws InvalidRowException {
     values.openArray(RULES);
     List<RuleText> read = new ArrayList<>();
     while (in.nextToken() != JsonToken.END_ARRAY) {

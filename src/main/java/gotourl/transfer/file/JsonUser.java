@@ -31,7 +31,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /** Reads and validates a user account in a Goto export. */
-public final class JsonUser {
+final class JsonUser {
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -41,13 +41,13 @@ public final class JsonUser {
   private final JsonParser in;
   private final JsonValues values;
 
-  public JsonUser(JsonParser in, JsonValues values) {
+  JsonUser(JsonParser in, JsonValues values) {
     this.in = in;
     this.values = values;
   }
 
   /** Reads the object at the current token. The user has no sessions and no invitation. */
-  public User user() throws InvalidRowException {
+  User user() throws InvalidRowException {
     long number = 0;
     String id = "";
     String name = "";

@@ -9,7 +9,7 @@ import tools.jackson.core.JsonParser;
  * A sliding window over a file, with a lookahead of up to {@code maxLookahead} bytes. It only moves
  * forward, and its memory use is fixed.
  */
-public final class LookaheadBuffer implements AutoCloseable {
+final class LookaheadBuffer implements AutoCloseable {
 
   private final InputStream in;
   private final byte[] buffer;
@@ -22,7 +22,7 @@ public final class LookaheadBuffer implements AutoCloseable {
   private long offset;
   private boolean inputEnded;
 
-  public LookaheadBuffer(InputStream in, int maxLookahead) {
+  LookaheadBuffer(InputStream in, int maxLookahead) {
     this.in = in;
     this.maxLookahead = maxLookahead;
     // The buffer is twice as large as the lookahead, so it is compacted at most once for every

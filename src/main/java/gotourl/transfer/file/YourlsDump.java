@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * come from tables whose name ends with {@code log} and that have the columns shorturl and
  * click_time. Other tables and statements are skipped.
  */
-public final class YourlsDump implements Source {
+final class YourlsDump implements Source {
 
   /** Bytes of lookahead needed: leading comments and the first statement. */
   static final int LOOKAHEAD_BYTES = 1 << 14;
@@ -91,7 +91,7 @@ public final class YourlsDump implements Source {
 
   private boolean isCutOff;
 
-  public YourlsDump(InputStream in, TextOptions options) {
+  YourlsDump(InputStream in, TextOptions options) {
     this.tokens = new SqlTokens(new TextReader(in, options));
     this.zone = options.zone();
     this.visitZone = options.zone();

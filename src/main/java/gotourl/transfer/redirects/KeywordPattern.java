@@ -9,19 +9,19 @@ import java.util.regex.Pattern;
  * The patterns of Trotto and other go link services, such as {@code jira/%s}. The placeholders of
  * the target take the values of those in the keyword, in order.
  */
-public final class KeywordPattern {
+final class KeywordPattern {
 
   private static final String PLACEHOLDER = "%s";
   private static final Pattern KEYWORD = Pattern.compile("([^%]+?)((?:/%s){1,9})/?");
 
   private KeywordPattern() {}
 
-  public static boolean isPattern(String keyword) {
+  static boolean isPattern(String keyword) {
     return keyword.contains("/" + PLACEHOLDER);
   }
 
   /** Rewrites a rule whose source {@linkplain #isPattern is a pattern} in a general syntax. */
-  public static Redirect translate(Redirect rule) throws InvalidRowException {
+  static Redirect translate(Redirect rule) throws InvalidRowException {
     Matcher keyword = KEYWORD.matcher(rule.source());
     if (!keyword.matches()) {
       throw Refusals.pattern(rule.source());

@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param list the name of the list that holds the rule; empty at the top level
  */
-public record RuleObject(RowPosition position, String list, JsonMembers fields) {
+record RuleObject(RowPosition position, String list, JsonMembers fields) {
 
   private static final int MAX_STATUS = 999;
 

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.stream.StreamSupport;
 
 /** The cluster's audit log: one partition per day, and a list of the days that have events. */
-public final class CassandraAuditEvents implements AuditStore {
+final class CassandraAuditEvents implements AuditStore {
 
   /** The size limit, which takes about 600 MB per replica before compression. */
   private static final long MAX_EVENTS = 2_000_000;
@@ -41,7 +41,7 @@ public final class CassandraAuditEvents implements AuditStore {
   private final PreparedQuery readDays;
   private final PreparedQuery deleteDay;
 
-  public CassandraAuditEvents(CassandraSession session, Duration retention) {
+  CassandraAuditEvents(CassandraSession session, Duration retention) {
     this.session = session;
     this.retention = retention;
     insert =

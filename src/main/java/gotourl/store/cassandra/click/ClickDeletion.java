@@ -15,13 +15,13 @@ import java.util.Set;
  *     aggregates of earlier versions, which do not say which links a page belongs to
  * @param hasMorePages whether {@code pages} is incomplete
  */
-public record ClickDeletion(
+record ClickDeletion(
     long link, Instant time, Set<Long> days, Set<Integer> pages, boolean hasMorePages) {
 
   /** How long before or after a deletion its clicks may still be waiting for their upload. */
-  public static final Duration MAX_BACKLOG = Duration.ofHours(1);
+  static final Duration MAX_BACKLOG = Duration.ofHours(1);
 
-  public ClickDeletion {
+  ClickDeletion {
     days = Set.copyOf(days);
     pages = Set.copyOf(pages);
   }
@@ -32,18 +32,18 @@ public record ClickDeletion(
    * @param isLive whether the click is known to come from a redirect. Any other click is assumed to
    *     come from a later import if it precedes the deletion by more than {@link #MAX_BACKLOG}
    */
-  public boolean covers(Click click, boolean isLive) {
+  boolean covers(Click click, boolean isLive) {
     return !click.time().isAfter(time)
         && (isLive || !click.time().isBefore(time.minus(MAX_BACKLOG)));
   }
 
   /** Returns whether a deleted click may have had this referrer page or path. */
-  public boolean mayInclude(String page) {
+  boolean mayInclude(String page) {
     return hasMorePages || pages.contains(page.hashCode());
   }
 
   /** Combines two deletions of the same link's clicks. */
-  public ClickDeletion plus(ClickDeletion other) {
+  ClickDeletion plus(ClickDeletion other) {
     return new ClickDeletion(
         link,
         time.isAfter(other.time) ? time : other.time,

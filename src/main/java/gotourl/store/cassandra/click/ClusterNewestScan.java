@@ -24,7 +24,7 @@ import java.util.PriorityQueue;
  * Lists the newest clicks of some links in a cluster. It reads each link's blocks backwards until
  * the page is full, and holds only the page and one block.
  */
-public final class ClusterNewestScan {
+final class ClusterNewestScan {
 
   private static final long MINUTE = Duration.ofMinutes(1).toSeconds();
 
@@ -58,7 +58,7 @@ public final class ClusterNewestScan {
   private final QueryBudget budget;
   private final PriorityQueue<Candidate> newest = new PriorityQueue<>(ORDER);
 
-  public ClusterNewestScan(
+  ClusterNewestScan(
       BlockStore store, ClickFilter filter, ClickCursor after, int limit, QueryBudget budget) {
     this.store = store;
     this.atAnyTime = filter.between(Instant.MIN, Instant.MAX);
@@ -69,7 +69,7 @@ public final class ClusterNewestScan {
   }
 
   /** Returns the clicks that follow the cursor, newest first. */
-  public List<ListedClick> newest(LinkNumbers links) {
+  List<ListedClick> newest(LinkNumbers links) {
     links.stream().forEach(this::read);
     return newest.stream().sorted(ORDER.reversed()).map(Candidate::listed).toList();
   }

@@ -23,7 +23,7 @@ import java.time.Instant;
  * Answers a {@link StatisticsQuery} from the blocks of some links in a cluster. It holds one block
  * at a time, and reads the blocks again if values or visitors need more than one pass.
  */
-public final class ClusterStatisticsScan {
+final class ClusterStatisticsScan {
 
   private static final long MINUTE = Duration.ofMinutes(1).toSeconds();
   private static final long DAY = Duration.ofDays(1).toSeconds();
@@ -80,7 +80,7 @@ public final class ClusterStatisticsScan {
   }
 
   /** Runs a query over the UTC epoch days from {@code first} to {@code last}, inclusive. */
-  public static Statistics statistics(
+  static Statistics statistics(
       StatisticsQuery query,
       BlockStore store,
       LinkNumbers links,

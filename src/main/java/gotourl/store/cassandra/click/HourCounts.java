@@ -11,9 +11,9 @@ import java.nio.ByteBuffer;
  * hourly   count u8 | (slot u8 | clicks) ...
  * </pre>
  */
-public final class HourCounts {
+final class HourCounts {
 
-  public static final int HOURS = 24;
+  static final int HOURS = 24;
 
   /** The maximum encoded size: an entry count, plus an index and a value for each counter. */
   static final int MAX_BYTES = 1 + 2 * HOURS * (1 + Varint.MAX_LONG_BYTES);
@@ -52,13 +52,13 @@ public final class HourCounts {
     return total;
   }
 
-  public long in(int hour, Audience audience) {
+  long in(int hour, Audience audience) {
     return (audience.has(false) ? clicks[slot(hour, false)] : 0)
         + (audience.has(true) ? clicks[slot(hour, true)] : 0);
   }
 
   /** Returns the sum over a set of hours, in which bit n stands for hour n. */
-  public long inHours(int hours, Audience audience) {
+  long inHours(int hours, Audience audience) {
     long sum = 0;
     for (int rest = hours; rest != 0; rest &= rest - 1) {
       sum += in(Integer.numberOfTrailingZeros(rest), audience);

@@ -36,13 +36,13 @@ import org.jspecify.annotations.Nullable;
  * version and can be read with either kept part: if an upload is repeated after an upgrade, both
  * writes have the same timestamp, and Cassandra chooses between them for each part separately.
  */
-public final class LinkBlock {
+final class LinkBlock {
 
   /** The maximum number of clicks per block. A full block takes about 100 KB. */
-  public static final int MAX_CLICKS = 8_192;
+  static final int MAX_CLICKS = 8_192;
 
   /** Limits the text per block, because visitors can send a different long referrer each time. */
-  public static final int MAX_TEXT_BYTES = 64 << 10;
+  static final int MAX_TEXT_BYTES = 64 << 10;
 
   private static final byte VERSION = 1;
 
@@ -56,12 +56,12 @@ public final class LinkBlock {
   private LinkBlock() {}
 
   /** Returns the 15-minute interval of a Unix time, clamped to the range that a block supports. */
-  public static long quarter(long second) {
+  static long quarter(long second) {
     return Math.clamp(Math.floorDiv(second, Click.QUARTER_HOUR), 0, Integer.MAX_VALUE - 1);
   }
 
   /** Returns how many clicks from the start of a non-empty list fit into one block. */
-  public static int fitting(List<Click> clicks) {
+  static int fitting(List<Click> clicks) {
     Set<String> texts = new HashSet<>();
     int bytes = 0;
     int count = 0;
@@ -76,7 +76,7 @@ public final class LinkBlock {
   }
 
   /** Encodes one or more clicks, all for the same link and interval and in arrival order. */
-  public static Block of(BlockKey place, Instant recorded, List<Click> clicks) {
+  static Block of(BlockKey place, Instant recorded, List<Click> clicks) {
     return new Block(
         place,
         recorded,
@@ -152,7 +152,7 @@ public final class LinkBlock {
   }
 
   /** Decodes the clicks of a block in arrival order. */
-  public static void read(Block block, Consumer<Click> clicks) {
+  static void read(Block block, Consumer<Click> clicks) {
     ByteBuffer in = ByteBuffer.wrap(block.kept());
     byte version = in.get();
     if (version != 0 && version != VERSION) {

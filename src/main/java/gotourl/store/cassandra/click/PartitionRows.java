@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param reads one statement per partition
  * @param bytes returns the size of a row
  */
-public record PartitionRows<T>(
+record PartitionRows<T>(
     CassandraSession session,
     List<BoundStatement> reads,
     Function<Row, T> reader,
@@ -34,7 +34,7 @@ public record PartitionRows<T>(
   /** Limits the size of a page in case small rows are followed by large ones. */
   private static final int MAX_PAGE_ROWS = 64;
 
-  public PartitionRows {
+  PartitionRows {
     reads = List.copyOf(reads);
   }
 

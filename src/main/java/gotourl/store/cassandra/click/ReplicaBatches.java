@@ -23,7 +23,7 @@ import java.util.function.Function;
  * have the same replicas. The coordinator of a batch is thus a replica of all its rows. This saves
  * round trips, but the replicas still write every row. A failed batch may be applied in part.
  */
-public record ReplicaBatches(CassandraSession session) {
+record ReplicaBatches(CassandraSession session) {
 
   /** Cassandra's default for {@code unlogged_batch_across_partitions_warn_threshold}. */
   static final int MAX_PARTITIONS = 10;
@@ -60,7 +60,7 @@ public record ReplicaBatches(CassandraSession session) {
    * @param writes returns an item's statements, which must all be on one partition and are applied
    *     atomically
    */
-  public <T> void run(Iterable<T> all, Function<T, List<BoundStatement>> writes) {
+  <T> void run(Iterable<T> all, Function<T, List<BoundStatement>> writes) {
     new StatementWindow(session).run(pack(all, writes), batch -> batch);
   }
 

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * Runs a {@link StatisticsQuery} over a cluster's aggregates. Each UTC hour is assigned to the
  * period in which it starts. In a set of hours, bit n stands for hour n.
  */
-public final class SumScan {
+final class SumScan {
 
   private static final long HOUR = Duration.ofHours(1).toSeconds();
   private static final long DAY = Duration.ofDays(1).toSeconds();
@@ -53,7 +53,7 @@ public final class SumScan {
   }
 
   /** Runs a query. {@code sums} must return the aggregates in day order, once for each pass. */
-  public static Statistics statistics(
+  static Statistics statistics(
       StatisticsQuery query,
       Supplier<Iterable<Sum>> sums,
       Predicate<Instant> areDetailsExpired,

@@ -25,7 +25,7 @@ import java.util.function.IntConsumer;
  * <p>Version 0 used each ID as its own hash, which is wrong for imported IDs such as 1, 2 and 3. A
  * full sample of that version has to keep this order, because its other visitors are gone.
  */
-public final class VisitorSample {
+final class VisitorSample {
 
   static final int MAX_SIZE = 2_048;
 
@@ -87,7 +87,7 @@ public final class VisitorSample {
    *
    * @return false if this is impossible, because both are full and have different orders
    */
-  public boolean tryAdd(VisitorSample other) {
+  boolean tryAdd(VisitorSample other) {
     if (other.isFull() && other.isOrderedById != isOrderedById) {
       if (isFull()) {
         return false;
@@ -100,17 +100,17 @@ public final class VisitorSample {
   }
 
   /** Returns whether visitors may have been dropped. */
-  public boolean isFull() {
+  boolean isFull() {
     return visitors.size() == MAX_SIZE;
   }
 
   /** Returns whether only the first hour of some visitors is known, as in version 0. */
-  public boolean lacksLaterHours() {
+  boolean lacksLaterHours() {
     return lacksLaterHours;
   }
 
   /** Returns how many visitors each sampled visitor stands for. */
-  public double weight() {
+  double weight() {
     if (!isFull()) {
       return 1;
     }
@@ -119,7 +119,7 @@ public final class VisitorSample {
   }
 
   /** Reports the hours in which each sampled visitor clicked. Bit n stands for hour n. */
-  public void forEach(Audience audience, IntConsumer action) {
+  void forEach(Audience audience, IntConsumer action) {
     for (long slots : visitors.values()) {
       long hours = (audience.has(false) ? slots : 0) | (audience.has(true) ? slots >>> HOURS : 0);
       if ((hours & ALL_HOURS) != 0) {

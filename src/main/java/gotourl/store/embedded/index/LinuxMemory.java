@@ -13,7 +13,7 @@ import java.util.List;
  * Allocates memory with anonymous mappings. {@code Arena.allocate} would clear every slab, which
  * causes a pause and uses memory before it is needed.
  */
-public final class LinuxMemory implements SystemMemory {
+final class LinuxMemory implements SystemMemory {
 
   // Linux mmap constants, which are the same on x86-64 and 64-bit ARM.
   private static final int PROT_READ_WRITE = 0x1 | 0x2;
@@ -25,7 +25,7 @@ public final class LinuxMemory implements SystemMemory {
 
   private record Mapping(long address, long bytes) {}
 
-  public static boolean isSupported() {
+  static boolean isSupported() {
     return System.getProperty("os.name", "").equals("Linux");
   }
 

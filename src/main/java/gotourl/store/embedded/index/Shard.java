@@ -27,7 +27,7 @@ import java.lang.foreign.ValueLayout;
  * An entry's home increases with its tag, so copying the entries in slot order fills a new shard of
  * any capacity from start to end.
  */
-public final class Shard {
+final class Shard {
 
   static final long POSITION_MASK = (1L << 40) - 1;
   static final int TAG_BITS = 24;
@@ -53,7 +53,7 @@ public final class Shard {
    * Returns the maximum number of used slots, which is 80% of the capacity. At that load factor, an
    * unsuccessful lookup probes 13 slots on average, and a successful lookup probes 3.
    */
-  public static int maxUsed(int pages) {
+  static int maxUsed(int pages) {
     return (int) ((long) pages * SlotPages.SLOTS * 4 / 5);
   }
 

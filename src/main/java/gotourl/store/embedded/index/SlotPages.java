@@ -11,11 +11,11 @@ import java.util.Arrays;
  * only 0.02 bytes of heap per link. Above about a million links, even the smallest shards can grow
  * by a quarter in whole pages.
  */
-public final class SlotPages {
+final class SlotPages {
 
   static final int PAGE_BYTES = 4096;
   static final int SLOTS_SHIFT = 9;
-  public static final int SLOTS = 1 << SLOTS_SHIFT;
+  static final int SLOTS = 1 << SLOTS_SHIFT;
 
   private final SlabAllocator slabs;
 
