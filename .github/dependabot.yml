@@ -8,7 +8,7 @@ updates:
       maven:
         update-types: [minor, patch]
   - package-ecosystem: npm
-    directory: /src/test/browser
+    directory: /dashboard
     schedule:
       interval: monthly
     groups:

@@ -4,121 +4,49 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Compiles src/bench into target/bench/classes. The scripts in this directory run it. To run it yourself:
-         ./mvnw package -DskipTests && ./mvnw -f bench/pom.xml compile -->
-  <groupId>io.gotourl</groupId>
+  <parent>
+    <groupId>io.gotourl</groupId>
+    <artifactId>goto-parent</artifactId>
+    <version>0.4.0-SNAPSHOT</version>
+  </parent>
   <artifactId>goto-bench</artifactId>
-  <version>0</version>
+  <description>The Java benchmarks. Only the profile "bench" builds them, as bench/build does.</description>
 
-  <properties>
-    <maven.compiler.release>25</maven.compiler.release>
-    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-
-    <goto.target>${project.basedir}/../target</goto.target>
-    <!-- Benchmarks use Goto's classes and test helpers. The shaded jar supplies the libraries. -->
-    <goto.classpath>${goto.target}/classes:${goto.target}/test-classes:${goto.target}/goto.jar</goto.classpath>
-  </properties>
+  <dependencies>
+    <dependency>
+      <groupId>io.gotourl</groupId>
+      <artifactId>goto-app</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.gotourl</groupId>
+      <artifactId>goto-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+    </dependency>
+  </dependencies>
 
   <build>
-    <sourceDirectory>../src/bench/java</sourceDirectory>
-    <directory>${goto.target}/bench</directory>
     <plugins>
       <plugin>
-        <!-- Always recompiles, because Maven does not notice changes to Goto's classes. -->
-        <artifactId>maven-clean-plugin</artifactId>
-        <version>3.5.0</version>
+        <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <phase>initialize</phase>
+            <phase>compile</phase>
             <goals>
-              <goal>clean</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
-      </plugin>
-      <plugin>
-        <!-- Finds an installed JDK 25, so that Maven itself may run on an older one. -->
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>build-classpath</goal>
             </goals>
             <configuration>
-              <version>[25,26)</version>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/classpath</outputFile>
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
-        <configuration>
-          <fork>true</fork>
-          <compilerArgs>
-            <!-- Replaces Maven's class path, so that Goto need not be installed in the local repository.
-                 Without the profile "peers", the last entry stays unresolved and javac ignores it. -->
-            <arg>-classpath</arg>
-            <arg>${goto.classpath}:${peers.classpath}</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-          </compilerArgs>
-        </configuration>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <profile>
-      <!-- The same compiler checks as in ../pom.xml, which also checks the format of these sources. -->
-      <id>lint</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <showWarnings>true</showWarnings>
-              <failOnWarning>true</failOnWarning>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xlint:all,-processing,-serial,-exports,-classfile,-path</arg>
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:UnusedVariable:ERROR -Xep:MissingOverride:ERROR -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              </compilerArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <!-- Adds the other stores that bench/store compares with Goto (a 110 MB download). -->
       <id>peers</id>
@@ -154,7 +82,6 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
             <executions>
               <execution>
                 <id>peers</id>
@@ -180,22 +107,6 @@
                       <directory>peers/store/resources</directory>
                     </resource>
                   </resources>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <version>3.9.0</version>
-            <executions>
-              <execution>
-                <phase>generate-sources</phase>
-                <goals>
-                  <goal>build-classpath</goal>
-                </goals>
-                <configuration>
-                  <outputProperty>peers.classpath</outputProperty>
-                  <outputFile>${project.build.directory}/peers.classpath</outputFile>
                 </configuration>
               </execution>
             </executions>

@@ -69,4 +69,4 @@ jobs:
           persist-credentials: false
       - uses: mamba-org/setup-micromamba@v3
       - run: sudo apt-get -qq update && sudo apt-get -qq -y install haproxy
-      - run: src/test/deployment/run
+      - run: packaging/test/run

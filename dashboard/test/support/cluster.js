@@ -1,0 +1,46 @@
+// The cluster profile. With GOTO_TEST_ENGINE=cluster, test servers store their links on the Cassandra nodes that
+// GOTO_TEST_CLUSTER lists.
+
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+
+export const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
+
+export const IS_CLUSTER = process.env['GOTO_TEST_ENGINE'] === 'cluster';
+
+/** Returns the value of a test's `skip` option for a feature that a cluster does not have. */
+export const notInCluster = (/** @type {string} */ reason) => IS_CLUSTER && reason;
+
+/** The reason for skipping tests that filter the statistics of several links. */
+export const NO_FILTERS = 'a cluster filters only the clicks of one link';
+
+const JAVA = process.env['JAVA_HOME'] ? join(process.env['JAVA_HOME'], 'bin', 'java') : 'java';
+
+/** Creating a keyspace is slow, so each file reuses the same ones. Files must therefore run one at a time. */
+const KEYSPACE = process.env['GOTO_TEST_KEYSPACE'] ?? 'browser';
+const unused = [KEYSPACE, `${KEYSPACE}b`];
+
+/**
+ * Takes an empty keyspace.
+ *
+ * @returns {Promise<{url: string, release: () => void}>} the URL is the value for -store
+ */
+export async function takeKeyspace() {
+  const nodes = process.env['GOTO_TEST_CLUSTER'];
+  if (!nodes) {
+    throw new Error('GOTO_TEST_CLUSTER must list the Cassandra nodes; "npm run test:cluster" starts some');
+  }
+  const name = unused.shift();
+  if (!name) {
+    throw new Error('a test file can use at most two keyspaces at a time');
+  }
+  const { stdout } = await promisify(execFile)(
+    JAVA,
+    ['-XX:TieredStopAtLevel=1', '-cp', 'target/goto.jar', 'goto-cluster/src/test/java/gotourl/support/EmptyKeyspace.java'],
+    { cwd: ROOT, env: { ...process.env, GOTO_TEST_KEYSPACE: name } },
+  );
+  // The nodes share their cores with the server and the browser, so the usual timeout is too short.
+  return { url: `cassandra://${nodes}/${stdout.trim()}?timeout=30s`, release: () => unused.unshift(name) };
+}

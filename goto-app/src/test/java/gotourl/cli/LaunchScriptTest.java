@@ -1,0 +1,677 @@
+package gotourl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.support.GotoProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The launch script, in a house of its own, with Java machines that only say who they are. */
+@Tag("process")
+class LaunchScriptTest {
+
+  /** Permissions bind also root, who otherwise writes where he likes. */
+  private static final List<String> AS_ANYBODY =
+      System.getProperty("user.name").equals("root")
+          ? List.of(
+              "setpriv",
+              "--bounding-set=-dac_override,-dac_read_search",
+              "--inh-caps=-dac_override,-dac_read_search")
+          : List.of();
+
+  /** Of the Java machines of {@link #jdk}. */
+  private static final String CACHE = "goto-tree-java-25-T.aot";
+
+  private static final String COMMANDS_CACHE = "goto-tree-commands-java-25-T.aot";
+
+  /** For what goes on behind a command, on however busy a machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private static final List<String> SOURCES =
+      List.of("pom.xml", "goto-app/pom.xml", "goto-app/src/main/A.java", "dashboard/src/a.js");
+
+  @TempDir Path dir;
+  private Path house;
+
+  @BeforeEach
+  void build() throws IOException {
+    house = Files.createDirectories(dir.resolve("a house"));
+    Files.copy(Path.of("goto"), house.resolve("goto"), StandardCopyOption.COPY_ATTRIBUTES);
+    builder("echo new >$out/goto.jar");
+    for (String source : SOURCES) {
+      Files.createDirectories(house.resolve(source).getParent());
+      Files.writeString(house.resolve(source), "");
+      age(house.resolve(source), 100);
+      age(house.resolve(source).getParent(), 100);
+    }
+    Files.createDirectories(house.resolve("target"));
+    Files.writeString(house.resolve("target/goto.jar"), "old");
+    age(house.resolve("target/goto.jar"), 50);
+    Files.writeString(house.resolve("target").resolve(CACHE), "a cache");
+    Files.writeString(house.resolve("target").resolve(COMMANDS_CACHE), "a cache");
+  }
+
+  @Test
+  void javaHomeIsUsedIfItHasTheRightVersion() throws Exception {
+    assertThat(run(jdk("right", "25.0.3"), jdk("other", "25")).out().all().getFirst())
+        .startsWith("right ");
+  }
+
+  @Test
+  void aJavaHomeOfAnotherVersionIsSkipped() throws Exception {
+    assertThat(run(jdk("old", "17.0.9"), jdk("right", "25")).out().all().getFirst())
+        .startsWith("right ");
+    assertThat(run(jdk("young", "250.1"), jdk("right", "25")).out().all().getFirst())
+        .startsWith("right ");
+  }
+
+  @Test
+  void aRuntimeWithoutACompilerRunsTheJarButIsSkippedForBuilds() throws Exception {
+    Path runtime = jdk("runtime", "25");
+    Files.delete(runtime.resolve("bin/javac"));
+    Path jdk = jdk("right", "25");
+    assertThat(run(runtime, jdk).out().all().getFirst()).startsWith("runtime ");
+
+    Files.delete(house.resolve("target/goto.jar"));
+    assertThat(run(runtime, jdk).out().all().getFirst()).startsWith("right ");
+  }
+
+  @Test
+  void javaHomePrintsTheJdkWithoutBuilding() throws Exception {
+    Files.delete(house.resolve("target/goto.jar"));
+    Path jdk = jdk("right", "25");
+    try (GotoProcess launch = launch(List.of(), jdk("old", "17.0.9"), jdk, "java-home")) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all()).containsExactly(jdk.toRealPath().toString());
+    }
+    assertThat(house.resolve("mvnw.log")).doesNotExist();
+  }
+
+  @Test
+  void argumentsOptionsAndTheWorkingDirectoryArePassedOn() throws Exception {
+    assertThat(run(jdk("right", "25.0.3"), dir).out().all().getFirst())
+        .contains(" -Xmx77m ")
+        .endsWith("-jar " + house.toRealPath().resolve("target/goto.jar") + " -http :1 -name a b")
+        .contains(" in " + dir.toRealPath() + " ");
+  }
+
+  @Test
+  void bashRunsItByNameEvenIfTheScriptsAreNotExecutable() throws Exception {
+    Files.delete(house.resolve("target/goto.jar"));
+    for (String name : List.of("goto", "mvnw")) {
+      Files.setPosixFilePermissions(
+          house.resolve(name), PosixFilePermissions.fromString("rw-r--r--"));
+    }
+    ProcessBuilder bash =
+        ready(List.of(), Path.of("bash"), jdk("right", "25"), dir, "goto", "serve");
+    try (GotoProcess launch = GotoProcess.of(bash.directory(house.toFile()))) {
+      assertThat(launch.exitCode()).as("%s", launch.err().all()).isZero();
+      assertThat(launch.out().all().getFirst())
+          .endsWith("-jar " + house.toRealPath().resolve("target/goto.jar") + " serve");
+    }
+  }
+
+  @Test
+  void itFollowsAChainOfSymbolicLinksToItself() throws Exception {
+    Path bin = Files.createDirectories(dir.resolve("links"));
+    Files.createSymbolicLink(bin.resolve("first"), Path.of("../a house/goto"));
+    Path second = Files.createSymbolicLink(dir.resolve("second"), bin.resolve("first"));
+    try (GotoProcess launch = GotoProcess.of(ready(List.of(), second, jdk("right", "25"), dir))) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all().getFirst())
+          .endsWith("-jar " + house.toRealPath().resolve("target/goto.jar"));
+    }
+  }
+
+  @Test
+  void itFindsAJdkInTheUsersLibraryOnMacos() throws Exception {
+    requireVersion(99);
+    String home = "Library/Java/JavaVirtualMachines/temurin.jdk/Contents/Home";
+    jdk(home, "99");
+    assertThat(run(dir, dir).out().all().getFirst()).startsWith(home + " ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "linux-gnu, ID=debian VERSION_ID=13, apt install openjdk-99-jdk-headless",
+    "linux-gnu, ID=debian VERSION_ID=12, apt install temurin-99-jdk",
+    "linux-gnu, ID=linuxmint ID_LIKE=ubuntu, apt install openjdk-99-jdk-headless",
+    "linux-gnu, ID=rocky ID_LIKE=rhel, dnf install java-99-openjdk-devel",
+    "linux-musl, ID=alpine, apk add openjdk99-jdk",
+    "linux-gnu, ID=unheard, tar -xzC ~/.jdks",
+    "darwin24, ID=, brew install --cask temurin@99"
+  })
+  void withoutAJdkItPrintsTheInstallCommandForTheSystem(String type, String release, String command)
+      throws Exception {
+    requireVersion(99);
+    Path file = Files.writeString(dir.resolve("os-release"), release.replace(' ', '\n'));
+    Path script = house.resolve("goto");
+    Files.writeString(
+        script, Files.readString(script).replace("/etc/os-release", "'" + file + "'"));
+    try (GotoProcess launch = launch(List.of("env", "OSTYPE=" + type), dir, dir)) {
+      assertThat(launch.exitCode()).isEqualTo(1);
+      assertThat(launch.err().all().getFirst()).contains("JDK 99 is required", "JAVA_HOME");
+      assertThat(launch.err().all().getLast()).endsWith(command);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-http :1, true",
+    "serve, true",
+    "-name stats -file backup, true",
+    "-sequential -file=x, true",
+    "import serve, false",
+    "-file x import y, false",
+    "-case-insensitive import y, false",
+    "-version, false"
+  })
+  void onlyTheServerExitsOnTheFirstOutOfMemoryError(String words, boolean exits) throws Exception {
+    try (GotoProcess launch = launch(List.of(), jdk("right", "25"), dir, words.split(" ", -1))) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all().getFirst().contains("+ExitOnOutOfMemoryError"))
+          .isEqualTo(exits);
+    }
+  }
+
+  @Test
+  void aBuiltTreeIsNotBuiltAgain() throws Exception {
+    run(jdk("right", "25"), dir);
+    assertThat(house.resolve("mvnw.log")).doesNotExist();
+  }
+
+  @Test
+  void aTreeIsBuiltOnceWhenItIsNotOrIsOutOfDate() throws Exception {
+    Files.delete(house.resolve("target/goto.jar"));
+    run(jdk("right", "25"), dir);
+    assertThat(house.resolve("mvnw.log")).hasContent("built");
+    run(jdk("right", "25"), dir);
+    assertThat(house.resolve("mvnw.log")).hasContent("built");
+    String builds = "built";
+    for (String source : SOURCES) {
+      age(house.resolve(source), -100);
+      run(jdk("right", "25"), dir);
+      builds += "\nbuilt";
+      assertThat(house.resolve("mvnw.log")).as(source).hasContent(builds);
+      age(house.resolve(source), 100);
+    }
+  }
+
+  @Test
+  void aBuildThatFailsStartsNothing() throws Exception {
+    Files.delete(house.resolve("target/goto.jar"));
+    builder("echo '[ERROR] no such thing'; exit 3");
+    try (GotoProcess launch = launch(jdk("right", "25"), dir)) {
+      assertThat(launch.exitCode()).isEqualTo(1);
+      assertThat(launch.out().all()).isEmpty();
+      assertThat(launch.err().all())
+          .contains("goto: no such thing")
+          .last()
+          .asString()
+          .contains("the build failed", "target/launch.log");
+    }
+    assertThat(house.resolve("target/launch.log")).content().contains("no such thing");
+  }
+
+  @Test
+  void printsTheCauseOfAFailureOutsideMaven() throws Exception {
+    Files.delete(house.resolve("target/goto.jar"));
+    builder("echo 'curl: Failed to fetch Maven' >&2; exit 1");
+    try (GotoProcess launch = launch(jdk("right", "25"), dir)) {
+      assertThat(launch.exitCode()).isEqualTo(1);
+      assertThat(launch.err().all()).contains("goto: curl: Failed to fetch Maven");
+    }
+  }
+
+  @Test
+  void aBuildPrintsItsProgressLineByLine() throws Exception {
+    Files.delete(house.resolve("target/goto.jar"));
+    builder(
+        """
+        echo '[INFO] Downloaded from central: a.jar (1 kB at 1 kB/s)'
+        echo '[INFO] Downloaded from central: b.jar (1 kB at 1 kB/s)'
+        echo '[INFO] --- compiler:3:compile (default-cli) @ goto-common ---'
+        echo '[INFO] Compiling 2 source files'
+        echo '[INFO] --- shade:3:shade (server) @ goto ---'
+        echo new >$out/goto.jar\
+        """);
+    assertThat(run(jdk("right", "25"), dir).err().all())
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("goto: building with the JDK in " + dir),
+            line -> assertThat(line).isEqualTo("goto: fetching Maven"),
+            line -> assertThat(line).isEqualTo("goto: fetching libraries and build tools"),
+            line -> assertThat(line).isEqualTo("goto: compiling"),
+            line -> assertThat(line).isEqualTo("goto: packing target/goto.jar"),
+            line -> assertThat(line).isEqualTo("goto: preparing quick starts, once"));
+  }
+
+  @Test
+  void mavenRunsOnTheJdkThatWasFound() throws Exception {
+    Files.delete(house.resolve("target/goto.jar"));
+    builder("echo $JAVA_HOME >java-home; echo new >$out/goto.jar");
+    run(jdk("old", "17.0.9"), jdk("right", "25"));
+    assertThat(house.resolve("java-home")).hasContent(dir.resolve("right").toString());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"KILL", "INT", "TERM"})
+  void anInterruptedBuildIsNeverMistakenForAFinishedOne(String signal) throws Exception {
+    Files.delete(house.resolve("target/goto.jar"));
+    builder("echo half >$out/goto-classes.jar; echo half >$out/goto.jar; kill -" + signal + " 0");
+    // The signal goes to all processes of the group, as that of a terminal does.
+    List<String> ownGroup = List.of("setsid", "--wait");
+    try (GotoProcess launch = launch(ownGroup, jdk("right", "25"), dir)) {
+      assertThat(launch.exitCode()).isNotZero();
+    }
+    assertThat(house.resolve("target/goto.jar")).doesNotExist();
+    builder("echo new >$out/goto.jar");
+    assertThat(run(jdk("right", "25"), dir).out().all()).isNotEmpty();
+    assertThat(house.resolve("target/goto.jar")).hasContent("new");
+    assertThat(names(house.resolve("target"))).noneMatch(name -> name.startsWith("launch-"));
+  }
+
+  /** In a container the next build has the same process id as the one that was killed with it. */
+  @Test
+  void aBuildUsesNothingOfAnEarlierOneWithItsProcessId() throws Exception {
+    Files.delete(house.resolve("target/goto.jar"));
+    builder("if [ -e \"$out/half\" ]; then exit 3; fi; echo new >$out/goto.jar");
+    List<String> afterAnother =
+        List.of(
+            "sh",
+            "-c",
+            "mkdir \"$0/launch-$$\" && touch \"$0/launch-$$/half\" && exec \"$@\"",
+            house.resolve("target").toString());
+    try (GotoProcess launch = launch(afterAnother, jdk("right", "25"), dir)) {
+      assertThat(launch.exitCode()).isZero();
+    }
+    assertThat(names(house.resolve("target"))).noneMatch(name -> name.startsWith("launch-"));
+  }
+
+  /** Cron, containers and {@code env -i} have no locale; some name one that is not installed. */
+  @ParameterizedTest
+  @ValueSource(strings = {"X=", "LC_ALL=C", "LANG=xx_XX.UTF-8"})
+  void theJvmUsesUtf8IfTheLocaleIsAscii(String variable) throws Exception {
+    Path jdk = jdk("right", "25");
+    script(jdk.resolve("bin/java"), "echo \"$LC_ALL $*\"");
+    ProcessBuilder clean =
+        new ProcessBuilder(
+            "env",
+            "-i",
+            "HOME=" + dir,
+            "PATH=/usr/bin:/bin",
+            "JAVA_HOME=" + jdk,
+            variable,
+            house.resolve("goto").toString(),
+            "add",
+            "straße");
+    try (GotoProcess launch = GotoProcess.of(clean)) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all())
+          .singleElement()
+          .asString()
+          .startsWith("C.UTF-8 ")
+          .endsWith("add straße");
+    }
+  }
+
+  @Test
+  void theCacheIsCreatedOnceAndUsed() throws Exception {
+    Path target = house.toRealPath().resolve("target");
+    Files.delete(target.resolve(CACHE));
+    Files.writeString(target.resolve("goto-tree-java-24-T.aot"), "of another JVM");
+    Files.writeString(target.resolve("goto-tree-commands-java-24-T.aot"), "of another JVM");
+    GotoProcess first = run(jdk("right", "25"), dir);
+    assertThat(first.err().all()).containsExactly("goto: preparing quick starts, once");
+    assertThat(target.resolve(CACHE)).content().startsWith("learnt");
+    assertThat(first.out().all())
+        .singleElement()
+        .asString()
+        .contains(" -XX:AOTCache=" + target.resolve(CACHE) + " ");
+    assertThat(names(target))
+        .containsExactlyInAnyOrder("goto.jar", CACHE, COMMANDS_CACHE, "goto-prepare.log");
+    assertThat(run(jdk("right", "25"), dir).err().all()).isEmpty();
+  }
+
+  @Test
+  void trainingUsesTheServersOptionsAndATemporaryDirectory() throws Exception {
+    Files.delete(house.resolve("target").resolve(CACHE));
+    run(jdk("right", "25"), dir);
+    String learning = Files.readString(house.resolve("target").resolve(CACHE));
+    assertThat(learning).contains("-Xmx128m", "-Xmx77m -Dx=y", "goto.jar rehearse ");
+    String work = learning.substring(learning.indexOf(" rehearse ") + 10).strip();
+    assertThat(Path.of(work).getParent()).doesNotExist();
+    assertThat(work).endsWith("/data");
+    assertThat(house.resolve("target").resolve(COMMANDS_CACHE))
+        .content()
+        .endsWith("/data commands\n");
+  }
+
+  /** An image's cache is created on one CPU and used on another. */
+  @Test
+  void keepsMachineCodeOutOfTheCache() throws Exception {
+    Files.delete(house.resolve("target").resolve(CACHE));
+    String[] options = {"-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"};
+    assertThat(run(jdk("right", "25"), dir).out().all().getFirst()).containsSubsequence(options);
+    assertThat(house.resolve("target").resolve(CACHE)).content().containsSubsequence(options);
+  }
+
+  @Test
+  void theCacheIsRebuiltForANewerJar() throws Exception {
+    age(house.resolve("target").resolve(CACHE), 60);
+    assertThat(run(jdk("right", "25"), dir).err().all())
+        .containsExactly("goto: preparing quick starts, once");
+    assertThat(house.resolve("target").resolve(CACHE)).content().startsWith("learnt");
+  }
+
+  @Test
+  void aCacheFailurePrintsOneLineAndIsNotRetried() throws Exception {
+    Files.delete(house.resolve("target").resolve(CACHE));
+    Path jdk = jdk("right", "25");
+    script(
+        jdk.resolve("bin/java"),
+        "case \"$*\" in *rehearse*) echo why >&2; exit 1;; esac; echo started \"$@\"");
+    GotoProcess first = run(jdk, dir);
+    assertThat(first.err().all())
+        .satisfiesExactly(
+            line -> assertThat(line).isEqualTo("goto: preparing quick starts, once"),
+            line -> assertThat(line).contains("starts will take longer", "goto-prepare.log"));
+    assertThat(house.resolve("target/goto-prepare.log")).hasContent("why\nwhy");
+    GotoProcess second = run(jdk, dir);
+    assertThat(second.err().all()).isEmpty();
+    assertThat(first.out().all()).isEqualTo(second.out().all());
+    assertThat(second.out().all())
+        .singleElement()
+        .asString()
+        .startsWith("started ")
+        .doesNotContain("AOTCache");
+  }
+
+  @Test
+  void aReadOnlyTreeRunsSilentlyWithoutACache() throws Exception {
+    Path target = house.resolve("target");
+    Files.delete(target.resolve(CACHE));
+    Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("r-xr-xr-x"));
+    try (GotoProcess launch = launch(AS_ANYBODY, jdk("right", "25"), dir, "-http", ":1")) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.err().all()).isEmpty();
+      assertThat(launch.out().all()).singleElement().asString().doesNotContain("AOTCache");
+    } finally {
+      Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+  }
+
+  @Test
+  void aCommandUsesAnExistingCache() throws Exception {
+    try (GotoProcess launch = launch(List.of(), jdk("right", "25"), dir, "get", "x")) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all()).singleElement().asString().contains(COMMANDS_CACHE);
+    }
+  }
+
+  /** On a machine of 256 MB there shall be room for an import beside the server. */
+  @Test
+  void serverAndCommandsHaveTheSameMaximumHeapUnlessOverridden() throws Exception {
+    Path jdk = jdk("right", "25");
+    for (String words : List.of("-http :1", "import x", "verify")) {
+      ProcessBuilder plain =
+          ready(List.of(), house.resolve("goto"), jdk, dir, words.split(" ", -1));
+      plain.command().replaceAll(word -> word.replace("-Xmx77m ", ""));
+      for (ProcessBuilder each :
+          List.of(plain, ready(List.of(), house.resolve("goto"), jdk, dir, words.split(" ", -1)))) {
+        try (GotoProcess launch = GotoProcess.of(each)) {
+          assertThat(launch.exitCode()).isZero();
+          assertThat(launch.out().all().getFirst())
+              .containsSubsequence(
+                  each == plain
+                      ? List.of("-Xmx128m", words.startsWith("-") ? "-Xms12m" : "-Xms128m", "-Dx=y")
+                      : List.of("-Xmx128m", "-Xmx77m"));
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-Xmx1g", "-Xmn32m", "-XX:NewRatio=1", "-XX:MaxHeapFreeRatio=5"})
+  void aHeapOptionReplacesTheServersHeapLayout(String option) throws Exception {
+    ProcessBuilder server = ready(List.of(), house.resolve("goto"), jdk("right", "25"), dir);
+    server.command().replaceAll(word -> word.replace("-Xmx77m", option));
+    try (GotoProcess launch = GotoProcess.of(server)) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all().getFirst())
+          .contains(option)
+          .doesNotContain("-Xms", "NewSize", "MinHeapFreeRatio");
+    }
+  }
+
+  @Test
+  void aClusterServerGetsALargerHeap() throws Exception {
+    Path jdk = jdk("right", "25");
+    String store = "cassandra://a/links";
+    String file =
+        Files.writeString(dir.resolve("settings"), "name=Ours\nstore=" + store + "\n").toString();
+    try (GotoProcess server = launch(List.of(), jdk, dir, "-store", store);
+        GotoProcess ofFile = launch(List.of(), jdk, dir, "-config", file);
+        GotoProcess ofOther = launch(List.of("env", "GOTO_CONFIG=" + file), jdk, dir, "serve");
+        GotoProcess command = launch(List.of("env", "GOTO_STORE=" + store), jdk, dir, "list")) {
+      assertThat(server.exitCode()).isZero();
+      assertThat(server.out().all().getFirst()).contains(" -Xmx512m ", "-memory-access=allow ");
+      assertThat(ofFile.exitCode()).isZero();
+      assertThat(ofFile.out().all().getFirst()).contains(" -Xmx512m ");
+      assertThat(ofOther.exitCode()).isZero();
+      assertThat(ofOther.out().all().getFirst()).contains(" -Xmx512m ");
+      assertThat(command.exitCode()).isZero();
+      assertThat(command.out().all().getFirst()).contains(" -Xmx128m ");
+    }
+  }
+
+  @Test
+  void aCommandWithoutACacheCreatesItInTheBackground() throws Exception {
+    Path target = house.resolve("target");
+    Files.delete(target.resolve(COMMANDS_CACHE));
+    Path jdk = jdk("right", "25");
+    // The training run goes on until the command has ended.
+    Path ended = dir.resolve("ended");
+    script(
+        jdk.resolve("bin/java"),
+        """
+        for word in "$@"; do
+          case $word in
+            -XX:AOTCacheOutput=*)
+              for i in $(seq 600); do [ -e '%s' ] && break; sleep 0.1; done
+              echo learnt >"${word#*=}"
+              exit ;;
+          esac
+        done
+        echo started "$@"
+        """
+            .formatted(ended));
+    try (GotoProcess launch = launch(List.of(), jdk, dir, "get", "x")) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.err().all()).isEmpty();
+      assertThat(launch.out().all()).singleElement().asString().doesNotContain("AOTCache");
+    }
+    assertThat(target.resolve(COMMANDS_CACHE)).doesNotExist();
+    Files.createFile(ended);
+    await(() -> Files.exists(target.resolve(COMMANDS_CACHE)));
+    await(() -> Files.notExists(target.resolve(".preparing")));
+    try (GotoProcess launch = launch(List.of(), jdk, dir, "get", "x")) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all()).singleElement().asString().contains("-XX:AOTCache=");
+    }
+  }
+
+  /** One that was killed, with a container for example, holds up no other. */
+  @Test
+  void anAbandonedCacheBuildIsRestarted() throws Exception {
+    Path target = house.resolve("target");
+    Files.delete(target.resolve(COMMANDS_CACHE));
+    Path half = Files.writeString(target.resolve(".new.1.aot"), "half");
+    Path mark = Files.createDirectory(target.resolve(".preparing"));
+    age(half, 3600);
+    age(mark, 3600);
+    try (GotoProcess launch = launch(List.of(), jdk("right", "25"), dir, "get", "x")) {
+      assertThat(launch.exitCode()).isZero();
+    }
+    await(() -> Files.exists(target.resolve(COMMANDS_CACHE)) && Files.notExists(mark));
+    assertThat(half).doesNotExist();
+  }
+
+  @Test
+  void prepareCreatesTheCacheAndStartsNothing() throws Exception {
+    Files.delete(house.resolve("target").resolve(CACHE));
+    try (GotoProcess launch = launch(List.of(), jdk("right", "25"), dir, "prepare")) {
+      assertThat(launch.exitCode()).isZero();
+      assertThat(launch.out().all()).isEmpty();
+      assertThat(house.resolve("target").resolve(CACHE)).content().startsWith("learnt");
+    }
+  }
+
+  @Test
+  void thePackageUsesItsOwnJvmAndCachesNextToTheJarOrInTheHomeDirectory() throws Exception {
+    Path home = Files.createDirectories(dir.resolve("a package"));
+    Files.createDirectories(home.resolve("bin"));
+    Files.createDirectories(home.resolve("lib"));
+    Files.copy(house.resolve("goto"), home.resolve("bin/goto"), StandardCopyOption.COPY_ATTRIBUTES);
+    Files.move(jdk("runtime", "25"), home.resolve("runtime"));
+    Files.writeString(home.resolve("lib/goto.jar"), "a jar");
+    Files.writeString(home.resolve("lib/build"), "0a1b\n");
+    String name = "goto-0a1b-java-25-T.aot";
+    Path started = home.toRealPath();
+    for (String permissions : List.of("rwxr-xr-x", "r-xr-xr-x")) {
+      Files.setPosixFilePermissions(
+          home.resolve("lib"), PosixFilePermissions.fromString(permissions));
+      Path cache =
+          permissions.startsWith("rw")
+              ? started.resolve("lib").resolve(name)
+              : dir.resolve(".cache/goto").resolve(name);
+      try (GotoProcess launch =
+          GotoProcess.of(ready(AS_ANYBODY, home.resolve("bin/goto"), dir, dir, "serve"))) {
+        assertThat(launch.exitCode()).isZero();
+        assertThat(launch.out().all())
+            .singleElement()
+            .asString()
+            .startsWith("runtime ")
+            .contains("-XX:AOTCache=" + cache)
+            .endsWith("-jar " + started.resolve("lib/goto.jar") + " serve");
+      }
+      Files.deleteIfExists(started.resolve("lib").resolve(name));
+    }
+  }
+
+  /** Makes the script look for a version that this machine does not have. */
+  private void requireVersion(int version) throws IOException {
+    Path script = house.resolve("goto");
+    Files.writeString(script, Files.readString(script).replace("wanted=25", "wanted=" + version));
+  }
+
+  private static void await(BooleanSupplier condition) throws InterruptedException {
+    for (long end = System.nanoTime() + TIMEOUT.toNanos(); !condition.getAsBoolean(); ) {
+      assertThat(System.nanoTime()).isLessThan(end);
+      Thread.sleep(5);
+    }
+  }
+
+  /** Puts a Maven in the place of the real one that only notes that it ran, and does this. */
+  private void builder(String body) throws IOException {
+    script(
+        house.resolve("mvnw"),
+        """
+        echo built >>mvnw.log
+        for word in "$@"; do
+          case $word in -Doutput.directory=*) out=${word#*=} ;; esac
+        done
+        """
+            + body);
+  }
+
+  private static List<String> names(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.map(file -> file.getFileName().toString()).toList();
+    }
+  }
+
+  private GotoProcess run(Path javaHome, Path onPath) throws Exception {
+    try (GotoProcess launch = launch(javaHome, onPath)) {
+      assertThat(launch.exitCode()).isZero();
+      return launch;
+    }
+  }
+
+  private GotoProcess launch(Path javaHome, Path onPath) throws IOException {
+    return launch(List.of(), javaHome, onPath, "-http", ":1", "-name", "a b");
+  }
+
+  private GotoProcess launch(List<String> prefix, Path javaHome, Path onPath, String... words)
+      throws IOException {
+    return GotoProcess.of(ready(prefix, house.resolve("goto"), javaHome, onPath, words));
+  }
+
+  private ProcessBuilder ready(
+      List<String> prefix, Path script, Path javaHome, Path onPath, String... words) {
+    List<String> command = new ArrayList<>(prefix);
+    command.addAll(List.of("env", "GOTO_JAVA_OPTS=-Xmx77m -Dx=y", script.toString()));
+    command.addAll(List.of(words));
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.directory(dir.toFile());
+    Map<String, String> environment = builder.environment();
+    environment.put("JAVA_HOME", javaHome.toString());
+    environment.put("PATH", onPath.resolve("bin") + ":" + environment.get("PATH"));
+    environment.put("HOME", dir.toString());
+    environment.remove("XDG_CACHE_HOME");
+    environment.remove("CACHE_DIRECTORY");
+    return builder;
+  }
+
+  /**
+   * A Java machine that says its name, where it runs, and what it was told, or writes it to a
+   * cache.
+   */
+  private Path jdk(String name, String version) throws IOException {
+    Path home = dir.resolve(name);
+    Files.createDirectories(home.resolve("bin"));
+    Files.writeString(
+        home.resolve("release"),
+        "JAVA_VERSION=\"" + version + "\"\nJAVA_RUNTIME_VERSION=\"25-T\"\n");
+    script(home.resolve("bin/javac"), "");
+    script(
+        home.resolve("bin/java"),
+        """
+        for word in "$@"; do
+          case $word in
+            -XX:AOTCacheOutput=*) echo learnt "$@" >"${word#*=}"; exit ;;
+          esac
+        done
+        """
+            + "echo "
+            + name
+            + " in \"$PWD\" \"$@\"");
+    return home;
+  }
+
+  private static void script(Path file, String body) throws IOException {
+    Files.writeString(file, "#!/bin/sh\n" + body + "\n");
+    assertThat(file.toFile().setExecutable(true)).isTrue();
+  }
+
+  private static void age(Path file, long seconds) throws IOException {
+    Files.setLastModifiedTime(file, FileTime.from(Instant.now().minusSeconds(seconds)));
+  }
+}

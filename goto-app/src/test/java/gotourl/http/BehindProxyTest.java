@@ -1,0 +1,193 @@
+package gotourl.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.support.GotoProcess;
+import gotourl.support.ProxyProcess;
+import gotourl.support.ProxyProcess.Kind;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs each proxy configuration in docs/https.md with the real proxy. */
+@Tag("process")
+@Tag("proxies")
+class BehindProxyTest {
+
+  private static final Path DOC = Path.of("docs", "https.md");
+  private static final String HEADING = "\n## Behind a proxy\n";
+  private static final Path SCRIPT = Path.of("goto-app/src/test/python/behind_proxy.py");
+  private static final Pattern BLOCK = Pattern.compile("```([a-z]+)\n(.*?)```", Pattern.DOTALL);
+
+  /** A proxy, and the line that has it connect to the server's Unix socket. */
+  private static final Pattern SOCKET_ROW =
+      Pattern.compile("(?m)^\\| (\\w+) \\| `(.*/goto\\.sock.*)` \\|$");
+
+  /** Traefik, which Debian does not have, and systemd. */
+  private static final Set<String> OTHER_LANGUAGES = Set.of("yaml", "ini");
+
+  @TempDir private static Path serverDirectory;
+  private static GotoProcess server;
+
+  @TempDir private Path directory;
+
+  /** A configuration, and the name of its language. */
+  record Example(String language, String text) {
+    @Override
+    public String toString() {
+      return language;
+    }
+  }
+
+  static List<Example> examples() throws IOException {
+    String section = section();
+    List<Example> examples = new ArrayList<>();
+    Matcher block = BLOCK.matcher(section);
+    while (block.find()) {
+      if (!OTHER_LANGUAGES.contains(block.group(1))) {
+        examples.add(new Example(block.group(1), block.group(2)));
+      }
+    }
+    Matcher row = SOCKET_ROW.matcher(section);
+    while (row.find()) {
+      Kind kind = Kind.named(row.group(1));
+      // Apache's workers are another user, whom the mode of the test's socket keeps out.
+      if (kind != Kind.APACHE) {
+        examples.add(overSocket(first(examples, kind), row.group(2)));
+      }
+    }
+    return examples;
+  }
+
+  private static String section() throws IOException {
+    String page = Files.readString(DOC);
+    int begin = page.indexOf(HEADING);
+    assertThat(begin).isPositive();
+    int end = page.indexOf("\n## ", begin + HEADING.length());
+    return page.substring(begin, end < 0 ? page.length() : end);
+  }
+
+  private static Example first(List<Example> examples, Kind kind) {
+    return examples.stream()
+        .filter(example -> Kind.of(example.language()) == kind)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Example overSocket(Example example, String line) {
+    return new Example(
+        example.language(), example.text().replaceFirst("(?m)\\S.*127\\.0\\.0\\.1:3000.*$", line));
+  }
+
+  @BeforeAll
+  static void serve() throws Exception {
+    server =
+        GotoProcess.serve(
+            serverDirectory,
+            "-http",
+            "unix:" + socket(),
+            "-host",
+            "https://go.example",
+            "-trust-proxy",
+            "127.0.0.1,unix");
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  private static Path socket() {
+    return serverDirectory.resolve("goto.sock");
+  }
+
+  private static Path secret() {
+    return serverDirectory.resolve("goto-data").resolve("admin-secret").toAbsolutePath();
+  }
+
+  private ProxyProcess start(String language, String example) throws Exception {
+    return ProxyProcess.start(Kind.of(language), example, directory, server.address(), socket());
+  }
+
+  @Test
+  void thereIsAnExampleForEachProxy() throws IOException {
+    assertThat(examples())
+        .extracting(example -> Kind.of(example.language()))
+        .contains(Kind.values());
+    assertThat(examples())
+        .filteredOn(example -> example.text().contains("/run/goto/goto.sock"))
+        .extracting(example -> Kind.of(example.language()))
+        .containsExactly(Kind.NGINX, Kind.CADDYFILE, Kind.HAPROXY);
+  }
+
+  @ParameterizedTest
+  @MethodSource("examples")
+  @Tag("long")
+  void everythingWorksAsItDoesWithoutAProxy(Example example) throws Exception {
+    try (ProxyProcess proxy = start(example.language(), example.text());
+        GotoProcess script =
+            GotoProcess.of(
+                new ProcessBuilder(
+                    "python3", SCRIPT.toString(), proxy.url(), secret().toString()))) {
+      int code = script.exitCode();
+      assertThat(script.out().all())
+          .as("%s, %s", script.err().all(), proxy.log())
+          .containsExactly("53 of 53");
+      assertThat(code).isZero();
+    }
+  }
+
+  /** Caddy drops what it has not passed on of a body when its answer begins. */
+  @Test
+  void eachLineOfGotoAddHasItsOwnLink() throws Exception {
+    String example = first(examples(), Kind.CADDYFILE).text();
+    List<String> urls =
+        IntStream.rangeClosed(1, 2_500)
+            .mapToObj(i -> "https://example.org/" + i + "?" + "y".repeat(400))
+            .toList();
+    Path input = Files.write(serverDirectory.resolve("urls.txt"), urls);
+    try (ProxyProcess proxy = start("caddyfile", "http://" + example)) {
+      List<String> links = add(input, proxy.url());
+      assertThat(links).hasSameSizeAs(urls);
+      String[] address = server.address().split(":", -1);
+      try (RawClient client =
+          new RawClient(new InetSocketAddress(address[0], Integer.parseInt(address[1])))) {
+        for (int i = 0; i < urls.size(); i++) {
+          String code = links.get(i).replace("https://go.example/", "");
+          client.send(TestServer.request("GET", "/" + code));
+          assertThat(client.read().one("Location")).isEqualTo(urls.get(i));
+        }
+      }
+    }
+  }
+
+  /** Adds the lines of a file, and returns what was printed. */
+  private static List<String> add(Path input, String url) throws Exception {
+    List<String> shell =
+        List.of(
+            "sh",
+            "-c",
+            "export GOTO_SECRET_FILE=\"$1\"; exec <\"$2\"; shift 2; exec \"$@\"",
+            "sh",
+            secret().toString(),
+            input.toString());
+    try (GotoProcess add = GotoProcess.start(shell, serverDirectory, "add", "-", "-server", url)) {
+      assertThat(add.exitCode()).as("%s", add.err().all()).isZero();
+      return add.out().all();
+    }
+  }
+}
