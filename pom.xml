@@ -44,6 +44,7 @@
     <tomlj.version>2.2.0</tomlj.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <lit-html.version>3.3.1</lit-html.version>
+    <record-builder.version>47</record-builder.version>
     <uplot.version>1.6.30</uplot.version>
     <prometheus.version>1.10.0</prometheus.version>
     <maxmind.version>4.1.0</maxmind.version>
@@ -105,6 +106,12 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- Several libraries ask for different versions. -->
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -162,6 +169,27 @@
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>3.6.1</version>
         </plugin>
+        <plugin>
+          <artifactId>maven-jar-plugin</artifactId>
+          <version>3.4.2</version>
+          <configuration>
+            <!-- Only target/goto.jar is shipped. -->
+            <archive>
+              <compress>false</compress>
+            </archive>
+          </configuration>
+          <executions>
+            <execution>
+              <!-- Shares test helpers and contract tests. Maven looks for these jars even when it skips the tests. -->
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <skip>false</skip>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -188,15 +216,13 @@
           <parameters>true</parameters>
           <!-- Omits local variable names, which would take up a tenth of the class files. -->
           <debuglevel>source,lines</debuglevel>
-          <compilerArgs>
-            <arg>-proc:none</arg>
-          </compilerArgs>
         </configuration>
         <executions>
           <execution>
             <id>default-testCompile</id>
             <configuration>
               <compilerId>${tests.compiler}</compilerId>
+              <proc>none</proc>
             </configuration>
           </execution>
         </executions>
@@ -244,27 +270,6 @@
             <gotourl.factor>${tests.factor}</gotourl.factor>
           </systemPropertyVariables>
         </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
-        <configuration>
-          <!-- Only target/goto.jar is shipped. -->
-          <archive>
-            <compress>false</compress>
-          </archive>
-        </configuration>
-        <executions>
-          <execution>
-            <!-- Shares test helpers and contract tests. Maven looks for these jars even when it skips the tests. -->
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <skip>false</skip>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
@@ -375,7 +380,7 @@
             <configuration>
               <showWarnings>true</showWarnings>
               <failOnWarning>true</failOnWarning>
-              <annotationProcessorPaths>
+              <annotationProcessorPaths combine.children="append">
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
@@ -392,7 +397,7 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xlint:all,-processing,-serial,-exports,-classfile,-path</arg>
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:UnusedVariable:ERROR -Xep:MissingOverride:ERROR -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:UnusedVariable:ERROR -Xep:MissingOverride:ERROR -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF</arg>
               </compilerArgs>
             </configuration>
           </plugin>

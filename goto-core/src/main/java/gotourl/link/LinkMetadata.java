@@ -2,6 +2,7 @@ package gotourl.link;
 
 import gotourl.owner.Owner;
 import gotourl.text.Utf16;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  *     codes.
  * @param owner the user or group that the link belongs to
  */
+@RecordBuilder
 public record LinkMetadata(
     String title,
     String note,
@@ -24,7 +26,8 @@ public record LinkMetadata(
     long importedVisits,
     List<String> previousCodes,
     List<String> aliases,
-    Owner owner) {
+    Owner owner)
+    implements LinkMetadataBuilder.With {
 
   /**
    * The maximum number of previous codes and aliases per link, taken together. That many codes take
@@ -79,34 +82,6 @@ public record LinkMetadata(
     this(title, note, Tags.NONE);
   }
 
-  public LinkMetadata withTitle(String other) {
-    return new LinkMetadata(other, note, tags, importedVisits, previousCodes, aliases, owner);
-  }
-
-  public LinkMetadata withNote(String other) {
-    return new LinkMetadata(title, other, tags, importedVisits, previousCodes, aliases, owner);
-  }
-
-  public LinkMetadata withTags(Tags other) {
-    return new LinkMetadata(title, note, other, importedVisits, previousCodes, aliases, owner);
-  }
-
-  public LinkMetadata withImportedVisits(long count) {
-    return new LinkMetadata(title, note, tags, count, previousCodes, aliases, owner);
-  }
-
-  public LinkMetadata withPreviousCodes(List<String> others) {
-    return new LinkMetadata(title, note, tags, importedVisits, others, aliases, owner);
-  }
-
-  public LinkMetadata withAliases(List<String> others) {
-    return new LinkMetadata(title, note, tags, importedVisits, previousCodes, others, owner);
-  }
-
-  public LinkMetadata withOwner(Owner other) {
-    return new LinkMetadata(title, note, tags, importedVisits, previousCodes, aliases, other);
-  }
-
   /**
    * Returns the aliases followed by the previous codes. The engines store this list where older
    * versions of Goto expect the previous codes, so those versions treat an alias as one.
@@ -119,13 +94,9 @@ public record LinkMetadata(
 
   /** Returns a copy with these codes. Those that are not in {@code aliases} are previous codes. */
   public LinkMetadata withOtherCodes(List<String> codes, List<String> aliases) {
-    return new LinkMetadata(
-        title,
-        note,
-        tags,
-        importedVisits,
-        codes.stream().filter(code -> !aliases.contains(code)).toList(),
-        codes.stream().filter(aliases::contains).toList(),
-        owner);
+    return with()
+        .previousCodes(codes.stream().filter(code -> !aliases.contains(code)).toList())
+        .aliases(codes.stream().filter(aliases::contains).toList())
+        .build();
   }
 }

@@ -3,11 +3,11 @@ package gotourl.link;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.PathSuffix;
 import gotourl.link.url.UrlTemplate;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The settings that decide whether and how a link redirects. Nearly all links have none and share
@@ -33,6 +33,7 @@ import java.util.function.Consumer;
  * @param movedTo the link's current code in the same domain, if this is a previous code. An enabled
  *     previous code is served with that link's settings ({@link LinkStore#peekCurrent}).
  */
+@RecordBuilder
 public record LinkSettings(
     boolean enabled,
     boolean trashed,
@@ -50,7 +51,8 @@ public record LinkSettings(
     Optional<UrlTemplate> template,
     boolean isPrivate,
     boolean isWithheldForDomain,
-    Optional<String> movedTo) {
+    Optional<String> movedTo)
+    implements LinkSettingsBuilder.With {
 
   /** The maximum cache time: one year, as the HTTP RFCs recommend. */
   public static final int MAX_CACHE_SECONDS = 31_536_000;
@@ -175,141 +177,12 @@ public record LinkSettings(
     return validSince.equals(other.validSince) && validUntil.equals(other.validUntil);
   }
 
-  public LinkSettings withEnabled(boolean other) {
-    return with(builder -> builder.enabled = other);
-  }
-
-  public LinkSettings withTrashed(boolean other) {
-    return with(builder -> builder.trashed = other);
-  }
-
-  public LinkSettings withValidSince(Optional<Instant> other) {
-    return with(builder -> builder.validSince = other);
-  }
-
-  public LinkSettings withValidUntil(Optional<Instant> other) {
-    return with(builder -> builder.validUntil = other);
-  }
-
-  public LinkSettings withForwardsQuery(boolean other) {
-    return with(builder -> builder.forwardsQuery = other);
-  }
-
-  public LinkSettings withRedirectStatus(int other) {
-    return with(builder -> builder.redirectStatus = other);
-  }
-
-  public LinkSettings withCacheSeconds(int other) {
-    return with(builder -> builder.cacheSeconds = other);
-  }
-
-  public LinkSettings withCrawlable(boolean other) {
-    return with(builder -> builder.crawlable = other);
-  }
-
-  public LinkSettings withMaxVisits(int other) {
-    return with(builder -> builder.maxVisits = other);
-  }
-
-  public LinkSettings withPassword(Optional<PasswordHash> other) {
-    return with(builder -> builder.password = other);
-  }
-
-  public LinkSettings withRules(Rules other) {
-    return with(builder -> builder.rules = other);
-  }
-
-  public LinkSettings withPreview(SocialPreview other) {
-    return with(builder -> builder.preview = other);
-  }
-
-  public LinkSettings withExtraPath(ExtraPath other) {
-    return with(builder -> builder.extraPath = other);
-  }
-
-  public LinkSettings withTemplate(Optional<UrlTemplate> other) {
-    return with(builder -> builder.template = other);
-  }
-
   public LinkSettings withPrivate(boolean other) {
-    return with(builder -> builder.isPrivate = other);
+    return withIsPrivate(other);
   }
 
   public LinkSettings withWithheldForDomain(boolean other) {
-    return other == isWithheldForDomain
-        ? this
-        : with(builder -> builder.isWithheldForDomain = other);
-  }
-
-  public LinkSettings withMovedTo(Optional<String> other) {
-    return with(builder -> builder.movedTo = other);
-  }
-
-  private LinkSettings with(Consumer<Builder> change) {
-    Builder builder = new Builder(this);
-    change.accept(builder);
-    return builder.build();
-  }
-
-  private static final class Builder {
-    private boolean enabled;
-    private boolean trashed;
-    private Optional<Instant> validSince;
-    private Optional<Instant> validUntil;
-    private boolean forwardsQuery;
-    private int redirectStatus;
-    private int cacheSeconds;
-    private boolean crawlable;
-    private int maxVisits;
-    private Optional<PasswordHash> password;
-    private Rules rules;
-    private SocialPreview preview;
-    private ExtraPath extraPath;
-    private Optional<UrlTemplate> template;
-    private boolean isPrivate;
-    private boolean isWithheldForDomain;
-    private Optional<String> movedTo;
-
-    Builder(LinkSettings settings) {
-      enabled = settings.enabled;
-      trashed = settings.trashed;
-      validSince = settings.validSince;
-      validUntil = settings.validUntil;
-      forwardsQuery = settings.forwardsQuery;
-      redirectStatus = settings.redirectStatus;
-      cacheSeconds = settings.cacheSeconds;
-      crawlable = settings.crawlable;
-      maxVisits = settings.maxVisits;
-      password = settings.password;
-      rules = settings.rules;
-      preview = settings.preview;
-      extraPath = settings.extraPath;
-      template = settings.template;
-      isPrivate = settings.isPrivate;
-      isWithheldForDomain = settings.isWithheldForDomain;
-      movedTo = settings.movedTo;
-    }
-
-    LinkSettings build() {
-      return new LinkSettings(
-          enabled,
-          trashed,
-          validSince,
-          validUntil,
-          forwardsQuery,
-          redirectStatus,
-          cacheSeconds,
-          crawlable,
-          maxVisits,
-          password,
-          rules,
-          preview,
-          extraPath,
-          template,
-          isPrivate,
-          isWithheldForDomain,
-          movedTo);
-    }
+    return other == isWithheldForDomain ? this : withIsWithheldForDomain(other);
   }
 
   /** What a link does with a path after its short code, unless its template takes that path. */

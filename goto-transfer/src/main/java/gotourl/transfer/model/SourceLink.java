@@ -9,6 +9,7 @@ import gotourl.link.rule.Rule.RuleText;
 import gotourl.memory.Footprint;
 import gotourl.owner.Owner;
 import gotourl.transfer.model.Row.RowPosition;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -26,6 +27,7 @@ import java.util.function.UnaryOperator;
  * @param otherNames further codes in the same row. Unlike the aliases in {@code metadata}, they
  *     have no rows of their own.
  */
+@RecordBuilder
 public record SourceLink(
     String code,
     String target,
@@ -39,7 +41,8 @@ public record SourceLink(
     ImportOrigin origin,
     int author,
     List<SourceName> otherNames,
-    SourceAccess access) {
+    SourceAccess access)
+    implements SourceLinkBuilder.With {
 
   /**
    * The simple fields that sources parse into {@link #settings} and {@link #metadata}. The title
@@ -97,237 +100,30 @@ public record SourceLink(
     return code.isEmpty() || target.isEmpty();
   }
 
-  public SourceLink withCode(String other) {
-    return new SourceLink(
-        other,
-        target,
-        domain,
-        title,
-        note,
-        tags,
-        settings,
-        rules,
-        metadata,
-        origin,
-        author,
-        otherNames,
-        access);
-  }
-
-  public SourceLink withOtherNames(List<SourceName> others) {
-    return new SourceLink(
-        code, target, domain, title, note, tags, settings, rules, metadata, origin, author, others,
-        access);
-  }
-
-  public SourceLink withTarget(String other) {
-    return new SourceLink(
-        code,
-        other,
-        domain,
-        title,
-        note,
-        tags,
-        settings,
-        rules,
-        metadata,
-        origin,
-        author,
-        otherNames,
-        access);
-  }
-
   /** Returns the same link under one of its {@link #otherNames}, without its visit count. */
   public SourceLink copyAs(SourceName name) {
-    LinkMetadata unvisited = metadata.withImportedVisits(0);
-    return new SourceLink(
-        name.code(),
-        target,
-        name.domain(),
-        title,
-        note,
-        tags,
-        settings,
-        rules,
-        unvisited,
-        origin,
-        author,
-        List.of(),
-        access);
-  }
-
-  public SourceLink withDomain(String other) {
-    return new SourceLink(
-        code,
-        target,
-        other,
-        title,
-        note,
-        tags,
-        settings,
-        rules,
-        metadata,
-        origin,
-        author,
-        otherNames,
-        access);
-  }
-
-  public SourceLink withTitle(String other) {
-    return new SourceLink(
-        code,
-        target,
-        domain,
-        other,
-        note,
-        tags,
-        settings,
-        rules,
-        metadata,
-        origin,
-        author,
-        otherNames,
-        access);
-  }
-
-  public SourceLink withNote(String other) {
-    return new SourceLink(
-        code,
-        target,
-        domain,
-        title,
-        other,
-        tags,
-        settings,
-        rules,
-        metadata,
-        origin,
-        author,
-        otherNames,
-        access);
-  }
-
-  public SourceLink withTags(List<String> others) {
-    return new SourceLink(
-        code,
-        target,
-        domain,
-        title,
-        note,
-        others,
-        settings,
-        rules,
-        metadata,
-        origin,
-        author,
-        otherNames,
-        access);
+    return withCode(name.code()).withDomain(name.domain()).withVisits(0).withOtherNames(List.of());
   }
 
   public SourceLink withSettings(UnaryOperator<LinkSettings> change) {
-    LinkSettings other = change.apply(settings);
-    return new SourceLink(
-        code,
-        target,
-        domain,
-        title,
-        note,
-        tags,
-        other,
-        rules,
-        metadata,
-        origin,
-        author,
-        otherNames,
-        access);
-  }
-
-  public SourceLink withRules(List<RuleText> others) {
-    return new SourceLink(
-        code,
-        target,
-        domain,
-        title,
-        note,
-        tags,
-        settings,
-        others,
-        metadata,
-        origin,
-        author,
-        otherNames,
-        access);
+    return withSettings(change.apply(settings));
   }
 
   public SourceLink withVisits(long count) {
-    LinkMetadata other = metadata.withImportedVisits(Math.max(0, count));
-    return new SourceLink(
-        code,
-        target,
-        domain,
-        title,
-        note,
-        tags,
-        settings,
-        rules,
-        other,
-        origin,
-        author,
-        otherNames,
-        access);
+    return withMetadata(metadata.withImportedVisits(Math.max(0, count)));
   }
 
   /** Returns a copy with an owner that the import looks up as an email address. */
   public SourceLink withOwnerName(String name) {
-    return new SourceLink(
-        code,
-        target,
-        domain,
-        title,
-        note,
-        tags,
-        settings,
-        rules,
-        metadata,
-        origin,
-        author,
-        otherNames,
-        access.withOwnerName(name));
+    return withAccess(access.withOwnerName(name));
   }
 
   public SourceLink withOwner(Owner owner) {
-    return new SourceLink(
-        code,
-        target,
-        domain,
-        title,
-        note,
-        tags,
-        settings,
-        rules,
-        metadata.withOwner(owner),
-        origin,
-        author,
-        otherNames,
-        access);
+    return withMetadata(metadata.withOwner(owner));
   }
 
   public SourceLink withOrigin(UnaryOperator<ImportOrigin> change) {
-    ImportOrigin other = change.apply(origin);
-    return new SourceLink(
-        code,
-        target,
-        domain,
-        title,
-        note,
-        tags,
-        settings,
-        rules,
-        metadata,
-        other,
-        author,
-        otherNames,
-        access);
+    return withOrigin(change.apply(origin));
   }
 
   /**
