@@ -20,7 +20,8 @@ final class Builds {
 
   /** Builds a release from the Git history, or skips the test if the history does not have it. */
   static String release(String commit) throws IOException, InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder("goto-cluster/src/test/cassandra/build-release", commit);
+    ProcessBuilder builder =
+        new ProcessBuilder("goto-cluster/src/test/cassandra/build-release", commit);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process build = builder.redirectError(Redirect.INHERIT).start();
     String jar = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();

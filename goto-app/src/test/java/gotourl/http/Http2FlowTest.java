@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("h2")
 class Http2FlowTest {
 
-  private static final Path SCRIPT = Path.of("goto-app/src/test/python/h2_flow.py").toAbsolutePath();
+  private static final Path SCRIPT =
+      Path.of("goto-app/src/test/python/h2_flow.py").toAbsolutePath();
 
   private static final int CASES = 11;
 

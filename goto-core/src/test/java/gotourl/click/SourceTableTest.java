@@ -36,7 +36,8 @@ class SourceTableTest {
   @Test
   void everyBuiltInValueMapsToItsSource() throws IOException {
     List<String> lines =
-        Files.readAllLines(Path.of("goto-core/src/main/resources/gotourl/click/sources.txt")).stream()
+        Files.readAllLines(Path.of("goto-core/src/main/resources/gotourl/click/sources.txt"))
+            .stream()
             .filter(line -> !line.isEmpty() && !line.startsWith("#"))
             .toList();
     assertThat(lines).hasSizeGreaterThan(100);

@@ -45,7 +45,8 @@ class SqlDocTest {
   private static final BaseUrl BASE = new BaseUrl("http", "localhost:3000");
 
   /** A month of clicks that the released build 5243dd06 wrote. */
-  private static final Path VERSION_0 = Path.of("goto-app/src/readers/resources/version-0/2026-11.parquet");
+  private static final Path VERSION_0 =
+      Path.of("goto-app/src/readers/resources/version-0/2026-11.parquet");
 
   /** The number of clicks in {@link #VERSION_0} that are not from bots. */
   private static final long VERSION_0_PEOPLE = 47;

@@ -47,8 +47,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the journals under {@code goto-storage/src/test/resources/golden}, once for each format. Each begins
- * with a life that is stopped and ends with one that a crash cuts off.
+ * Writes the journals under {@code goto-storage/src/test/resources/golden}, once for each format.
+ * Each begins with a life that is stopped and ends with one that a crash cuts off.
  *
  * <p>{@code format-N} has several segments as they were first written: births, claims, adds,
  * replaces and removes. {@code format-N-compacted} has the rest: segments of other generations and

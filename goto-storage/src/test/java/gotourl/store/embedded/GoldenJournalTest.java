@@ -313,7 +313,8 @@ class GoldenJournalTest {
 
   private static SimDisk disk(String format) throws IOException {
     SimDisk disk = new SimDisk(1);
-    try (Stream<Path> files = Files.list(Path.of("goto-storage/src/test/resources/golden", format))) {
+    try (Stream<Path> files =
+        Files.list(Path.of("goto-storage/src/test/resources/golden", format))) {
       for (Path file : files.toList()) {
         disk.plant(file.getFileName().toString(), Files.readAllBytes(file));
       }

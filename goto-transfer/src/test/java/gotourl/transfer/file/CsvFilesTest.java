@@ -166,7 +166,8 @@ class CsvFilesTest {
   }
 
   private static List<String> rows(String file, TextOptions options) throws IOException {
-    try (InputStream in = Files.newInputStream(Path.of("goto-transfer/src/test/resources/import/csv", file))) {
+    try (InputStream in =
+        Files.newInputStream(Path.of("goto-transfer/src/test/resources/import/csv", file))) {
       return RowText.of(new CsvSource(in, options));
     }
   }

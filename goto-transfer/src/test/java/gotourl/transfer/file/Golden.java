@@ -12,16 +12,16 @@ import gotourl.transfer.model.Source;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** The files that real Go wrote; how: {@code goto-transfer/src/test/resources/import/gob/README.md}. */
+/**
+ * The files that real Go wrote; how: {@code goto-transfer/src/test/resources/import/gob/README.md}.
+ */
 public final class Golden {
 
   private Golden() {}

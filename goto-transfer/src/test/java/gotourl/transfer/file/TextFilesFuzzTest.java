@@ -109,7 +109,8 @@ class TextFilesFuzzTest {
   }
 
   private static byte[] whole(String name) throws IOException {
-    try (InputStream in = Files.newInputStream(Path.of("goto-transfer/src/test/resources/import", name))) {
+    try (InputStream in =
+        Files.newInputStream(Path.of("goto-transfer/src/test/resources/import", name))) {
       return in.readAllBytes();
     }
   }

@@ -161,7 +161,8 @@ class TextFilesImportTest {
   }
 
   private static byte[] bytes(String name) throws IOException {
-    try (InputStream in = Files.newInputStream(Path.of("goto-transfer/src/test/resources/import", name))) {
+    try (InputStream in =
+        Files.newInputStream(Path.of("goto-transfer/src/test/resources/import", name))) {
       return in.readAllBytes();
     }
   }

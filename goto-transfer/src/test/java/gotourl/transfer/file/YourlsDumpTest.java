@@ -253,7 +253,8 @@ class YourlsDumpTest {
   }
 
   private static List<String> file(String name) throws IOException {
-    try (InputStream in = Files.newInputStream(Path.of("goto-transfer/src/test/resources/import/yourls", name))) {
+    try (InputStream in =
+        Files.newInputStream(Path.of("goto-transfer/src/test/resources/import/yourls", name))) {
       return RowText.of(new YourlsDump(in, TextOptions.DEFAULT));
     }
   }

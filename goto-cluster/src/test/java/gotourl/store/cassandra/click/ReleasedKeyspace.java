@@ -62,7 +62,8 @@ public enum ReleasedKeyspace {
 
   public List<String> lines(String file) {
     try {
-      return Files.readAllLines(Path.of("goto-app/src/test/resources/golden/keyspace-" + schema, file));
+      return Files.readAllLines(
+          Path.of("goto-app/src/test/resources/golden/keyspace-" + schema, file));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
