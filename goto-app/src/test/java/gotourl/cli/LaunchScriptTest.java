@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,10 +58,11 @@ class LaunchScriptTest {
     Files.copy(Path.of("goto"), house.resolve("goto"), StandardCopyOption.COPY_ATTRIBUTES);
     builder("echo new >$out/goto.jar");
     for (String source : SOURCES) {
-      Files.createDirectories(house.resolve(source).getParent());
-      Files.writeString(house.resolve(source), "");
-      age(house.resolve(source), 100);
-      age(house.resolve(source).getParent(), 100);
+      Path file = house.resolve(source);
+      Path folder = Files.createDirectories(Objects.requireNonNull(file.getParent()));
+      Files.writeString(file, "");
+      age(file, 100);
+      age(folder, 100);
     }
     Files.createDirectories(house.resolve("target"));
     Files.writeString(house.resolve("target/goto.jar"), "old");
