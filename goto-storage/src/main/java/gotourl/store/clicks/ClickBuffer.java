@@ -61,7 +61,7 @@ public final class ClickBuffer implements AutoCloseable {
     try (out) {
       ParquetWriter writer = new ParquetWriter(out::append, ClickColumn.SCHEMA);
       MonthFileWriter.writeDelta(
-          writer, fileId, new MergeInput(clicks, false, new BitSet(), 0), new StopSignal());
+          writer, fileId, new MergeInput(clicks, false, new BitSet(), 0), new AbortCheck());
       writer.finish(Map.of());
       return MappedFile.open(temporary, name);
     } finally {

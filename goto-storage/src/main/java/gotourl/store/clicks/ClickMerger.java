@@ -36,7 +36,7 @@ final class ClickMerger {
 
   private final ClickFiles files;
   private final ClickDirectories directories;
-  private final StopSignal stop = new StopSignal();
+  private final AbortCheck stop = new AbortCheck();
   private final ClickSorter sorter = new ClickSorter(stop::check);
   private final SummaryFiles summaries;
 

@@ -50,7 +50,7 @@ final class FirstClicks {
   private final List<MergeInput> inputs;
   private final List<LinkCursor> links;
   private final long monthStart;
-  private final StopSignal stop;
+  private final AbortCheck stop;
   private final Marks ofDay;
   private final Marks onLink;
 
@@ -70,7 +70,7 @@ final class FirstClicks {
   private final long[] keys = new long[BATCH_ROWS];
   private final long[] values = new long[BATCH_ROWS];
 
-  private FirstClicks(List<MergeInput> inputs, MonthFileId fileId, Arena arena, StopSignal stop) {
+  private FirstClicks(List<MergeInput> inputs, MonthFileId fileId, Arena arena, AbortCheck stop) {
     this.inputs = inputs;
     this.links = inputs.stream().map(input -> input.block().links()).toList();
     this.monthStart = fileId.start();
@@ -81,7 +81,7 @@ final class FirstClicks {
   }
 
   /** Computes the first-click marks for one month. They are allocated in {@code arena}. */
-  static FirstClicks find(List<MergeInput> inputs, MonthFileId fileId, Arena arena, StopSignal stop)
+  static FirstClicks find(List<MergeInput> inputs, MonthFileId fileId, Arena arena, AbortCheck stop)
       throws InterruptedIOException {
     FirstClicks first = new FirstClicks(inputs, fileId, arena, stop);
     for (MergeInput input : inputs) {

@@ -125,7 +125,7 @@ final class MappedFile {
    * Maps a summary for as long as this file, and returns whether it is valid. The caller must have
    * retained this file.
    */
-  boolean tryOpenSummary(MonthFileId fileId, Disk.Reader reader, StopSignal stop)
+  boolean tryOpenSummary(MonthFileId fileId, Disk.Reader reader, AbortCheck stop)
       throws IOException {
     if (reader.size() <= Integer.MAX_VALUE) {
       ByteBuffer mapped = reader.map(reader.size(), arena).asByteBuffer();

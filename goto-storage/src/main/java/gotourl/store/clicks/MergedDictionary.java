@@ -102,16 +102,16 @@ final class MergedDictionary {
   private long length;
 
   private final Arena arena;
-  private final StopSignal stop;
+  private final AbortCheck stop;
 
-  private MergedDictionary(Arena arena, StopSignal stop) {
+  private MergedDictionary(Arena arena, AbortCheck stop) {
     this.arena = arena;
     this.stop = stop;
   }
 
   /** Merges the dictionaries of the inputs. The index mappings are allocated in {@code arena}. */
   static MergedDictionary of(
-      ClickColumn column, List<MergeInput> inputs, Arena arena, StopSignal stop)
+      ClickColumn column, List<MergeInput> inputs, Arena arena, AbortCheck stop)
       throws InterruptedIOException {
     MergedDictionary union = new MergedDictionary(arena, stop);
     if (!union.tryAddAll(column, inputs)) {

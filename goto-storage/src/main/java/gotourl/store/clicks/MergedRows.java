@@ -68,7 +68,7 @@ final class MergedRows {
   private final int maxRows;
   private final int maxRuns;
   private final Arena arena;
-  private final StopSignal stop;
+  private final AbortCheck stop;
 
   /** The windows are reused for each row group. */
   private final List<Window> windows = new ArrayList<>();
@@ -96,7 +96,7 @@ final class MergedRows {
   private int pending;
 
   /** Creates row groups with at most {@code maxRows} rows and {@code maxRuns} runs. */
-  MergedRows(List<MergeInput> inputs, int maxRows, int maxRuns, Arena arena, StopSignal stop) {
+  MergedRows(List<MergeInput> inputs, int maxRows, int maxRuns, Arena arena, AbortCheck stop) {
     this.runs = new MergeCursor(inputs);
     this.maxRows = maxRows;
     this.maxRuns = maxRuns;

@@ -54,7 +54,7 @@ final class MonthFileWriter {
   private final List<MergeInput> inputs;
   private final MergedRows group;
   private final Arena arena;
-  private final StopSignal stop;
+  private final AbortCheck stop;
 
   /** The first-click marks, or null if they will not be computed until the next merge. */
   private final @Nullable FirstClicks first;
@@ -81,7 +81,7 @@ final class MonthFileWriter {
       boolean findsFirst,
       @Nullable Function<Long, LinkName> names,
       Arena arena,
-      StopSignal stop)
+      AbortCheck stop)
       throws IOException {
     this.out = out;
     this.fileId = fileId;
@@ -99,7 +99,7 @@ final class MonthFileWriter {
   }
 
   /** Writes the row groups of a delta file, skipping the costly first-click marks. */
-  static void writeDelta(ParquetWriter out, MonthFileId fileId, MergeInput clicks, StopSignal stop)
+  static void writeDelta(ParquetWriter out, MonthFileId fileId, MergeInput clicks, AbortCheck stop)
       throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       new MonthFileWriter(out, fileId, false, List.of(clicks), false, null, arena, stop).write();
@@ -114,7 +114,7 @@ final class MonthFileWriter {
       MonthFileId fileId,
       boolean isAged,
       List<MergeInput> inputs,
-      StopSignal stop)
+      AbortCheck stop)
       throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       MonthFileWriter writer =
@@ -135,7 +135,7 @@ final class MonthFileWriter {
       MonthFileId fileId,
       List<MergeInput> inputs,
       Function<Long, LinkName> names,
-      StopSignal stop)
+      AbortCheck stop)
       throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       new MonthFileWriter(out, fileId, false, inputs, true, names, arena, stop).write();

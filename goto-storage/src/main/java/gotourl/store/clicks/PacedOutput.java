@@ -21,17 +21,17 @@ final class PacedOutput {
 
   private final Disk.Appender file;
   private final ByteBuffer buffer;
-  private final StopSignal stop;
+  private final AbortCheck stop;
   private long unsynced;
 
-  private PacedOutput(Disk.Appender file, ByteBuffer buffer, StopSignal stop) {
+  private PacedOutput(Disk.Appender file, ByteBuffer buffer, AbortCheck stop) {
     this.file = file;
     this.buffer = buffer;
     this.stop = stop;
   }
 
   /** Writes a file atomically and durably, like {@link DiskFiles#write}. */
-  static void writeFile(Disk disk, String name, StopSignal stop, Content content)
+  static void writeFile(Disk disk, String name, AbortCheck stop, Content content)
       throws IOException {
     DiskFiles.write(
         disk,

@@ -62,7 +62,7 @@ public final class ParquetExport {
       List<MergeInput> inputs = ClickExport.inputs(filter, fileId.getValue());
       if (!inputs.isEmpty()) {
         MonthFileWriter.export(
-            writer, fileId.getKey(), inputs, names, new StopSignal(budget.isCancelled()));
+            writer, fileId.getKey(), inputs, names, new AbortCheck(budget.isCancelled()));
       }
     }
   }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.function.LongUnaryOperator;
 
 /** Keeps a {@link MonthSummary} next to each large monthly file. Not thread-safe. */
-record SummaryFiles(ClickFiles files, StopSignal stop) {
+record SummaryFiles(ClickFiles files, AbortCheck stop) {
 
   /**
    * Opens the existing summaries and builds at most one, so that other work is not delayed for

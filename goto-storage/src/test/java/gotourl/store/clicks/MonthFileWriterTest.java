@@ -124,7 +124,7 @@ class MonthFileWriterTest {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     ParquetWriter writer = new ParquetWriter(Channels.newChannel(bytes)::write, ClickColumn.SCHEMA);
     Map<String, String> footer =
-        MonthFileWriter.write(writer, VOLUME, false, inputs, new StopSignal());
+        MonthFileWriter.write(writer, VOLUME, false, inputs, new AbortCheck());
     writer.finish(footer);
     ParquetFile file =
         ParquetFile.read(

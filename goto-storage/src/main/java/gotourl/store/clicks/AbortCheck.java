@@ -5,16 +5,16 @@ import java.io.InterruptedIOException;
 import java.util.function.BooleanSupplier;
 
 /** Aborts long file operations on shutdown or when the client disconnects. Thread-safe. */
-final class StopSignal {
+final class AbortCheck {
 
   private final BooleanSupplier isCancelled;
   private volatile boolean isStopped;
 
-  StopSignal() {
+  AbortCheck() {
     this(() -> false);
   }
 
-  StopSignal(BooleanSupplier isCancelled) {
+  AbortCheck(BooleanSupplier isCancelled) {
     this.isCancelled = isCancelled;
   }
 
