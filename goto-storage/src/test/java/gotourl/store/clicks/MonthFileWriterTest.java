@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Compares merged files with a model that sorts a list of clicks. */
 class MonthFileWriterTest {
 
-  private static final MonthFileId VOLUME = new MonthFileId(YearMonth.of(2026, 3), false);
+  private static final MonthFileId FILE_ID = new MonthFileId(YearMonth.of(2026, 3), false);
   private static final int DAY_SECONDS = 24 * 60 * 60;
 
   private record Visit(long link, Instant day, int visitor, boolean isBot) {}
@@ -57,20 +58,24 @@ class MonthFileWriterTest {
     for (int block = 0; block < blocks; block++) {
       addDelta(rows, links, dropRate, random.nextInt(3));
     }
-    StoredClicks month = mergeAndCheck();
+    StoredClicks month = mergeAndCheck(index -> index);
 
     inputs.clear();
     kept.clear();
     add(month, true, dropRate / 100);
     addDelta(100, links, 0, 2);
-    var _ = mergeAndCheck();
+    // Either of a visitor's clicks in the same second may be the first. A day that has not changed
+    // keeps the choice of the first merge, although its clicks now come in another order.
+    var _ =
+        mergeAndCheck(
+            index -> kept.get(index).time().getEpochSecond() << 16 | kept.get(index).visitor());
   }
 
   private void addDelta(int rows, int links, double dropRate, int day) throws IOException {
     RecentClicks block = new RecentClicks(0);
     int seconds = random.nextBoolean() ? 100 : 2 * DAY_SECONDS;
     for (int row = 0; row < rows; row++) {
-      long second = VOLUME.start() + (long) day * DAY_SECONDS + random.nextInt(seconds);
+      long second = FILE_ID.start() + (long) day * DAY_SECONDS + random.nextInt(seconds);
       block.add(
           Click.at(random.nextInt(links), Instant.ofEpochSecond(second))
               .visitor(random.nextInt(20_000))
@@ -106,15 +111,19 @@ class MonthFileWriterTest {
         .toList();
   }
 
-  private StoredClicks mergeAndCheck() throws IOException {
+  /** Merges the inputs. First clicks are compared by the {@code identity} of their index. */
+  private StoredClicks mergeAndCheck(IntToLongFunction identity) throws IOException {
     StoredClicks month = merge();
     assertThat(read(month)).isEqualTo(rowsInOrder().mapToObj(kept::get).toList());
+    int[] indexes = rowsInOrder().toArray();
     for (ClickColumn column : List.of(ClickColumn.FIRST_TODAY, ClickColumn.FIRST_ON_LINK)) {
       for (Audience audience : List.of(Audience.ALL, Audience.PEOPLE)) {
-        BitSet first = firstClicks(column, audience);
-        assertThat(marks(month, column, audience))
+        int[] marks = marks(month, column, audience);
+        IntStream marked = IntStream.range(0, marks.length).filter(row -> marks[row] == 1);
+        assertThat(marked.map(row -> indexes[row]).mapToLong(identity).sorted().toArray())
             .as("%s of %s", column, audience)
-            .isEqualTo(rowsInOrder().map(index -> first.get(index) ? 1 : 0).toArray());
+            .isEqualTo(
+                firstClicks(column, audience).stream().mapToLong(identity).sorted().toArray());
       }
     }
     return month;
@@ -124,7 +133,7 @@ class MonthFileWriterTest {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     ParquetWriter writer = new ParquetWriter(Channels.newChannel(bytes)::write, ClickColumn.SCHEMA);
     Map<String, String> footer =
-        MonthFileWriter.write(writer, VOLUME, false, inputs, new AbortCheck());
+        MonthFileWriter.write(writer, FILE_ID, false, inputs, new AbortCheck());
     writer.finish(footer);
     ParquetFile file =
         ParquetFile.read(
