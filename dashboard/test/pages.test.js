@@ -11,8 +11,8 @@ import { fileURLToPath } from 'node:url';
 import { browserTests } from './support/browser.js';
 import { Goto } from './support/server.js';
 
-const CHECKER = fileURLToPath(new URL('node_modules/vnu-jar/build/dist/vnu.jar', import.meta.url));
-const AXE = new URL('node_modules/axe-core/axe.min.js', import.meta.url);
+const CHECKER = fileURLToPath(new URL('../node_modules/vnu-jar/build/dist/vnu.jar', import.meta.url));
+const AXE = new URL('../node_modules/axe-core/axe.min.js', import.meta.url);
 const JAVA = process.env['JAVA_HOME'] ? join(process.env['JAVA_HOME'], 'bin', 'java') : 'java';
 
 /**

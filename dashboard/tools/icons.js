@@ -2,7 +2,7 @@
 
 import { readFile, writeFile } from 'node:fs/promises';
 
-const LUCIDE = new URL('node_modules/lucide-static/', import.meta.url);
+const LUCIDE = new URL('../node_modules/lucide-static/', import.meta.url);
 const OUTPUT = new URL('../src/icon-paths.js', import.meta.url);
 
 /** Our name of each icon, and Lucide's. */

@@ -11,7 +11,7 @@ import { createRequire } from 'node:module';
 
 const { feature } = createRequire(import.meta.url)('topojson-client');
 
-const ATLAS = new URL('node_modules/world-atlas/', import.meta.url);
+const ATLAS = new URL('../node_modules/world-atlas/', import.meta.url);
 const OUTPUT = new URL('../src/statistics/world.js', import.meta.url);
 
 /** The width of the map. Coordinates are rounded to whole units, which also simplifies the borders. */
