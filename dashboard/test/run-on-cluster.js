@@ -2,7 +2,7 @@
 // running Cassandra nodes, three nodes are started, which end with this process.
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from './support/cluster.js';
 
@@ -15,7 +15,9 @@ function startNodes() {
 // This builds target/goto.jar if needed. Keyspaces are prepared with it before any server starts.
 execFileSync(join(ROOT, 'goto'), ['version'], { stdio: 'inherit' });
 
-const { status } = spawnSync(process.execPath, ['--test', '--test-concurrency=1', '--test-reporter=spec', ...process.argv.slice(2)], {
+// Without file names, Node would run every script in a folder named "test", including this one.
+const files = process.argv.length > 2 ? process.argv.slice(2) : readdirSync('.').filter((name) => name.endsWith('.test.js'));
+const { status } = spawnSync(process.execPath, ['--test', '--test-concurrency=1', '--test-reporter=spec', ...files], {
   stdio: 'inherit',
   env: { ...process.env, GOTO_TEST_ENGINE: 'cluster', GOTO_TEST_CLUSTER: process.env['GOTO_TEST_CLUSTER'] || startNodes() },
 });
