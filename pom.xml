@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.gotourl</groupId>
-  <artifactId>goto-parent</artifactId>
+  <artifactId>goto</artifactId>
   <version>0.4.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <description>A self-hosted link shortener.</description>

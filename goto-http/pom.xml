@@ -6,7 +6,7 @@
 
   <parent>
     <groupId>io.gotourl</groupId>
-    <artifactId>goto-parent</artifactId>
+    <artifactId>goto</artifactId>
     <version>0.4.0-SNAPSHOT</version>
   </parent>
   <artifactId>goto-http</artifactId>
