@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -131,7 +132,9 @@ class PackageTest {
   /** What it says on standard output; it must end with 0. */
   private static List<String> run(Path directory, String... command) throws Exception {
     try (GotoProcess process = process(directory, command)) {
-      assertThat(process.exitCode()).as(String.join("\n", process.err().all())).isZero();
+      // Preparing the caches takes over a minute beside other tests.
+      int code = process.exitCode(Duration.ofMinutes(5));
+      assertThat(code).as(String.join("\n", process.err().all())).isZero();
       return process.out().all();
     }
   }
