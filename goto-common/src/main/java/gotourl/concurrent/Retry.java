@@ -65,4 +65,9 @@ public record Retry(int maxAttempts, Pause pause) {
       return false;
     }
   }
+
+  /** Sleeps, for example before a retry. Tests replace it to avoid waiting. */
+  public interface Pause {
+    void of(Duration time) throws InterruptedException;
+  }
 }

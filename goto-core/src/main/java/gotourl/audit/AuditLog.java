@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -214,6 +215,21 @@ public final class AuditLog implements AutoCloseable {
               || event.action().startsWith(action + "."))
           && (actor.isEmpty() || event.actor().matches(actor))
           && (target.isEmpty() || (affected != null && affected.matches(target)));
+    }
+  }
+
+  /** How a person has tried to sign in. */
+  public enum SignInMethod {
+    PASSWORD,
+    KEY,
+    LINK,
+    INVITATION,
+    PASSKEY,
+    OIDC,
+    PROXY;
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 }

@@ -4,6 +4,7 @@ import gotourl.access.ExternalIdentity;
 import gotourl.access.ExternalUserListener;
 import gotourl.access.User;
 import gotourl.access.UserProfile;
+import gotourl.audit.AuditLog.SignInMethod;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

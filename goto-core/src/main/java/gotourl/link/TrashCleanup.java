@@ -1,6 +1,6 @@
 package gotourl.link;
 
-import gotourl.concurrent.Pause;
+import gotourl.concurrent.Retry.Pause;
 import gotourl.link.LinkFilter.Overdue;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;

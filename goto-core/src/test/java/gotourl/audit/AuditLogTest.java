@@ -3,6 +3,7 @@ package gotourl.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.audit.AuditLog.AuditQuery;
+import gotourl.audit.AuditLog.SignInMethod;
 import gotourl.json.JsonTree;
 import gotourl.support.MemoryAuditEvents;
 import java.io.IOException;

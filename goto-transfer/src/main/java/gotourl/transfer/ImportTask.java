@@ -1,6 +1,6 @@
 package gotourl.transfer;
 
-import gotourl.concurrent.Pause;
+import gotourl.concurrent.Retry.Pause;
 import gotourl.link.url.BasePath;
 import gotourl.transfer.file.ImportFormat;
 import gotourl.transfer.file.ReadAhead;

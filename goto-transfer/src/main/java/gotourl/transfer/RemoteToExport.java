@@ -1,6 +1,6 @@
 package gotourl.transfer;
 
-import gotourl.concurrent.Pause;
+import gotourl.concurrent.Retry.Pause;
 import gotourl.transfer.export.ExportWriter;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Row;

@@ -1,8 +1,8 @@
 package gotourl.transfer;
 
 import gotourl.access.CredentialStore;
-import gotourl.concurrent.Pause;
 import gotourl.concurrent.Retry;
+import gotourl.concurrent.Retry.Pause;
 import gotourl.link.LinkStore.Unsaved;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

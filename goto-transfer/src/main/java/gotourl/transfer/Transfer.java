@@ -3,7 +3,7 @@ package gotourl.transfer;
 import gotourl.access.CredentialStore;
 import gotourl.audit.AuditTrail;
 import gotourl.click.ClickStore;
-import gotourl.concurrent.Pause;
+import gotourl.concurrent.Retry.Pause;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore;

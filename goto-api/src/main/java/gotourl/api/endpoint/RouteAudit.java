@@ -1,7 +1,7 @@
 package gotourl.api.endpoint;
 
 import gotourl.audit.AuditAction;
-import gotourl.audit.SignInMethod;
+import gotourl.audit.AuditLog.SignInMethod;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package gotourl.transfer.remote;
 
-import gotourl.concurrent.Pause;
 import gotourl.concurrent.Retry;
+import gotourl.concurrent.Retry.Pause;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.JsonMembers;
 import gotourl.transfer.remote.RemoteAttempt.Done;

@@ -1,6 +1,6 @@
 package gotourl.transfer.remote;
 
-import gotourl.concurrent.Pause;
+import gotourl.concurrent.Retry.Pause;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Arrays;

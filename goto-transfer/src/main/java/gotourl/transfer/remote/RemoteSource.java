@@ -1,6 +1,6 @@
 package gotourl.transfer.remote;
 
-import gotourl.concurrent.Pause;
+import gotourl.concurrent.Retry.Pause;
 import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Source;
 import java.io.IOException;
