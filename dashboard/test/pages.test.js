@@ -3,7 +3,9 @@
 
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -105,6 +107,42 @@ for (const [colorScheme, locale] of /** @type {const} */ ([['light', 'ru'], ['da
     }
   }, { colorScheme, locale, signedIn: false, viewport: { width: 320, height: 640 } });
 }
+
+browserTest('the password form and the preview keep the fragment, unless the target has its own', async ({ page, server }) => {
+  // The target is slow, so that the page's Refresh header has time to interfere.
+  const site = createServer((_request, response) => setTimeout(() => response.end('target'), 300)).listen(0, '127.0.0.1');
+  await once(site, 'listening');
+  try {
+    const target = `http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (site.address()).port}/page`;
+    await server.add(
+      { longUrl: target, shortCode: 'guide', password: 'open sesame' },
+      { longUrl: `${target}#own`, shortCode: 'chapter', password: 'open sesame' },
+      { longUrl: target, shortCode: 'public' },
+    );
+    const arrival = async () => (await page.getByText('target', { exact: true }).waitFor(), page.url());
+    const enter = async (/** @type {string} */ password) => {
+      await page.getByLabel('Password').fill(password);
+      await page.getByRole('button').click();
+    };
+
+    await page.goto('/guide#part');
+    await enter('wrong');
+    await page.getByText('The password is incorrect').waitFor();
+    await enter('open sesame');
+    assert.equal(await arrival(), `${target}#part`);
+
+    await page.goto('/chapter#part');
+    await enter('open sesame');
+    assert.equal(await arrival(), `${target}#own`);
+
+    await page.goto('/public+#part');
+    await page.getByRole('link', { name: 'Open link' }).click();
+    assert.equal(await arrival(), `${target}#part`);
+  } finally {
+    site.close();
+    site.closeAllConnections();
+  }
+}, { signedIn: false, hosts: ['127.0.0.1'] });
 
 browserTest('the views that the dashboard draws are valid', async ({ page }) => {
   /** @type {Record<string, string>} */

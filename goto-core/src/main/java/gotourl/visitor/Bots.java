@@ -31,6 +31,16 @@ final class Bots {
   private static final UserAgentPatterns PHONES =
       new UserAgentPatterns(List.of("<android>", "<ios>", "<iphone>"));
 
+  private static final UserAgentPatterns OFFICE =
+      new UserAgentPatterns(
+          List.of(
+              "ms-office",
+              "msoffice",
+              "^microsoft office",
+              ") word/",
+              ") excel/",
+              ") powerpoint/"));
+
   /** The length of a locale field such as " en-us", which old phones put before their model. */
   private static final int LOCALE_CHARS = 6;
 
@@ -54,6 +64,10 @@ final class Bots {
   static boolean isCardFetcher(String userAgent) {
     String text = normalized(userAgent);
     return hasPreviewName(text) && !PREVIEWS_WITHOUT_CARDS.matches(withoutPunctuation(text));
+  }
+
+  static boolean isOffice(String userAgent) {
+    return OFFICE.matches(normalized(userAgent));
   }
 
   /**

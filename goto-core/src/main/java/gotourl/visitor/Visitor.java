@@ -74,6 +74,11 @@ public final class Visitor {
     return Bots.isCardFetcher(truncated(userAgent));
   }
 
+  /** Returns whether the user agent belongs to a Microsoft Office application. */
+  public static boolean isOffice(String userAgent) {
+    return Bots.isOffice(truncated(userAgent));
+  }
+
   public static String truncated(String userAgent) {
     return userAgent.length() <= MAX_USER_AGENT_CHARS
         ? userAgent

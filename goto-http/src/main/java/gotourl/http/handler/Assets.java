@@ -40,6 +40,7 @@ final class Assets {
     Map<String, Asset> byPath = new HashMap<>();
     byPath.put("-/goto.css", Asset.of("goto.css", STYLE));
     byPath.put("-/copy.js", Asset.of("copy.js", SCRIPT));
+    byPath.put("-/fragment.js", Asset.of("fragment.js", SCRIPT));
     byPath.put("-/missing.js", Asset.of("missing.js", SCRIPT));
     byPath.put("-/visit.js", Asset.of("visit.js", SCRIPT));
     byPath.put("-/icon.svg", icon);

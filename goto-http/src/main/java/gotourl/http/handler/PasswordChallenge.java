@@ -70,7 +70,9 @@ final class PasswordChallenge {
     }
     String password = password(request);
     if (password == null || password.isEmpty()) {
-      return ask(request, ASK, NO_ERROR);
+      return OfficeCheck.matches(request)
+          ? OfficeCheck.answer(request)
+          : ask(request, ASK, NO_ERROR);
     }
     ClientAddress client = request.client();
     long waitNanos = attempts.spend(client, locked.link());

@@ -137,6 +137,9 @@ final class PrivateVisits {
 
   /** Returns the response for an anonymous visitor, which is the same for every path. */
   private Response prompt(Request request, NamedDomain domain) {
+    if (OfficeCheck.matches(request)) {
+      return OfficeCheck.answer(request);
+    }
     Response prompt =
         request.prefersHtml() ? page(request, domain, Status.UNAUTHORIZED) : SIGN_IN_REQUIRED;
     return prompt.with("WWW-Authenticate", "Bearer realm=\"Goto\"");

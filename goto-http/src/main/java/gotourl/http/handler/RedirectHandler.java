@@ -438,6 +438,9 @@ final class RedirectHandler {
     if (isUsedUp(link)) {
       return Optional.empty();
     }
+    if (OfficeCheck.matches(request)) {
+      return Optional.of(OfficeCheck.answer(request));
+    }
     if (isPreview || response == StandardResponses.READ_ONLY || uncounted.includes(request)) {
       return Optional.of(response);
     }
