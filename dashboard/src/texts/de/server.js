@@ -54,6 +54,7 @@ export const server = {
     redirect: 'HTTP-Statuscode der Weiterleitungen.',
     'unknown-redirect': 'URL, zu der unbekannte Kurzcodes weiterleiten.',
     blocklist: 'Datei mit gesperrten Ziel-Hosts.',
+    allowlist: 'Datei mit den einzigen erlaubten Ziel-Hosts.',
     schemes: 'URL-Schemata, die neben http und https erlaubt sind.',
     'free-previews': 'Ob Vorschau-Bots vom Besuchslimit ausgenommen sind.',
     'preview-robots': 'Ob die robots.txt Vorschau-Bots alle Links erlaubt.',

@@ -150,7 +150,7 @@ final class BackupRestore {
           secrets(store.credentials().all()));
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       policy.serve(host -> store.domains().current().hasHost(host));
-      var _ = ServerAssembly.blockList(configuration, policy);
+      var _ = ServerAssembly.hostLists(configuration, policy);
       ImportOptions replacing = ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE);
       ImportTask importing =
           new Transfer(store, store.credentials(), policy, configuration.base())

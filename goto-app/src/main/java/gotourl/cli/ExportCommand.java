@@ -90,7 +90,7 @@ final class ExportCommand implements Command {
     }
     try (OfflineData data = OfflineData.openExisting(configuration)) {
       UrlPolicy policy = new UrlPolicy(configuration.policy());
-      var _ = ServerAssembly.blockList(configuration, policy);
+      var _ = ServerAssembly.hostLists(configuration, policy);
       Transfer transfer =
           new Transfer(
                   data.store(),

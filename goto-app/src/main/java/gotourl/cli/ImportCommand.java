@@ -104,7 +104,7 @@ final class ImportCommand implements Command {
         Webhooks webhooks = WebhookSetup.of(configuration, data.store(), data.webhookStore())) {
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       policy.serve(host -> data.store().domains().current().hasHost(host));
-      var _ = ServerAssembly.blockList(configuration, policy);
+      var _ = ServerAssembly.hostLists(configuration, policy);
       Transfer transfer =
           new Transfer(data.store(), data.credentials(), policy, configuration.base())
               .withClicks(data.clicks())

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param outboundAllowed the ranges that may be contacted although they are not public
  * @param cleanUp when links are moved to the trash and permanently deleted
  * @param blockList the file of blocked hosts
+ * @param allowList the file of the only hosts that targets may have
  * @param userScopes the file with the scopes of users who are authenticated by a proxy
  * @param oidc the OpenID Connect provider, if there is one
  * @param monitoring the monitoring and logging settings
@@ -57,6 +58,7 @@ public record Configuration(
     Shortener.Options shortener,
     UrlPolicy.Options policy,
     Optional<Path> blockList,
+    Optional<Path> allowList,
     EmbeddedStore.Options store,
     Optional<ClusterSettings> cluster,
     @Nullable Path geoip,
@@ -161,6 +163,7 @@ public record Configuration(
         shortener,
         policy,
         values.read(Setting.BLOCKLIST, SettingParsers::optionalPath),
+        values.read(Setting.ALLOWLIST, SettingParsers::optionalPath),
         store,
         cluster,
         values.read(Setting.GEOIP, SettingParsers::optionalPath).orElse(null),

@@ -20,6 +20,7 @@ public record EffectiveSetting(Setting setting, String value, boolean isDefault)
       EnumSet.of(
           Setting.ADD,
           Setting.BLOCKLIST,
+          Setting.ALLOWLIST,
           Setting.SCHEMES,
           Setting.SYNC,
           Setting.HISTORY_DAYS,

@@ -300,6 +300,12 @@ public enum Setting {
       "file of blocked target hosts, one per line. Subdomains are blocked too, and # "
           + "starts a comment. Reloaded within a second of a change, and on SIGHUP",
       EnumSet.of(SERVE, IMPORT, EXPORT)),
+  ALLOWLIST(
+      "FILE",
+      "",
+      "file of the only target hosts that are allowed, in the form of -blocklist. "
+          + "Existing links to other hosts stop redirecting",
+      EnumSet.of(SERVE, IMPORT, EXPORT)),
   SCHEMES(
       "LIST",
       "",
@@ -602,7 +608,7 @@ public enum Setting {
       case HTTPS, HTTPS_REDIRECT, TLS_CERT, TLS_KEY, HSTS -> Group.HTTPS;
       case ACME, ACME_DIRECTORY, ACME_EAB_FILE, ACME_HTTP, ACME_PROFILE, ACME_WEBROOT ->
           Group.HTTPS;
-      case REDIRECT, UNKNOWN_REDIRECT, BLOCKLIST, SCHEMES, FREE_PREVIEWS -> Group.LINKS;
+      case REDIRECT, UNKNOWN_REDIRECT, BLOCKLIST, ALLOWLIST, SCHEMES, FREE_PREVIEWS -> Group.LINKS;
       case PREVIEW_ROBOTS, KEY_LENGTH, CODE_ALPHABET, SEQUENTIAL, CASE_INSENSITIVE, REUSE_INDEX ->
           Group.LINKS;
       case HISTORY_DAYS, HISTORY_VERSIONS, BIN_DAYS, EXPIRED_DAYS -> Group.LINKS;

@@ -22,7 +22,6 @@ import gotourl.store.clicks.ServerClicks;
 import gotourl.transfer.Jobs;
 import gotourl.webhook.Webhooks;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -47,7 +46,7 @@ public final class ServerAssembly implements AutoCloseable {
   private final ServerClicks clicks;
   private final HttpServer http;
   private final Certificates certificates;
-  private final @Nullable BlockList blockList;
+  private final HostLists hostLists;
   private final UserScopesFile userScopes;
   private final @Nullable SingleSignOn signOn;
   private final @Nullable AccessLog accessLog;
@@ -66,7 +65,7 @@ public final class ServerAssembly implements AutoCloseable {
       ServerClicks clicks,
       HttpServer http,
       Certificates certificates,
-      @Nullable BlockList blockList,
+      HostLists hostLists,
       UserScopesFile userScopes,
       @Nullable SingleSignOn signOn,
       @Nullable AccessLog accessLog,
@@ -83,7 +82,7 @@ public final class ServerAssembly implements AutoCloseable {
     this.clicks = clicks;
     this.http = http;
     this.certificates = certificates;
-    this.blockList = blockList;
+    this.hostLists = hostLists;
     this.userScopes = userScopes;
     this.signOn = signOn;
     this.accessLog = accessLog;
@@ -124,7 +123,7 @@ public final class ServerAssembly implements AutoCloseable {
       Redirector redirector = new Redirector(policy, InstantSource.system());
       RedirectServices redirectServices =
           new RedirectServices(redirector, visitorSetup.visitors(), passwords);
-      BlockList blockList = blockList(configuration, policy);
+      HostLists hostLists = hostLists(configuration, policy);
       Shortener shortener =
           new Shortener(
               links,
@@ -181,7 +180,7 @@ public final class ServerAssembly implements AutoCloseable {
               clicks,
               http,
               certificates,
-              blockList == null ? null : blockList.watch(),
+              hostLists.watch(),
               userScopes.watch(),
               signOn,
               accessLog,
@@ -211,11 +210,10 @@ public final class ServerAssembly implements AutoCloseable {
     }
   }
 
-  /** Loads the blocklist, or returns {@code null} if none is configured. */
-  public static @Nullable BlockList blockList(Configuration configuration, UrlPolicy policy)
+  /** Applies the configured blocklist and allowlist to the policy. */
+  public static HostLists hostLists(Configuration configuration, UrlPolicy policy)
       throws CommandException {
-    Optional<Path> file = configuration.blockList();
-    return file.isEmpty() ? null : BlockList.open(file.get(), policy);
+    return HostLists.open(configuration.blockList(), configuration.allowList(), policy);
   }
 
   public static ApiKeyService secrets(CredentialStore credentials) {
@@ -242,9 +240,7 @@ public final class ServerAssembly implements AutoCloseable {
       parts.add(new ReloadOnSignal.Part("the certificate", http::reloadCertificate));
     }
     parts.addAll(certificates.reloadable());
-    if (blockList != null) {
-      parts.add(new ReloadOnSignal.Part("the blocklist", blockList::reload));
-    }
+    parts.addAll(hostLists.reloadable());
     if (accessLog != null) {
       parts.add(new ReloadOnSignal.Part("the access log", accessLog::reopen));
     }
@@ -268,7 +264,7 @@ public final class ServerAssembly implements AutoCloseable {
         passwords;
         clicks;
         accessLog;
-        blockList;
+        hostLists;
         userScopes;
         signOn;
         outbound;

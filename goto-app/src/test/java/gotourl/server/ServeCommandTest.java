@@ -33,6 +33,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The packaged server: how it starts, what stops it from starting, how it ends. */
@@ -236,12 +237,12 @@ class ServeCommandTest {
     }
   }
 
-  @Test
-  void linksToBlockedHostsAreNotImported() throws Exception {
-    Files.writeString(dir.resolve("blocked"), "example.com\n");
+  @ParameterizedTest
+  @CsvSource({"-blocklist, example.com", "-allowlist, example.org"})
+  void linksToForbiddenHostsAreNotImported(String list, String host) throws Exception {
+    Files.writeString(dir.resolve("hosts"), host);
     Files.writeString(dir.resolve("links.json"), JSON);
-    try (GotoProcess program =
-        GotoProcess.start(dir, "import", "links.json", "-blocklist", "blocked")) {
+    try (GotoProcess program = GotoProcess.start(dir, "import", "links.json", list, "hosts")) {
       assertThat(program.exitCode()).isZero();
       assertThat(program.out().all())
           .containsExactly("links.json: 0 links added, 0 already there, 1 refused (in goto-data)");

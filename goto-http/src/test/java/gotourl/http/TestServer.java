@@ -264,6 +264,8 @@ public final class TestServer implements AutoCloseable {
     stores = others;
   }
 
+  final UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(BASE, Set.of()));
+
   public TestServer(Setup setup) {
     this(setup, null, Optional.empty());
   }
@@ -333,7 +335,6 @@ public final class TestServer implements AutoCloseable {
     store = stores.get();
     clicks = new MemoryClicks(store.isShared());
     LinkStore around = setup.around().of(store.served());
-    UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(BASE, Set.of()));
     policy.serve(host -> around.domains().current().hasHost(host));
     RedirectServices services = following(policy);
     webhooks = receivers.of(around, BASE);
@@ -445,7 +446,6 @@ public final class TestServer implements AutoCloseable {
 
   /** A second server on the same store. */
   HttpServer another(Listener listener) {
-    UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(BASE, Set.of()));
     Setup setup = Setup.USUAL.listening(new Listening(List.of(listener), null, 0, BASE));
     return HttpServer.start(
         options(over, setup),

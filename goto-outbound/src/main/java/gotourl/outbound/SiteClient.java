@@ -81,7 +81,9 @@ public final class SiteClient {
         || (response.status() == 503 && response.header("Retry-After").isPresent());
   }
 
+  /** The allowlist does not apply, because allowed sites redirect to sign-in pages and CDNs. */
   private boolean permits(RequestUrl url) {
-    return policy.recheck(url.text()) instanceof UrlPolicy.Accepted;
+    return !(policy.recheck(url.text()) instanceof UrlPolicy.Refused(_, UrlPolicy.Fault fault))
+        || fault == UrlPolicy.Fault.NOT_ON_ALLOWLIST;
   }
 }

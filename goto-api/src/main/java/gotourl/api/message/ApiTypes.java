@@ -137,7 +137,7 @@ public final class ApiTypes {
         switch (refused.fault()) {
           case INVALID -> "invalid-url";
           case TOO_LONG -> "url-too-long";
-          case BLOCKED -> "blocked-host";
+          case BLOCKED, NOT_ON_ALLOWLIST -> "blocked-host";
           case SCHEME -> "forbidden-scheme";
           case LOOP -> "redirect-loop";
         };

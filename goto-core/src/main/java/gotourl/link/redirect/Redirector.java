@@ -248,6 +248,15 @@ public final class Redirector {
     return domain.fallbacks().base().filter(this::isAccepted);
   }
 
+  /** Returns whether the URL policy currently allows a fallback that it has once accepted. */
+  public boolean permits(FallbackDecision fallback) {
+    return switch (fallback) {
+      case FallbackRedirect(String target) -> policy.permits(target);
+      case FallbackTemplate(UrlTemplate template) -> policy.permits(template.origin());
+      case NoFallback _ -> true;
+    };
+  }
+
   private boolean isAccepted(String target) {
     return policy.permits(target) && policy.recheck(target) instanceof UrlPolicy.Accepted;
   }

@@ -1,5 +1,6 @@
 package gotourl.link.url;
 
+import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -9,7 +10,8 @@ import java.util.Optional;
  *
  * <p>The set is an open-addressing table of 64-bit hashes, so its size does not depend on the
  * length of the names. With a million hosts, the false positive rate is one in 10^13. A name is
- * hashed from its end to its beginning, so that one pass yields the hashes of all its suffixes.
+ * hashed from its end to its beginning, so that one pass yields the hashes of all its suffixes. The
+ * hash has a secret seed, so that nobody can construct a name that passes for an allowed one.
  */
 public final class HostSet {
 
@@ -19,7 +21,7 @@ public final class HostSet {
    */
   public static final int MAX_HOSTS = 1_000_000;
 
-  public static final HostSet NONE = new HostSet();
+  public static final HostSet NONE = new HostSet(0);
 
   private static final long EMPTY = 0;
   private static final int MIN_SLOTS = 16;
@@ -33,11 +35,18 @@ public final class HostSet {
   /** The hash multiplier, an odd number with well-mixed bits derived from the golden ratio. */
   private static final long FACTOR = 0x9E37_79B9_7F4A_7C15L;
 
+  private final long seed;
   private long[] slots = new long[MIN_SLOTS];
   private int size;
 
   /** Creates an empty set, to be filled by {@link #tryAdd} before other threads see it. */
-  HostSet() {}
+  HostSet() {
+    this(new SecureRandom().nextLong());
+  }
+
+  private HostSet(long seed) {
+    this.seed = seed;
+  }
 
   /** Returns a set of these hosts, of which there must be at most {@link #MAX_HOSTS}. */
   public static HostSet of(Collection<TargetHost> hosts) {
@@ -90,9 +99,19 @@ public final class HostSet {
    * as a browser would parse it, and an invalid host counts as a match.
    */
   public boolean covers(String target) {
-    if (size == 0) {
-      return false;
-    }
+    return size > 0 && matches(target, true);
+  }
+
+  /**
+   * Returns whether a target URL has a host that is neither one of these nor a subdomain. An
+   * invalid host is such a host.
+   */
+  boolean excludes(String target) {
+    return matches(target, false);
+  }
+
+  /** Returns whether the target has a host that is invalid, or whose membership is as given. */
+  private boolean matches(String target, boolean isMember) {
     int from = authority(target);
     if (from < 0) {
       return false;
@@ -100,7 +119,15 @@ public final class HostSet {
     int end = authorityEnd(target, from);
     int host = hostStart(target, from, end);
     int to = hostEnd(target, host, end);
-    return isCanonical(target, host, to) ? has(target, host, to) : hasParsed(target, host, to);
+    if (isCanonical(target, host, to)) {
+      return has(target, host, to) == isMember;
+    }
+    try {
+      String name = parse(target, host, to);
+      return has(name, 0, name.length()) == isMember;
+    } catch (InvalidUrlException invalid) {
+      return true;
+    }
   }
 
   /** Returns the host that {@link #covers} checks for a target URL, or empty if it has none. */
@@ -184,21 +211,12 @@ public final class HostSet {
     return !startsByDigit;
   }
 
-  private boolean hasParsed(String text, int from, int to) {
-    try {
-      String name = parse(text, from, to);
-      return has(name, 0, name.length());
-    } catch (InvalidUrlException invalid) {
-      return true;
-    }
-  }
-
   private static String parse(String text, int from, int to) throws InvalidUrlException {
     return TargetHost.withoutDots(HostParser.parse(text.substring(from, to)));
   }
 
   private boolean has(String text, int from, int to) {
-    long hash = 0;
+    long hash = seed;
     for (int i = to - 1; i >= from; i--) {
       hash = step(hash, text.charAt(i));
       if ((i == from || text.charAt(i - 1) == '.') && slots[slot(hash)] != EMPTY) {
@@ -208,8 +226,8 @@ public final class HostSet {
     return false;
   }
 
-  private static long hash(String name) {
-    long hash = 0;
+  private long hash(String name) {
+    long hash = seed;
     for (int i = name.length() - 1; i >= 0; i--) {
       hash = step(hash, name.charAt(i));
     }

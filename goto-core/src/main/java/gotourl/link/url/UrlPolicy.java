@@ -67,6 +67,7 @@ public final class UrlPolicy {
     INVALID,
     TOO_LONG,
     BLOCKED,
+    NOT_ON_ALLOWLIST,
     SCHEME,
     LOOP
   }
@@ -90,6 +91,9 @@ public final class UrlPolicy {
 
   /** The blocked hosts. The set is usually empty, and it is checked on every redirect. */
   private volatile HostSet blocked = HostSet.NONE;
+
+  /** The only hosts that targets may have, or {@code null} if there is no such limit. */
+  private volatile @Nullable HostSet allowed;
 
   public UrlPolicy(Options options) {
     schemes = options.schemes();
@@ -119,6 +123,11 @@ public final class UrlPolicy {
   /** Sets the blocked hosts for both new and existing links. This method is thread-safe. */
   public void block(HostSet hosts) {
     blocked = hosts;
+  }
+
+  /** Limits new and existing links to these hosts, unless they are blocked. Thread-safe. */
+  public void allowOnly(HostSet hosts) {
+    allowed = hosts;
   }
 
   /**
@@ -230,7 +239,25 @@ public final class UrlPolicy {
     if (target.length() > MAX_TARGET_LENGTH) {
       return TOO_LONG;
     }
-    return blocked.covers(target) ? BLOCKED : new Accepted(target);
+    if (blocked.covers(target)) {
+      return BLOCKED;
+    }
+    return isOffAllowlist(target) ? notOnAllowlist(target) : new Accepted(target);
+  }
+
+  private boolean isOffAllowlist(String target) {
+    HostSet hosts = allowed;
+    return hosts != null && hosts.excludes(target);
+  }
+
+  private static Refused notOnAllowlist(String target) {
+    String host =
+        HostSet.hostOf(target).orElseThrow() instanceof TargetHost.Valid(TargetHost valid)
+            ? "The host \"" + valid.name() + "\""
+            : "The host";
+    return new Refused(
+        host + " is not on this server's allowlist. Ask an administrator to add it.",
+        Fault.NOT_ON_ALLOWLIST);
   }
 
   /**
@@ -286,7 +313,7 @@ public final class UrlPolicy {
         return false;
       }
     }
-    return !blocked.covers(target);
+    return !blocked.covers(target) && !isOffAllowlist(target);
   }
 
   private @Nullable String prefixOf(String target) {

@@ -7,6 +7,7 @@ import gotourl.link.url.UrlPolicy.Accepted;
 import gotourl.link.url.UrlPolicy.Checked;
 import gotourl.link.url.UrlPolicy.Refused;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -174,12 +175,59 @@ class UrlPolicyTest {
     assertThat(policy.permits(target)).isTrue();
   }
 
+  @Test
+  void anAllowlistAdmitsOnlyItsHostsAndTheirSubdomains() {
+    policy.allowOnly(hosts("good.example", "192.0.2.7"));
+
+    for (String target :
+        List.of("https://good.example/", "https://a.good.example.:8443/", "http://192.0.2.7/")) {
+      assertAccepted(policy, target, target);
+      assertThat(policy.permits(target)).as(target).isTrue();
+    }
+    for (String target :
+        List.of(
+            "https://notgood.example/",
+            "https://good.example.evil.example/",
+            "https://good.example@evil.example/",
+            "https://evil.example\\@good.example/",
+            "https://evil.example/good.example",
+            "https://evil.example#.good.example",
+            "https:///evil.example/",
+            "http://192.0.2.8/",
+            "https://a%.good.example/")) {
+      assertRefused(policy, target);
+      assertThat(policy.permits(target)).as(target).isFalse();
+    }
+    assertThat(reason(policy, "Other.example/x"))
+        .startsWith("The host \"other.example\" is not on this server's allowlist.");
+  }
+
+  @Test
+  void theBlocklistOverridesTheAllowlist() {
+    policy.allowOnly(hosts("good.example"));
+    block("forms.good.example");
+    assertRefused(policy, "https://forms.good.example/");
+  }
+
+  @Test
+  void anAllowlistAppliesToOtherSchemesIfTheUrlHasAHost() {
+    UrlPolicy schemes =
+        new UrlPolicy(new UrlPolicy.Options(BaseUrl.parse("h"), Set.of("mailto", "ssh")));
+    schemes.allowOnly(hosts("good.example"));
+    assertAccepted(schemes, "mailto:ada@other.example", "mailto:ada@other.example");
+    assertAccepted(schemes, "ssh://good.example", "ssh://good.example");
+    assertRefused(schemes, "ssh://other.example");
+  }
+
   private void block(String... names) {
-    policy.block(
-        HostSet.of(
-            Arrays.stream(names)
-                .map(name -> ((TargetHost.Valid) TargetHost.parse(name)).host())
-                .toList()));
+    policy.block(hosts(names));
+  }
+
+  private static HostSet hosts(String... names) {
+    return HostSet.of(
+        Arrays.stream(names)
+            .map(name -> ((TargetHost.Valid) TargetHost.parse(name)).host())
+            .toList());
   }
 
   @Test

@@ -55,7 +55,7 @@ public record RequestHandlers(Router router, HealthProbes probes, Histogram addN
             Status.ofRedirect(options.redirectStatus()),
             new PreviewPage(urls, site),
             new SocialPreviewPage(urls, site),
-            new UnknownCodeHandler(options.unknown(), rateLimiter, site),
+            new UnknownCodeHandler(options.unknown(), services.redirector(), rateLimiter, site),
             new PasswordChallenge(
                 services.passwords(), new PasswordAttemptLimiter(System::nanoTime), site),
             new UncountedVisits(options.freePreviews()),

@@ -34,6 +34,7 @@ public final class UnknownCodeHandler {
   private static final Set<String> DASHBOARD_GUESSES =
       Set.of("admin", "admin/", "login", "login/", "dashboard", "dashboard/");
 
+  private final Redirector redirector;
   private final ClientRateLimiter rateLimiter;
   private final PreparedPage waitPage;
   private final PreparedPage missingPage;
@@ -60,7 +61,9 @@ public final class UnknownCodeHandler {
     }
   }
 
-  public UnknownCodeHandler(Options options, ClientRateLimiter rateLimiter, Site site) {
+  public UnknownCodeHandler(
+      Options options, Redirector redirector, ClientRateLimiter rateLimiter, Site site) {
+    this.redirector = redirector;
     this.rateLimiter = rateLimiter;
     this.waitPage = new PreparedPage(Page.of("wait", site), Status.TOO_MANY_REQUESTS, Map.of());
     Page missing = Page.of("missing", site);
@@ -125,7 +128,9 @@ public final class UnknownCodeHandler {
   }
 
   private Redirector.FallbackDecision outcome(Fallback fallback) {
-    return fallback.isDefault && fallback.outcome == Redirector.NoFallback.UNKNOWN
+    return fallback.isDefault
+            && fallback.outcome == Redirector.NoFallback.UNKNOWN
+            && redirector.permits(configured)
         ? configured
         : fallback.outcome;
   }

@@ -32,15 +32,18 @@ public final class TestRouter {
       LinkStore store, Shortener shortener, BaseUrl base, UrlPolicy policy, Optional<Rate> limit) {
     Site site = new Site("Goto", Optional.empty(), false, base.path());
     ShortUrls urls = new ShortUrls(base, store.domains());
-    UnknownCodeHandler unknown =
-        new UnknownCodeHandler(
-            UnknownCodeHandler.Options.NONE, new ClientRateLimiter(limit, System::nanoTime), site);
     Passwords passwords = QuickLinkPasswords.create();
     RedirectServices services =
         new RedirectServices(
             new Redirector(policy, InstantSource.system()),
             new VisitorFactory(CountryLookup.UNKNOWN, ShareSalt.random()),
             passwords);
+    UnknownCodeHandler unknown =
+        new UnknownCodeHandler(
+            UnknownCodeHandler.Options.NONE,
+            services.redirector(),
+            new ClientRateLimiter(limit, System::nanoTime),
+            site);
     SignedInUsers users = new SignedInUsers(null, base);
     return new Router(
         site,

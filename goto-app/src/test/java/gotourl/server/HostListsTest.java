@@ -11,12 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BlockListTest {
+class HostListsTest {
 
   private static final String EVIL = "http://evil.example/";
   private static final String OTHER = "http://other.example/";
@@ -43,7 +44,7 @@ class BlockListTest {
 
   @Test
   void aChangedFileIsLoadedOnceItStopsChanging() throws Exception {
-    BlockList list = open();
+    HostLists list = open();
     Files.writeString(file, "other.exa");
     list.poll();
     Files.writeString(file, "other.example\n# and more\n");
@@ -56,7 +57,7 @@ class BlockListTest {
 
   @Test
   void aReplacedFileIsLoaded() throws Exception {
-    BlockList list = open();
+    HostLists list = open();
     Path next = Files.writeString(dir.resolve("next"), "a-host.test\n");
     Files.setLastModifiedTime(next, Files.getLastModifiedTime(file));
     Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
@@ -68,7 +69,7 @@ class BlockListTest {
 
   @Test
   void anInvalidFileLeavesTheOldListActive() throws Exception {
-    BlockList list = open();
+    HostLists list = open();
     for (byte[] bytes :
         new byte[][] {
           "good.example\nhttp://x/\n".getBytes(StandardCharsets.UTF_8), {(byte) 0xff, '\n'}
@@ -91,9 +92,9 @@ class BlockListTest {
 
   @Test
   void aSignalReloadsTheFileImmediately() throws Exception {
-    BlockList list = open();
+    HostLists list = open();
     Files.writeString(file, "other.example\n");
-    list.reload();
+    list.reloadable().forEach(part -> part.reload().run());
     assertThat(policy.permits(OTHER)).isFalse();
   }
 
@@ -114,7 +115,20 @@ class BlockListTest {
         .hasMessageContaining("UTF-8");
   }
 
-  private BlockList open() throws CommandException {
-    return BlockList.open(file, policy);
+  private HostLists open() throws CommandException {
+    return HostLists.open(Optional.of(file), Optional.empty(), policy);
+  }
+
+  @Test
+  void anEmptyAllowlistIsRefusedAtTheStartAndOnAReload() throws Exception {
+    HostLists lists = HostLists.open(Optional.empty(), Optional.of(file), policy);
+    Files.writeString(file, "# no hosts\n");
+    lists.poll();
+    lists.poll();
+    assertThat(policy.permits(EVIL)).isTrue();
+    assertThat(policy.permits(OTHER)).isFalse();
+
+    assertThatThrownBy(() -> HostLists.open(Optional.empty(), Optional.of(file), policy))
+        .hasMessageContaining("The allowlist is empty");
   }
 }
