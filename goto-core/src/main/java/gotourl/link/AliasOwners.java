@@ -7,47 +7,51 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
 import gotourl.owner.Owner;
 import java.lang.System.Logger.Level;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps the owner of aliases and previous codes in step with their link. Each has a copy of the
- * owner, so that lists can filter by it. The copies are saved after the link and can be out of date
- * after a crash, so decisions about a single code use {@link #withCurrentOwner}. Never blocks.
+ * Keeps the owner and tags of aliases and previous codes in step with their link. Each has a copy
+ * of them, so that lists can filter by them. The copies are saved after the link and can be out of
+ * date, so {@link LinkAccess} decides by the link itself. Never blocks.
  */
 public record AliasOwners(LinkStore store, LinkWrites writes) {
 
   private static final System.Logger LOG = System.getLogger(AliasOwners.class.getName());
 
-  /** Returns an alias or previous code with its link's owner, and any other link unchanged. */
-  CompletionStage<Link> withCurrentOwner(Link link) {
-    return currentOwner(link).thenApply(owner -> owner.map(link::withOwner).orElse(link));
-  }
-
-  private CompletionStage<Optional<Owner>> currentOwner(Link alias) {
+  /** Finds the link that lists this alias or previous code. It is empty for any other argument. */
+  CompletionStage<Optional<Link>> linkOf(Link alias) {
     return alias.successor().isEmpty()
         ? completedFuture(Optional.empty())
         : store
             .findLatest(alias.successor().get())
-            .thenApply(found -> found.filter(link -> link.isSuccessorOf(alias)).map(Link::owner));
+            .thenApply(found -> found.filter(link -> link.isSuccessorOf(alias)));
   }
 
-  /** Updates the other codes if a saved change has given the link another owner. Logs failures. */
+  /** Updates the other codes if a saved change has changed the owner or tags. Logs failures. */
   public CompletionStage<Void> follow(Link before, Link link) {
-    if (before.owner().equals(link.owner())) {
+    Tags earlier = before.metadata().tags();
+    if (before.owner().equals(link.owner()) && earlier.equals(link.metadata().tags())) {
       return completedFuture(null);
     }
     return CompletableFuture.allOf(
         link.metadata().otherCodes().stream()
             .map(code ->
-                update(link.key().withCode(code), UnaryOperator.identity(), link.author(), 1)
+                update(
+                        link.key().withCode(code),
+                        UnaryOperator.identity(),
+                        earlier,
+                        link.author(),
+                        1)
                     .handle((unsaved, failure) -> {
                       if (failure != null || unsaved.isPresent()) {
                         LOG.log(
                             Level.WARNING,
-                            "cannot update the owner of an alias of link %d: %s"
+                            "cannot update an alias of link %d: %s"
                                 .formatted(
                                     link.number(),
                                     failure != null ? failure : unsaved.get().message()));
@@ -60,12 +64,13 @@ public record AliasOwners(LinkStore store, LinkWrites writes) {
 
   /**
    * Updates one alias or previous code, and returns the failure if there is one. It checks again
-   * after saving, because the link may have changed hands in the meantime.
+   * after saving, because the link may have changed in the meantime.
    *
    * @param ifUnattached computes the owner of a code that no link lists
+   * @param earlier the link's tags before the change. Other tags of the alias are kept.
    */
   CompletionStage<Optional<Unsaved>> update(
-      LinkKey key, UnaryOperator<Owner> ifUnattached, int author, int attempt) {
+      LinkKey key, UnaryOperator<Owner> ifUnattached, Tags earlier, int author, int attempt) {
     return store
         .findLatest(key)
         .thenCompose(found -> {
@@ -73,25 +78,37 @@ public record AliasOwners(LinkStore store, LinkWrites writes) {
           if (alias == null || attempt > LinkChangeService.MAX_ATTEMPTS) {
             return completedFuture(Optional.empty());
           }
-          return currentOwner(alias)
-              .thenApply(owner ->
-                  alias.withOwner(owner.orElseGet(() -> ifUnattached.apply(alias.owner()))))
+          return linkOf(alias)
+              .thenApply(owning ->
+                  owning
+                      .map(link -> following(link, alias, earlier))
+                      .orElseGet(() -> alias.withOwner(ifUnattached.apply(alias.owner()))))
               .thenCompose(wanted ->
-                  wanted.owner().equals(alias.owner())
+                  wanted.metadata().equals(alias.metadata())
                       ? completedFuture(Optional.empty())
-                      : save(wanted, ifUnattached, author, attempt));
+                      : save(wanted, ifUnattached, earlier, author, attempt));
         });
   }
 
+  private static Link following(Link link, Link alias, Tags earlier) {
+    Tags current = link.metadata().tags();
+    Set<TagName> tags = new HashSet<>(alias.metadata().tags().names());
+    earlier.names().forEach(tags::remove);
+    tags.addAll(current.names());
+    return alias
+        .withOwner(link.owner())
+        .withTags(tags.size() > Tags.MAX_COUNT ? current : Tags.of(tags));
+  }
+
   private CompletionStage<Optional<Unsaved>> save(
-      Link alias, UnaryOperator<Owner> ifUnattached, int author, int attempt) {
+      Link alias, UnaryOperator<Owner> ifUnattached, Tags earlier, int author, int attempt) {
     return writes
         .replace(alias.key(), alias.version(), alias.content().withAuthor(author))
         .thenCompose(outcome ->
             switch (outcome) {
               case Unsaved unsaved -> completedFuture(Optional.of(unsaved));
               case Missing _ -> completedFuture(Optional.empty());
-              default -> update(alias.key(), ifUnattached, author, attempt + 1);
+              default -> update(alias.key(), ifUnattached, earlier, author, attempt + 1);
             });
   }
 }

@@ -65,6 +65,10 @@ public record Link(
     return withContent(content().withMetadata(metadata.withOwner(other)));
   }
 
+  Link withTags(Tags other) {
+    return withContent(content().withMetadata(metadata.withTags(other)));
+  }
+
   /** Returns the link's current key if this is an alias or a previous code, and empty otherwise. */
   public Optional<LinkKey> successor() {
     return settings.movedTo().map(key::withCode);

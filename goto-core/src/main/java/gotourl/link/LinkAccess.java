@@ -2,12 +2,16 @@ package gotourl.link;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import gotourl.link.LinkStore.Page;
 import gotourl.owner.OwnerRules;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The links that one caller may see and change.
+ * The links that one caller may see and change. This is the one place where an alias or previous
+ * code is resolved to its link, whose current owner and tags decide.
  *
  * @param filter the links that the caller has access to. All others are treated as missing.
  */
@@ -25,32 +29,44 @@ record LinkAccess(LinkStore store, LinkWrites writes, LinkFilter filter, OwnerRu
     return new AliasOwners(store, writes);
   }
 
-  CompletionStage<Optional<Link>> visible(Optional<Link> found) {
-    return found.isEmpty()
-        ? completedFuture(found)
-        : withCurrentOwner(found.get()).thenApply(link -> Optional.of(link).filter(this::canRead));
-  }
-
-  CompletionStage<Link> withCurrentOwner(Link link) {
-    return owners.isLimited() ? aliasOwners().withCurrentOwner(link) : completedFuture(link);
-  }
-
   /**
-   * Returns the link if the caller has access to change it. An alias or previous code keeps its
-   * tags when its link is retagged, so the caller needs access to both.
+   * Returns the link if the caller has access to it. An alias or previous code is returned with its
+   * link's owner, and with its link's tags if its own do not pass the filter.
    */
-  CompletionStage<Optional<Link>> changeable(Optional<Link> found) {
-    return visible(found)
-        .thenCompose(visible -> {
-          Link link = visible.orElse(null);
-          return link == null || filter.isEmpty() || link.successor().isEmpty()
-              ? completedFuture(visible)
-              : store
-                  .findLatest(link.successor().get())
-                  .thenApply(current ->
-                      current.filter(each -> each.isSuccessorOf(link) && !canRead(each)).isPresent()
-                          ? Optional.empty()
-                          : visible);
-        });
+  CompletionStage<Optional<Link>> visible(Optional<Link> found) {
+    Link named = found.orElse(null);
+    if (named == null || named.successor().isEmpty() || (filter.isEmpty() && !owners.isLimited())) {
+      return completedFuture(found.filter(this::canRead));
+    }
+    return aliasOwners()
+        .linkOf(named)
+        .thenApply(link ->
+            link.isEmpty()
+                ? found.filter(this::canRead)
+                : link.filter(this::canRead).map(each -> asCodeOf(each, named)));
+  }
+
+  private Link asCodeOf(Link link, Link alias) {
+    Link owned = alias.withOwner(link.owner());
+    return canRead(owned) ? owned : owned.withTags(link.metadata().tags());
+  }
+
+  /** Removes the aliases and previous codes of hidden links from a page that passed the filter. */
+  CompletionStage<Page> visible(Page page) {
+    List<Link> kept = new ArrayList<>();
+    CompletionStage<Void> checked = completedFuture(null);
+    for (Link link : page.links()) {
+      checked =
+          checked
+              .thenCompose(_ -> visible(Optional.of(link)))
+              .thenAccept(found -> found.ifPresent(kept::add));
+    }
+    return checked.thenApply(_ -> new Page(kept, page.next(), page.total(), page.isSearchExact()));
+  }
+
+  /** Returns the versions of a link, newest first, or none if the link is hidden. */
+  CompletionStage<Page> visibleHistory(Page versions) {
+    return visible(versions.links().stream().findFirst())
+        .thenApply(newest -> newest.isPresent() ? versions : new Page(List.of(), Optional.empty()));
   }
 }

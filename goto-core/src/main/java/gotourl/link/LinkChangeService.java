@@ -323,7 +323,7 @@ public final class LinkChangeService {
    */
   public CompletionStage<Optional<Unsaved>> updateAliasOwner(
       Link alias, UnaryOperator<Owner> ifUnattached, int author) {
-    return access.aliasOwners().update(alias.key(), ifUnattached, author, 1);
+    return access.aliasOwners().update(alias.key(), ifUnattached, Tags.NONE, author, 1);
   }
 
   /**
@@ -383,8 +383,11 @@ public final class LinkChangeService {
         .thenCompose(outcome ->
             outcome instanceof Stale(Link now) && attempt < MAX_ATTEMPTS
                 ? access
-                    .withCurrentOwner(now)
-                    .thenCompose(next -> attempt(type, next, versions, write, attempt + 1))
+                    .visible(Optional.of(now))
+                    .thenCompose(next ->
+                        next.isPresent()
+                            ? attempt(type, next.get(), versions, write, attempt + 1)
+                            : completedFuture(type.cast(new Missing())))
                 : completedFuture(
                     outcome instanceof Stale ? type.cast(new TooManyConflicts()) : outcome));
   }
@@ -404,7 +407,7 @@ public final class LinkChangeService {
         .handle((found, failure) ->
             failure == null
                 ? access
-                    .changeable(found)
+                    .visible(found)
                     .thenCompose(
                         link -> link.map(change).orElseGet(() -> completedFuture(missing.get())))
                 : completedFuture(type.cast(Unsaved.unreachable(failure))))

@@ -187,17 +187,18 @@ public final class LinkService {
     return new LinkStates(Instant.now(), store::visits);
   }
 
-  /** Lists one page of links. {@link PendingPage#cancel} stops the search. */
+  /**
+   * Lists one page of links. {@link PendingPage#cancel} stops the search. A count can include
+   * aliases of hidden links, if their copy of the owner or tags is out of date.
+   */
   public PendingPage list(ListRequest request) {
-    return store.list(request.withFilter(request.filter().and(access.filter())));
+    PendingPage page = store.list(request.withFilter(request.filter().and(access.filter())));
+    return access.filter().isEmpty() ? page : page.then(access::visible);
   }
 
-  /**
-   * Lists all stored versions of a link. This method does not check permissions, so the caller must
-   * call {@link #canAccess} on the newest version. {@link PendingPage#cancel} stops the search.
-   */
+  /** Lists all stored versions of a link. {@link PendingPage#cancel} stops the search. */
   public PendingPage history(LinkKey key) {
-    return store.history(key);
+    return store.history(key).then(access::visibleHistory);
   }
 
   /** Returns the link that an alias redirects to, or the argument itself if it is not an alias. */

@@ -1,9 +1,12 @@
 package gotourl.link;
 
 import gotourl.link.LinkStore.Listed;
+import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * A future that completes with a page of links. {@link #cancel} stops the search and completes the
@@ -15,6 +18,30 @@ public final class PendingPage extends CompletableFuture<Listed> {
     PendingPage page = new PendingPage();
     page.complete(listed);
     return page;
+  }
+
+  /** Returns a page that a further step derives from this one. Canceling it stops this search. */
+  PendingPage then(Function<Page, CompletionStage<Page>> step) {
+    PendingPage next = new PendingPage();
+    var _ = next.whenComplete((_, _) -> cancel(true));
+    var _ =
+        this.<Listed>thenCompose(listed ->
+                listed instanceof Page page
+                    ? step.apply(page).thenApply(derived -> derived)
+                    : completedFuture(listed))
+            .whenComplete((listed, failure) -> {
+              if (failure == null) {
+                next.complete(listed);
+              } else {
+                UnreachableException.in(failure)
+                    .ifPresentOrElse(
+                        e ->
+                            next.complete(
+                                new Unlisted(Unlisted.Reason.UNREACHABLE, e.retryAfter())),
+                        () -> next.completeExceptionally(failure));
+              }
+            });
+    return next;
   }
 
   /**

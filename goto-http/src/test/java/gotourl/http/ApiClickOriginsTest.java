@@ -241,6 +241,6 @@ class ApiClickOriginsTest {
     admin.patch(LINKS + "/menu", "{\"shortCode\": \"lunch\"}");
     admin.patch(LINKS + "/lunch", "{\"tags\": [\"private\"]}");
     assertThat(rows(food, "tag", "")).containsExactly("others=0");
-    assertThat(rows(food, "tag", "&code=menu")).containsExactly("food=4", "others=0");
+    assertThat(food.get("/-/api/v1/stats?code=menu").status()).isEqualTo(404);
   }
 }

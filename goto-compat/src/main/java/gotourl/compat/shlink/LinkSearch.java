@@ -23,6 +23,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -198,15 +199,31 @@ record LinkSearch(LinkFilter filter, Predicate<Link> isKept, LinkFilter dropped)
   /** Counts the links exactly, because clients rely on the number of pages. */
   long count(ShlinkCall call) throws ApiException {
     if (!dropped.isEmpty()) {
-      Optional<LinkStore.Total> stored = list(call, ListRequest.count(filter)).total();
-      if (stored.isPresent() && stored.get().isExact()) {
-        LinkSearch rejected = new LinkSearch(filter.and(dropped), isKept.negate(), LinkFilter.ALL);
-        return Math.max(0, stored.get().links() - rejected.count(call));
+      OptionalLong stored = storedCount(call, filter);
+      LinkFilter doubtful = filter.and(dropped);
+      if (stored.isPresent() && call.seesAllLinks()) {
+        return Math.max(
+            0,
+            stored.getAsLong()
+                - new LinkSearch(doubtful, isKept.negate(), LinkFilter.ALL).count(call));
+      }
+      // The store also counts aliases that are hidden from the caller, and that no page shows.
+      OptionalLong ofDoubtful = stored.isPresent() ? storedCount(call, doubtful) : stored;
+      if (ofDoubtful.isPresent()) {
+        return Math.max(0, stored.getAsLong() - ofDoubtful.getAsLong())
+            + new LinkSearch(doubtful, isKept, LinkFilter.ALL).count(call);
       }
     }
     AtomicLong count = new AtomicLong();
     forEachBatch(call, links -> count.addAndGet(links.size()));
     return count.get();
+  }
+
+  private static OptionalLong storedCount(ShlinkCall call, LinkFilter filter) throws ApiException {
+    return list(call, ListRequest.count(filter)).total().stream()
+        .filter(LinkStore.Total::isExact)
+        .mapToLong(LinkStore.Total::links)
+        .findAny();
   }
 
   private static LinkStore.Page list(ShlinkCall call, ListRequest request) throws ApiException {

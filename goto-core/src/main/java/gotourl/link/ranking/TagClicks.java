@@ -118,10 +118,10 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
           : totals.links().find(number).toCompletableFuture().join();
     }
 
-    /** A previous code counts for its link's tags, unless the caller may not see that link. */
+    /** A previous code counts for its link's tags. The tags of a hidden link are not shown. */
     private Tags tags(Link link) {
       Link current = totals.currentLink(link);
-      return (accessible.canAccess(current) ? current : link).metadata().tags();
+      return accessible.canAccess(current) ? current.metadata().tags() : Tags.NONE;
     }
 
     Breakdown breakdown(int top) {

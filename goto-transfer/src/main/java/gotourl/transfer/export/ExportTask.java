@@ -6,6 +6,7 @@ import gotourl.audit.AuditTrail;
 import gotourl.click.ClickStore;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkService;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Page;
@@ -323,7 +324,10 @@ public final class ExportTask {
   private Page page(ListRequest listing) throws IOException {
     return BlockingReads.page(() -> {
       requireNotCancelled();
-      return store.list(listing);
+      // The service leaves out the aliases of other owners' links.
+      return isOfSomeOwners()
+          ? new LinkService(store, policy).restrictedTo(filter).list(listing)
+          : store.list(listing);
     });
   }
 
