@@ -174,6 +174,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.gotourl</groupId>
+      <artifactId>goto-compat</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>
       <scope>test</scope>

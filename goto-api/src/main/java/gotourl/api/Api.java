@@ -14,9 +14,9 @@ import gotourl.api.access.CreationAuthorization;
 import gotourl.api.access.RegisteredApiKeys;
 import gotourl.api.click.ClickApi;
 import gotourl.api.domain.DomainApi;
-import gotourl.api.endpoint.AccessScope;
 import gotourl.api.endpoint.ApiRoute.Streaming;
 import gotourl.api.endpoint.Caller;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.endpoint.RouteAuditor;
 import gotourl.api.endpoint.RoutedCall;
@@ -82,12 +82,14 @@ public final class Api {
   private static final List<String> DESCRIPTION = List.of("openapi.json");
 
   private final BaseUrl base;
-  private final AccessScope access;
+  private final CallerAccess.Factory callers;
   private final Authenticator credentials;
   private final UserSessions sessions;
   private final @Nullable SingleSignOn signOn;
   private final AuditLog audit;
-  private final Services services;
+  private final LinkClicks totals;
+  private final ShortUrls urls;
+  private final QueryPool queries = new QueryPool();
   private final Resources resources;
   private final RouteAuditor auditor;
 
@@ -116,23 +118,21 @@ public final class Api {
       BaseUrl base) {
     OwnerDirectory directory = secrets.owners();
     LinkService links = stored.withOwnerRules(OwnerRules.of(directory));
-    ShortUrls urls = new ShortUrls(base, links.domains());
-    LinkClicks totals = new LinkClicks(links, clicks);
-    QueryPool queries = new QueryPool();
+    this.urls = new ShortUrls(base, links.domains());
+    this.totals = new LinkClicks(links, clicks);
     CreationQuotas quotas = new CreationQuotas(System::nanoTime);
     Shares shares = new Shares(links);
     this.sessions = secrets.sessions(credentials);
     secrets.setListener(new ExternalUserAudit(audit));
     this.base = base;
-    this.access = new AccessScope(links);
+    this.callers = new CallerAccess.Factory(links, shortener);
     this.credentials = credentials;
     this.signOn = signOn;
     this.audit = audit;
-    this.services = new Services(links, totals, urls, queries);
+
     this.resources =
         new Resources(
             new LinkApi(
-                shortener,
                 links,
                 totals,
                 ranking.apply(totals),
@@ -145,9 +145,9 @@ public final class Api {
                 features.icons(),
                 urls,
                 queries),
-            new ClickApi(links, totals, shares, urls, queries),
-            new DomainApi(links, urls),
-            new WebhookApi(webhooks, links),
+            new ClickApi(callers::ofShare, totals, shares, urls, queries),
+            new DomainApi(urls),
+            new WebhookApi(webhooks),
             new AccessApi(
                 credentials,
                 secrets,
@@ -161,7 +161,7 @@ public final class Api {
                 urls,
                 base),
             new ServerApi(server, audit),
-            new JobApi(transfer, jobs, backup, access, audit));
+            new JobApi(transfer, jobs, backup, audit));
     this.auditor = new RouteAuditor(audit, secrets::knownUsers, this::get);
   }
 
@@ -201,12 +201,8 @@ public final class Api {
     return sessions;
   }
 
-  /**
-   * Returns the links within a credential's tag and owner limits. The caller checks scopes and
-   * domains.
-   */
-  public LinkService linksOf(Credential credential) {
-    return access.of(credential);
+  public CallerAccess accessOf(Credential credential) {
+    return callers.of(credential);
   }
 
   /**
@@ -223,10 +219,9 @@ public final class Api {
    */
   public record Services(LinkService links, LinkClicks clicks, ShortUrls urls, QueryPool queries) {}
 
-  /** Returns the services, with the links limited to those that a credential can access. */
-  public Services servicesOf(Credential credential) {
-    return new Services(
-        access.withinDomains(credential), services.clicks, services.urls, services.queries);
+  /** Returns the services, with the links limited to those of one caller. */
+  public Services servicesOf(CallerAccess access) {
+    return new Services(access.links(), totals, urls, queries);
   }
 
   public Authenticator authenticator() {
@@ -385,7 +380,13 @@ public final class Api {
       throws ApiException {
     List<RequestField> declared =
         match.route(request.method()).map(row -> row.route().queryParameters()).orElse(List.of());
-    RoutedCall call = new RoutedCall(request, match.variables(), declared, caller);
+    RoutedCall call =
+        new RoutedCall(
+            request,
+            match.variables(),
+            declared,
+            caller,
+            caller == null ? null : accessOf(caller.credential()));
     boolean isAdminOnly = match.routes().stream().allMatch(row -> row.route().needsAdmin());
     if (match.routes().isEmpty() || (isAdminOnly && !call.credential().allows(Scope.ADMIN))) {
       throw AccessDenied.notFound();

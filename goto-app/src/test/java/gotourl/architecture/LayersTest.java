@@ -1,15 +1,35 @@
 package gotourl.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noConstructors;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import gotourl.access.Credential;
+import gotourl.api.endpoint.CallerAccess;
+import gotourl.link.LinkChangeService;
+import gotourl.link.LinkService;
+import gotourl.link.Shortener;
+import gotourl.link.document.Shares;
+import gotourl.link.ranking.LinkClicks;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -91,6 +111,57 @@ class LayersTest {
         .should()
         .callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class)
         .check(CLASSES);
+  }
+
+  /** {@code Api} and {@code CallerAccess} are the only classes that may restrict services. */
+  @Test
+  void handlersReachLinksOnlyThroughTheAccessOfTheirCaller() {
+
+    noFields()
+        .that()
+        .areDeclaredInClassesThat(handlersExcept())
+        .should()
+        .haveRawType(LinkService.class)
+        .check(CLASSES);
+    noConstructors()
+        .that()
+        .areDeclaredInClassesThat(handlersExcept().and(simpleNameEndingWith("Resource")))
+        .should()
+        .haveRawParameterTypes(anyElementThat(equivalentTo(LinkService.class)))
+        .check(CLASSES);
+    // /add also creates links for anonymous visitors.
+    noHandlerCalls(Shortener.class, ".*", "AddPage");
+    noHandlerCalls(CallerAccess.Factory.class, ".*");
+    noHandlerCalls(LinkService.class, "restrictedTo|withOwnerRules");
+    noHandlerCalls(Shares.class, "links");
+    noHandlerCalls(LinkClicks.class, "links", "LinkLabels"); // Its instance is restricted.
+    noHandlerCalls(LinkChangeService.class, "hostDisabling", "LinkApi"); // Only for admins.
+    noClasses()
+        .that(handlersExcept("Caller", "RouteAuditor"))
+        .and()
+        .resideOutsideOfPackage("gotourl.api.access")
+        .should()
+        .callMethod(Credential.class, "limits")
+        .orShould()
+        .callMethod(Credential.class, "ownership")
+        .check(CLASSES);
+  }
+
+  private static void noHandlerCalls(Class<?> type, String methods, String... exceptions) {
+    noClasses()
+        .that(handlersExcept(exceptions))
+        .should()
+        .accessTargetWhere(
+            JavaAccess.Predicates.target(owner(equivalentTo(type)))
+                .and(JavaAccess.Predicates.target(nameMatching(methods))))
+        .check(CLASSES);
+  }
+
+  private static DescribedPredicate<JavaClass> handlersExcept(String... names) {
+    String exceptions =
+        Stream.concat(Stream.of("Api", "CallerAccess"), Stream.of(names)).collect(joining("|"));
+    return resideInAnyPackage("gotourl.api..", "gotourl.compat..", "gotourl.http.handler")
+        .and(not(nameMatching(".*\\.(" + exceptions + ")(\\$.*)?")));
   }
 
   private static void stays(String thirdParty, String... packages) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.access.Credential;
 import gotourl.access.Scope;
 import gotourl.api.Api;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiRequest.Parameter;
@@ -25,6 +26,7 @@ public final class NativeClient {
   private final Api api;
   private final ApiRequest request;
   private final Credential credential;
+  private final CallerAccess access;
   private final Supplier<Optional<Credential>> current;
   private final StepCancellation steps;
 
@@ -33,12 +35,17 @@ public final class NativeClient {
     this.api = api;
     this.request = request;
     this.credential = credential;
+    this.access = api.accessOf(credential);
     this.current = current;
     this.steps = new StepCancellation(request);
   }
 
   public Credential credential() {
     return credential;
+  }
+
+  public CallerAccess access() {
+    return access;
   }
 
   /** Throws 403 unless the client has this scope. The native API sometimes says 404 instead. */
@@ -55,7 +62,7 @@ public final class NativeClient {
    */
   public Api.Services services() throws ApiException {
     require(Scope.READ);
-    return api.servicesOf(credential);
+    return api.servicesOf(access);
   }
 
   /**

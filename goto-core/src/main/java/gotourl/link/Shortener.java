@@ -197,7 +197,7 @@ public final class Shortener implements AutoCloseable {
   }
 
   /** Compares a link with a request. If the request has no title, the link's may be fetched. */
-  private boolean isReusable(Link link, LinkContent requested, AddOptions options) {
+  public boolean isReusable(Link link, LinkContent requested, AddOptions options) {
     boolean ignoresTitle = titles.isEnabled() && requested.metadata().title().isEmpty();
     LinkMetadata metadata = ignoresTitle ? link.metadata().withTitle("") : link.metadata();
     return options.reusable(requested).stream()

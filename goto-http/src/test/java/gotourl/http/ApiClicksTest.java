@@ -353,7 +353,7 @@ class ApiClicksTest {
     assertThat(shop.get(byLink).response().body()).contains("\"title\":\"Manual\"");
 
     admin.patch(LINKS + "/manual", "{\"tags\": [\"private\"]}");
-    assertThat(shop.get(byLink).response().body()).contains("\"title\":null");
+    assertThat(shop.get(byLink).status()).isEqualTo(404);
     assertThat(admin.get(byLink).response().body()).contains("\"title\":\"Manual\"");
   }
 

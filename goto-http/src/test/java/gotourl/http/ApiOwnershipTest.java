@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How links get and change their owner. {@link RolePermissionsTest} covers who may do what. */
+/** How links get and change their owner. {@link RoutePermissionsTest} covers who may do what. */
 class ApiOwnershipTest {
 
   private static final String NEW_LINK = "{'longUrl': 'https://example.org/'}";

@@ -166,7 +166,7 @@ class ApiRetryTest {
   @Test
   void aReusedLinkDoesNotCountAgainstTheQuota() throws IOException {
     client.post(BODY);
-    ApiClient limited = new ApiClient(server, secrets.limited(1, Scope.CREATE));
+    ApiClient limited = new ApiClient(server, secrets.limited(1, Scope.CREATE, Scope.READ));
     for (int i = 0; i < 3; i++) {
       assertThat(
               limited

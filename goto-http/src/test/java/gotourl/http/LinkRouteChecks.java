@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * What each route shows of, and does to, the links of different owners. {@link RolePermissionsTest}
- * runs these checks for every role.
+ * What each route shows of, and does to, the links of different owners. {@link
+ * RoutePermissionsTest} runs these checks for every role.
  */
 final class LinkRouteChecks {
 
@@ -439,11 +439,14 @@ final class LinkRouteChecks {
     admin.patch(kind.path(), "{'enabled': true}");
   }
 
-  /** Even the job of Ada's own export is hidden from her, unless she is an admin. */
+  /** Ada can read the job of her own export. Only an admin can read other jobs. */
   private void jobs() throws IOException {
-    String job = ada.get("export").header("Location").replace("/-/api/v1/", "");
-    for (String path : List.of("jobs", job, job + "/report")) {
-      assertThat(ada.get(path).status()).as(path).isEqualTo(team.role.equals("admin") ? 200 : 404);
+    String own = ada.get("export").header("Location").replace("/-/api/v1/", "");
+    String other = admin.get("export").header("Location").replace("/-/api/v1/", "");
+    for (String path : List.of("jobs", other, other + "/report", own, own + "/report")) {
+      assertThat(ada.get(path).status())
+          .as(path)
+          .isEqualTo(team.role.equals("admin") || path.startsWith(own) ? 200 : 404);
     }
   }
 }

@@ -62,7 +62,7 @@ public final class AccessApi {
     this.bearer = new BearerAuthentication(credentials, sessions, secrets.remoteUsers());
     this.creationAuthorization =
         new CreationAuthorization(credentials, sessions, secrets.remoteUsers(), quotas, audit);
-    this.secrets = new ApiKeysResource(secrets, links);
+    this.secrets = new ApiKeysResource(secrets, links.documents());
     this.users = new UsersResource(secrets.users(), base);
     this.account = new AccountResource(secrets.users(), sessions);
     this.passkeys = new PasskeysResource(secrets.passkeys(), account, base);

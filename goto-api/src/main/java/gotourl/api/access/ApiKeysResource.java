@@ -2,12 +2,11 @@ package gotourl.api.access;
 
 import gotourl.access.ApiKey;
 import gotourl.access.ApiKeyService;
-import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
 import gotourl.access.StoredCredential;
-import gotourl.api.endpoint.AccessScope.DomainAccess;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
@@ -19,7 +18,6 @@ import gotourl.api.message.PositiveInteger;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StoreFailures;
 import gotourl.link.DocumentStore;
-import gotourl.link.LinkService;
 import gotourl.link.domain.NamedDomain;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,13 +32,11 @@ import org.jspecify.annotations.Nullable;
 final class ApiKeysResource {
 
   private final ApiKeyService secrets;
-  private final DomainAccess access;
   private final DocumentStore documents;
 
-  ApiKeysResource(ApiKeyService secrets, LinkService links) {
+  ApiKeysResource(ApiKeyService secrets, DocumentStore documents) {
     this.secrets = secrets;
-    this.access = new DomainAccess(links);
-    this.documents = links.documents();
+    this.documents = documents;
   }
 
   RegisteredApiKeys registeredKeys() {
@@ -57,8 +53,7 @@ final class ApiKeysResource {
     Map<String, @Nullable Object> body =
         new LinkedHashMap<>(ContentTypes.read(call, ContentTypes.JSON, faults));
     Optional<ApiKeyRegistration> registration = ApiKeyRegistration.takeFrom(body, faults);
-    NewCredential newCredential =
-        normalize(ApiKeyJson.read(body, faults), call.credential(), faults);
+    NewCredential newCredential = normalize(ApiKeyJson.read(body, faults), call.access(), faults);
     faults.throwIfAny();
     if (registration.isPresent()) {
       return register(newCredential, registration.get());
@@ -107,10 +102,10 @@ final class ApiKeysResource {
    * because the names are stored with the key and cannot be corrected later.
    */
   private NewCredential normalize(
-      NewCredential newCredential, Credential credential, FieldErrors faults) {
+      NewCredential newCredential, CallerAccess access, FieldErrors faults) {
     Set<String> names = new HashSet<>();
     for (String given : newCredential.limits().domains()) {
-      Optional<NamedDomain> domain = access.find(credential, given);
+      Optional<NamedDomain> domain = access.findDomain(given);
       domain.ifPresent(found -> names.add(found.name()));
       if (domain.isEmpty()) {
         faults.add(

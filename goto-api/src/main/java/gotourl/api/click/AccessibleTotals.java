@@ -1,10 +1,10 @@
 package gotourl.api.click;
 
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.LinkNumbers;
 import gotourl.link.Link;
-import gotourl.link.LinkService;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 
 /**
- * Counts clicks for a live stream whose caller can lose links to another owner while it runs. The
- * links are checked again whenever there is something new to report. Not thread-safe.
+ * Counts clicks for a live stream whose caller can lose links while it runs. The links are checked
+ * again whenever there is something new to report. Not thread-safe.
  */
 final class AccessibleTotals implements Supplier<Count> {
 
@@ -21,14 +21,14 @@ final class AccessibleTotals implements Supplier<Count> {
   private static final int MAX_READS = 64;
 
   private final ClickStore clicks;
-  private final LinkService accessible;
+  private final CallerAccess access;
   private final LinkNumbers selected;
   private Count ofSelected = Count.NONE;
   private Count ofAccessible = Count.NONE;
 
-  AccessibleTotals(ClickStore clicks, LinkService accessible, LinkNumbers selected) {
+  AccessibleTotals(ClickStore clicks, CallerAccess access, LinkNumbers selected) {
     this.clicks = clicks;
-    this.accessible = accessible;
+    this.access = access;
     this.selected = selected;
   }
 
@@ -49,7 +49,9 @@ final class AccessibleTotals implements Supplier<Count> {
         .gather(Gatherers.windowFixed(MAX_READS))
         .forEach(batch -> {
           List<CompletableFuture<Optional<Link>>> reads =
-              batch.stream().map(number -> accessible.find(number).toCompletableFuture()).toList();
+              batch.stream()
+                  .map(number -> access.links().find(number).toCompletableFuture())
+                  .toList();
           reads.forEach(read -> read.join().ifPresent(link -> kept.add(link.number())));
         });
     return kept.build();

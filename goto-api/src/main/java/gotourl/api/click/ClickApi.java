@@ -7,17 +7,20 @@ import static gotourl.api.openapi.Operation.ResponseHeader.CONTENT_DISPOSITION;
 import gotourl.api.endpoint.ApiRoute.Guard;
 import gotourl.api.endpoint.ApiRoute.Section;
 import gotourl.api.endpoint.ApiRoute.Streaming;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.endpoint.RouteGroup;
 import gotourl.api.message.Problem;
 import gotourl.api.openapi.Operation.Content;
 import gotourl.json.JsonType;
-import gotourl.link.LinkService;
 import gotourl.link.ShortUrls;
+import gotourl.link.TagName;
 import gotourl.link.document.Shares;
 import gotourl.link.ranking.LinkClicks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The API of clicks: statistics, live totals, downloads and shares. */
@@ -27,17 +30,22 @@ public final class ClickApi {
   private final SharesResource shares;
   private final SharedStatisticsResource sharedStatistics;
 
+  /** Creates the API. {@code shareReaders} returns the access of a visitor to a share. */
   public ClickApi(
-      LinkService links, LinkClicks totals, Shares shared, ShortUrls urls, QueryPool queries) {
-    this.clicks = new ClicksResource(links, totals, urls, queries);
+      Function<Optional<TagName>, CallerAccess> shareReaders,
+      LinkClicks totals,
+      Shares shared,
+      ShortUrls urls,
+      QueryPool queries) {
+    this.clicks = new ClicksResource(totals, urls, queries);
     this.shares = new SharesResource(shared, urls);
-    this.sharedStatistics = new SharedStatisticsResource(shared, clicks, urls);
+    this.sharedStatistics = new SharedStatisticsResource(shared, shareReaders, clicks, urls);
   }
 
   public static final class Routes extends RouteGroup<ClickApi> {
 
     // A share lets its holder read statistics, so managing shares needs the read scope too.
-    private static final Guard<ClickApi> CAN_READ = (_, call) -> call.require(READ);
+    private static final Guard<ClickApi> CAN_READ = (_, call) -> call.access().require(READ);
 
     public Routes() {
       clicks();

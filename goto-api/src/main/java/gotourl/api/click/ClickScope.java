@@ -1,10 +1,8 @@
 package gotourl.api.click;
 
-import gotourl.access.Credential;
 import gotourl.api.click.ClickQuery.Selection;
-import gotourl.api.endpoint.AccessScope;
-import gotourl.api.endpoint.AccessScope.DomainAccess;
-import gotourl.api.endpoint.AccessScope.LinkName;
+import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.CallerAccess.LinkName;
 import gotourl.api.endpoint.QueryMemory.Reservation;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.message.AccessDenied;
@@ -13,6 +11,7 @@ import gotourl.api.message.ApiRequest;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
+import gotourl.api.message.StepCancellation;
 import gotourl.api.message.StoreFailures;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore.UnsupportedQueryException;
@@ -23,7 +22,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.OfDomain;
 import gotourl.link.LinkFilter.Tagged;
-import gotourl.link.LinkService;
+import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.LinkClicks;
@@ -37,29 +36,30 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
- * Selects the links whose clicks a request covers, restricted to those that its credential can
- * access.
+ * Selects the links whose clicks a request covers, restricted to those that its caller can access.
  */
-record ClickScope(LinkService links, LinkClicks totals) {
+record ClickScope(CallerAccess access, LinkClicks totals) {
 
   /** Adds an error if the request names a domain that is unknown or inaccessible. */
-  void check(Credential credential, Selection choice, FieldErrors faults) {
-    if (choice.code().isEmpty()
-        && choice.domain().isPresent()
-        && domain(credential, choice).isEmpty()) {
+  void check(Selection choice, FieldErrors faults) {
+    if (choice.code().isEmpty() && choice.domain().isPresent() && domain(choice).isEmpty()) {
       faults.add(FieldError.shape(ClickParameter.DOMAIN.label(), "is not a domain of this server"));
     }
   }
 
-  private Optional<NamedDomain> domain(Credential credential, Selection choice) {
-    DomainAccess reach = new DomainAccess(links);
-    return choice.domain().flatMap(name -> reach.find(credential, name));
+  private Optional<NamedDomain> domain(Selection choice) {
+    return choice.domain().flatMap(access::findDomain);
   }
 
-  TagClicks tags(Credential credential) {
-    return new TagClicks(totals, new AccessScope(links).of(credential));
+  LinkLabels labels(ShortUrls urls) {
+    return new LinkLabels(new LinkClicks(access.links(), totals.clicks()), urls);
+  }
+
+  TagClicks tags() {
+    return new TagClicks(totals, access.links());
   }
 
   /**
@@ -69,9 +69,8 @@ record ClickScope(LinkService links, LinkClicks totals) {
    * @param choice a selection that has passed {@link #check}
    * @param memory accounts for the links that a scan finds
    */
-  Links links(ApiRequest call, Credential credential, Selection choice, Reservation memory)
-      throws ApiException {
-    return links(call, credential, choice, memory, LinkSelection::clicked);
+  Links links(ApiRequest call, Selection choice, Reservation memory) throws ApiException {
+    return links(call, choice, memory, LinkSelection::clicked);
   }
 
   /**
@@ -81,7 +80,8 @@ record ClickScope(LinkService links, LinkClicks totals) {
   Links tagged(ApiRequest call, TagName tag, Predicate<Link> test, Reservation memory)
       throws ApiException {
     LinkSelection selection =
-        new LinkSelection(links, totals, AccessScope.endAllWith(call), memory::tryAdd).only(test);
+        new LinkSelection(access.links(), totals, StepCancellation.ofSearches(call), memory::tryAdd)
+            .only(test);
     LinkFilter filter = LinkFilter.of(new Tagged(Set.of(tag), false));
     if (!totals.clicks().hasGroups()) {
       return selected(selection.clicked(filter), memory);
@@ -91,66 +91,56 @@ record ClickScope(LinkService links, LinkClicks totals) {
   }
 
   /** Finds all selected links, for a live stream that has to notice a link's first click. */
-  Links allLinks(ApiRequest call, Credential credential, Selection choice, Reservation memory)
-      throws ApiException {
-    return links(call, credential, choice, memory, LinkSelection::all);
+  Links allLinks(ApiRequest call, Selection choice, Reservation memory) throws ApiException {
+    return links(call, choice, memory, LinkSelection::all);
   }
 
   private Links links(
       ApiRequest call,
-      Credential credential,
       Selection choice,
       Reservation memory,
       BiFunction<LinkSelection, LinkFilter, Outcome> search)
       throws ApiException {
     if (choice.code().isPresent()) {
-      AccessScope access = new AccessScope(links);
-      Link link = access.link(credential, new LinkName(choice.code().get(), choice.domain()));
+
+      Link link = access.link(new LinkName(choice.code().get(), choice.domain()));
       // An alias has no clicks of its own, so it stands for its link.
       Link current = totals.currentLink(link);
       boolean isAlias = current.metadata().aliases().contains(link.key().code());
-      return totals.numbers(isAlias && access.of(credential).canAccess(current) ? current : link);
+      return totals.numbers(isAlias ? current : link);
     }
-    Optional<NamedDomain> domain = domain(credential, choice);
+    Optional<NamedDomain> domain = domain(choice);
     if (choice.orphans()) {
-      return orphans(credential, domain);
+      return orphans(domain);
     }
-    if (choice.isEverything() && AccessScope.isUnlimited(credential)) {
+    if (choice.isEverything() && access.seesAllLinks()) {
       return Links.All.ALL;
     }
     boolean isCluster = totals.clicks().hasGroups();
-    if (isCluster && !credential.ownership().seesOnlyOwnLinks()) {
-      return group(credential, choice.tag(), domain);
+    if (isCluster && !access.seesOnlyOwnLinks()) {
+      return group(choice.tag(), domain);
     }
     List<LinkFilter.Condition> conditions = new ArrayList<>();
     choice.tag().ifPresent(tag -> conditions.add(new Tagged(Set.of(tag), false)));
-    domain
-        .map(named -> Set.of(named.number()))
-        .or(() -> new DomainAccess(links).numbers(credential))
-        .ifPresent(numbers -> conditions.add(new OfDomain(numbers)));
+    domain.ifPresent(named -> conditions.add(new OfDomain(named.number())));
     LinkSelection selection =
         new LinkSelection(
-            new AccessScope(links).of(credential),
-            totals,
-            AccessScope.endAllWith(call),
-            memory::tryAdd);
+            access.links(), totals, StepCancellation.ofSearches(call), memory::tryAdd);
     LinkFilter filter = new LinkFilter(conditions);
     return selected(isCluster ? selection.few(filter) : search.apply(selection, filter), memory);
   }
 
   /**
-   * Returns the single domain or tag that the request and its credential select.
+   * Returns the single domain or tag that the request and its caller's limits select.
    *
    * @throws UnsupportedQueryException if they select more than one
    */
-  private LinkGroup group(
-      Credential credential, Optional<TagName> tag, Optional<NamedDomain> domain) {
+  private LinkGroup group(Optional<TagName> tag, Optional<NamedDomain> domain) {
     Set<LinkGroup> deciding = new HashSet<>();
-    domain
-        .map(named -> Set.of(named.number()))
-        .or(() -> new DomainAccess(links).numbers(credential))
-        .ifPresent(numbers -> numbers.forEach(each -> deciding.add(LinkGroup.ofDomain(each))));
-    Set<TagName> limits = AccessScope.tags(credential);
+    if (domain.isPresent() || access.isLimitedToDomains()) {
+      domains(domain).forEach(number -> deciding.add(LinkGroup.ofDomain(number)));
+    }
+    Set<TagName> limits = access.tags();
     tag.ifPresent(chosen -> deciding.add(LinkGroup.ofTag(chosen.folded())));
     if (tag.isEmpty() || !limits.contains(tag.get())) {
       limits.forEach(each -> deciding.add(LinkGroup.ofTag(each.folded())));
@@ -165,24 +155,23 @@ record ClickScope(LinkService links, LinkClicks totals) {
 
   /**
    * Selects the visits that did not match any link. These visits have no tags and no owner, so a
-   * credential that is limited to either gets an error.
+   * caller that is limited to either gets an error.
    */
-  private Links orphans(Credential credential, Optional<NamedDomain> domain) throws ApiException {
-    if (credential.ownership().seesOnlyOwnLinks()) {
-      AccessDenied.requireAllOwners(credential);
+  private Links orphans(Optional<NamedDomain> domain) throws ApiException {
+    if (access.seesOnlyOwnLinks()) {
+      access.requireAllOwners();
     }
-    if (!credential.limits().tags().isEmpty()) {
+    if (!access.tags().isEmpty()) {
       throw AccessDenied.limited();
     }
-    return domain.isEmpty() && AccessScope.isUnlimited(credential)
+    return domain.isEmpty() && access.seesAllLinks()
         ? Links.Orphans.ORPHANS
-        : Orphan.ofDomains(
-            domain
-                .map(List::of)
-                .orElseGet(() -> List.copyOf(new DomainAccess(links).all(credential)))
-                .stream()
-                .mapToInt(NamedDomain::number)
-                .toArray());
+        : Orphan.ofDomains(domains(domain).toArray());
+  }
+
+  /** Returns the number of the chosen domain, or else those of all accessible domains. */
+  private IntStream domains(Optional<NamedDomain> chosen) {
+    return chosen.map(List::of).orElseGet(access::domains).stream().mapToInt(NamedDomain::number);
   }
 
   private static Links selected(Outcome outcome, Reservation memory) throws ApiException {

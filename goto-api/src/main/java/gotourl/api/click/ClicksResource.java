@@ -2,17 +2,14 @@ package gotourl.api.click;
 
 import static gotourl.json.JsonType.COUNT;
 
-import gotourl.access.Credential;
-import gotourl.access.Scope;
 import gotourl.api.click.ClickQuery.Selection;
 import gotourl.api.click.ClickQuery.StatisticsOptions;
 import gotourl.api.click.ClickQuery.VisitorDay;
-import gotourl.api.endpoint.AccessScope;
-import gotourl.api.endpoint.AccessScope.LinkName;
+import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.CallerAccess.LinkName;
 import gotourl.api.endpoint.QueryMemory.Reservation;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.endpoint.RoutedCall;
-import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
@@ -27,103 +24,100 @@ import gotourl.click.LinkNumbers;
 import gotourl.click.QueryBudget;
 import gotourl.json.JsonObject;
 import gotourl.link.Link;
-import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.UnreachableException;
 import gotourl.link.ranking.LinkClicks;
-import gotourl.link.ranking.TagClicks;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code stats}, {@code stats/live} and {@code clicks} for the links that a credential can
+ * Serves {@code stats}, {@code stats/live} and {@code clicks} for the links that a caller can
  * access.
  */
 final class ClicksResource {
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
-  private final LinkService links;
+  private final LinkClicks totals;
   private final ClickStore clicks;
-  private final LinkLabels labels;
-  private final ClickScope scope;
+  private final ShortUrls urls;
   private final QueryPool queries;
 
-  ClicksResource(LinkService links, LinkClicks totals, ShortUrls urls, QueryPool queries) {
-    this.links = links;
+  ClicksResource(LinkClicks totals, ShortUrls urls, QueryPool queries) {
+    this.totals = totals;
     this.clicks = totals.clicks();
-    this.labels = new LinkLabels(totals, urls);
-    this.scope = new ClickScope(links, totals);
+    this.urls = urls;
     this.queries = queries;
   }
 
   private ClickQuery read(RoutedCall call, FieldErrors faults) throws ApiException {
-    return ClickQuery.read(call, call.declared(ClickParameter.class), links.states().at(), faults);
+    return ClickQuery.read(call, call.declared(ClickParameter.class), Instant.now(), faults);
   }
 
-  private Selection choice(ClickQuery query, Credential credential, FieldErrors faults) {
+  private ClickScope scope(RoutedCall call) {
+    return new ClickScope(call.access(), totals);
+  }
+
+  private Selection choice(ClickQuery query, RoutedCall call, FieldErrors faults) {
     Selection choice = query.choice();
-    scope.check(credential, choice, faults);
+    scope(call).check(choice, faults);
     return choice;
   }
 
   ApiResponse statistics(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     ClickQuery query = read(call, faults);
-    Selection choice = choice(query, call.credential(), faults);
+    Selection choice = choice(query, call, faults);
     StatisticsOptions options = query.statisticsOptions();
     ClickFilter filter = query.filter();
     faults.throwIfAny();
     try (Reservation memory = queries.reservation()) {
-      ClickFilter chosen = filter.on(scope.links(call, call.credential(), choice, memory));
-      return statistics(
-          call, call.credential(), chosen, options, result -> result.json(labels, null));
+      ClickFilter chosen = filter.on(scope(call).links(call, choice, memory));
+      return statistics(call, scope(call), chosen, options, null);
     }
   }
 
   /** Runs the validated query of a share. */
   ApiResponse sharedStatistics(
       ApiRequest call,
-      Credential reader,
+      CallerAccess reader,
       Selection choice,
       Predicate<Link> isShareable,
       ClickFilter filter,
       StatisticsOptions options,
       StatisticsResponse.Subject subject)
       throws ApiException {
+    ClickScope scope = new ClickScope(reader, totals);
     try (Reservation memory = queries.reservation()) {
       Links chosen =
           choice.tag().isPresent()
               ? scope.tagged(call, choice.tag().get(), isShareable, memory)
-              : scope.links(call, reader, choice, memory);
-      return statistics(
-          call,
-          reader,
-          filter.on(chosen),
-          options,
-          result -> result.json(labels.hidingInaccessible(), subject));
+              : scope.links(call, choice, memory);
+      return statistics(call, scope, filter.on(chosen), options, subject);
     }
   }
 
   private ApiResponse statistics(
       ApiRequest call,
-      Credential credential,
+      ClickScope scope,
       ClickFilter chosen,
       StatisticsOptions options,
-      Function<StatisticsResponse, byte[]> toJson)
+      StatisticsResponse.@Nullable Subject subject)
       throws ApiException {
-    TagClicks tags = scope.tags(credential);
+
     byte[] json =
         queries.query(
             call,
             budget ->
-                toJson.apply(StatisticsResponse.compute(clicks, tags, chosen, options, budget)));
+                StatisticsResponse.compute(clicks, scope.tags(), chosen, options, budget)
+                    .json(scope.labels(urls), subject));
     return ApiResponse.json(200, json).uncached();
   }
 
@@ -134,7 +128,7 @@ final class ClicksResource {
       return page(call);
     }
     try (Reservation memory = queries.reservation()) {
-      var _ = filter(call, call.credential(), memory);
+      var _ = filter(call, memory);
     }
     return file.get().head();
   }
@@ -142,31 +136,33 @@ final class ClicksResource {
   private ApiResponse page(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     ClickQuery query = read(call, faults);
-    Selection choice = choice(query, call.credential(), faults);
+    Selection choice = choice(query, call, faults);
     ClickFilter filter = query.listFilter();
     var cursor = query.cursor();
     int limit = query.limit();
     faults.throwIfAny();
     try (Reservation memory = queries.reservation()) {
-      ClickFilter chosen = filter.on(scope.links(call, call.credential(), choice, memory));
+      ClickFilter chosen = filter.on(scope(call).links(call, choice, memory));
       byte[] json =
           queries.query(
               call,
               budget ->
-                  ClickPage.json(clicks.newest(chosen, cursor, limit + 1, budget), limit, labels));
+                  ClickPage.json(
+                      clicks.newest(chosen, cursor, limit + 1, budget),
+                      limit,
+                      scope(call).labels(urls)));
       return ApiResponse.json(200, json).uncached();
     }
   }
 
   /** Returns the filter for a download, which is not paginated. */
-  private ClickFilter filter(ApiRequest call, Credential credential, Reservation memory)
-      throws ApiException {
+  private ClickFilter filter(RoutedCall call, Reservation memory) throws ApiException {
     FieldErrors faults = new FieldErrors();
-    ClickQuery query = ClickQuery.read(call, ClickParameter.OF_FILE, links.states().at(), faults);
-    Selection choice = choice(query, credential, faults);
+    ClickQuery query = ClickQuery.read(call, ClickParameter.OF_FILE, Instant.now(), faults);
+    Selection choice = choice(query, call, faults);
     ClickFilter filter = query.listFilter();
     faults.throwIfAny();
-    ClickFilter chosen = filter.on(scope.links(call, credential, choice, memory));
+    ClickFilter chosen = filter.on(scope(call).links(call, choice, memory));
     clicks.checkExport(chosen);
     return chosen;
   }
@@ -174,9 +170,10 @@ final class ClicksResource {
   void writeFile(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
     ClickFile file = ClickFile.accepted(call.header("Accept")).orElseThrow();
     try (Reservation memory = queries.reservation()) {
-      ClickFilter filter = filter(call, call.credential(), memory);
+      ClickFilter filter = filter(call, memory);
+      LinkLabels labels = scope(call).labels(urls);
       if (file == ClickFile.PARQUET) {
-        queries.download(call, budget -> writeParquet(stream, filter, budget));
+        queries.download(call, budget -> writeParquet(stream, filter, labels, budget));
         return;
       }
       try (OutputStream out = stream.begin(file.head())) {
@@ -189,7 +186,8 @@ final class ClicksResource {
    * Streams the clicks as a Parquet file. This runs under a query budget, because Parquet needs
    * much more memory than the text formats.
    */
-  private void writeParquet(StreamingApiRequest call, ClickFilter filter, QueryBudget budget)
+  private void writeParquet(
+      StreamingApiRequest call, ClickFilter filter, LinkLabels labels, QueryBudget budget)
       throws IOException {
     clicks.checkParquet(filter);
     try (OutputStream out = call.begin(ClickFile.PARQUET.head())) {
@@ -198,10 +196,10 @@ final class ClicksResource {
   }
 
   ApiResponse delete(RoutedCall call) throws ApiException {
-    Credential credential = call.credential();
+    CallerAccess access = call.access();
     FieldErrors faults = new FieldErrors();
     ClickQuery query = read(call, faults);
-    Selection choice = choice(query, credential, faults);
+    Selection choice = choice(query, call, faults);
     Optional<VisitorDay> visitor = query.visitorDay();
     boolean isOfLinks = choice.code().isPresent() || choice.orphans();
     if (isOfLinks == visitor.isPresent() && faults.isEmpty()) {
@@ -212,13 +210,14 @@ final class ClicksResource {
                   + "only one of these three options"));
     }
     faults.throwIfAny();
-    if (visitor.isPresent() && !AccessScope.isUnlimited(credential)) {
-      throw AccessDenied.limited();
-    }
+
     if (choice.code().isPresent()) {
-      requireOwner(credential, new LinkName(choice.code().get(), choice.domain()));
+      access.requireWrite(new LinkName(choice.code().get(), choice.domain()));
     } else {
-      AccessDenied.requireAllOwners(credential);
+      access.requireAllOwners();
+    }
+    if (visitor.isPresent()) {
+      access.requireAllTagsAndDomains();
     }
     long deleted;
     try (Reservation memory = queries.reservation()) {
@@ -226,17 +225,12 @@ final class ClicksResource {
           visitor.isPresent()
               ? List.of(
                   visitor.get().filter(Links.All.ALL), visitor.get().filter(Links.Orphans.ORPHANS))
-              : List.of(ClickFilter.of(scope.links(call, credential, choice, memory)));
+              : List.of(ClickFilter.of(scope(call).links(call, choice, memory)));
       deleted = queries.run(call, () -> purge(filters));
     }
-    return credential.allows(Scope.READ)
+    return access.mayRead()
         ? ApiResponse.json(200, Json.DELETED, deleted)
         : ApiResponse.empty(204).uncached();
-  }
-
-  private void requireOwner(Credential credential, LinkName link) throws ApiException {
-    AccessScope access = new AccessScope(links);
-    access.requireWrite(credential, access.key(credential, link));
   }
 
   private long purge(List<ClickFilter> filters) throws ApiException {
@@ -260,7 +254,7 @@ final class ClicksResource {
 
   ApiResponse liveHead(RoutedCall call) throws ApiException {
     try (Reservation memory = queries.reservation()) {
-      var _ = live(call, call.credential(), memory);
+      var _ = live(call, memory);
     }
     return LiveClicks.head();
   }
@@ -268,25 +262,25 @@ final class ClicksResource {
   /** Sends events until the client disconnects or the stream ends. */
   void follow(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
     try (Reservation memory = queries.reservation()) {
-      LiveClicks live = live(call, call.credential(), memory);
+      LiveClicks live = live(call, memory);
       try (OutputStream out = stream.begin(LiveClicks.head())) {
         live.run(stream, out);
       }
     }
   }
 
-  private LiveClicks live(RoutedCall call, Credential credential, Reservation memory)
-      throws ApiException {
+  private LiveClicks live(RoutedCall call, Reservation memory) throws ApiException {
+    CallerAccess access = call.access();
     FieldErrors faults = new FieldErrors();
     ClickQuery query = read(call, faults);
-    Selection choice = choice(query, credential, faults);
+    Selection choice = choice(query, call, faults);
     faults.throwIfAny();
-    Links chosen = scope.allLinks(call, credential, choice, memory);
+    Links chosen = scope(call).allLinks(call, choice, memory);
     // Run a count first, so that an unsupported query fails before the response begins.
     var _ = clicks.count(chosen);
-    if (credential.ownership().seesOnlyOwnLinks() && chosen instanceof LinkNumbers own) {
-      return new LiveClicks(
-          new AccessibleTotals(clicks, new AccessScope(links).of(credential), own), own.size());
+    if ((access.seesOnlyOwnLinks() || !access.tags().isEmpty())
+        && chosen instanceof LinkNumbers own) {
+      return new LiveClicks(new AccessibleTotals(clicks, access, own), own.size());
     }
     return new LiveClicks(
         () -> clicks.count(chosen), chosen instanceof LinkNumbers numbers ? numbers.size() : 1);

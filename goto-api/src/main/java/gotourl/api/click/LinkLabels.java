@@ -9,19 +9,13 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.LinkClicks;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
-/** Looks up the short code and domain for the link number that is stored with each click. */
-record LinkLabels(LinkClicks totals, ShortUrls urls, boolean hidesInaccessible) {
-
-  LinkLabels(LinkClicks totals, ShortUrls urls) {
-    this(totals, urls, false);
-  }
-
-  /** Returns labels that treat the links that a caller cannot access as deleted. */
-  LinkLabels hidingInaccessible() {
-    return new LinkLabels(totals, urls, true);
-  }
+/**
+ * Looks up the short code and domain for the link number that is stored with each click.
+ *
+ * @param totals restricted to the caller's links, so that any other link appears to be deleted
+ */
+record LinkLabels(LinkClicks totals, ShortUrls urls) {
 
   /**
    * The label of a link or of an orphan visit (a visit that matched no link). All fields are empty
@@ -37,21 +31,13 @@ record LinkLabels(LinkClicks totals, ShortUrls urls, boolean hidesInaccessible) 
     static final Label REMOVED = new Label("", "", "", "");
   }
 
-  /**
-   * Returns the label with the link's current short code and its title.
-   *
-   * @param isAccessible whether the caller may see a link. A previous code keeps its own tags, so
-   *     its clicks can be visible to a caller who must not see the title of the current link.
-   */
-  Label ofCurrentCode(long number, Predicate<Link> isAccessible) {
+  /** Returns the label with the link's current short code and its title. */
+  Label ofCurrentCode(long number) {
     return label(
         number,
         visited -> {
           Link current = totals.currentLink(visited);
-          if (isAccessible.test(current)) {
-            return label(current, current.metadata().title());
-          }
-          return hidesInaccessible ? Label.REMOVED : label(current, "");
+          return label(current, current.metadata().title());
         });
   }
 

@@ -1,10 +1,8 @@
 package gotourl.api.click;
 
-import gotourl.access.Credential;
-import gotourl.access.CredentialLimits;
-import gotourl.access.Scope;
 import gotourl.api.click.ClickQuery.Selection;
 import gotourl.api.click.ClickQuery.StatisticsOptions;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
@@ -19,10 +17,12 @@ import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 
 /**
  * Serves {@code shared-stats} to anyone who has the token of a share. It offers no filters and no
@@ -58,12 +58,18 @@ final class SharedStatisticsResource {
   private static final int MAX_QUERIES = 8;
 
   private final Shares shares;
+  private final Function<Optional<TagName>, CallerAccess> readers;
   private final ClicksResource clicks;
   private final ShortUrls urls;
   private final Semaphore queries = new Semaphore(MAX_QUERIES);
 
-  SharedStatisticsResource(Shares shares, ClicksResource clicks, ShortUrls urls) {
+  SharedStatisticsResource(
+      Shares shares,
+      Function<Optional<TagName>, CallerAccess> readers,
+      ClicksResource clicks,
+      ShortUrls urls) {
     this.shares = shares;
+    this.readers = readers;
     this.clicks = clicks;
     this.urls = urls;
   }
@@ -74,7 +80,7 @@ final class SharedStatisticsResource {
             .withToken(call.header(TOKEN.name()))
             .orElseThrow(SharedStatisticsResource::notShared);
     FieldErrors faults = new FieldErrors();
-    ClickQuery query = ClickQuery.read(call, PARAMETERS, shares.links().states().at(), faults);
+    ClickQuery query = ClickQuery.read(call, PARAMETERS, Instant.now(), faults);
     StatisticsOptions options = query.dailyOptions(share.zone(), DIMENSIONS);
     faults.throwIfAny();
     if (!queries.tryAcquire()) {
@@ -84,7 +90,7 @@ final class SharedStatisticsResource {
       Shared shared = select(share.subject());
       return clicks.sharedStatistics(
           call,
-          reader(shared.clicks),
+          readers.apply(shared.clicks.tag()),
           shared.clicks,
           shares::isShareable,
           query.filter(),
@@ -93,16 +99,6 @@ final class SharedStatisticsResource {
     } finally {
       queries.release();
     }
-  }
-
-  /** Restricts a query for a tag like a key for that tag, so that it reveals no other link. */
-  private static Credential reader(Selection selection) {
-    Set<String> tags = selection.tag().map(tag -> Set.of(tag.text())).orElse(Set.of());
-    return new Credential(
-        1,
-        "share",
-        Set.of(Scope.READ),
-        new CredentialLimits(Set.of(), tags, CredentialLimits.NO_QUOTA));
   }
 
   /** The clicks to count, and their description. */

@@ -5,9 +5,8 @@ import static gotourl.json.JsonType.TEXT;
 import static gotourl.json.JsonType.TIME;
 import static gotourl.json.JsonType.URL;
 
-import gotourl.access.Credential;
-import gotourl.api.endpoint.AccessScope;
-import gotourl.api.endpoint.AccessScope.LinkName;
+import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.CallerAccess.LinkName;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
@@ -26,7 +25,6 @@ import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
 import gotourl.link.Link;
-import gotourl.link.LinkService;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
@@ -57,12 +55,10 @@ final class SharesResource {
   /** Keeps one link or tag from using up the storage limit for all shares. */
   private static final int MAX_PER_SUBJECT = 20;
 
-  private final LinkService links;
   private final Shares shares;
   private final ShortUrls urls;
 
   SharesResource(Shares shares, ShortUrls urls) {
-    this.links = shares.links();
     this.shares = shares;
     this.urls = urls;
   }
@@ -71,8 +67,7 @@ final class SharesResource {
     FieldErrors faults = new FieldErrors();
     Map<Spec, String> given = RequestField.texts(call, PARAMETERS, faults);
     faults.throwIfAny();
-    if (given.keySet().equals(Set.of(TAG_PARAMETER))
-        && call.credential().ownership().changesOnlyOwnLinks()) {
+    if (given.keySet().equals(Set.of(TAG_PARAMETER)) && call.access().changesOnlyOwnLinks()) {
       return ApiResponse.json(
           200, Json.LIST, List.of()); // A member must not learn which tags exist.
     }
@@ -81,7 +76,7 @@ final class SharesResource {
             ? Optional.empty()
             : Optional.of(
                 subject(
-                    call.credential(),
+                    call.access(),
                     CODE.name(),
                     given.get(CODE),
                     given.get(RoutedCall.DOMAIN),
@@ -89,7 +84,7 @@ final class SharesResource {
     List<View> found = new ArrayList<>();
     for (Share share : shares.all()) {
       if (wanted.isEmpty() || isSame(wanted.get(), share.subject())) {
-        view(call.credential(), share).ifPresent(found::add);
+        view(call.access(), share).ifPresent(found::add);
       }
     }
     return ApiResponse.json(200, Json.LIST, found);
@@ -113,13 +108,13 @@ final class SharesResource {
     faults.throwIfAny();
     Share.Subject subject =
         subject(
-            call.credential(),
+            call.access(),
             Json.SHORT_CODE.name(),
             body.find(Json.SHORT_CODE).orElse(null),
             body.find(Json.DOMAIN).orElse(null),
             body.find(Json.TAG).orElse(null));
     if (subject instanceof Share.OfLink shared
-        && shares.link(shared).filter(link -> !mayManage(call.credential(), link)).isPresent()) {
+        && shares.link(shared).filter(link -> !call.access().links().mayChange(link)).isPresent()) {
       throw AccessDenied.notOwner();
     }
     if (subject instanceof Share.OfLink shared
@@ -135,13 +130,13 @@ final class SharesResource {
           Problem.NO_ROOM,
           "A link or tag can have at most " + MAX_PER_SUBJECT + " shares. Revoke one first.");
     }
-    Share share = Share.create(subject, zone, links.states().at(), new SecureRandom());
+    Share share =
+        Share.create(subject, zone, call.access().links().states().at(), new SecureRandom());
     StoreFailures.requireDone(shares.save(share));
     return ApiResponse.json(
         201,
         Json.SHARE,
-        view(call.credential(), share)
-            .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink())));
+        view(call.access(), share).orElseThrow(() -> new ApiException(AccessDenied.noSuchLink())));
   }
 
   private static ZoneId zone(@Nullable String text, FieldErrors faults) {
@@ -157,10 +152,8 @@ final class SharesResource {
     Share share =
         shares
             .withId(call.variable("id"))
-            .filter(found ->
-                (AccessScope.isUnlimited(call.credential())
-                        && !call.credential().ownership().changesOnlyOwnLinks())
-                    || view(call.credential(), found).isPresent())
+            .filter(
+                found -> call.access().changesAllLinks() || view(call.access(), found).isPresent())
             .orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such share."));
     StoreFailures.requireDone(shares.revoke(share));
     return ApiResponse.empty(204).uncached();
@@ -168,7 +161,7 @@ final class SharesResource {
 
   /** Finds the link or tag that a request names. Throws unless the caller can see all of it. */
   private Share.Subject subject(
-      Credential credential,
+      CallerAccess access,
       String codeField,
       @Nullable String code,
       @Nullable String domain,
@@ -177,13 +170,10 @@ final class SharesResource {
     if (code != null && tag == null) {
       Link link =
           shares
-              .current(
-                  new AccessScope(links)
-                      .link(credential, new LinkName(code, Optional.ofNullable(domain))))
-              .filter(current -> canSee(credential, current))
+              .current(access.link(new LinkName(code, Optional.ofNullable(domain))))
               .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink()));
-      String domainName = links.domains().current().of(link.key().domain()).orElseThrow().name();
-      Owner owner = credential.ownership().seesOnlyOwnLinks() ? link.owner() : Owner.NONE;
+      String domainName = urls.domains().current().of(link.key().domain()).orElseThrow().name();
+      Owner owner = access.seesOnlyOwnLinks() ? link.owner() : Owner.NONE;
       return new Share.OfLink(domainName, link.key().code(), link.created(), owner);
     }
     if (tag == null || code != null || domain != null) {
@@ -194,11 +184,11 @@ final class SharesResource {
     if (!(TagName.parse(tag) instanceof TagName.Valid(TagName name))) {
       throw noSuchTag();
     }
-    AccessDenied.requireAllOwners(credential);
-    if (!canSee(credential, name)) {
+    access.requireAllOwners();
+    if (!canSee(access, name)) {
       throw AccessDenied.limited();
     }
-    return links.tags().all().stream()
+    return access.links().tags().all().stream()
         .map(TagStore.Tag::name)
         .filter(name::equals)
         .findFirst()
@@ -210,30 +200,19 @@ final class SharesResource {
     return new ApiException(Problem.NOT_FOUND, "There is no such tag.");
   }
 
-  private boolean canSee(Credential credential, Link link) {
-    return new AccessScope(links).withinDomains(credential).canAccess(link);
-  }
-
-  private boolean mayManage(Credential credential, Link link) {
-    return new AccessScope(links).withinDomains(credential).mayChange(link);
-  }
-
-  private static boolean canSee(Credential credential, TagName tag) {
-    Set<TagName> own = AccessScope.tags(credential);
-    return credential.limits().domains().isEmpty()
-        && !credential.ownership().changesOnlyOwnLinks()
-        && (own.isEmpty() || own.contains(tag));
+  private static boolean canSee(CallerAccess access, TagName tag) {
+    return access.seesTag(tag) && !access.changesOnlyOwnLinks();
   }
 
   /** Returns a share to show, or empty if its subject is deleted or the caller cannot share it. */
-  private Optional<View> view(Credential credential, Share share) {
+  private Optional<View> view(CallerAccess access, Share share) {
     return switch (share.subject()) {
       case Share.OfTag(TagName tag) ->
-          Optional.of(new View(share, urls, null, tag.text())).filter(_ -> canSee(credential, tag));
+          Optional.of(new View(share, urls, null, tag.text())).filter(_ -> canSee(access, tag));
       case Share.OfLink shared ->
           shares
               .link(shared)
-              .filter(link -> mayManage(credential, link))
+              .filter(access.links()::mayChange)
               .map(link -> new View(share, urls, link.key(), null));
     };
   }

@@ -18,7 +18,6 @@ import gotourl.click.Statistics.Value;
 import gotourl.click.StatisticsQuery;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
-import gotourl.link.LinkService;
 import gotourl.link.ranking.TagClicks;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -32,18 +31,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The click statistics for a time range, and for the preceding range as a comparison.
- *
- * @param accessible the links whose titles the caller may see
- */
+/** The click statistics for a time range, and for the preceding range as a comparison. */
 record StatisticsResponse(
     StatisticsOptions query,
     Statistics statistics,
     Optional<Breakdown> tags,
     Timespan previous,
-    Statistics before,
-    LinkService accessible) {
+    Statistics before) {
 
   /** The link or tag of shared statistics. */
   record Subject(@Nullable String shortUrl, String title, @Nullable String tag) {}
@@ -192,8 +186,7 @@ record StatisticsResponse(
             ? Optional.of(tags.breakdown(filter, query.periods(), query.top(), budget))
             : Optional.empty(),
         previous,
-        clicks.statistics(new StatisticsQuery(filter, before, Set.of(), 1), budget),
-        tags.accessible());
+        clicks.statistics(new StatisticsQuery(filter, before, Set.of(), 1), budget));
   }
 
   /** Returns the response body. Only shared statistics have a subject. */
@@ -233,7 +226,7 @@ record StatisticsResponse(
   private Top topLinks(Breakdown breakdown, LinkLabels labels) {
     Map<Label, Long> links = new HashMap<>();
     for (Value value : breakdown.values()) {
-      Label label = labels.ofCurrentCode(Long.parseLong(value.value()), accessible::canAccess);
+      Label label = labels.ofCurrentCode(Long.parseLong(value.value()));
       links.merge(label, value.clicks(), Long::sum);
     }
     List<Row> rows =

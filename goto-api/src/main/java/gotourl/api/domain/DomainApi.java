@@ -11,7 +11,6 @@ import gotourl.api.message.Problem;
 import gotourl.api.openapi.Operation.Content;
 import gotourl.audit.AuditAction;
 import gotourl.json.JsonType;
-import gotourl.link.LinkService;
 import gotourl.link.ShortUrls;
 import java.util.List;
 
@@ -20,8 +19,8 @@ public final class DomainApi {
 
   private final DomainsResource domains;
 
-  public DomainApi(LinkService links, ShortUrls urls) {
-    this.domains = new DomainsResource(links, urls);
+  public DomainApi(ShortUrls urls) {
+    this.domains = new DomainsResource(urls);
   }
 
   /** Returns the example of a domain for the OpenAPI document. */

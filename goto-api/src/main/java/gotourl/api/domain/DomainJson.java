@@ -7,13 +7,13 @@ import static gotourl.json.JsonType.TEXT;
 import static gotourl.link.domain.DomainOption.UNKNOWN_REDIRECT;
 import static gotourl.link.domain.DomainOption.UNKNOWN_TEMPLATE;
 
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.message.ApiTypes;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
 import gotourl.json.JsonTree;
 import gotourl.json.JsonType;
-import gotourl.link.LinkService;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.AppLinkFile;
 import gotourl.link.domain.DomainName;
@@ -33,13 +33,13 @@ final class DomainJson {
 
   /** The valid members of a request. */
   static final class Input {
-    private final LinkService links;
+    private final CallerAccess access;
     private final Map<DomainOption, @Nullable Object> options = new EnumMap<>(DomainOption.class);
     private String name = "";
     private Optional<Boolean> caseSensitive = Optional.empty();
 
-    Input(LinkService links) {
-      this.links = links;
+    Input(CallerAccess access) {
+      this.access = access;
     }
 
     String name() {
@@ -154,7 +154,7 @@ final class DomainJson {
         && UrlTemplate.hasPlaceholder(text)) {
       stored = UNKNOWN_TEMPLATE;
     }
-    Object value = json == null ? null : parse(stored, json, input.links);
+    Object value = json == null ? null : parse(stored, json, input.access);
     if (option == UNKNOWN_REDIRECT) {
       // A URL and a template replace each other.
       input.options.put(UNKNOWN_REDIRECT, null);
@@ -163,13 +163,13 @@ final class DomainJson {
     input.options.put(stored, value);
   }
 
-  private static Object parse(DomainOption option, Object json, LinkService links)
+  private static Object parse(DomainOption option, Object json, CallerAccess access)
       throws InvalidValueException {
     return switch (option.kind()) {
       case FLAG -> FLAG.parse(json);
       case GONE_STATUS -> isGone(INTEGER.parse(json).intValue());
-      case TARGET -> target(TEXT.parse(json), links);
-      case TEMPLATE -> template(TEXT.parse(json), links).text();
+      case TARGET -> target(TEXT.parse(json), access);
+      case TEMPLATE -> template(TEXT.parse(json), access).text();
       case FILE -> content(option.file(), json);
     };
   }
@@ -188,11 +188,12 @@ final class DomainJson {
     return status == GONE;
   }
 
-  private static UrlTemplate template(String text, LinkService links) throws InvalidValueException {
+  private static UrlTemplate template(String text, CallerAccess access)
+      throws InvalidValueException {
     return switch (UrlTemplate.parse(text)) {
       case UrlTemplate.Invalid(String reason) -> throw InvalidValueException.value(reason);
       case UrlTemplate.Valid(UrlTemplate template) -> {
-        var _ = target(template.directory(), links);
+        var _ = target(template.directory(), access);
         yield template;
       }
     };
@@ -209,13 +210,13 @@ final class DomainJson {
     return content;
   }
 
-  private static String target(String text, LinkService links) throws InvalidValueException {
+  private static String target(String text, CallerAccess access) throws InvalidValueException {
     if (UrlTemplate.hasPlaceholder(text)) {
       throw InvalidValueException.value(
           "cannot have placeholders, which only unknownRedirect supports; use %7B and %7D for"
               + " literal braces");
     }
-    return switch (links.check(text)) {
+    return switch (access.links().check(text)) {
       case UrlPolicy.Accepted(String target) -> target;
       case UrlPolicy.Refused refused -> throw ApiTypes.refused(refused);
     };

@@ -1,6 +1,5 @@
 package gotourl.api.domain;
 
-import gotourl.api.endpoint.AccessScope.DomainAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
@@ -34,26 +33,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class DomainsResource {
 
-  private final LinkService links;
   private final ShortUrls urls;
   private final Domains domains;
-  private final DomainAccess access;
 
-  DomainsResource(LinkService links, ShortUrls urls) {
-    this.links = links;
+  DomainsResource(ShortUrls urls) {
     this.urls = urls;
-    this.domains = links.domains();
-    this.access = new DomainAccess(links);
+    this.domains = urls.domains();
   }
 
-  private NamedDomain find(RoutedCall call) throws ApiException {
-    return access
-        .find(call.credential(), call.variable("name"))
+  private static NamedDomain find(RoutedCall call) throws ApiException {
+    return call.access()
+        .findDomain(call.variable("name"))
         .orElseThrow(() -> new ApiException(noSuchDomain()));
   }
 
   ApiResponse list(RoutedCall call) {
-    return ApiResponse.json(200, DomainJson.LIST, access.all(call.credential()));
+    return ApiResponse.json(200, DomainJson.LIST, call.access().domains());
   }
 
   ApiResponse show(RoutedCall call) throws ApiException {
@@ -63,19 +58,23 @@ final class DomainsResource {
   ApiResponse create(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
-    DomainJson.Input input = DomainJson.NEW_DOMAIN.read(body, new DomainJson.Input(links), faults);
+    DomainJson.Input input =
+        DomainJson.NEW_DOMAIN.read(body, new DomainJson.Input(call.access()), faults);
     if (urls.isDefaultHost(input.name())) {
       faults.add(
           FieldError.value(
               DomainJson.NAME.name(), "is already the host of the default domain (-host)"));
     }
-    NamedDomain requested = input.applyTo(NamedDomain.ofDefault(links.domain()));
+    NamedDomain requested = input.applyTo(NamedDomain.ofDefault(call.access().links().domain()));
     if (!input.name().isEmpty()) {
       rejectLoops(requested, urls.base().at(input.name()), faults);
     }
     faults.throwIfAny();
     boolean folds =
-        input.caseSensitive().map(sensitive -> !sensitive).orElse(links.domain().foldsCase());
+        input
+            .caseSensitive()
+            .map(sensitive -> !sensitive)
+            .orElse(call.access().links().domain().foldsCase());
     return switch (domains
         .create(input.name(), folds, requested.fallbacks(), requested.options())
         .toCompletableFuture()
@@ -129,10 +128,12 @@ final class DomainsResource {
     NamedDomain before = find(call);
     DomainJson.Input input =
         ContentTypes.read(
-            call, ContentTypes.MERGE_PATCH, DomainJson.CHANGE, new DomainJson.Input(links));
+            call, ContentTypes.MERGE_PATCH, DomainJson.CHANGE, new DomainJson.Input(call.access()));
     return switch (domains.update(before.number(), input::applyTo).toCompletableFuture().join()) {
       case Domains.Saved(NamedDomain domain) ->
-          before.isPrivate() || domain.isPrivate() ? afterWithholding(domain) : shown(200, domain);
+          before.isPrivate() || domain.isPrivate()
+              ? afterWithholding(domain, call.access().links())
+              : shown(200, domain);
       case Domains.Missing _ -> noSuchDomain();
       case Domains.NoRoom _ -> noRoom();
       case Unlisted(Unlisted.Reason reason, Duration retryAfter) ->
@@ -144,7 +145,7 @@ final class DomainsResource {
     };
   }
 
-  private ApiResponse afterWithholding(NamedDomain domain) {
+  private ApiResponse afterWithholding(NamedDomain domain, LinkService links) {
     return new DomainWithholding(links)
         .update(domain.number())
         .map(failure ->

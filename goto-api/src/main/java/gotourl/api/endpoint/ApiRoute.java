@@ -313,7 +313,7 @@ public final class ApiRoute<F> {
   private void check(F api, RoutedCall call) throws ApiException {
     guard.check(api, call);
     if (scope != null) {
-      call.require(scope);
+      call.access().require(scope);
     }
     if (query.isEmpty()) {
       AccessDenied.requireNoParameters(call);

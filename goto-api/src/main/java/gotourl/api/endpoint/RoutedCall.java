@@ -1,9 +1,7 @@
 package gotourl.api.endpoint;
 
 import gotourl.access.Credential;
-import gotourl.access.Scope;
-import gotourl.api.endpoint.AccessScope.LinkName;
-import gotourl.api.message.AccessDenied;
+import gotourl.api.endpoint.CallerAccess.LinkName;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
@@ -39,24 +37,27 @@ public final class RoutedCall implements ApiRequest {
   private final Map<String, String> variables;
   private final List<RequestField> declared;
   private final @Nullable Caller caller;
+  private final @Nullable CallerAccess access;
   private final @Nullable List<Parameter> parameters;
   private final Optional<String> domain;
 
   /**
    * Wraps a request. If the path contains a short code, the {@link #DOMAIN} parameter selects the
-   * link's domain and is removed from the query parameters. {@code caller} is null for a public
-   * route.
+   * link's domain and is removed from the query parameters. {@code caller} and {@code access} are
+   * null for a public route.
    */
   public RoutedCall(
       ApiRequest request,
       Map<String, String> variables,
       List<RequestField> declared,
-      @Nullable Caller caller)
+      @Nullable Caller caller,
+      @Nullable CallerAccess access)
       throws ApiException {
     this.request = request;
     this.variables = variables;
     this.declared = declared;
     this.caller = caller;
+    this.access = access;
     List<Parameter> all = request.parameters();
     if (all == null || !variables.containsKey(SHORT_CODE)) {
       this.parameters = all;
@@ -77,6 +78,7 @@ public final class RoutedCall implements ApiRequest {
     this.variables = variables;
     this.declared = List.of();
     this.caller = original.caller;
+    this.access = original.access;
     this.parameters = List.of();
     this.domain = Optional.empty();
   }
@@ -103,11 +105,8 @@ public final class RoutedCall implements ApiRequest {
     return caller().credential();
   }
 
-  /** Requires a scope. Without it, throws 403 if the caller has read access, or else 404. */
-  public void require(Scope scope) throws ApiException {
-    if (!credential().allows(scope)) {
-      throw credential().allows(Scope.READ) ? AccessDenied.forbidden() : AccessDenied.notFound();
-    }
+  public CallerAccess access() {
+    return Objects.requireNonNull(access, "a public route has no caller");
   }
 
   public String variable(String name) {

@@ -1,12 +1,8 @@
 package gotourl.api.job;
 
-import gotourl.access.Credential;
 import gotourl.access.Scope;
-import gotourl.api.endpoint.AccessScope;
 import gotourl.api.endpoint.RoutedCall;
-import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
-import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
@@ -26,30 +22,27 @@ final class ExportResource {
 
   private final Transfer transfer;
   private final Jobs jobs;
-  private final AccessScope access;
   private final AuditLog audit;
 
-  ExportResource(Transfer transfer, Jobs jobs, AccessScope access, AuditLog audit) {
+  ExportResource(Transfer transfer, Jobs jobs, AuditLog audit) {
     this.transfer = transfer;
     this.jobs = jobs;
-    this.access = access;
     this.audit = audit;
   }
 
-  private static ExportOptions wanted(ApiRequest call, Credential credential) throws ApiException {
+  private static ExportOptions wanted(RoutedCall call) throws ApiException {
 
     ExportOptions options = ExportParameter.read(call);
     // An export includes all domains and tags, so keys that are limited to some are rejected.
-    boolean isLimited =
-        !credential.limits().domains().isEmpty() || !credential.limits().tags().isEmpty();
-    if (isLimited || (options.isSensitive() && !credential.allows(Scope.ADMIN))) {
-      throw AccessDenied.forbidden();
+    call.access().requireAllTagsAndDomains();
+    if (options.isSensitive()) {
+      call.access().require(Scope.ADMIN);
     }
     return options;
   }
 
   static ApiResponse head(RoutedCall call) throws ApiException {
-    return head(wanted(call, call.credential()));
+    return head(wanted(call));
   }
 
   private static ApiResponse head(ExportOptions options) {
@@ -58,12 +51,12 @@ final class ExportResource {
             "Content-Disposition", "attachment; filename=\"" + options.format().fileName() + "\"");
   }
 
-  void run(StreamingApiRequest call, Credential credential) throws ApiException, IOException {
-    ExportOptions options = wanted(call, credential);
+  void run(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
+    ExportOptions options = wanted(call);
     ExportTask exporting =
         transfer
-            .withAudit(audit.by(AuditParty.of(credential), call.clientIp()))
-            .exporting(access.of(credential).restrictions());
+            .withAudit(audit.by(AuditParty.of(call.credential()), call.clientIp()))
+            .exporting(call.access().links().restrictions());
     FieldErrors faults = new FieldErrors();
     exporting
         .obstacle(options)
@@ -72,13 +65,13 @@ final class ExportResource {
     faults.throwIfAny();
     ExportJob job;
     try {
-      job = jobs.beginExport(exporting, options, credential.number());
+      job = jobs.beginExport(exporting, options, call.access().author());
     } catch (Jobs.BusyException e) {
       throw JobsResource.busy(e);
     }
-    call.whenAccessLost(() -> jobs.cancel(job.id()));
+    stream.whenAccessLost(() -> jobs.cancel(job.id()));
     ApiResponse head = head(options).with("Location", JobsResource.location(job.id()));
-    try (OutputStream out = call.begin(head)) {
+    try (OutputStream out = stream.begin(head)) {
       job.run(out);
     }
   }

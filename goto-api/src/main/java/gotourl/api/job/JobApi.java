@@ -5,7 +5,6 @@ import static gotourl.access.Scope.READ;
 import static gotourl.api.openapi.Operation.ResponseHeader.CONTENT_DISPOSITION;
 import static gotourl.api.openapi.Operation.ResponseHeader.LOCATION;
 
-import gotourl.api.endpoint.AccessScope;
 import gotourl.api.endpoint.ApiRoute.Section;
 import gotourl.api.endpoint.ApiRoute.Streaming;
 import gotourl.api.endpoint.RouteGroup;
@@ -31,13 +30,10 @@ public final class JobApi {
   private final BackupResource backups;
 
   public JobApi(
-      Transfer transfer,
-      Jobs jobs,
-      Optional<BackupResource.BackupTarget> backup,
-      AccessScope access,
-      AuditLog audit) {
+      Transfer transfer, Jobs jobs, Optional<BackupResource.BackupTarget> backup, AuditLog audit) {
+
     this.imports = new ImportResource(transfer, jobs, audit);
-    this.exports = new ExportResource(transfer, jobs, access, audit);
+    this.exports = new ExportResource(transfer, jobs, audit);
     this.jobs = new JobsResource(jobs, transfer);
     this.backups = new BackupResource(backup, jobs);
   }
@@ -73,8 +69,7 @@ public final class JobApi {
           .query(ExportParameter.ALL)
           .returns(200, exportTypes.map(Content::file).toList(), CONTENT_DISPOSITION, LOCATION)
           .problems(Problem.FORBIDDEN)
-          .streams(
-              Streaming.FILE, (api, call, stream) -> api.exports.run(stream, call.credential()))
+          .streams(Streaming.FILE, (api, call, stream) -> api.exports.run(call, stream))
           .handler((_, call) -> ExportResource.head(call));
     }
 

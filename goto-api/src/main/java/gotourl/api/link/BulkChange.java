@@ -3,10 +3,8 @@ package gotourl.api.link;
 import static gotourl.json.JsonObject.Order.AS_SENT;
 import static gotourl.json.JsonType.TEXT;
 
-import gotourl.access.Credential;
-import gotourl.access.Scope;
-import gotourl.api.endpoint.AccessScope;
-import gotourl.api.endpoint.AccessScope.LinkName;
+import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.CallerAccess.LinkName;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.link.LinkJson.Purpose;
 import gotourl.api.message.ApiException;
@@ -27,7 +25,6 @@ import gotourl.link.LinkStore.Deleted;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.Passwords;
 import gotourl.link.ShortUrls;
-import gotourl.link.Shortener;
 import gotourl.link.VersionMatch;
 import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
@@ -60,46 +57,34 @@ final class BulkChange {
 
   private static final String BIN = "bin";
 
-  private final Shortener shortener;
   private final OwnerDirectory owners;
-  private final LinkService links;
   private final Passwords passwords;
   private final ResultMapper mapper;
   private final ShortUrls urls;
-  private final AccessScope access;
 
-  BulkChange(
-      Shortener shortener,
-      LinkService links,
-      Passwords passwords,
-      ResultMapper mapper,
-      ShortUrls urls,
-      OwnerDirectory owners) {
+  BulkChange(Passwords passwords, ResultMapper mapper, ShortUrls urls, OwnerDirectory owners) {
     this.owners = owners;
-    this.shortener = shortener;
-    this.links = links;
     this.passwords = passwords;
     this.mapper = mapper;
     this.urls = urls;
-    this.access = new AccessScope(links);
   }
 
-  void run(StreamingApiRequest call, Credential credential) throws ApiException, IOException {
-    BulkCall.run(call, List.of(ContentTypes.NDJSON, ApiResponse.JSON), new Run(credential));
+  void run(StreamingApiRequest call, CallerAccess access) throws ApiException, IOException {
+    BulkCall.run(call, List.of(ContentTypes.NDJSON, ApiResponse.JSON), new Run(access));
   }
 
   /** The state of one request. */
   private final class Run implements BulkCall.RowOperation {
 
-    private final Credential credential;
+    private final CallerAccess access;
 
     /**
      * The changes in progress, by link. A later row for the same link waits for the earlier one.
      */
     private final Map<LinkKey, CompletionStage<?>> inProgress = new HashMap<>();
 
-    Run(Credential credential) {
-      this.credential = credential;
+    Run(CallerAccess access) {
+      this.access = access;
     }
 
     @Override
@@ -113,7 +98,7 @@ final class BulkChange {
         faults.add(FieldError.shape(LinkField.SHORT_CODE.label(), "is required"));
       }
       faults.throwIfAny();
-      LinkKey key = access.key(credential, new LinkName(code.get(), domain));
+      LinkKey key = access.key(new LinkName(code.get(), domain));
       if (remove.isPresent()) {
         fields.values().removeIf(Objects::isNull);
         return remove(key, remove.get(), fields, faults);
@@ -130,8 +115,8 @@ final class BulkChange {
           LinkJson.read(
               fields,
               Purpose.EDIT,
-              new FieldValidation(shortener, links, passwords, credential),
-              new OwnerText(owners, credential.ownership()),
+              new FieldValidation(access, passwords),
+              new OwnerText(owners, access),
               faults);
       faults.throwIfAny();
       awaitBefore(key);
@@ -141,18 +126,15 @@ final class BulkChange {
         inProgress.values().forEach(before -> before.toCompletableFuture().join());
       }
       CompletionStage<LinkChangeService.Edited> stage =
-          access
-              .of(credential)
-              .changes()
-              .edit(key, VersionMatch.ANY, input.edit(credential.number()));
+          access.links().changes().edit(key, VersionMatch.ANY, input.edit(access.author()));
       BulkCall.PendingRow row =
           begun(
               key,
               settledEdit(stage),
               edited ->
-                  edited instanceof Saved(Link link) && credential.allows(Scope.READ)
+                  edited instanceof Saved(Link link) && access.mayRead()
                       ? BulkCall.PendingRow.link(200, link.key(), urls)
-                      : result(key, mapper.of(edited, credential)));
+                      : result(key, mapper.of(edited, access)));
       if (isMoved) {
         awaitBefore(key);
       }
@@ -167,13 +149,13 @@ final class BulkChange {
           .forEach(name -> faults.add(FieldError.shape(name, "cannot be combined with " + REMOVE)));
       faults.throwIfAny();
       awaitBefore(key);
-      LinkService within = access.of(credential);
-      boolean mayRead = credential.allows(Scope.READ);
+      LinkService within = access.links();
+      boolean mayRead = access.mayRead();
       if (way.equals(BIN)) {
         return begun(
             key,
-            settledEdit(within.changes().moveToTrash(key, VersionMatch.ANY, credential.number())),
-            binned -> result(key, mapper.binned(binned, credential)));
+            settledEdit(within.changes().moveToTrash(key, VersionMatch.ANY, access.author())),
+            binned -> result(key, mapper.binned(binned, access)));
       }
       if (way.equals(RemoveParameter.RELEASE.label())) {
         return begun(

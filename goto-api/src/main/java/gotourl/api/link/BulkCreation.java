@@ -1,6 +1,6 @@
 package gotourl.api.link;
 
-import gotourl.access.Credential;
+import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.StreamingApiRequest;
@@ -9,7 +9,6 @@ import gotourl.link.Link;
 import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.ShortUrls;
-import gotourl.link.Shortener;
 import gotourl.link.Shortener.Shortened;
 import java.io.IOException;
 import java.util.List;
@@ -18,44 +17,38 @@ import java.util.concurrent.CompletableFuture;
 /** Creates many links in one {@link BulkCall}. Each row holds the JSON fields of one new link. */
 final class BulkCreation {
 
-  private final Shortener shortener;
   private final LinkCreation creation;
   private final ResultMapper mapper;
   private final ShortUrls urls;
 
-  BulkCreation(Shortener shortener, LinkCreation creation, ResultMapper mapper, ShortUrls urls) {
-    this.shortener = shortener;
+  BulkCreation(LinkCreation creation, ResultMapper mapper, ShortUrls urls) {
     this.creation = creation;
     this.mapper = mapper;
     this.urls = urls;
   }
 
-  void run(StreamingApiRequest call, Credential credential) throws ApiException, IOException {
+  void run(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
 
-    AddOptions options = CreationQuery.readForRows(call, shortener);
+    AddOptions options = CreationQuery.readForRows(call);
     BulkCall.run(
-        call,
+        stream,
         List.of(ContentTypes.NDJSON),
         (row, faults) -> {
           CompletableFuture<BulkCall.PendingRow> result =
               BulkCall.settled(
-                      creation.begin(row, faults, credential, options),
-                      Saved::new,
-                      unsaved -> unsaved)
-                  .thenApply(shortened -> settle(shortened, credential))
+                      creation.begin(row, faults, call, options), Saved::new, unsaved -> unsaved)
+                  .thenApply(shortened -> settle(shortened, call))
                   .toCompletableFuture();
           return (number, results) -> result.join().writeResult(number, results);
         });
   }
 
-  private BulkCall.PendingRow settle(Shortened shortened, Credential credential) {
-    creation.settle(shortened, credential);
+  private BulkCall.PendingRow settle(Shortened shortened, RoutedCall call) {
+    creation.settle(shortened, call);
     return switch (shortened) {
       case Saved(Link link) -> BulkCall.PendingRow.link(201, link.key(), urls);
       case Existing(Link link) -> BulkCall.PendingRow.link(200, link.key(), urls);
-      default ->
-          BulkCall.PendingRow.problem(
-              mapper.of(shortened, ResultMapper.seesOtherLinks(credential)));
+      default -> BulkCall.PendingRow.problem(mapper.of(shortened, call.access()));
     };
   }
 }

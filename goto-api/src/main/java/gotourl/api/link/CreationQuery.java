@@ -2,9 +2,8 @@ package gotourl.api.link;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.access.Credential;
+import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
-import gotourl.api.message.ApiRequest;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
@@ -15,7 +14,6 @@ import gotourl.json.JsonType;
 import gotourl.link.AddOptions;
 import gotourl.link.IdempotencyKey;
 import gotourl.link.LinkStore;
-import gotourl.link.Shortener;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.List;
@@ -43,30 +41,29 @@ final class CreationQuery {
 
   private CreationQuery() {}
 
-  static AddOptions read(ApiRequest call, Credential credential, Shortener shortener)
-      throws ApiException {
-    boolean reuses = reuses(call, shortener);
-    return new AddOptions(retryKey(call, credential, reuses), reuses);
+  static AddOptions read(RoutedCall call) throws ApiException {
+    boolean reuses = reuses(call);
+    return new AddOptions(retryKey(call, reuses), reuses);
   }
 
   /** Reads the options for bulk creation, which has no idempotency key. */
-  static AddOptions readForRows(ApiRequest call, Shortener shortener) throws ApiException {
+  static AddOptions readForRows(RoutedCall call) throws ApiException {
     if (!call.header(RETRY_KEY.name()).isEmpty()) {
       throw new ApiException(
           Problem.MALFORMED,
           "Idempotency-Key is not supported for bulk requests. To make rows safe to "
               + "resend, give each one a shortCode.");
     }
-    return reuses(call, shortener) ? new AddOptions(Optional.empty(), true) : AddOptions.DEFAULT;
+    return reuses(call) ? new AddOptions(Optional.empty(), true) : AddOptions.DEFAULT;
   }
 
-  private static boolean reuses(ApiRequest call, Shortener shortener) throws ApiException {
+  private static boolean reuses(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     boolean reuses =
         RequestField.flag(RequestField.texts(call, List.of(REUSE), faults), REUSE, faults);
     faults.throwIfAny();
     if (reuses) {
-      requireReuse(shortener.reuse());
+      requireReuse(call.access().reuse());
     }
     return reuses;
   }
@@ -99,8 +96,8 @@ final class CreationQuery {
    * Returns the idempotency key. It includes the credential's number, so that the keys of different
    * clients never collide.
    */
-  private static Optional<IdempotencyKey> retryKey(
-      ApiRequest call, Credential credential, boolean reuses) throws ApiException {
+  private static Optional<IdempotencyKey> retryKey(RoutedCall call, boolean reuses)
+      throws ApiException {
     String name = call.header(RETRY_KEY.name());
     if (name.isEmpty()) {
       return Optional.empty();
@@ -113,7 +110,7 @@ final class CreationQuery {
               + " visible ASCII characters.");
     }
     ByteBuffer named =
-        ByteBuffer.wrap(sha256((credential.number() + " " + name).getBytes(UTF_8), new byte[0]));
+        ByteBuffer.wrap(sha256((call.access().author() + " " + name).getBytes(UTF_8), new byte[0]));
     ByteBuffer input = ByteBuffer.wrap(sha256((reuses + " ").getBytes(UTF_8), call.body()));
     return Optional.of(new IdempotencyKey(named.getLong(), named.getLong(), input.getLong()));
   }

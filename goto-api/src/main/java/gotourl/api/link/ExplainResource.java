@@ -5,13 +5,11 @@ import static gotourl.json.JsonType.FLAG;
 import static gotourl.json.JsonType.TEXT;
 import static gotourl.json.JsonType.TIME;
 
-import gotourl.api.endpoint.AccessScope;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
 import gotourl.json.JsonObject;
 import gotourl.link.Link;
-import gotourl.link.LinkService;
 import gotourl.link.redirect.Explainer;
 import gotourl.link.redirect.InactiveReason;
 import gotourl.link.redirect.Redirector.Charge;
@@ -32,17 +30,15 @@ import java.util.Optional;
 final class ExplainResource {
 
   private final Explainer explainer;
-  private final AccessScope access;
 
-  ExplainResource(LinkService links, Explainer explainer) {
+  ExplainResource(Explainer explainer) {
     this.explainer = explainer;
-    this.access = new AccessScope(links);
   }
 
   ApiResponse explain(RoutedCall call) throws ApiException {
     ExplainParameter.Query query = ExplainParameter.read(call);
-    Link named = access.link(call.credential(), call.link());
-    Link link = access.of(call.credential()).current(named).toCompletableFuture().join();
+    Link named = call.access().link(call.link());
+    Link link = call.access().links().current(named).toCompletableFuture().join();
     Instant at = query.at.orElseGet(Instant::now);
     Explained explained =
         explainer.explain(

@@ -1,15 +1,12 @@
 package gotourl.api.link;
 
-import gotourl.access.Credential;
-import gotourl.api.endpoint.AccessScope.DomainAccess;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiTypes;
 import gotourl.api.message.Problem;
 import gotourl.json.InvalidValueException;
-import gotourl.link.LinkService;
 import gotourl.link.PasswordHash;
 import gotourl.link.Passwords;
-import gotourl.link.Shortener;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
@@ -23,12 +20,11 @@ import java.util.Optional;
 /**
  * Validates each link field as the request body is read, so that all errors are reported at once.
  */
-record FieldValidation(
-    Shortener shortener, LinkService links, Passwords passwords, Credential credential) {
+record FieldValidation(CallerAccess access, Passwords passwords) {
 
   DomainKey domain(String name) throws InvalidValueException {
-    return new DomainAccess(links)
-        .find(credential, name)
+    return access
+        .findDomain(name)
         .map(NamedDomain::domain)
         .orElseThrow(() -> InvalidValueException.value("is not a domain of this server"));
   }
@@ -37,14 +33,14 @@ record FieldValidation(
   private static final int BUSY_RETRY_SECONDS = 4;
 
   String target(String url) throws InvalidValueException {
-    return switch (links.check(url)) {
+    return switch (access.links().check(url)) {
       case UrlPolicy.Accepted(String target) -> target;
       case UrlPolicy.Refused refused -> throw ApiTypes.refused(refused);
     };
   }
 
   Rules.Parsed rules(List<RuleText> texts) {
-    return links.check(texts);
+    return access.links().check(texts);
   }
 
   static String password(String password) throws InvalidValueException {
@@ -73,10 +69,11 @@ record FieldValidation(
 
   /** Reads the short code of a link, which may also be given as a full short URL. */
   void code(String text, LinkInput input) throws InvalidValueException {
-    LinkReference reference = links.reference(text);
+    LinkReference reference = access.links().reference(text);
     // A value without a scheme or port is treated as a short code, even if it starts with this
     // server's host name.
-    Optional<NamedDomain> domain = reference.isUrl() ? links.domainOf(reference) : Optional.empty();
+    Optional<NamedDomain> domain =
+        reference.isUrl() ? access.links().domainOf(reference) : Optional.empty();
     if (domain.isEmpty() && reference.isUrl()) {
       throw InvalidValueException.value(
           "is not a short URL of this server", "foreign-short-url", "");
@@ -88,7 +85,8 @@ record FieldValidation(
   }
 
   void checkCode(String code) throws InvalidValueException {
-    if (LinkKey.parse(links.domain(), code) instanceof LinkKey.Invalid(LinkKey.Fault fault)) {
+    if (LinkKey.parse(access.links().domain(), code)
+        instanceof LinkKey.Invalid(LinkKey.Fault fault)) {
       throw fault == LinkKey.Fault.CHARACTER ? invalidCharacter(code) : refused(fault);
     }
   }
@@ -111,7 +109,7 @@ record FieldValidation(
   }
 
   void format(LinkInput input) throws InvalidValueException {
-    var fault = shortener.formatFault(input.format());
+    var fault = access.formatFault(input.format());
     if (fault.isPresent()) {
       throw refused(fault.get());
     }
@@ -135,7 +133,7 @@ record FieldValidation(
     LinkKey.Invalid invalid = new LinkKey.Invalid(LinkKey.Fault.CHARACTER);
     return code.codePoints()
         .mapToObj(Character::toString)
-        .filter(character -> LinkKey.parse(links.domain(), character).equals(invalid))
+        .filter(character -> LinkKey.parse(access.links().domain(), character).equals(invalid))
         .findFirst()
         .map(character ->
             InvalidValueException.value(

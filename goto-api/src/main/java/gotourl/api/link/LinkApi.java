@@ -9,7 +9,6 @@ import static gotourl.api.openapi.Operation.ResponseHeader.LOCATION;
 import static gotourl.api.openapi.Operation.ResponseHeader.REPLAYED;
 
 import gotourl.access.CreationQuotas;
-import gotourl.api.endpoint.AccessScope;
 import gotourl.api.endpoint.ApiRoute;
 import gotourl.api.endpoint.ApiRoute.Guard;
 import gotourl.api.endpoint.ApiRoute.Section;
@@ -17,7 +16,6 @@ import gotourl.api.endpoint.ApiRoute.Streaming;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.endpoint.RouteGroup;
 import gotourl.api.link.QrCodeResource.Picture;
-import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.Problem;
 import gotourl.api.message.RequestField.Spec;
@@ -28,7 +26,6 @@ import gotourl.link.IdempotentCreation;
 import gotourl.link.LinkService;
 import gotourl.link.Passwords;
 import gotourl.link.ShortUrls;
-import gotourl.link.Shortener;
 import gotourl.link.SiteIcons;
 import gotourl.link.document.Shares;
 import gotourl.link.ranking.LinkClicks;
@@ -54,7 +51,6 @@ public final class LinkApi {
   private final UtmTemplatesResource utmTemplates;
 
   public LinkApi(
-      Shortener shortener,
       LinkService links,
       LinkClicks totals,
       Ranking ranking,
@@ -67,21 +63,20 @@ public final class LinkApi {
       SiteIcons icons,
       ShortUrls urls,
       QueryPool queries) {
-    ResultMapper mapper = new ResultMapper(urls, links, totals, directory);
-    LinkCreation creation = new LinkCreation(shortener, links, passwords, quotas, directory);
-    this.links =
-        new LinksResource(
-            shortener, links, creation, retries, mapper, urls, ranking, queries, directory);
-    this.bulk = new BulkCreation(shortener, creation, mapper, urls);
-    this.changes = new BulkChange(shortener, links, passwords, mapper, urls, directory);
-    this.link = new LinkResource(shortener, links, passwords, mapper, directory);
-    this.versions = new LinkHistoryResource(links, mapper);
-    this.explanation = new ExplainResource(links, explainer);
-    this.qrCodes = new QrCodeResource(shortener, links, passwords, urls);
+    ResultMapper mapper =
+        new ResultMapper(urls, links::states, links.brokenLinks(), totals, directory);
+    LinkCreation creation = new LinkCreation(passwords, quotas, directory);
+    this.links = new LinksResource(creation, retries, mapper, urls, ranking, queries, directory);
+    this.bulk = new BulkCreation(creation, mapper, urls);
+    this.changes = new BulkChange(passwords, mapper, urls, directory);
+    this.link = new LinkResource(passwords, mapper, directory);
+    this.versions = new LinkHistoryResource(mapper);
+    this.explanation = new ExplainResource(explainer);
+    this.qrCodes = new QrCodeResource(passwords, urls);
     this.icons = new IconResource(icons);
-    this.tags = new TagsResource(links, shares);
+    this.tags = new TagsResource(links.tags(), shares);
     this.hosts = new HostResource(links.changes().hostDisabling());
-    this.owners = new OwnersResource(directory, new AccessScope(links)::withinDomains, mapper::of);
+    this.owners = new OwnersResource(directory, mapper::of);
     this.utmTemplates = new UtmTemplatesResource(links.documents());
   }
 
@@ -109,10 +104,19 @@ public final class LinkApi {
         List.of("image/png", "image/jpeg", "image/gif", "image/webp", "image/x-icon");
 
     private static final Guard<LinkApi> LINK_IS_WRITABLE =
-        (api, call) -> api.link.requireWritable(call);
+        (_, call) -> call.access().requireWrite(call.link());
 
     private static final Guard<LinkApi> REFUSES_MEMBERS =
-        (_, call) -> AccessDenied.requireAllOwners(call.credential());
+        (_, call) -> call.access().requireAllOwners();
+
+    /** A caller who is limited to some links must not change what the users of other links see. */
+    private static final Guard<LinkApi> CHANGES_ALL_LINKS =
+        (_, call) -> {
+          call.access().requireAllOwners();
+          call.access().require(WRITE);
+          call.access().requireAllTagsAndDomains();
+        };
+
     private static final Guard<LinkApi> TAG_IS_WRITABLE =
         (api, call) -> api.tags.requireWritable(call);
 
@@ -174,7 +178,7 @@ public final class LinkApi {
               Problem.NOT_SAVED,
               Problem.OUTCOME_UNKNOWN)
           .streamsIf((contentType, _) -> ContentTypes.isOf(contentType, ContentTypes.NDJSON))
-          .streams(Streaming.ROWS, (api, call, stream) -> api.bulk.run(stream, call.credential()))
+          .streams(Streaming.ROWS, (api, call, stream) -> api.bulk.run(call, stream))
           .handler((api, call) -> api.links.create(call));
       route("GET", LINK, "showLink", "Get a link")
           .needs(READ)
@@ -199,11 +203,10 @@ public final class LinkApi {
       route("POST", "/changes", "changeLinks", "Update or delete many links")
           .describe("The response has one result per row, in the format of the request.")
           .needs(WRITE)
-          .pathGuard((_, call) -> call.require(WRITE))
+          .pathGuard((_, call) -> call.access().require(WRITE))
           .body(Content.json("LinkRows"), Content.rows("LinkRow"))
           .returns(200, List.of(Content.json("RowResults"), Content.rows("RowResult")))
-          .streams(
-              Streaming.ROWS, (api, call, stream) -> api.changes.run(stream, call.credential()));
+          .streams(Streaming.ROWS, (api, call, stream) -> api.changes.run(stream, call.access()));
       route("POST", "/hosts/{host}/disable", "disableHost", "Disable all links to a host")
           .describe("Includes subdomains. Repeat with the returned cursor until \"next\" is null.")
           .needs(ADMIN)
@@ -298,14 +301,14 @@ public final class LinkApi {
               "saveUtmTemplate",
               "Create or replace a UTM template")
           .needs(WRITE)
-          .guard(REFUSES_MEMBERS)
+          .guard(CHANGES_ALL_LINKS)
           .body(Content.json("UtmParameters"))
           .returns(200, "UtmTemplate")
           .problems(Problem.NO_ROOM, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .handler((api, call) -> api.utmTemplates.save(call));
       route("DELETE", "/utm-templates/{name...}", "deleteUtmTemplate", "Delete a UTM template")
           .needs(WRITE)
-          .guard(REFUSES_MEMBERS)
+          .guard(CHANGES_ALL_LINKS)
           .returns(204)
           .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .handler((api, call) -> api.utmTemplates.delete(call));
@@ -341,7 +344,7 @@ public final class LinkApi {
       section = Section.OWNERS;
       route("GET", "/owners", "listOwners", "Find users and groups that can own links")
           .describe("This needs the create or write scope, without limits on domains or tags.")
-          .guard((_, call) -> OwnersResource.requireDirectoryAccess(call.credential()))
+          .guard((_, call) -> OwnersResource.requireDirectoryAccess(call.access()))
           .query(OwnersResource.PARAMETERS)
           .returns(200, "OwnerList")
           .problems(Problem.FORBIDDEN)
@@ -354,7 +357,7 @@ public final class LinkApi {
           .returns(200, "HandoverStep")
           .problems(Problem.REFUSED, Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.USER_LINKS_HANDED_OVER, "from", "to", "changed")
-          .handler((api, call) -> api.owners.handOver(call, call.credential()));
+          .handler((api, call) -> api.owners.handOver(call, call.access()));
     }
   }
 }

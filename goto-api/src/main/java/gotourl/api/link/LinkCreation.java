@@ -1,9 +1,8 @@
 package gotourl.api.link;
 
 import gotourl.access.CreationQuotas;
-import gotourl.access.Credential;
-import gotourl.access.Ownership;
-import gotourl.api.endpoint.AccessScope;
+import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.link.LinkJson.Purpose;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.FieldError;
@@ -11,10 +10,8 @@ import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.link.AddOptions;
 import gotourl.link.Aliases;
 import gotourl.link.LinkContent;
-import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.Passwords;
-import gotourl.link.Shortener;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.DomainKey;
 import gotourl.link.field.LinkField;
@@ -30,71 +27,58 @@ import org.jspecify.annotations.Nullable;
 final class LinkCreation {
 
   private final CreationQuotas quotas;
-  private final Shortener shortener;
   private final OwnerDirectory owners;
-  private final LinkService links;
   private final Passwords passwords;
 
   /** The {@code quotas} are shared between the API and all other ways of creating links. */
-  LinkCreation(
-      Shortener shortener,
-      LinkService links,
-      Passwords passwords,
-      CreationQuotas quotas,
-      OwnerDirectory owners) {
+  LinkCreation(Passwords passwords, CreationQuotas quotas, OwnerDirectory owners) {
     this.owners = owners;
     this.quotas = quotas;
-    this.shortener = shortener;
-    this.links = links;
     this.passwords = passwords;
   }
 
   /** Validates the fields, counts the link against the quota and starts saving the link. */
   CompletionStage<Shortened> begin(
-      Map<String, @Nullable Object> body,
-      FieldErrors faults,
-      Credential credential,
-      AddOptions options)
+      Map<String, @Nullable Object> body, FieldErrors faults, RoutedCall call, AddOptions options)
       throws ApiException {
-    FieldValidation rules = new FieldValidation(shortener, links, passwords, credential);
+    CallerAccess access = call.access();
+    FieldValidation rules = new FieldValidation(access, passwords);
     LinkInput input =
-        LinkJson.read(
-            body, Purpose.CREATE, rules, new OwnerText(owners, credential.ownership()), faults);
-    if (input.domain == null && !credential.limits().allowsDomain(DomainKey.DEFAULT_NAME)) {
+        LinkJson.read(body, Purpose.CREATE, rules, new OwnerText(owners, access), faults);
+    if (input.domain == null && access.findDomain(DomainKey.DEFAULT_NAME).isEmpty()) {
       faults.add(
           FieldError.value(
               LinkField.DOMAIN.label(), "must be a domain that this API key can access"));
     }
-    AccessScope.requireOwnTag(credential, input.tags(), faults);
-    boolean acceptsUnowned =
-        input.owner == null && credential.ownership().limit() == Ownership.Limit.NONE;
-    assignOwner(input, credential, faults);
-    faults.throwIfAny();
-    Duration wait = quotas.take(credential);
-    if (wait.isPositive()) {
-      throw new ApiException(ResultMapper.quotaUsedUp(credential, wait));
+    if (!access.tags().isEmpty() && !input.tags().hasAnyOf(access.tags())) {
+      faults.add(ResultMapper.missingTag(access));
     }
-    return create(input, credential, acceptsUnowned ? options.alsoReusingUnowned() : options);
+    boolean acceptsUnowned = input.owner == null && !access.changesOnlyOwnLinks();
+    assignOwner(input, access, faults);
+    faults.throwIfAny();
+    Duration wait = quotas.take(call.credential());
+    if (wait.isPositive()) {
+      throw new ApiException(ResultMapper.quotaUsedUp(access, wait));
+    }
+    return create(input, access, acceptsUnowned ? options.alsoReusingUnowned() : options);
   }
 
   /** Gives the link to its creator, unless the request names another owner that is allowed. */
-  private void assignOwner(LinkInput input, Credential credential, FieldErrors faults) {
+  private void assignOwner(LinkInput input, CallerAccess access, FieldErrors faults) {
     Owner owner = input.owner;
     if (owner == null) {
-      input.owner = credential.ownership().user();
+      input.owner = access.user();
       return;
     }
-    new AccessScope(links)
-        .of(credential)
-        .ownerRules()
-        .checkNewLink(owner)
+    access
+        .checkNewOwner(owner)
         .ifPresent(reason -> faults.add(OwnerText.error(LinkField.OWNER.label(), owner, reason)));
   }
 
   private CompletionStage<Shortened> create(
-      LinkInput input, Credential credential, AddOptions options) {
-    LinkContent draft = input.content(credential.number());
-    DomainKey domain = input.domain == null ? links.domain() : input.domain;
+      LinkInput input, CallerAccess access, AddOptions options) {
+    LinkContent draft = input.content(access.author());
+    DomainKey domain = input.domain == null ? access.links().domain() : input.domain;
     if (input.aliases.isPresent()) {
       String code = input.code == null ? "" : input.code;
       switch (Aliases.check(domain, code, draft, input.aliases.get())) {
@@ -104,15 +88,13 @@ final class LinkCreation {
         case Aliases.Valid(LinkContent checked) -> draft = checked;
       }
     }
-    return input.code == null
-        ? shortener.shortenAccepted(domain, draft, input.format(), options)
-        : shortener.shortenAccepted(domain, draft, input.code, options);
+    return access.create(domain, draft, input.code, input.format(), options);
   }
 
   /** Refunds the quota if the link was not created. */
-  void settle(Shortened shortened, Credential credential) {
+  void settle(Shortened shortened, RoutedCall call) {
     if (!(shortened instanceof Saved)) {
-      quotas.refund(credential);
+      quotas.refund(call.credential());
     }
   }
 }

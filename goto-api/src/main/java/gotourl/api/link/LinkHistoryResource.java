@@ -1,15 +1,14 @@
 package gotourl.api.link;
 
-import gotourl.access.Credential;
-import gotourl.api.endpoint.AccessScope;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.PositiveInteger;
 import gotourl.api.message.Problem;
+import gotourl.api.message.StepCancellation;
 import gotourl.link.LinkChangeService;
-import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.PendingPage;
 import gotourl.link.code.LinkKey;
@@ -26,47 +25,40 @@ final class LinkHistoryResource {
 
   private final MemoryBudget histories =
       new MemoryBudget(Footprint.scaled(LinkStore.MAX_VERSIONS_BYTES));
-  private final LinkService links;
   private final ResultMapper mapper;
-  private final AccessScope access;
 
-  LinkHistoryResource(LinkService links, ResultMapper mapper) {
-    this.links = links;
+  LinkHistoryResource(ResultMapper mapper) {
     this.mapper = mapper;
-    this.access = new AccessScope(links);
   }
 
   ApiResponse list(RoutedCall call) throws ApiException {
-    LinkKey key = access.key(call.credential(), call.link());
-    if (call.credential().ownership().seesOnlyOwnLinks()) {
-      var _ = access.link(call.credential(), call.link()); // An alias may have an outdated owner.
-    }
+    LinkKey key = call.access().key(call.link());
     if (!histories.tryReserve(LinkStore.MAX_VERSIONS_BYTES, WAIT)) {
       return Problem.busy();
     }
     try {
-      PendingPage pending = links.history(key);
-      AccessScope.endWith(call, pending);
-      return mapper.history(pending.join(), access.of(call.credential())::canAccess);
+      PendingPage pending = call.access().links().history(key);
+      StepCancellation.ofSearches(call).accept(pending);
+      return mapper.history(pending.join());
     } finally {
       histories.release(LinkStore.MAX_VERSIONS_BYTES);
     }
   }
 
   ApiResponse restore(RoutedCall call) throws ApiException {
-    Credential credential = call.credential();
-    LinkKey key = access.key(credential, call.link());
+    CallerAccess access = call.access();
+    LinkKey key = access.key(call.link());
     OptionalInt number = PositiveInteger.parse(call.variable("version"));
     if (number.isEmpty()) {
       throw AccessDenied.notFound();
     }
     LinkChangeService.Edited restored =
         access
-            .of(credential)
+            .links()
             .changes()
-            .restore(key, EntityTags.ifMatch(call), number.getAsInt(), credential.number())
+            .restore(key, EntityTags.ifMatch(call), number.getAsInt(), access.author())
             .toCompletableFuture()
             .join();
-    return mapper.of(restored, credential);
+    return mapper.of(restored, access);
   }
 }

@@ -1,7 +1,6 @@
 package gotourl.api.link;
 
-import gotourl.access.Credential;
-import gotourl.api.endpoint.AccessScope.DomainAccess;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ClickDays;
@@ -70,23 +69,20 @@ final class ListQuery {
       Optional<ClickDays> days,
       boolean wantsTotal) {}
 
-  /**
-   * Reads a request for a page of links, and restricts it to the domains that the caller can
-   * access.
-   */
-  static Listing read(RoutedCall call, LinkService links, ShortUrls urls, OwnerText owners)
-      throws ApiException {
+  /** Reads a request for a page of links. */
+  static Listing read(RoutedCall call, ShortUrls urls, OwnerText owners) throws ApiException {
 
     FieldErrors faults = new FieldErrors();
     ListQuery query = read(call, faults);
-    Optional<Set<Integer>> domains = query.domains(call.credential(), links, faults);
+    Optional<NamedDomain> domain = query.domain(call.access(), faults);
     LinkFilter ofOwner = query.ownerFilter(owners, faults);
     Optional<RankCursor> ranked =
         Optional.ofNullable(query.rankedBy).map(measure -> query.fromRank(measure, faults));
     Cursor from = ranked.isPresent() ? Cursor.start(query.order) : query.from(faults);
     faults.throwIfAny();
     return new Listing(
-        new ListRequest(from, query.limit, query.filter(links, domains, urls).and(ofOwner)),
+        new ListRequest(
+            from, query.limit, query.filter(call.access().links(), domain, urls).and(ofOwner)),
         ranked,
         query.clickDays(),
         query.wantsTotal);
@@ -116,18 +112,16 @@ final class ListQuery {
     }
   }
 
-  /** Returns the IDs of the domains whose links are listed, or empty for all domains. */
-  private Optional<Set<Integer>> domains(
-      Credential credential, LinkService links, FieldErrors faults) {
-    DomainAccess access = new DomainAccess(links);
+  /** Returns the domain whose links are listed, or empty for all domains. */
+  private Optional<NamedDomain> domain(CallerAccess access, FieldErrors faults) {
     if (domain == null) {
-      return access.numbers(credential);
+      return Optional.empty();
     }
-    Optional<NamedDomain> found = access.find(credential, domain);
+    Optional<NamedDomain> found = access.findDomain(domain);
     if (found.isEmpty()) {
       faults.add(FieldError.shape(ListParameter.DOMAIN.label(), "is not a domain of this server"));
     }
-    return found.map(named -> Set.of(named.number()));
+    return found;
   }
 
   static ListQuery read(RoutedCall call, FieldErrors faults) throws ApiException {
@@ -166,7 +160,7 @@ final class ListQuery {
   }
 
   /** Builds the filter. Links in the trash are excluded unless the state parameter selects them. */
-  private LinkFilter filter(LinkService links, Optional<Set<Integer>> domains, ShortUrls urls) {
+  private LinkFilter filter(LinkService links, Optional<NamedDomain> named, ShortUrls urls) {
     List<LinkFilter.Condition> conditions = new ArrayList<>();
     if (search != null) {
       conditions.add(search.withShortUrls(urls));
@@ -186,7 +180,7 @@ final class ListQuery {
     if (isBroken != null) {
       conditions.add(links.brokenLinks().condition(isBroken));
     }
-    domains.ifPresent(numbers -> conditions.add(new LinkFilter.OfDomain(numbers)));
+    named.ifPresent(each -> conditions.add(new LinkFilter.OfDomain(each.number())));
     conditions.add(
         states.isEmpty()
             ? new LinkFilter.NotInTrash()

@@ -2,8 +2,8 @@ package gotourl.api.link;
 
 import static gotourl.json.JsonType.TEXT;
 
-import gotourl.access.Ownership;
 import gotourl.access.UserProfile;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.message.FieldError;
 import gotourl.json.InvalidValueException;
 import gotourl.owner.Owner;
@@ -14,7 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the ways in which a caller can name an owner, and words the errors. */
-record OwnerText(OwnerDirectory directory, Ownership caller) {
+record OwnerText(OwnerDirectory directory, CallerAccess caller) {
 
   private static final String NONE = "none";
   private static final String ME = "me";

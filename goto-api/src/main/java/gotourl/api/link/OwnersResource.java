@@ -4,8 +4,8 @@ import static gotourl.json.JsonType.COUNT;
 import static gotourl.json.JsonType.FLAG;
 import static gotourl.json.JsonType.TEXT;
 
-import gotourl.access.Credential;
 import gotourl.access.Scope;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
@@ -22,26 +22,22 @@ import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.link.Handover;
 import gotourl.link.LinkChangeService;
-import gotourl.link.LinkService;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serves {@code owners}: finds users and groups, and hands an owner's links over to another.
  *
- * @param linksOf returns the links within all limits of a credential
  * @param failures maps a failed change to its response
  */
 record OwnersResource(
     OwnerDirectory directory,
-    Function<Credential, LinkService> linksOf,
-    BiFunction<LinkChangeService.Edited, Credential, ApiResponse> failures) {
+    BiFunction<LinkChangeService.Edited, CallerAccess, ApiResponse> failures) {
 
   private static final int DEFAULT_LIMIT = 20;
 
@@ -61,13 +57,11 @@ record OwnersResource(
   static final List<Spec> PARAMETERS = List.of(SEARCH, LIMIT);
 
   /** Admits callers who can set an owner, except keys that are limited to domains or tags. */
-  static void requireDirectoryAccess(Credential credential) throws ApiException {
-    if (!credential.allows(Scope.CREATE) && !credential.allows(Scope.WRITE)) {
-      throw AccessDenied.forbidden();
+  static void requireDirectoryAccess(CallerAccess access) throws ApiException {
+    if (!access.allows(Scope.CREATE) && !access.allows(Scope.WRITE)) {
+      throw AccessDenied.forbidden(Scope.WRITE);
     }
-    if (!credential.limits().domains().isEmpty() || !credential.limits().tags().isEmpty()) {
-      throw AccessDenied.limited();
-    }
+    access.requireAllTagsAndDomains();
   }
 
   ApiResponse list(ApiRequest call) throws ApiException {
@@ -88,8 +82,8 @@ record OwnersResource(
     }
   }
 
-  ApiResponse handOver(ApiRequest call, Credential credential) throws ApiException {
-    OwnerText owners = new OwnerText(directory, credential.ownership());
+  ApiResponse handOver(ApiRequest call, CallerAccess access) throws ApiException {
+    OwnerText owners = new OwnerText(directory, access);
     Parties parties =
         ContentTypes.read(call, ContentTypes.JSON, Json.HANDOVER, new Parties(owners));
     Owner from = parties.from;
@@ -99,13 +93,12 @@ record OwnersResource(
     }
     AtomicBoolean isWanted = new AtomicBoolean(true);
     call.whenGivenUp(() -> isWanted.set(false));
-    Handover handover =
-        new Handover(linksOf.apply(credential), from, to, credential.number(), System::nanoTime);
+    Handover handover = new Handover(access.links(), from, to, access.author(), System::nanoTime);
     return switch (handover.run(isWanted::get)) {
       case Handover.Step step -> ApiResponse.json(200, Json.STEP, step);
       case Handover.Failed(LinkChangeService.OwnerRefused refused) ->
           OwnerText.error(Json.TO.name(), to, refused.reason()).response();
-      case Handover.Failed(LinkChangeService.Edited reason) -> failures.apply(reason, credential);
+      case Handover.Failed(LinkChangeService.Edited reason) -> failures.apply(reason, access);
     };
   }
 

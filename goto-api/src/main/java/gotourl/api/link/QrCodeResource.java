@@ -3,8 +3,7 @@ package gotourl.api.link;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import gotourl.access.Credential;
-import gotourl.api.endpoint.AccessScope;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.link.QrParameter.Options;
 import gotourl.api.message.ApiException;
@@ -18,10 +17,8 @@ import gotourl.api.message.RequestField.Spec;
 import gotourl.crypto.Sha256;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonType;
-import gotourl.link.LinkService;
 import gotourl.link.Passwords;
 import gotourl.link.ShortUrls;
-import gotourl.link.Shortener;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.memory.MemoryBudget;
@@ -62,14 +59,10 @@ final class QrCodeResource {
   /** Admits one logo at a time, so that drawing also occupies only one carrier thread. */
   private final MemoryBudget logoMemory = new MemoryBudget(QrLogo.MAX_DECODED_BYTES);
 
-  private final Shortener shortener;
-  private final LinkService links;
   private final Passwords passwords;
   private final ShortUrls urls;
 
-  QrCodeResource(Shortener shortener, LinkService links, Passwords passwords, ShortUrls urls) {
-    this.shortener = shortener;
-    this.links = links;
+  QrCodeResource(Passwords passwords, ShortUrls urls) {
     this.passwords = passwords;
     this.urls = urls;
   }
@@ -101,20 +94,20 @@ final class QrCodeResource {
   ApiResponse preview(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<RequestField, String> texts = RequestField.texts(call, PREVIEW_PARAMETERS, faults);
-    Optional<LinkKey> key = newKey(call.credential(), texts, faults);
+    Optional<LinkKey> key = newKey(call.access(), texts, faults);
     Options options = QrParameter.parse(texts, faults);
     return showPlain(call, key.orElseThrow(), options, Picture.SVG);
   }
 
   /** Validates a code and a domain as link creation does. Returns empty after adding an error. */
   private Optional<LinkKey> newKey(
-      Credential credential, Map<RequestField, String> texts, FieldErrors faults) {
+      CallerAccess access, Map<RequestField, String> texts, FieldErrors faults) {
     String code = texts.get(CODE);
     if (code == null) {
       faults.add(FieldError.shape(CODE.name(), "is required"));
       return Optional.empty();
     }
-    FieldValidation rules = new FieldValidation(shortener, links, passwords, credential);
+    FieldValidation rules = new FieldValidation(access, passwords);
     LinkInput input = new LinkInput();
     String domain = texts.get(RoutedCall.DOMAIN);
     try {
@@ -126,13 +119,13 @@ final class QrCodeResource {
     try {
       rules.code(code, input);
       rules.domainOfCode(input);
-      if (input.domain == null && !credential.limits().allowsDomain(DomainKey.DEFAULT_NAME)) {
+      if (input.domain == null && access.findDomain(DomainKey.DEFAULT_NAME).isEmpty()) {
         faults.add(
             FieldError.value(
                 RoutedCall.DOMAIN.name(), "must be a domain that this API key can access"));
         return Optional.empty();
       }
-      DomainKey target = requireNonNullElse(input.domain, links.domain());
+      DomainKey target = requireNonNullElse(input.domain, access.links().domain());
       return switch (LinkKey.parse(target, requireNonNull(input.code))) {
         case LinkKey.Valid(LinkKey key) -> Optional.of(key);
         case LinkKey.Invalid(LinkKey.Fault fault) -> throw FieldValidation.refused(fault);
@@ -143,8 +136,8 @@ final class QrCodeResource {
     }
   }
 
-  private LinkKey existingKey(RoutedCall call) throws ApiException {
-    return new AccessScope(links).link(call.credential(), call.link()).key();
+  private static LinkKey existingKey(RoutedCall call) throws ApiException {
+    return call.access().link(call.link()).key();
   }
 
   private String url(LinkKey key, Options options) {

@@ -2,9 +2,7 @@ package gotourl.api.link;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import gotourl.access.Credential;
-import gotourl.access.Scope;
-import gotourl.api.endpoint.AccessScope;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiRequest;
@@ -16,12 +14,13 @@ import gotourl.api.message.Problem;
 import gotourl.api.message.StoreFailures;
 import gotourl.json.InvalidValueException;
 import gotourl.link.Aliases;
+import gotourl.link.BrokenLinks;
 import gotourl.link.Cursor;
 import gotourl.link.IdempotentCreation;
 import gotourl.link.Link;
 import gotourl.link.LinkChangeService;
 import gotourl.link.LinkMetadata;
-import gotourl.link.LinkService;
+import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Deleted;
 import gotourl.link.LinkStore.Existing;
@@ -39,6 +38,7 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.Shortener;
+import gotourl.link.TagName;
 import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
@@ -50,7 +50,8 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Maps the results of domain operations to HTTP responses. */
 final class ResultMapper {
@@ -65,20 +66,27 @@ final class ResultMapper {
   record PageExtras(Optional<ClickDays> days, Optional<Total> total) {}
 
   private final ShortUrls urls;
-  private final LinkService links;
+  private final Supplier<LinkStates> states;
+  private final BrokenLinks brokenLinks;
   private final LinkClicks totals;
   private final OwnerDirectory owners;
 
-  ResultMapper(ShortUrls urls, LinkService links, LinkClicks totals, OwnerDirectory owners) {
+  ResultMapper(
+      ShortUrls urls,
+      Supplier<LinkStates> states,
+      BrokenLinks brokenLinks,
+      LinkClicks totals,
+      OwnerDirectory owners) {
     this.urls = urls;
-    this.links = links;
+    this.states = states;
+    this.brokenLinks = brokenLinks;
     this.totals = totals;
     this.owners = owners;
   }
 
   private List<LinkView> views(List<Link> shown, Optional<ClickDays> days) {
-    LinkValues values = new LinkValues(urls, links.states());
-    return LinkView.of(shown, values, links.brokenLinks(), owners, totals, days);
+    LinkValues values = new LinkValues(urls, states.get());
+    return LinkView.of(shown, values, brokenLinks, owners, totals, days);
   }
 
   ApiResponse of(Link link, Optional<ClickDays> days) {
@@ -89,19 +97,15 @@ final class ResultMapper {
     return shown(status, link, Optional.empty());
   }
 
-  /**
-   * Returns the response to a request to create a link.
-   *
-   * @param mayRead whether the client may see the link that already has the code
-   */
-  ApiResponse of(Shortener.Shortened shortened, boolean mayRead) {
+  /** Returns the response to a request to create a link. */
+  ApiResponse of(Shortener.Shortened shortened, CallerAccess access) {
     return switch (shortened) {
       case Saved(Link link) -> created(link);
       case Existing(Link link) -> shown(200, link).with("Location", location(link));
       case LinkChangeService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
       case Shortener.CodeRefused(LinkKey.Fault fault) ->
           refused(LinkField.SHORT_CODE, fault.message());
-      case Taken(Link holder) -> taken(holder, mayRead);
+      case Taken(Link holder) -> taken(holder, access);
       case Reserved(LinkKey key) -> reserved(key);
       case Aliases.Refused(String reason) -> faulty(LinkField.ALIASES, reason);
       case Aliases.Taken(LinkKey alias) -> aliasTaken(alias);
@@ -118,10 +122,10 @@ final class ResultMapper {
     };
   }
 
-  private static ApiResponse taken(Link holder, boolean mayRead) {
+  private static ApiResponse taken(Link holder, CallerAccess access) {
     return taken(
         holder.key(),
-        mayRead && holder.settings().trashed()
+        holder.settings().trashed() && access.mayRead() && access.links().canAccess(holder)
             ? "is used by a link in the trash. Restore that link or permanently delete it."
             : "is already used by another link.");
   }
@@ -188,14 +192,14 @@ final class ResultMapper {
     };
   }
 
-  ApiResponse of(LinkChangeService.Edited edited, Credential credential) {
-    boolean mayRead = credential.allows(Scope.READ);
+  ApiResponse of(LinkChangeService.Edited edited, CallerAccess access) {
+    boolean mayRead = access.mayRead();
     return switch (edited) {
       case Saved(Link link) -> mayRead ? shown(200, link) : ApiResponse.empty(204).uncached();
       case LinkChangeService.TargetRefused(String reason) -> refused(LinkField.LONG_URL, reason);
       case Shortener.CodeRefused(LinkKey.Fault fault) ->
           refused(LinkField.SHORT_CODE, fault.message());
-      case Taken(Link holder) -> taken(holder, seesOtherLinks(credential));
+      case Taken(Link holder) -> taken(holder, access);
       case Reserved(LinkKey key) -> reserved(key);
       case Aliases.Refused(String reason) -> faulty(LinkField.ALIASES, reason);
       case Aliases.Taken(LinkKey alias) -> aliasTaken(alias);
@@ -219,8 +223,7 @@ final class ResultMapper {
       case Unlisted unlisted -> StoreFailures.of(unlisted);
       case LinkChangeService.InTrash _ ->
           Problem.of(Problem.IN_BIN, "The link is in the trash. Restore it before you edit it.");
-      case LinkChangeService.WouldLoseAccess _ ->
-          faulty(LinkField.TAGS, AccessScope.mustHaveOneOf(credential));
+      case LinkChangeService.WouldLoseAccess _ -> missingTag(access).response();
       case LinkChangeService.NotOwner _ -> AccessDenied.notOwner(mayRead);
       case LinkChangeService.OwnerRefused refused ->
           OwnerText.error(LinkField.OWNER.label(), refused.owner(), refused.reason()).response();
@@ -235,8 +238,8 @@ final class ResultMapper {
     };
   }
 
-  ApiResponse binned(LinkChangeService.Edited edited, Credential credential) {
-    return edited instanceof Saved ? ApiResponse.empty(204).uncached() : of(edited, credential);
+  ApiResponse binned(LinkChangeService.Edited edited, CallerAccess access) {
+    return edited instanceof Saved ? ApiResponse.empty(204).uncached() : of(edited, access);
   }
 
   /**
@@ -279,13 +282,10 @@ final class ResultMapper {
   /**
    * Returns the response that lists the versions of a link. An empty list of versions means that
    * the link does not exist.
-   *
-   * @param reaches tests whether the client can access a link
    */
-  ApiResponse history(Listed listed, Predicate<Link> reaches) {
+  ApiResponse history(Listed listed) {
     return switch (listed) {
-      case Page page when page.links().isEmpty() || !reaches.test(page.links().getFirst()) ->
-          AccessDenied.noSuchLink();
+      case Page page when page.links().isEmpty() -> AccessDenied.noSuchLink();
       case Page page ->
           ApiResponse.json(
               200,
@@ -314,18 +314,21 @@ final class ResultMapper {
             extras.total()));
   }
 
-  static ApiResponse quotaUsedUp(Credential credential, Duration wait) {
+  static ApiResponse quotaUsedUp(CallerAccess access, Duration wait) {
     return Problem.later(
         Problem.QUOTA_USED_UP,
         "The API key has reached its limit of "
-            + credential.limits().creationsPerHour()
+            + access.creationsPerHour()
             + " new links per hour.",
         wait.plus(Duration.ofSeconds(1)).minusNanos(1).toSeconds());
   }
 
-  /** Returns whether the caller may learn about a link that has the code they asked for. */
-  static boolean seesOtherLinks(Credential credential) {
-    return credential.allows(Scope.READ) && !credential.ownership().seesOnlyOwnLinks();
+  /** Returns the error for a link that has none of the tags that the caller is limited to. */
+  static FieldError missingTag(CallerAccess access) {
+    return FieldError.value(
+        LinkField.TAGS.label(),
+        "must include one of the tags that the API key is limited to: "
+            + access.tags().stream().map(TagName::text).sorted().collect(Collectors.joining(", ")));
   }
 
   private ApiResponse shown(int status, Link link, Optional<ClickDays> days) {

@@ -4,9 +4,8 @@ import static gotourl.json.JsonObject.Order.AS_SENT;
 import static gotourl.json.JsonType.COUNT;
 import static gotourl.json.JsonType.TEXT;
 
-import gotourl.access.Credential;
 import gotourl.access.Scope;
-import gotourl.api.endpoint.AccessScope;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
@@ -16,6 +15,7 @@ import gotourl.api.message.ContentTypes;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
+import gotourl.api.message.StepCancellation;
 import gotourl.api.message.StoreFailures;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
@@ -23,7 +23,6 @@ import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
 import gotourl.link.AccessibleTags;
-import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
@@ -34,7 +33,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code tags}: lists tags with their link counts, and renames and deletes them. */
@@ -43,27 +41,25 @@ final class TagsResource {
   private final TagStore tags;
 
   private final Shares shares;
-  private final AccessScope access;
 
-  TagsResource(LinkService links, Shares shares) {
-    this.tags = links.tags();
-    this.access = new AccessScope(links);
+  TagsResource(TagStore tags, Shares shares) {
+    this.tags = tags;
     this.shares = shares;
   }
 
   ApiResponse list(RoutedCall call) throws ApiException {
-    if (!reachesAllDomains(call.credential())) {
+    if (call.access().isLimitedToDomains()) {
       throw AccessDenied.notFound();
     }
     FieldErrors faults = new FieldErrors();
     ListQuery query = ListQuery.read(call, faults);
     String after = decodeCursor(query.cursor, faults);
     faults.throwIfAny();
-    Set<TagName> own = AccessScope.tags(call.credential());
+
     TextFilter search = query.search;
     List<Tag> rest =
         visible(call).stream()
-            .filter(tag -> own.isEmpty() || own.contains(tag.name()))
+            .filter(tag -> call.access().seesTag(tag.name()))
             .filter(tag -> search == null || search.isIn(tag.name()))
             .filter(tag -> tag.name().folded().compareTo(after) > 0)
             .limit(query.limit + 1L)
@@ -74,11 +70,10 @@ final class TagsResource {
   }
 
   private List<Tag> visible(RoutedCall call) throws ApiException {
-    if (!call.credential().ownership().seesOnlyOwnLinks()) {
+    if (!call.access().seesOnlyOwnLinks()) {
       return tags.all();
     }
-    return switch (AccessibleTags.count(
-        access.of(call.credential()), AccessScope.endAllWith(call))) {
+    return switch (AccessibleTags.count(call.access().links(), StepCancellation.ofSearches(call))) {
       case AccessibleTags.Counted(List<Tag> counted) -> counted;
       case AccessibleTags.SearchFailed(var why) -> throw new ApiException(StoreFailures.of(why));
     };
@@ -111,14 +106,12 @@ final class TagsResource {
     Optional<TagName> wanted =
         ContentTypes.read(call, ContentTypes.MERGE_PATCH, Json.CHANGE).find(Json.NAME);
     if (wanted.isEmpty()) {
-      return find(name)
-          .map(tag -> shown(tag, call.credential()))
-          .orElseGet(TagsResource::noSuchTag);
+      return find(name).map(tag -> shown(tag, call.access())).orElseGet(TagsResource::noSuchTag);
     }
     return switch (tags.rename(name, wanted.get()).toCompletableFuture().join()) {
       case TagStore.Known(Tag tag) -> {
         StoreFailures.requireDone(shares.rename(name, tag.name()));
-        yield shown(tag, call.credential());
+        yield shown(tag, call.access());
       }
       case TagStore.NameTaken(Tag holder) ->
           Problem.of(
@@ -130,8 +123,8 @@ final class TagsResource {
     };
   }
 
-  private static ApiResponse shown(Tag tag, Credential credential) {
-    return credential.allows(Scope.READ)
+  private static ApiResponse shown(Tag tag, CallerAccess access) {
+    return access.mayRead()
         ? ApiResponse.json(200, Json.TAG, tag)
         : ApiResponse.empty(204).uncached();
   }
@@ -156,20 +149,18 @@ final class TagsResource {
 
   /** Requires write access to a tag. Without it, throws 403 if the tag is visible, or 404. */
   void requireWritable(RoutedCall call) throws ApiException {
-    Credential credential = call.credential();
-    AccessDenied.requireAllOwners(credential);
+    CallerAccess access = call.access();
+    access.requireAllOwners();
     TagName name = name(call);
-    Set<TagName> own = AccessScope.tags(credential);
-    boolean sees =
-        credential.allows(Scope.READ)
-            && reachesAllDomains(credential)
-            && (own.isEmpty() || own.contains(name))
-            && find(name).isPresent();
-    if (!credential.allows(Scope.WRITE) || !own.isEmpty() || !reachesAllDomains(credential)) {
-      // A client that is limited to certain tags must not rename or delete those tags, because
-      // other clients' links may use them too.
-      throw sees ? AccessDenied.forbidden() : new ApiException(noSuchTag());
+    // A client that is limited to certain tags must not rename or delete those tags, because other
+    // clients' links may use them too.
+    if (access.changesAllLinks()) {
+      return;
     }
+    if (!access.mayRead() || !access.seesTag(name) || find(name).isEmpty()) {
+      throw new ApiException(noSuchTag());
+    }
+    throw access.allows(Scope.WRITE) ? AccessDenied.limited() : AccessDenied.forbidden(Scope.WRITE);
   }
 
   private static TagName name(RoutedCall call) throws ApiException {
@@ -185,14 +176,6 @@ final class TagsResource {
 
   private static ApiResponse noSuchTag() {
     return Problem.of(Problem.NOT_FOUND, "There is no such tag.");
-  }
-
-  /**
-   * Returns whether the credential can access all domains. This matters because tags and their link
-   * counts are shared by all domains.
-   */
-  private static boolean reachesAllDomains(Credential credential) {
-    return credential.limits().domains().isEmpty();
   }
 
   static final class Json {

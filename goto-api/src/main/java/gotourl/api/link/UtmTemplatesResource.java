@@ -2,9 +2,7 @@ package gotourl.api.link;
 
 import static gotourl.json.JsonType.TEXT;
 
-import gotourl.api.endpoint.AccessScope;
 import gotourl.api.endpoint.RoutedCall;
-import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ContentTypes;
@@ -29,7 +27,7 @@ record UtmTemplatesResource(DocumentStore documents) {
   }
 
   ApiResponse save(RoutedCall call) throws ApiException {
-    requireUnrestricted(call);
+
     FieldErrors faults = new FieldErrors();
     String name = name(call);
     if (!UtmTemplate.isLine(name, UtmTemplate.MAX_NAME_LENGTH)) {
@@ -55,7 +53,7 @@ record UtmTemplatesResource(DocumentStore documents) {
   }
 
   ApiResponse delete(RoutedCall call) throws ApiException {
-    requireUnrestricted(call);
+
     String document = UtmTemplate.documentName(name(call));
     if (!documents.all().containsKey(document)) {
       throw new ApiException(Problem.NOT_FOUND, "There is no such UTM template.");
@@ -66,13 +64,6 @@ record UtmTemplatesResource(DocumentStore documents) {
 
   private static String name(RoutedCall call) {
     return call.variable(UtmTemplate.NAME).strip();
-  }
-
-  /** A key that is restricted to some links must not change what the users of other links see. */
-  private static void requireUnrestricted(RoutedCall call) throws ApiException {
-    if (!AccessScope.isUnlimited(call.credential())) {
-      throw AccessDenied.limited();
-    }
   }
 
   private static String mustBeLine(int maxLength) {

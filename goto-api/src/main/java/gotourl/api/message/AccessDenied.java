@@ -1,6 +1,6 @@
 package gotourl.api.message;
 
-import gotourl.access.Credential;
+import gotourl.access.Scope;
 import gotourl.api.message.ApiRequest.Parameter;
 import gotourl.api.message.FieldError.FieldErrors;
 import java.util.List;
@@ -20,9 +20,9 @@ public final class AccessDenied {
   private AccessDenied() {}
 
   /** Returns the error for a client that may see the resource but lacks the required scope. */
-  public static ApiException forbidden() {
+  public static ApiException forbidden(Scope scope) {
     return new ApiException(
-        Problem.FORBIDDEN, "The API key does not have the scope that this request requires.");
+        Problem.FORBIDDEN, "This requires an API key with the " + scope.label() + " scope.");
   }
 
   /** Returns the error for a client that has the scope but is limited to some domains or tags. */
@@ -36,15 +36,6 @@ public final class AccessDenied {
   public static ApiException notOwner() {
     return new ApiException(
         Problem.FORBIDDEN, "Only the link's owner, an editor or an admin can do this.");
-  }
-
-  /** Throws if the caller is a member, for a request that concerns the links of all owners. */
-  public static void requireAllOwners(Credential credential) throws ApiException {
-    if (credential.ownership().changesOnlyOwnLinks()) {
-      throw new ApiException(
-          Problem.FORBIDDEN,
-          "Only an editor or an admin can do this, because it concerns other people's links too.");
-    }
   }
 
   /** Returns the error for a resource that does not exist, or that the client may not see. */

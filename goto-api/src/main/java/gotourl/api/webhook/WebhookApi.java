@@ -10,7 +10,6 @@ import gotourl.api.message.Problem;
 import gotourl.api.openapi.Operation.Content;
 import gotourl.audit.AuditAction;
 import gotourl.json.JsonType;
-import gotourl.link.LinkService;
 import gotourl.webhook.Webhooks;
 import java.util.List;
 
@@ -18,16 +17,14 @@ import java.util.List;
 public final class WebhookApi {
 
   private final Webhooks webhooks;
-  private final LinkService links;
 
-  public WebhookApi(Webhooks webhooks, LinkService links) {
+  public WebhookApi(Webhooks webhooks) {
     this.webhooks = webhooks;
-    this.links = links;
   }
 
   /** Creates the resource on demand, so that a server without webhooks does not load it. */
   private WebhooksResource resource() {
-    return new WebhooksResource(webhooks.administration(), links);
+    return new WebhooksResource(webhooks.administration());
   }
 
   public static final class Routes extends RouteGroup<WebhookApi> {

@@ -1,13 +1,12 @@
 package gotourl.api.webhook;
 
+import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
-import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StoreFailures;
-import gotourl.link.LinkService;
 import gotourl.link.LinkStore;
 import gotourl.link.UnreachableException;
 import gotourl.webhook.Delivery;
@@ -24,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Serves {@code webhooks}. The routes check the admin scope. */
-record WebhooksResource(WebhookAdministration webhooks, LinkService links) {
+record WebhooksResource(WebhookAdministration webhooks) {
 
   /** How long a client is asked to wait after the event log has failed. */
   private static final int RETRY_SECONDS = 5;
@@ -46,16 +45,16 @@ record WebhooksResource(WebhookAdministration webhooks, LinkService links) {
     return ApiResponse.json(200, WebhookJson.WEBHOOK, fromStore(() -> webhooks.view(webhook)));
   }
 
-  ApiResponse create(ApiRequest call) throws ApiException {
-    WebhookInput input = WebhookInput.ofCreation(call, links);
+  ApiResponse create(RoutedCall call) throws ApiException {
+    WebhookInput input = WebhookInput.ofCreation(call, call.access().links());
     Outcome outcome =
         fromStore(() -> webhooks.create(input.applyTo(WebhookInput.DEFAULTS), input.secret()));
     String advice = "If the webhook is in the list of webhooks, rotate its secret.";
     return ApiResponse.json(201, WebhookJson.WITH_SECRET, viewSaved(outcome, advice));
   }
 
-  ApiResponse update(ApiRequest call, String id) throws ApiException {
-    WebhookInput input = WebhookInput.ofChange(call, links, find(id).settings());
+  ApiResponse update(RoutedCall call, String id) throws ApiException {
+    WebhookInput input = WebhookInput.ofChange(call, call.access().links(), find(id).settings());
     Outcome outcome =
         fromStore(() -> webhooks.update(id, input::applyTo, input.enablesExplicitly()));
     return ApiResponse.json(

@@ -38,10 +38,10 @@ final class ExistingLinks {
             instanceof UrlPolicy.Accepted(String target))) {
       return Optional.empty();
     }
-    Owner user = call.client().credential().ownership().user();
+    Owner user = call.client().access().user();
     List<Link> candidates = new ArrayList<>();
     if (slug.isPresent()) {
-      slug.get().find(call, domain.get()).ifPresent(candidates::add);
+      slug.get().find(call).ifPresent(candidates::add);
     } else {
       for (Owner owner : user.isNone() ? List.of(user) : List.of(user, Owner.NONE)) {
         var content =

@@ -57,7 +57,7 @@ final class ShlinkCall {
   }
 
   boolean allows(Scope scope) {
-    return client().credential().allows(scope);
+    return client().access().allows(scope);
   }
 
   /** Returns the services for the links that the caller can access. Needs the read scope. */
@@ -75,15 +75,13 @@ final class ShlinkCall {
 
   /** Finds a domain that the caller can access. */
   Optional<NamedDomain> findDomain(String name) throws ApiException {
-    return services()
-        .links()
-        .findDomain(name)
-        .filter(domain -> client().credential().limits().allowsDomain(domain.name()));
+    client().require(Scope.READ);
+    return client().access().findDomain(name);
   }
 
   /** Returns whether the caller can read every link. */
-  boolean seesAllLinks() throws ApiException {
-    return allows(Scope.READ) && services().links().restrictions().isEmpty();
+  boolean seesAllLinks() {
+    return allows(Scope.READ) && client().access().seesAllLinks();
   }
 
   /** Returns whether the server is part of a cluster, where reading many links is slow. */

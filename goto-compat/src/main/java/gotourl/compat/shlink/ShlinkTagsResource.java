@@ -2,8 +2,6 @@ package gotourl.compat.shlink;
 
 import static gotourl.compat.shlink.ShlinkJson.object;
 
-import gotourl.access.CredentialLimits;
-import gotourl.access.Scope;
 import gotourl.api.Api.Services;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
@@ -177,9 +175,7 @@ record ShlinkTagsResource(ListResponses lists) {
   private static NativeReply change(
       ShlinkCall call, String method, String tag, @Nullable Object body) throws ApiException {
     NativeReply reply = call.send(method, List.of("tags", tag), body);
-    CredentialLimits limits = call.client().credential().limits();
-    boolean isLimited =
-        !call.allows(Scope.WRITE) || !limits.tags().isEmpty() || !limits.domains().isEmpty();
+    boolean isLimited = !call.client().access().changesAllLinks();
     if (reply.is(Problem.FORBIDDEN) || (reply.is(Problem.NOT_FOUND) && isLimited)) {
       throw ShlinkProblem.FORBIDDEN_TAG_OPERATION.exception(
           "Only an API key that can change all links may rename or delete tags.");

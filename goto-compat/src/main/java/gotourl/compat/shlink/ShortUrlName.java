@@ -3,15 +3,13 @@ package gotourl.compat.shlink;
 import static gotourl.compat.shlink.ShlinkJson.object;
 
 import gotourl.access.Scope;
+import gotourl.api.endpoint.CallerAccess.LinkName;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest.Parameter;
 import gotourl.api.message.Problem;
 import gotourl.compat.NativeReply;
 import gotourl.link.Link;
 import gotourl.link.LinkState;
-import gotourl.link.code.DomainKey;
-import gotourl.link.code.LinkKey;
-import gotourl.link.domain.NamedDomain;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,24 +53,22 @@ record ShortUrlName(String code, Optional<String> domain) {
     return link;
   }
 
-  /** Requires the write scope, and reads the link if the caller may. */
-  Optional<NativeReply> readToChange(ShlinkCall call) throws ApiException {
+  /** Returns the link for a change, which needs no read scope. Throws 404 like {@link #read}. */
+  Link toChange(ShlinkCall call) throws ApiException {
     call.client().require(Scope.WRITE);
-    return call.allows(Scope.READ) ? Optional.of(read(call)) : Optional.empty();
+    return stored(call);
   }
 
-  /** Returns the stored link, for a caller who has {@linkplain #read read} it. */
+  /** Returns the stored link. Throws 404 like {@link #read}. */
   Link stored(ShlinkCall call) throws ApiException {
-    NamedDomain named =
-        call.findDomain(domain.orElse(DomainKey.DEFAULT_NAME)).orElseThrow(this::notFound);
-    return find(call, named).orElseThrow(this::notFound);
+    return find(call)
+        .filter(link -> !link.settings().trashed() && link.successor().isEmpty())
+        .orElseThrow(this::notFound);
   }
 
   /** Finds the accessible record with this code, in any state. */
-  Optional<Link> find(ShlinkCall call, NamedDomain in) throws ApiException {
-    return LinkKey.parse(in.domain(), code) instanceof LinkKey.Valid(LinkKey key)
-        ? call.services().links().findUncached(key).toCompletableFuture().join()
-        : Optional.empty();
+  Optional<Link> find(ShlinkCall call) {
+    return call.client().access().find(new LinkName(code, domain));
   }
 
   static boolean isInTrash(NativeReply link) {

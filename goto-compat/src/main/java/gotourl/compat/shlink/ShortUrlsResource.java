@@ -3,6 +3,7 @@ package gotourl.compat.shlink;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
 import gotourl.compat.NativeReply;
+import gotourl.link.TagName;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +27,9 @@ record ShortUrlsResource(ListResponses lists) {
 
   static ApiResponse edit(ShlinkCall call) throws ApiException {
     ShortUrlName name = ShortUrlName.of(call);
-    Object tags = name.readToChange(call).map(link -> link.json().get("tags")).orElse(null);
-    Object fields =
-        ShortUrlFields.read(call, call.body(), tags instanceof List<?> some ? some : List.of());
+    List<String> tags =
+        name.toChange(call).metadata().tags().names().stream().map(TagName::text).toList();
+    Object fields = ShortUrlFields.read(call, call.body(), tags);
     NativeReply edited = name.check(name.send(call, "PATCH", Map.of(), fields));
     return edited.status() == 204
         ? ShlinkJson.noContent()
@@ -37,7 +38,7 @@ record ShortUrlsResource(ListResponses lists) {
 
   static ApiResponse delete(ShlinkCall call) throws ApiException {
     ShortUrlName name = ShortUrlName.of(call);
-    var _ = name.readToChange(call);
+    var _ = name.toChange(call);
     var _ = name.check(name.send(call, "DELETE", Map.of(), null));
     return ShlinkJson.noContent();
   }

@@ -6,7 +6,6 @@ import gotourl.api.Api.Services;
 import gotourl.click.Click;
 import gotourl.click.Orphan;
 import gotourl.link.ShortUrls;
-import gotourl.link.ranking.LinkClicks;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,18 +37,17 @@ final class VisitJson {
   }
 
   private static Map<Long, String> shortUrls(List<Click> clicks, Services services) {
-    LinkClicks totals = services.clicks();
+
     Map<Long, String> urls = new HashMap<>();
     clicks.stream()
         .map(Click::link)
         .filter(number -> !Orphan.isOrphan(number))
         .distinct()
-        .map(number -> totals.links().find(number).toCompletableFuture())
+        .map(number -> services.links().find(number).toCompletableFuture())
         .gather(Gatherers.windowFixed(MAX_READS))
         .forEach(reads ->
             reads.stream()
                 .flatMap(read -> read.join().stream())
-                .filter(link -> services.links().canAccess(totals.currentLink(link)))
                 .forEach(link -> urls.put(link.number(), services.urls().shortUrl(link.key()))));
     return urls;
   }

@@ -180,7 +180,7 @@ record VisitsResource(ListResponses lists) {
 
   static ApiResponse deleteOfLink(ShlinkCall call) throws ApiException {
     ShortUrlName name = ShortUrlName.of(call);
-    var _ = name.readToChange(call);
+    var _ = name.toChange(call);
     NativeReply reply =
         name.check(delete(call, name.parameters(new Parameter("code", name.code()))));
     return deleted(call, JsonTree.count(reply.json(), "deleted"));

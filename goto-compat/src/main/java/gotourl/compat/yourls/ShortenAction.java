@@ -7,11 +7,11 @@ import gotourl.api.message.ApiResponse;
 import gotourl.api.message.Problem;
 import gotourl.compat.NativeClient;
 import gotourl.compat.NativeReply;
-import gotourl.json.JsonTree;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkService;
+import gotourl.link.TagName;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlPolicy;
@@ -41,21 +41,14 @@ record ShortenAction(YourlsRequest request, NativeClient client, NamedDomain dom
     boolean reuses = !canRead() || !title().isEmpty();
     NativeReply reply = create(reuses);
     // The reuse index is busy for a while after a start, and a second link is better than none.
-    if (reuses && (reply.is(Problem.BUSY) || isHiddenLink(reply))) {
+    if (reuses && reply.is(Problem.BUSY)) {
       reply = create(false);
     }
     return success(YourlsLink.of(reply.orThrow()), reply.status() == 201);
   }
 
   private boolean canRead() {
-    return client.credential().allows(Scope.READ);
-  }
-
-  /** Returns whether a key that cannot read links was offered a link that it did not create. */
-  private boolean isHiddenLink(NativeReply reply) {
-    return reply.status() == 200
-        && !canRead()
-        && JsonTree.count(reply.json(), "author") != client.credential().number();
+    return client.access().mayRead();
   }
 
   /** Returns empty for an invalid request too, so that the creation reports what is wrong. */
@@ -79,7 +72,7 @@ record ShortenAction(YourlsRequest request, NativeClient client, NamedDomain dom
 
   /** Returns the owners whose links the client may be given. Anyone else could change the link. */
   private List<Owner> owners() {
-    return Stream.of(client.credential().ownership().user(), Owner.NONE).distinct().toList();
+    return Stream.of(client.access().user(), Owner.NONE).distinct().toList();
   }
 
   /**
@@ -99,7 +92,7 @@ record ShortenAction(YourlsRequest request, NativeClient client, NamedDomain dom
       link.put("shortCode", request.get("keyword"));
     }
     // A key that is limited to tags can only create links that have one of them.
-    link.put("tags", client.credential().limits().tags().stream().sorted().limit(1).toList());
+    link.put("tags", client.access().tags().stream().map(TagName::text).sorted().limit(1).toList());
     List<Parameter> parameters = List.of(new Parameter("reuse", Boolean.toString(reuses)));
     return client.call("POST", List.of("links"), parameters, Map.of(), link);
   }

@@ -24,12 +24,11 @@ public final class YourlsApi implements CompatibleApi {
   private static final String DATABASE_VERSION = "507";
 
   private final ApiKeyAuthentication authentication;
-  private final Api api;
+
   private final StatsActions stats = new StatsActions(System::nanoTime);
 
   public YourlsApi(Api api) {
     this.authentication = new ApiKeyAuthentication(api);
-    this.api = api;
   }
 
   @Override
@@ -87,11 +86,11 @@ public final class YourlsApi implements CompatibleApi {
    * Returns the domain that a request is about, since YOURLS has no parameter for it. That is the
    * domain that was called if the key can access it, and otherwise the key's first domain.
    */
-  private NamedDomain domain(ApiRequest http, NativeClient client) {
-    DomainList domains = api.linksOf(client.credential()).domains().current();
+  private static NamedDomain domain(ApiRequest http, NativeClient client) {
+    DomainList domains = client.access().links().domains().current();
     NamedDomain called = domains.forHost(http.header("Host"));
     return Stream.concat(Stream.of(called), domains.all().stream())
-        .filter(domain -> client.credential().limits().allowsDomain(domain.name()))
+        .filter(client.access()::seesDomain)
         .findFirst()
         .orElse(called);
   }

@@ -3,7 +3,9 @@ package gotourl.http.handler;
 import gotourl.access.Credential;
 import gotourl.access.RemoteUser;
 import gotourl.access.UserSessions;
+import gotourl.api.Api;
 import gotourl.api.access.CreationAuthorization;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.audit.AuditLog.SignInMethod;
 import gotourl.audit.AuditParty;
 import gotourl.http.message.Form;
@@ -15,6 +17,7 @@ import gotourl.link.url.BaseUrl;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import java.net.InetAddress;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -28,15 +31,16 @@ final class AddAuthorization {
 
   private final AddMode mode;
   private final Domains domains;
+  private final @Nullable Api api;
   private final @Nullable CreationAuthorization authorization;
   private final @Nullable SessionCookies cookies;
 
-  /** Creates an instance. {@code authorization} is {@code null} if the API is turned off. */
-  AddAuthorization(
-      AddMode mode, @Nullable CreationAuthorization authorization, BaseUrl base, Domains domains) {
+  /** Creates an instance. {@code api} is {@code null} if the API is turned off. */
+  AddAuthorization(AddMode mode, @Nullable Api api, BaseUrl base, Domains domains) {
     this.mode = mode;
     this.domains = domains;
-    this.authorization = authorization;
+    this.api = api;
+    this.authorization = api == null ? null : api.creationAuthorization();
     this.cookies =
         authorization == null ? null : new SessionCookies(authorization.sessions(), base);
   }
@@ -154,7 +158,12 @@ final class AddAuthorization {
         ? Optional.empty()
         : authorization
             .identify(header, session, proxyUser)
-            .filter(who -> who.ownership().user().isUser() && CreationAuthorization.mayCreate(who));
+            .filter(who -> access(who).user().isUser() && CreationAuthorization.mayCreate(who));
+  }
+
+  CallerAccess access(Credential credential) {
+    return Objects.requireNonNull(api, "there are no credentials without the API")
+        .accessOf(credential);
   }
 
   void refund(CreationAuthorization.Granted granted) {

@@ -12,8 +12,6 @@ import gotourl.http.message.StandardResponses;
 import gotourl.http.message.StandardResponses.Notice;
 import gotourl.http.message.Status;
 import gotourl.link.LinkContent;
-import gotourl.link.LinkMetadata;
-import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.Shortener;
 import gotourl.link.Shortener.Shortened;
@@ -51,7 +49,10 @@ final class AddPage {
 
   private final AddAuthorization authorization;
   private final BaseUrl base;
+
+  /** Creates the links of anonymous visitors, who have no limits. */
   private final Shortener shortener;
+
   private final Page form;
   private final Page ready;
   private final Histogram nanos;
@@ -200,18 +201,16 @@ final class AddPage {
           refuse(
               request,
               authorization.signIn(request, who),
-              StandardResponses.quotaUsedUp(who.limits().creationsPerHour(), pause),
+              StandardResponses.quotaUsedUp(authorization.access(who).creationsPerHour(), pause),
               entry);
     };
   }
 
   private CompletionStage<Shortened> shorten(Entry entry, Optional<Credential> creator) {
-    int author = creator.map(Credential::number).orElse(LinkContent.NO_AUTHOR);
-    LinkMetadata metadata =
-        creator
-            .map(who -> LinkMetadata.EMPTY.withOwner(who.ownership().user()))
-            .orElse(LinkMetadata.EMPTY);
-    LinkContent content = new LinkContent(entry.url, LinkSettings.NONE, metadata, author);
+    if (creator.isPresent()) {
+      return authorization.access(creator.get()).create(entry.url, entry.code);
+    }
+    LinkContent content = LinkContent.to(entry.url);
     return entry.code.isEmpty()
         ? shortener.shorten(content, CodeFormat.DEFAULT)
         : shortener.shorten(content, entry.code);

@@ -63,11 +63,7 @@ public record RequestHandlers(Router router, HealthProbes probes, Histogram addN
     Histogram addNanos = Histogram.ofNanos();
     AddPage add =
         new AddPage(
-            new AddAuthorization(
-                options.add(),
-                api == null ? null : api.creationAuthorization(),
-                options.base(),
-                store.domains()),
+            new AddAuthorization(options.add(), api, options.base(), store.domains()),
             options.base(),
             shortener,
             site,

@@ -1,9 +1,9 @@
 package gotourl.http.handler;
 
-import gotourl.access.Credential;
 import gotourl.access.RemoteUser;
 import gotourl.access.Scope;
 import gotourl.api.Api;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;
@@ -68,8 +68,9 @@ final class SignedInUsers {
           try {
             return api.creationAuthorization()
                 .identify(authorization, session, proxyUser)
-                .filter(credential -> credential.limits().allowsDomain(domain.name()))
-                .map(credential -> personal.apply(user(api, credential, domain)))
+                .map(api::accessOf)
+                .filter(access -> access.seesDomain(domain))
+                .map(access -> personal.apply(user(access, domain)))
                 .orElse(anonymous);
           } catch (UnreachableException | CompletionException e) {
             return UnreachableException.in(e).map(_ -> anonymous).orElseThrow(() -> e);
@@ -78,11 +79,11 @@ final class SignedInUsers {
         anonymous);
   }
 
-  private static User user(Api api, Credential credential, NamedDomain domain) {
+  private static User user(CallerAccess access, NamedDomain domain) {
     return new User(
-        credential.allows(Scope.CREATE),
-        credential.allows(Scope.READ)
-            ? Optional.of(new LinkSuggestions(api.linksOf(credential), domain.domain()))
+        access.allows(Scope.CREATE),
+        access.mayRead()
+            ? Optional.of(new LinkSuggestions(access.links(), domain.domain()))
             : Optional.empty());
   }
 }

@@ -1,0 +1,348 @@
+package gotourl.api.endpoint;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import gotourl.access.Credential;
+import gotourl.access.CredentialLimits;
+import gotourl.access.Scope;
+import gotourl.api.message.AccessDenied;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.Problem;
+import gotourl.link.AddOptions;
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkFilter;
+import gotourl.link.LinkFilter.OfDomain;
+import gotourl.link.LinkFilter.OwnedBy;
+import gotourl.link.LinkFilter.Tagged;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkService;
+import gotourl.link.LinkSettings;
+import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Existing;
+import gotourl.link.Shortener;
+import gotourl.link.Shortener.Shortened;
+import gotourl.link.TagName;
+import gotourl.link.code.CodeFormat;
+import gotourl.link.code.DomainKey;
+import gotourl.link.code.LinkKey;
+import gotourl.link.domain.NamedDomain;
+import gotourl.owner.Owner;
+import gotourl.owner.OwnerRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one caller may see and do, within its scopes and its limits on owners, tags and domains.
+ * Handlers reach links only through this object, and hidden links and domains appear not to exist.
+ * Thread-safe. Only the methods that look up a link block.
+ */
+public final class CallerAccess {
+
+  /** Holds the unrestricted services, so {@code LayersTest} keeps it away from handlers. */
+  public record Factory(LinkService links, Shortener shortener) {
+
+    public CallerAccess of(Credential credential) {
+      return new CallerAccess(credential, links, shortener);
+    }
+
+    /** Returns the access of a share's anonymous visitor, who reads like a key for its tag. */
+    public CallerAccess ofShare(Optional<TagName> tag) {
+      Set<String> tags = tag.map(name -> Set.of(name.text())).orElse(Set.of());
+      var limits = new CredentialLimits(Set.of(), tags, CredentialLimits.NO_QUOTA);
+      return of(new Credential(LinkContent.NO_AUTHOR, "share", Set.of(Scope.READ), limits));
+    }
+  }
+
+  /**
+   * The short code and domain that identify a link in a request.
+   *
+   * @param domain empty for the default domain
+   */
+  public record LinkName(String code, Optional<String> domain) {}
+
+  private static final LinkFilter NO_LINKS = LinkFilter.of(new OfDomain(Set.of()));
+
+  private final Credential credential;
+  private final Shortener shortener;
+  private final Set<TagName> tags;
+
+  /** The links within the caller's limits, whatever its scopes are. */
+  private final LinkService withinLimits;
+
+  private final LinkService links;
+
+  private CallerAccess(Credential credential, LinkService all, Shortener shortener) {
+    this.credential = credential;
+    this.shortener = shortener;
+    this.tags =
+        credential.limits().tags().stream()
+            .map(TagName::ofStored)
+            .collect(Collectors.toUnmodifiableSet());
+    List<LinkFilter.Condition> limits = new ArrayList<>();
+    if (!tags.isEmpty()) {
+      limits.add(new Tagged(tags, false));
+    }
+    if (seesOnlyOwnLinks()) {
+      limits.add(new OwnedBy(owners()));
+    }
+    if (isLimitedToDomains()) {
+      limits.add(new OfDomain(domains(all).map(NamedDomain::number).collect(Collectors.toSet())));
+    }
+    LinkService visible = limits.isEmpty() ? all : all.restrictedTo(new LinkFilter(limits));
+    this.withinLimits =
+        changesOnlyOwnLinks()
+            ? visible.withOwnerRules(all.ownerRules().limitedTo(owners()))
+            : visible;
+    if (allows(Scope.WRITE)) {
+      this.links = withinLimits;
+    } else if (mayRead()) {
+      this.links = visible.withOwnerRules(all.ownerRules().limitedTo(Set.of()));
+    } else {
+      this.links = all.restrictedTo(NO_LINKS);
+    }
+  }
+
+  /**
+   * Returns the caller's links. A caller who may write but not read finds them too, so check {@link
+   * #mayRead} before showing one.
+   */
+  public LinkService links() {
+    return links;
+  }
+
+  /** Returns the number that is recorded as the author of the caller's changes. */
+  public int author() {
+    return credential.number();
+  }
+
+  public boolean allows(Scope scope) {
+    return credential.allows(scope);
+  }
+
+  public boolean mayRead() {
+    return allows(Scope.READ);
+  }
+
+  /** Returns the user who owns the caller's new links, or {@link Owner#NONE}. */
+  public Owner user() {
+    return credential.ownership().user();
+  }
+
+  /** Returns the caller's user and their groups. */
+  public Set<Owner> owners() {
+    return credential.ownership().owners();
+  }
+
+  public int creationsPerHour() {
+    return credential.limits().creationsPerHour();
+  }
+
+  /** Returns the tags that the caller is limited to, or an empty set if it has no such limit. */
+  public Set<TagName> tags() {
+    return tags;
+  }
+
+  public boolean isLimitedToDomains() {
+    return !credential.limits().domains().isEmpty();
+  }
+
+  public boolean isLimitedToTagsOrDomains() {
+    return !tags.isEmpty() || isLimitedToDomains();
+  }
+
+  public boolean seesOnlyOwnLinks() {
+    return credential.ownership().seesOnlyOwnLinks();
+  }
+
+  public boolean changesOnlyOwnLinks() {
+    return credential.ownership().changesOnlyOwnLinks();
+  }
+
+  /** Returns whether no limit hides a link. Only then are the clicks of deleted links visible. */
+  public boolean seesAllLinks() {
+    return !isLimitedToTagsOrDomains() && !seesOnlyOwnLinks();
+  }
+
+  public boolean changesAllLinks() {
+    return allows(Scope.WRITE) && !isLimitedToTagsOrDomains() && !changesOnlyOwnLinks();
+  }
+
+  /** Returns whether the caller may see this tag. Tags are shared by all domains. */
+  public boolean seesTag(TagName tag) {
+    return !isLimitedToDomains() && (tags.isEmpty() || tags.contains(tag));
+  }
+
+  /** Requires a scope. Without it, throws 403 if the caller has read access, or else 404. */
+  public void require(Scope scope) throws ApiException {
+    if (!allows(scope)) {
+      throw mayRead() ? AccessDenied.forbidden(scope) : AccessDenied.notFound();
+    }
+  }
+
+  /** Throws 403 if the caller is a member, for a request that concerns the links of all owners. */
+  public void requireAllOwners() throws ApiException {
+    if (changesOnlyOwnLinks()) {
+      throw new ApiException(
+          Problem.FORBIDDEN,
+          "Only an editor or an admin can do this, because it concerns other people's links too.");
+    }
+  }
+
+  /** Throws 403 if the caller is limited to tags or domains. */
+  public void requireAllTagsAndDomains() throws ApiException {
+    if (isLimitedToTagsOrDomains()) {
+      throw AccessDenied.limited();
+    }
+  }
+
+  /**
+   * Requires permission to change a link. Without it, throws 403 if the link is visible, or else
+   * 404. {@link LinkService} checks the owner again when it saves.
+   */
+  public void requireWrite(LinkName name) throws ApiException {
+    LinkKey key = key(name);
+    if (!allows(Scope.WRITE)) {
+      throw find(key).isPresent() ? AccessDenied.forbidden(Scope.WRITE) : noSuchLink();
+    }
+    if (changesOnlyOwnLinks() && find(key).filter(link -> !links.mayChange(link)).isPresent()) {
+      throw new ApiException(AccessDenied.notOwner(mayRead()));
+    }
+  }
+
+  public List<NamedDomain> domains() {
+    return domains(links).toList();
+  }
+
+  private Stream<NamedDomain> domains(LinkService source) {
+    return source.domains().current().all().stream().filter(this::seesDomain);
+  }
+
+  public boolean seesDomain(NamedDomain domain) {
+    return credential.limits().allowsDomain(domain.name());
+  }
+
+  /** Finds a domain by any name that a user may give for it. */
+  public Optional<NamedDomain> findDomain(String name) {
+    return links.findDomain(name).filter(this::seesDomain);
+  }
+
+  /** Returns a link's domain and code. Throws 404 for an invalid code or a hidden domain. */
+  public LinkKey key(LinkName name) throws ApiException {
+    return parse(name).orElseThrow(CallerAccess::noSuchLink);
+  }
+
+  private Optional<LinkKey> parse(LinkName name) {
+    return findDomain(name.domain().orElse(DomainKey.DEFAULT_NAME))
+        .map(domain ->
+            LinkKey.parse(domain.domain(), name.code()) instanceof LinkKey.Valid(LinkKey key)
+                ? key
+                : null);
+  }
+
+  /** Returns a link, an alias or a previous code in any state, or throws 404. */
+  public Link link(LinkName name) throws ApiException {
+    return find(name).orElseThrow(CallerAccess::noSuchLink);
+  }
+
+  public Optional<Link> find(LinkName name) {
+    return parse(name).flatMap(this::find);
+  }
+
+  private Optional<Link> find(LinkKey key) {
+    return links.findUncached(key).toCompletableFuture().join();
+  }
+
+  /** Returns whether a link that the caller has created is no longer within its limits. */
+  public boolean hasLost(Link created) {
+    return !seesAllLinks()
+        && withinLimits.findUncached(created.key()).toCompletableFuture().join().isEmpty();
+  }
+
+  private static ApiException noSuchLink() {
+    return new ApiException(AccessDenied.noSuchLink());
+  }
+
+  public LinkStore.Reuse reuse() {
+    return shortener.reuse();
+  }
+
+  /** Returns why no valid code can have this format, or empty if the format is usable. */
+  public Optional<LinkKey.Fault> formatFault(CodeFormat format) {
+    return shortener.formatFault(format);
+  }
+
+  /** Returns why the caller cannot create a link for this owner, or empty if it can. */
+  public Optional<OwnerRules.Refusal> checkNewOwner(Owner owner) {
+    return withinLimits.ownerRules().checkNewLink(owner);
+  }
+
+  /** Creates a link without settings in the default domain. An empty code is generated. */
+  public CompletionStage<Shortened> create(String target, String code) {
+    var content =
+        new LinkContent(target, LinkSettings.NONE, LinkMetadata.EMPTY.withOwner(user()), author());
+    checkNewLink(links.domain(), content);
+    return code.isEmpty()
+        ? shortener.shorten(content, CodeFormat.DEFAULT)
+        : shortener.shorten(content, code);
+  }
+
+  /**
+   * Creates a link from a validated request. A caller without the read scope reuses only the links
+   * that it has saved itself.
+   *
+   * @param code null to generate a code of this format
+   */
+  public CompletionStage<Shortened> create(
+      DomainKey domain,
+      LinkContent content,
+      @Nullable String code,
+      CodeFormat format,
+      AddOptions options) {
+    checkNewLink(domain, content);
+    Function<AddOptions, CompletionStage<Shortened>> add =
+        each ->
+            code == null
+                ? shortener.shortenAccepted(domain, content, format, each)
+                : shortener.shortenAccepted(domain, content, code, each);
+    if (mayRead() || !options.reuses()) {
+      return add.apply(options);
+    }
+    return add.apply(options)
+        .thenCompose(outcome -> {
+          if (!(outcome instanceof Existing(Link found)) || found.author() == author()) {
+            return completedFuture(outcome);
+          }
+          return withinLimits
+              .findReusable(domain.number(), content)
+              .thenCompose(candidates ->
+                  candidates.stream()
+                      .filter(link ->
+                          code == null
+                              && link.author() == author()
+                              && shortener.isReusable(link, content, options))
+                      .findFirst()
+                      .<CompletionStage<Shortened>>map(own -> completedFuture(new Existing(own)))
+                      .orElseGet(() -> add.apply(new AddOptions(options.idempotencyKey(), false))));
+        });
+  }
+
+  /** Throws for a link that the handler should have refused with an error for the client. */
+  private void checkNewLink(DomainKey domain, LinkContent content) {
+    LinkMetadata metadata = content.metadata();
+    if (!allows(Scope.CREATE)
+        || (isLimitedToDomains()
+            && domains(links).noneMatch(each -> each.number() == domain.number()))
+        || (!tags.isEmpty() && !metadata.tags().hasAnyOf(tags))
+        || !withinLimits.ownerRules().mayChange(metadata.owner())) {
+      throw new IllegalArgumentException("the new link exceeds the limits of caller " + author());
+    }
+  }
+}
