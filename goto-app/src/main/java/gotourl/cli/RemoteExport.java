@@ -51,7 +51,7 @@ record RemoteExport(ServerAccess access, ExportOptions options, ResultPrinter re
 
   /**
    * Prints what the export format could not represent. The list comes from the job's report, which
-   * the API key may lack permission to read.
+   * older servers show only to admins.
    */
   private void printOmissions(ApiClient api, String job) {
     try {

@@ -496,6 +496,8 @@ class OpenApiTest {
       client.send("DELETE", jobs + "/1?x=1", "");
       client.send("DELETE", jobs + "/1", "", "Expect: x");
     }
+    ApiClient reader = clients[1];
+    reader.delete(reader.get("/-/api/v1/export").header("Location"));
   }
 
   private static void draw(String link, ApiClient... clients) throws IOException {

@@ -43,6 +43,21 @@ record OwnerText(OwnerDirectory directory, CallerAccess caller) {
     return directory.withEmail(text).orElseThrow(() -> unknownUser(text));
   }
 
+  /** Parses an owner who may have been deleted, and whose email address is then no longer known. */
+  Owner parseFormer(String text) throws InvalidValueException {
+    if (Owner.parse(text).isEmpty()
+        && UserProfile.isEmail(text)
+        && directory.withEmail(text).isEmpty()) {
+      throw InvalidValueException.value(
+          "must be an existing user, but "
+              + text
+              + " is unknown; name a deleted user by the user:ID that is shown as the owner of their links",
+          "unknown-owner",
+          text);
+    }
+    return parse(text);
+  }
+
   /** Parses the owners that a list is filtered by. */
   Set<Owner> parseFilter(String text) throws InvalidValueException {
     if (text.equals(MINE)) {

@@ -128,7 +128,8 @@ record OwnersResource(
 
     static final JsonObject<Parties> HANDOVER =
         new JsonObject<Parties>()
-            .input(FROM.required(), (parties, text) -> parties.from = parties.owners.parse(text))
+            .input(
+                FROM.required(), (parties, text) -> parties.from = parties.owners.parseFormer(text))
             .input(TO.required(), (parties, text) -> parties.to = parties.owners.parse(text))
             .named("Handover");
 

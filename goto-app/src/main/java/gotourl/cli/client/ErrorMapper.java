@@ -102,11 +102,21 @@ public final class ErrorMapper {
     if (reply.status() == 401) {
       return unauthenticated(reply, root, message(problem));
     }
-    Optional<String> scope = request.flatMap(asked -> missingScope(reply, problem, asked));
-    if (scope.isPresent()) {
-      return new CommandException(
-          "permission denied: this requires an API key with " + scope.get());
+    if (reply.status() == 403) {
+      return new CommandException("permission denied: " + clause(message(problem)));
     }
+    String path =
+        request
+            .map(asked -> asked.uri().getRawPath().replaceFirst("^.*?/-/api/v1/", ""))
+            .orElse("");
+    if (request.isPresent() && isHidden(problem)) {
+      return new CommandException(
+          "permission denied: this requires an API key with the "
+              + scope(request.get().method(), path));
+    }
+    // The fields of a handover are the command's arguments.
+    UnaryOperator<String> names =
+        path.equals("owners/handover") ? name -> name.toUpperCase(Locale.ROOT) : ErrorMapper::flag;
     if (isTemporary(reply)) {
       return CommandException.temporary(message(problem) + retryHint(reply));
     }
@@ -114,11 +124,11 @@ public final class ErrorMapper {
     if (errors.size() > 1) {
       return new CommandException(
           errors.size() + " errors:",
-          errors.stream().map(error -> "  " + fieldError(error, ErrorMapper::flag)).toList());
+          errors.stream().map(error -> "  " + fieldError(error, names)).toList());
     }
     return new CommandException(
         errors.size() == 1 && isDetail(errors.getFirst(), problem)
-            ? fieldError(errors.getFirst(), ErrorMapper::flag)
+            ? fieldError(errors.getFirst(), names)
             : message(problem));
   }
 
@@ -142,40 +152,31 @@ public final class ErrorMapper {
         : new CommandException(message);
   }
 
-  /**
-   * Returns the scope that the request needs, if the API key lacks that scope. The server returns
-   * 404 for resources that a key is not allowed to see, so a 404 for a path that always exists
-   * indicates a missing scope.
-   */
-  private static Optional<String> missingScope(
-      HttpReply reply, Map<String, @Nullable Object> problem, HttpRequest request) {
-    String path = request.uri().getRawPath().replaceFirst("^.*?/-/api/v1/", "");
-    // A statistics query can refer to a link, so its 404 may mean that the link does not exist.
-    boolean isAlwaysThere = !path.contains("/") && !path.equals(ApiClient.STATS);
-    boolean isHidden =
-        reply.status() == 404
-            && NOT_FOUND.equals(problem.get("type"))
-            && (isAlwaysThere || message(problem).contains("nothing for this secret"));
-    return isHidden || reply.status() == 403
-        ? Optional.of(scope(request.method(), path, reply.status()))
-        : Optional.empty();
+  /** Turns a sentence of the server into the end of a message. */
+  private static String clause(String sentence) {
+    return sentence.isEmpty()
+        ? sentence
+        : Character.toLowerCase(sentence.charAt(0))
+            + sentence.substring(1).replaceFirst("\\.$", "");
   }
 
-  private static String scope(String method, String path, int status) {
+  /** Returns whether the server has hidden a path from a key that lacks the scope to use it. */
+  private static boolean isHidden(Map<String, @Nullable Object> problem) {
+    return NOT_FOUND.equals(problem.get("type"))
+        && message(problem).contains("nothing for this secret");
+  }
+
+  /** Returns what a hidden path requires, because the server gives no reason for hiding it. */
+  private static String scope(String method, String path) {
     boolean reads = method.equals("GET");
     return switch (path.split("/", 2)[0]) {
-      case "links" ->
-          "the " + (reads ? "read" : path.equals("links") ? "create" : "write") + " scope";
-      case "changes" -> "the write scope";
-      case "tags" ->
-          "the " + (reads ? "read" : "write") + " scope and no tag or domain restrictions";
-      case "export" ->
-          status == 404
-              ? "the read scope"
-              : "no tag or domain restrictions, and the admin scope for -sensitive";
-      case ApiClient.STATS -> status == 404 ? "the read scope" : "no tag restrictions";
-      case "domains" -> "the " + (reads ? "read" : "admin") + " scope";
-      default -> "the admin scope";
+      case "links" -> (reads ? "read" : path.equals("links") ? "create" : "write") + " scope";
+      case "changes", "clicks", "owners", "utm-templates", "export", ApiClient.STATS ->
+          (reads ? "read" : "write") + " scope";
+      case "tags" -> "read scope and no domain restrictions";
+      case "shares" -> "read and write scopes";
+      case "domains" -> (reads ? "read" : "admin") + " scope";
+      default -> "admin scope";
     };
   }
 

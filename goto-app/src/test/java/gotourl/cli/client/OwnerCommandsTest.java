@@ -119,6 +119,10 @@ class OwnerCommandsTest {
     String owner = field("a", "owner");
     assertThat(owner).startsWith("deleted user (user:");
 
+    assertThat(server.run("users", "handover", BOB, ADA).err().getFirst())
+        .startsWith("goto: FROM must be an existing user, but " + BOB)
+        .contains("deleted user", "user:ID");
+
     String id = owner.replaceAll(".*\\(|\\)", "");
     assertThat(server.runAs(ada, "users", "handover", id, "me").line())
         .startsWith("handed over 1 link from " + id + " to me");
@@ -142,8 +146,21 @@ class OwnerCommandsTest {
 
     Output refused = server.runAs(ada, "users", "handover", "group:sales", "me");
     assertThat(refused.code()).isEqualTo(ExitCode.FAILED);
-    assertThat(refused.err().getFirst()).contains("permission denied");
+    assertThat(refused.err().getFirst()).contains("permission denied: only an editor or an admin");
     assertThat(field("a", "owner")).isEqualTo("group:sales");
+  }
+
+  @Test
+  void aRefusalHasTheServersReason() throws Exception {
+    String ada = keyOf(invite(ADA, "Ada", "member"));
+    server.run("add", URL, "-code=a", "-tags=sales").line();
+
+    String notOwner =
+        "goto: permission denied: only the link's owner, an editor or an admin can do this";
+    assertThat(server.runAs(ada, "rm", "a").err()).containsExactly(notOwner);
+    assertThat(server.runAs(ada, "shares", "add", "a").err()).containsExactly(notOwner);
+    assertThat(server.runAs(ada, "shares", "add", "none").err())
+        .containsExactly("goto: There is no such link.");
   }
 
   /** Returns the value that {@code goto get} prints for a field, or an empty string. */
