@@ -27,6 +27,7 @@ import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
+import gotourl.api.message.Privilege;
 import gotourl.api.message.Problem;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.StoreFailures;
@@ -337,6 +338,7 @@ public final class Api {
   private Caller authenticate(ApiRequest call) throws ApiException {
     try {
       Caller caller = resources.access().authenticate(call);
+      call.admit(Privilege.of(caller.credential()));
       call.watchAccess(caller::hasAccess);
       return caller;
     } catch (UnreachableException | CompletionException e) {

@@ -9,6 +9,7 @@ import gotourl.api.access.RegisteredApiKeys;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.PasswordAttempts;
+import gotourl.api.message.Privilege;
 import gotourl.api.message.Problem;
 import java.time.Duration;
 import java.util.Optional;
@@ -68,7 +69,9 @@ public final class ApiKeyAuthentication {
   }
 
   private NativeClient client(
-      ApiRequest request, Credential credential, Supplier<Optional<Credential>> current) {
+      ApiRequest request, Credential credential, Supplier<Optional<Credential>> current)
+      throws ApiException {
+    request.admit(Privilege.of(credential));
     request.watchAccess(Api.accessCheck(credential, current));
     return new NativeClient(api, request, credential, current);
   }

@@ -11,6 +11,7 @@ import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiRequest.Parameter;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.PasswordAttempts;
+import gotourl.api.message.Privilege;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StepCancellation;
 import gotourl.json.JsonTree;
@@ -127,6 +128,11 @@ public final class NativeClient {
     @Override
     public PasswordAttempts passwordAttempts() {
       return outer.passwordAttempts();
+    }
+
+    @Override
+    public Privilege privilege() {
+      return outer.privilege();
     }
 
     @Override

@@ -105,6 +105,9 @@ class LiveClicksTest {
     }
     try (FrameClient late = FrameClient.connect(server.address())) {
       assertThat(status(late)).isEqualTo(503);
+      int ofAdmin = late.request("GET", LIVE, "authorization", "Bearer " + secrets.of(Scope.ADMIN));
+      assertThat(late.head(ofAdmin).status()).isEqualTo(200);
+      late.send(FrameClient.RST_STREAM, 0, ofAdmin, FrameClient.number(8));
       clients.getLast().send(FrameClient.RST_STREAM, 0, first, FrameClient.number(8));
       int status = status(late);
       while (status == 503) {

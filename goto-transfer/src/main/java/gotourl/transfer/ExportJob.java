@@ -1,5 +1,6 @@
 package gotourl.transfer;
 
+import gotourl.owner.Owner;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.Jobs.BusyException;
 import gotourl.transfer.Jobs.Job;
@@ -8,6 +9,7 @@ import gotourl.transfer.export.ExportTask;
 import gotourl.transfer.model.TransferException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Set;
 
 /** An export job. It is registered before the first byte is written. */
 public final class ExportJob {
@@ -25,7 +27,12 @@ public final class ExportJob {
   }
 
   static ExportJob begin(
-      Jobs jobs, JobStore store, ExportTask exporting, ExportOptions options, int author)
+      Jobs jobs,
+      JobStore store,
+      ExportTask exporting,
+      ExportOptions options,
+      int author,
+      boolean isAdmin)
       throws BusyException, IOException {
     Job job =
         jobs.begin(
@@ -36,6 +43,16 @@ public final class ExportJob {
               @Override
               public long done() {
                 return exporting.links();
+              }
+
+              @Override
+              public boolean isByAdmin() {
+                return isAdmin;
+              }
+
+              @Override
+              public Set<Owner> owners() {
+                return exporting.owners();
               }
 
               @Override

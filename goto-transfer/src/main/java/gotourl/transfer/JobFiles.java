@@ -93,11 +93,12 @@ public final class JobFiles implements JobStore {
     NavigableMap<Long, JobSummary> before = ended();
     Job job = withId.apply(++lastId);
     long spared = job.summary().undoes().orElse(0);
-    while (before.size() >= MAX_KEPT) {
-      long oldest = before.firstKey();
-      long next = oldest == spared ? before.higherKey(oldest) : oldest;
-      before.remove(next);
-      delete(next);
+    List<JobSummary> rivals = JobStore.rivals(job.summary(), before.values());
+    long surplus = Math.max(0, rivals.size() + 1 - MAX_KEPT);
+    for (long id :
+        rivals.stream().map(JobSummary::id).filter(id -> id != spared).limit(surplus).toList()) {
+      before.remove(id);
+      delete(id);
     }
     write(job.summary());
     return job;

@@ -1,5 +1,6 @@
 package gotourl.transfer;
 
+import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.Jobs.BusyException;
 import gotourl.transfer.Jobs.Job;
 import java.io.IOException;
@@ -7,9 +8,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 
 /**
  * Stores jobs with their reports and undo logs. Implementations are thread-safe. In a cluster,
@@ -17,8 +22,25 @@ import java.util.function.LongFunction;
  */
 public interface JobStore {
 
-  /** The number of jobs to retain, enough for a few weeks. The oldest jobs are deleted first. */
+  /** The number of exports to retain, and that of all other jobs. It is enough for a few weeks. */
   int MAX_KEPT = 50;
+
+  /**
+   * Returns the jobs that share their limit with a new one, in the order in which they are deleted.
+   * Any reader can export, so the exports of the author who has the most come first.
+   */
+  static List<JobSummary> rivals(JobSummary begun, Collection<JobSummary> oldestFirst) {
+    if (begun.kind() != Kind.EXPORT) {
+      return oldestFirst.stream().filter(job -> job.kind() != Kind.EXPORT).toList();
+    }
+    List<JobSummary> exports =
+        oldestFirst.stream().filter(job -> job.kind() == Kind.EXPORT).toList();
+    Map<Integer, Long> counts =
+        exports.stream().collect(Collectors.groupingBy(JobSummary::author, Collectors.counting()));
+    return exports.stream()
+        .sorted(Comparator.comparingLong(job -> -counts.getOrDefault(job.author(), 0L)))
+        .toList();
+  }
 
   /** Returns the stored jobs. Those that are running on this server may be missing. */
   List<JobSummary> all() throws IOException;
@@ -26,8 +48,8 @@ public interface JobStore {
   Optional<JobSummary> find(long id) throws IOException;
 
   /**
-   * Adds a job with an ID above all others, and deletes the oldest jobs if there are too many. A
-   * job that is being undone is not deleted.
+   * Adds a job with an ID above all others, and deletes its {@link #rivals} if there are too many.
+   * A job that is being undone is not deleted.
    *
    * @param withId creates the job, and may be called several times
    */

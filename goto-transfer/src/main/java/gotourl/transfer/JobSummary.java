@@ -1,8 +1,10 @@
 package gotourl.transfer;
 
+import gotourl.owner.Owner;
 import gotourl.transfer.model.Report;
 import java.time.Instant;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param message why the job failed, or a note about its result; may be empty
  * @param code identifies a common reason for a failure, such as {@code ambiguous-date}; may be
  *     empty
+ * @param owners the owners whose links an export is limited to; empty if it has no such limit
  */
 public record JobSummary(
     long id,
@@ -32,7 +35,8 @@ public record JobSummary(
     long done,
     String message,
     String code,
-    boolean isDryRun) {
+    boolean isDryRun,
+    Set<Owner> owners) {
 
   /** The message of a successful dry run. */
   static final String NOTHING_CHANGED = "nothing was changed";
@@ -59,7 +63,8 @@ public record JobSummary(
 
   private JobSummary unfinished(State shown, String why) {
     return new JobSummary(
-        id, kind, shown, what, author, begun, null, report, undone, done, why, "", isDryRun);
+        id, kind, shown, what, author, begun, null, report, undone, done, why, "", isDryRun,
+        owners);
   }
 
   /**

@@ -3,6 +3,7 @@ package gotourl.transfer;
 import gotourl.json.JsonReader;
 import gotourl.json.JsonWriter;
 import gotourl.json.Timestamp;
+import gotourl.owner.Owner;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
 import gotourl.transfer.JobSummary.UndoReport;
@@ -15,9 +16,11 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -64,6 +67,7 @@ public final class JobSummaryCodec {
     String message = "";
     String code = "";
     boolean isDryRun = false;
+    Set<Owner> owners = new HashSet<>();
     while (in.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = in.currentName();
       in.nextToken();
@@ -79,6 +83,11 @@ public final class JobSummaryCodec {
         case "message" -> message = values.text(name);
         case "code" -> code = values.text(name);
         case "dryRun" -> isDryRun = in.currentToken() == JsonToken.VALUE_TRUE;
+        case "owners" -> {
+          while (in.nextToken() == JsonToken.VALUE_STRING) {
+            owners.add(new Owner(in.getString()));
+          }
+        }
         case BINNED, RESTORED, UNCHANGED, LEFT, CLICKS_NEW, CLICKS_SAME, CLICKS_REFUSED ->
             others.put(name, values.number(name, Long.MAX_VALUE));
         default ->
@@ -108,7 +117,8 @@ public final class JobSummaryCodec {
         done,
         message,
         code,
-        isDryRun || message.equals(JobSummary.NOTHING_CHANGED));
+        isDryRun || message.equals(JobSummary.NOTHING_CHANGED),
+        Set.copyOf(owners));
   }
 
   /**
@@ -165,6 +175,11 @@ public final class JobSummaryCodec {
     }
     if (summary.isDryRun() && summary.state() != State.DONE) {
       json.writeBooleanProperty("dryRun", true);
+    }
+    if (!summary.owners().isEmpty()) {
+      json.writeArrayPropertyStart("owners");
+      summary.owners().forEach(owner -> json.writeString(owner.text()));
+      json.writeEndArray();
     }
     json.writeEndObject();
   }

@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.concurrent.BackgroundLoop;
+import gotourl.owner.Owner;
 import gotourl.transfer.JobSummary.Kind;
 import gotourl.transfer.JobSummary.State;
 import gotourl.transfer.JobSummary.UndoReport;
@@ -33,7 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Jobs {
 
-  /** The limit on concurrent jobs. On a two-core machine, more would only slow each other down. */
+  /**
+   * The limit on concurrent jobs. On a two-core machine, more would only slow each other down. An
+   * admin can start one more while only other callers have jobs.
+   */
   static final int MAX_RUNNING = 2;
 
   /** Reports the progress of a running job, and cancels it. */
@@ -53,6 +57,15 @@ public final class Jobs {
 
     default boolean isDryRun() {
       return false;
+    }
+
+    default boolean isByAdmin() {
+      return true;
+    }
+
+    /** Returns the owners whose links the job is limited to, or an empty set for all links. */
+    default Set<Owner> owners() {
+      return Set.of();
     }
 
     void cancel();
@@ -144,7 +157,8 @@ public final class Jobs {
           work.done(),
           message,
           code.word(),
-          work.isDryRun());
+          work.isDryRun(),
+          work.owners());
     }
 
     public Instant begun() {
@@ -196,7 +210,9 @@ public final class Jobs {
   /** Registers a new job, and deletes the oldest jobs if there are too many. */
   public synchronized Job begin(Kind kind, String what, int author, Work work)
       throws BusyException, IOException {
-    if (running.size() >= MAX_RUNNING) {
+    boolean isFirstByAdmin =
+        work.isByAdmin() && running.values().stream().noneMatch(job -> job.work.isByAdmin());
+    if (running.size() >= MAX_RUNNING && !isFirstByAdmin) {
       throw new BusyException(
           "too many imports, exports and backups are running (the limit is " + MAX_RUNNING + ")");
     }
@@ -323,8 +339,9 @@ public final class Jobs {
   }
 
   /** Registers an export, which the caller then runs. */
-  public ExportJob beginExport(ExportTask exporting, ExportOptions options, int author)
+  public ExportJob beginExport(
+      ExportTask exporting, ExportOptions options, int author, boolean isAdmin)
       throws BusyException, IOException {
-    return ExportJob.begin(this, store, exporting, options, author);
+    return ExportJob.begin(this, store, exporting, options, author, isAdmin);
   }
 }

@@ -123,7 +123,7 @@ public abstract class JobStoreContract {
     long first = imports.run(jobs, OnConflict.KEEP, "a").id();
     long second = imports.run(jobs, OnConflict.KEEP, "b").id();
     for (int i = 2; i < JobStore.MAX_KEPT; i++) {
-      jobs.begin(Kind.EXPORT, "csv", 7, () -> {}).succeed("");
+      jobs.begin(Kind.BACKUP, "copy", 7, () -> {}).succeed("");
     }
 
     assertThat(imports.undo(jobs, first).undone().binned()).isEqualTo(1);
@@ -132,5 +132,20 @@ public abstract class JobStoreContract {
     assertThat(jobs.find(second)).isEmpty();
     assertThat(TestImports.report(jobs, second)).isEmpty();
     assertThatThrownBy(() -> store.undoLog(second)).isInstanceOf(NoSuchFileException.class);
+  }
+
+  @Test
+  void exportsDisplaceOnlyExportsAndFirstThoseOfTheMostFrequentAuthor() throws Exception {
+    Jobs jobs = jobs(start());
+    long imported = imports.run(jobs, OnConflict.KEEP, "a").id();
+    long ofAdmin = jobs.begin(Kind.EXPORT, "csv", 1, () -> {}).succeed("").id();
+    for (int i = 0; i < JobStore.MAX_KEPT; i++) {
+      jobs.begin(Kind.EXPORT, "csv", 7, () -> {}).succeed("");
+    }
+
+    assertThat(jobs.find(imported)).isPresent();
+    assertThat(jobs.find(ofAdmin)).isPresent();
+    assertThat(jobs.find(ofAdmin + 1)).isEmpty();
+    assertThat(imports.undo(jobs, imported).undone().binned()).isEqualTo(1);
   }
 }

@@ -8,6 +8,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
+import gotourl.owner.Owner;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
 import gotourl.transfer.ImportOptions.OnConflict;
@@ -15,6 +16,7 @@ import gotourl.transfer.JobSummary.State;
 import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
+import gotourl.transfer.export.ExportTask;
 import gotourl.transfer.model.Report;
 import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.model.RowReport;
@@ -283,6 +285,31 @@ class JobsTest {
   }
 
   @Test
+  void theExportsOfOtherCallersLeaveRoomForAnAdmin() throws Exception {
+    Jobs jobs = jobs();
+    ExportOptions options = new ExportOptions(ExportFormat.GOTO, false);
+    jobs.beginExport(transfer.exporting(LinkFilter.ALL), options, 3, false);
+    jobs.beginExport(transfer.exporting(LinkFilter.ALL), options, 3, false);
+    assertThatThrownBy(
+            () -> jobs.beginExport(transfer.exporting(LinkFilter.ALL), options, 4, false))
+        .isInstanceOf(Jobs.BusyException.class);
+
+    jobs.begin(JobSummary.Kind.BACKUP, "a", 1, () -> {});
+    assertThatThrownBy(() -> run(jobs, rows(GOOD))).isInstanceOf(Jobs.BusyException.class);
+  }
+
+  @Test
+  void anExportRemembersItsOwnersAfterARestart() throws Exception {
+    Set<Owner> owners = Set.of(Owner.ofGroup("sales"), Owner.ofGroup("legal"));
+    ExportTask own = transfer.exporting(LinkFilter.of(new LinkFilter.OwnedBy(owners)));
+    jobs()
+        .beginExport(own, new ExportOptions(ExportFormat.GOTO, false), 3, false)
+        .run(new ByteArrayOutputStream());
+
+    assertThat(jobs().find(1).orElseThrow().owners()).isEqualTo(owners);
+  }
+
+  @Test
   void theOldestJobsAreDeletedAtTheLimit() throws Exception {
     Jobs jobs = jobs();
     run(jobs, rows(GOOD));
@@ -374,7 +401,10 @@ class JobsTest {
     Jobs jobs = jobs();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     jobs.beginExport(
-            transfer.exporting(LinkFilter.ALL), new ExportOptions(ExportFormat.GOTO, false), 3)
+            transfer.exporting(LinkFilter.ALL),
+            new ExportOptions(ExportFormat.GOTO, false),
+            3,
+            true)
         .run(out);
     JobSummary done = jobs.find(2).orElseThrow();
     assertThat(done.state()).isEqualTo(State.DONE);

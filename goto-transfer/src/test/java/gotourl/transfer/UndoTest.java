@@ -370,7 +370,10 @@ class UndoTest {
   void anImpossibleUndoReportsWhy() throws Exception {
     Jobs jobs = jobs();
     jobs.beginExport(
-            transfer.exporting(LinkFilter.ALL), new ExportOptions(ExportFormat.GOTO, false), 0)
+            transfer.exporting(LinkFilter.ALL),
+            new ExportOptions(ExportFormat.GOTO, false),
+            0,
+            true)
         .run(new ByteArrayOutputStream());
     assertNotUndoable(1, "it changed no links");
 

@@ -78,7 +78,7 @@ final class ClicksResource {
     StatisticsOptions options = query.statisticsOptions();
     ClickFilter filter = query.filter();
     faults.throwIfAny();
-    try (Reservation memory = queries.reservation()) {
+    try (Reservation memory = queries.reservation(call)) {
       ClickFilter chosen = filter.on(scope(call).links(call, choice, memory));
       return statistics(call, scope(call), chosen, options, null);
     }
@@ -95,7 +95,7 @@ final class ClicksResource {
       StatisticsResponse.Subject subject)
       throws ApiException {
     ClickScope scope = new ClickScope(reader, totals);
-    try (Reservation memory = queries.reservation()) {
+    try (Reservation memory = queries.reservation(call)) {
       Links chosen =
           choice.tag().isPresent()
               ? scope.tagged(call, choice.tag().get(), isShareable, memory)
@@ -127,7 +127,7 @@ final class ClicksResource {
     if (file.isEmpty()) {
       return page(call);
     }
-    try (Reservation memory = queries.reservation()) {
+    try (Reservation memory = queries.reservation(call)) {
       var _ = filter(call, memory);
     }
     return file.get().head();
@@ -141,7 +141,7 @@ final class ClicksResource {
     var cursor = query.cursor();
     int limit = query.limit();
     faults.throwIfAny();
-    try (Reservation memory = queries.reservation()) {
+    try (Reservation memory = queries.reservation(call)) {
       ClickFilter chosen = filter.on(scope(call).links(call, choice, memory));
       byte[] json =
           queries.query(
@@ -169,7 +169,7 @@ final class ClicksResource {
 
   void writeFile(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
     ClickFile file = ClickFile.accepted(call.header("Accept")).orElseThrow();
-    try (Reservation memory = queries.reservation()) {
+    try (Reservation memory = queries.reservation(call)) {
       ClickFilter filter = filter(call, memory);
       LinkLabels labels = scope(call).labels(urls);
       if (file == ClickFile.PARQUET) {
@@ -220,7 +220,7 @@ final class ClicksResource {
       access.requireAllTagsAndDomains();
     }
     long deleted;
-    try (Reservation memory = queries.reservation()) {
+    try (Reservation memory = queries.reservation(call)) {
       List<ClickFilter> filters =
           visitor.isPresent()
               ? List.of(
@@ -253,7 +253,7 @@ final class ClicksResource {
   }
 
   ApiResponse liveHead(RoutedCall call) throws ApiException {
-    try (Reservation memory = queries.reservation()) {
+    try (Reservation memory = queries.reservation(call)) {
       var _ = live(call, memory);
     }
     return LiveClicks.head();
@@ -261,7 +261,7 @@ final class ClicksResource {
 
   /** Sends events until the client disconnects or the stream ends. */
   void follow(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
-    try (Reservation memory = queries.reservation()) {
+    try (Reservation memory = queries.reservation(call)) {
       LiveClicks live = live(call, memory);
       try (OutputStream out = stream.begin(LiveClicks.head())) {
         live.run(stream, out);

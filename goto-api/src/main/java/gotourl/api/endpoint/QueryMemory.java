@@ -1,5 +1,6 @@
 package gotourl.api.endpoint;
 
+import gotourl.api.message.Privilege;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -47,23 +48,31 @@ public final class QueryMemory {
     return queryBytes;
   }
 
-  Reservation reservation() {
-    return new Reservation();
+  Reservation reservation(Privilege privilege) {
+    return new Reservation(privilege.reserve(maxSelectionBytes / 16));
   }
 
   /** Memory that one request holds until it closes the reservation. Not thread-safe. */
   public final class Reservation implements AutoCloseable {
 
+    /** The memory that this request must leave to more privileged callers. */
+    private final int reserve;
+
     private int bytes;
     private boolean isTooLarge;
 
-    private Reservation() {}
+    private Reservation(int reserve) {
+      this.reserve = reserve;
+    }
 
     /** Tries to reserve more bytes. Returns false if not enough memory is free. */
     public boolean tryAdd(int more) {
-      boolean isFree = selectionBytes.tryAcquire(more);
+      boolean isFree =
+          more == 0
+              || (selectionBytes.availablePermits() - more >= reserve
+                  && selectionBytes.tryAcquire(more));
       bytes += isFree ? more : 0;
-      isTooLarge = !isFree && (long) bytes + more > maxSelectionBytes;
+      isTooLarge = !isFree && (long) bytes + more > maxSelectionBytes - reserve;
       return isFree;
     }
 

@@ -2,6 +2,7 @@ package gotourl.api.endpoint;
 
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
+import gotourl.api.message.Privilege;
 import gotourl.api.message.Problem;
 import gotourl.click.QueryBudget;
 import gotourl.click.QueryBudget.QueryTooLargeException;
@@ -33,6 +34,9 @@ public final class QueryPool {
    */
   private static final int MAX_WAITING = 64;
 
+  /** The places in the queue that are reserved for each {@link Privilege} above the lowest. */
+  private static final int RESERVED_WAITING = 4;
+
   private static final int RETRY_SECONDS = 1;
   private static final int IDLE_SECONDS = 30;
   private static final int GIVEN_UP_CHECK_MILLIS = 200;
@@ -43,6 +47,8 @@ public final class QueryPool {
 
   /** Limits concurrent downloads, so that slow clients always leave one thread free for queries. */
   private final Semaphore downloads = new Semaphore(memory.queries() - 1, true);
+
+  private final AtomicInteger adminDownloads = new AtomicInteger();
 
   private final ThreadPoolExecutor threads =
       new ThreadPoolExecutor(
@@ -77,8 +83,8 @@ public final class QueryPool {
         });
   }
 
-  public QueryMemory.Reservation reservation() {
-    return memory.reservation();
+  public QueryMemory.Reservation reservation(ApiRequest call) {
+    return memory.reservation(call.privilege());
   }
 
   /** Runs a task that needs little memory, and waits for its result. */
@@ -108,13 +114,28 @@ public final class QueryPool {
     }
   }
 
-  /** Runs a query that may take long. It counts as a download, so it leaves a thread for others. */
+  /**
+   * Runs a query that may take long. It counts as a download, so it leaves a thread for others. An
+   * admin's only download takes even that thread, rather than wait for someone else's slow client.
+   */
   public <T> T longQuery(ApiRequest call, Query<T> query) throws ApiException {
-    awaitDownloadPermit(call);
+    boolean isAdmin = call.privilege() == Privilege.ADMIN;
+    boolean hasPermit = false;
     try {
+      if (isAdmin && adminDownloads.incrementAndGet() == 1) {
+        hasPermit = downloads.tryAcquire();
+      } else {
+        awaitDownloadPermit(call);
+        hasPermit = true;
+      }
       return query(call, query);
     } finally {
-      downloads.release();
+      if (hasPermit) {
+        downloads.release();
+      }
+      if (isAdmin) {
+        adminDownloads.decrementAndGet();
+      }
     }
   }
 
@@ -138,6 +159,9 @@ public final class QueryPool {
    * skipped and a running task is canceled.
    */
   private <T> T await(ApiRequest call, Callable<T> work, Runnable cancel) throws ApiException {
+    if (threads.getQueue().remainingCapacity() < call.privilege().reserve(RESERVED_WAITING)) {
+      throw busy();
+    }
     FutureTask<T> task = new FutureTask<>(work);
     call.whenGivenUp(() -> {
       cancel.run();

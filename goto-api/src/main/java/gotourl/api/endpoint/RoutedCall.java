@@ -7,6 +7,7 @@ import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.PasswordAttempts;
+import gotourl.api.message.Privilege;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
 import gotourl.json.JsonType;
@@ -165,6 +166,11 @@ public final class RoutedCall implements ApiRequest {
   @Override
   public PasswordAttempts passwordAttempts() {
     return request.passwordAttempts();
+  }
+
+  @Override
+  public Privilege privilege() {
+    return request.privilege();
   }
 
   @Override

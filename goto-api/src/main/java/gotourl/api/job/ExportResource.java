@@ -65,7 +65,9 @@ final class ExportResource {
     faults.throwIfAny();
     ExportJob job;
     try {
-      job = jobs.beginExport(exporting, options, call.access().author());
+      job =
+          jobs.beginExport(
+              exporting, options, call.access().author(), call.access().allows(Scope.ADMIN));
     } catch (Jobs.BusyException e) {
       throw JobsResource.busy(e);
     }

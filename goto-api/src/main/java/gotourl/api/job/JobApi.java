@@ -40,6 +40,9 @@ public final class JobApi {
 
   public static final class Routes extends RouteGroup<JobApi> {
 
+    private static final String OWN_EXPORTS =
+        "Callers without the admin scope can read only their own exports.";
+
     public Routes() {
       transfer();
       jobs();
@@ -81,7 +84,8 @@ public final class JobApi {
           .returns(200, "JobList")
           .handler((api, _) -> api.jobs.list());
       route("GET", "/jobs/{id}", "showJob", "Get the progress or result of a job")
-          .needs(ADMIN)
+          .describe(OWN_EXPORTS)
+          .needs(READ)
           .pathGuard((api, call) -> api.jobs.requireJob(call))
           .returns(200, "Job")
           .handler((api, call) -> api.jobs.show(call));
@@ -89,9 +93,11 @@ public final class JobApi {
           .describe("The changes that the job has already made are kept.")
           .needs(ADMIN)
           .returns(202, "Job")
+          .problems(Problem.FORBIDDEN)
           .handler((api, call) -> api.jobs.cancel(call));
-      route("GET", "/jobs/{id}/report", "jobReport", "Get the report of an import or undo")
-          .needs(ADMIN)
+      route("GET", "/jobs/{id}/report", "jobReport", "Get the report of a job")
+          .describe(OWN_EXPORTS)
+          .needs(READ)
           .returns(200, List.of(Content.rows("JobRow")))
           .streams(Streaming.FILE, (api, call, stream) -> api.jobs.report(call, stream))
           .handler((api, call) -> api.jobs.reportHead(call));

@@ -1,5 +1,7 @@
 package gotourl.api.job;
 
+import gotourl.access.Scope;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
@@ -54,8 +56,8 @@ final class JobsResource {
   }
 
   /**
-   * Checks that the job exists, and throws 404 if it does not. This error takes precedence over 405
-   * (Method Not Allowed). OPTIONS requests are not checked.
+   * Throws 404 unless the caller can read the job. This error takes precedence over 405 (Method Not
+   * Allowed). OPTIONS requests are not checked.
    */
   void requireJob(RoutedCall call) throws ApiException {
     if (!call.method().equals("OPTIONS")) {
@@ -111,6 +113,15 @@ final class JobsResource {
     }
   }
 
+  /** A report names links, so the caller must still see all that its export covered. */
+  private static boolean isOwnExport(JobSummary job, CallerAccess access) {
+    return job.kind() == JobSummary.Kind.EXPORT
+        && job.author() == access.author()
+        && access.mayRead()
+        && (access.seesAllLinks()
+            || (!job.owners().isEmpty() && access.owners().containsAll(job.owners())));
+  }
+
   private JobSummary find(RoutedCall call) throws ApiException {
     String id = call.variable("id");
     try {
@@ -119,6 +130,10 @@ final class JobsResource {
               && id.length() <= MAX_ID_CHARS
               && id.chars().allMatch(c -> c >= '0' && c <= '9');
       Optional<JobSummary> job = isId ? jobs.find(Long.parseLong(id)) : Optional.empty();
+      if (!call.access().allows(Scope.ADMIN)) {
+        return job.filter(each -> isOwnExport(each, call.access()))
+            .orElseThrow(AccessDenied::notFound);
+      }
       return job.orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such job."));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

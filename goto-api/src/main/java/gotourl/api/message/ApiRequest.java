@@ -82,5 +82,13 @@ public interface ApiRequest {
    */
   default void watchAccess(BooleanSupplier hasAccess) {}
 
+  /** Records the rank of the authenticated caller. Throws 503 if the server has no room for it. */
+  default void admit(Privilege privilege) throws ApiException {}
+
+  /** Returns the rank that was passed to {@link #admit}, or else the lowest one. */
+  default Privilege privilege() {
+    return Privilege.READER;
+  }
+
   record Parameter(String name, String value) {}
 }

@@ -3,6 +3,7 @@ package gotourl.api.endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.api.endpoint.QueryMemory.Reservation;
+import gotourl.api.message.Privilege;
 import org.junit.jupiter.api.Test;
 
 class QueryMemoryTest {
@@ -29,8 +30,8 @@ class QueryMemoryTest {
   @Test
   void selectionsShare16MibUntilTheyAreClosed() {
     QueryMemory memory = new QueryMemory(128 * MIB, 2);
-    try (Reservation second = memory.reservation()) {
-      try (Reservation first = memory.reservation()) {
+    try (Reservation second = memory.reservation(Privilege.ADMIN)) {
+      try (Reservation first = memory.reservation(Privilege.ADMIN)) {
         assertThat(first.tryAdd(13 * MIB)).isTrue();
         assertThat(second.tryAdd(3 * MIB)).isTrue();
         assertThat(second.tryAdd(1)).isFalse();
@@ -40,5 +41,16 @@ class QueryMemoryTest {
       assertThat(second.tryAdd(1)).isFalse();
       assertThat(second.isTooLarge()).isTrue();
     }
+  }
+
+  @Test
+  void aReaderLeavesMemoryForWritersAndAdmins() {
+    QueryMemory memory = new QueryMemory(128 * MIB, 2);
+    Reservation reader = memory.reservation(Privilege.READER);
+    assertThat(reader.tryAdd(14 * MIB)).isTrue();
+    assertThat(reader.tryAdd(1)).isFalse();
+    assertThat(reader.isTooLarge()).isTrue();
+    assertThat(memory.reservation(Privilege.WRITER).tryAdd(2 * MIB)).isFalse();
+    assertThat(memory.reservation(Privilege.ADMIN).tryAdd(2 * MIB)).isTrue();
   }
 }

@@ -108,7 +108,7 @@ record VisitsResource(ListResponses lists) {
         paging,
         VisitListing.batchBytes(paging),
         () -> {
-          Reservation memory = call.services().queries().reservation();
+          Reservation memory = call.services().queries().reservation(call.request());
           try {
             ClickFilter filter =
                 ClickFilter.of(selection.select(memory))
@@ -162,7 +162,7 @@ record VisitsResource(ListResponses lists) {
   static ApiResponse overview(ShlinkCall call) throws ApiException {
     ClickStore clicks = call.services().clicks().clicks();
     Count ofLinks;
-    try (Reservation memory = call.services().queries().reservation()) {
+    try (Reservation memory = call.services().queries().reservation(call.request())) {
       ofLinks =
           clicks.count(call.seesAllLinks() ? Links.All.ALL : select(call, LinkFilter.ALL, memory));
     }

@@ -113,6 +113,9 @@ final class StatsActions {
       throw new ApiException(Api.busy());
     }
     try {
+      if (streams.availablePermits() < http.privilege().reserve(1)) {
+        throw new ApiException(Api.busy());
+      }
       // Most errors occur in the first batch, while they can still have a status of their own.
       List<YourlsLink> first = listing.next(limit(request));
       try (OutputStream body =

@@ -1,14 +1,18 @@
 package gotourl.http.handler;
 
 import gotourl.access.RemoteUser;
+import gotourl.api.Api;
+import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.PasswordAttempts;
+import gotourl.api.message.Privilege;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +23,8 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
 
   private final Request request;
   private final ApiEndpoint endpoint;
+  private final Predicate<Privilege> hasRoom;
+  private volatile Privilege privilege = Privilege.READER;
   private final AccessWatch watch = new AccessWatch();
   private volatile @Nullable BooleanSupplier hasAccess;
 
@@ -26,7 +32,14 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
   private boolean isCanceled;
   private @Nullable Runnable cancel;
 
+  /** Creates a call that is only examined or refused. */
   ApiCall(Request request, ApiEndpoint endpoint) {
+    this(request, endpoint, _ -> false);
+  }
+
+  /** Creates a call. {@code hasRoom} tells whether a caller may keep the slot that it occupies. */
+  ApiCall(Request request, ApiEndpoint endpoint, Predicate<Privilege> hasRoom) {
+    this.hasRoom = hasRoom;
     this.request = request;
     this.endpoint = endpoint;
   }
@@ -94,6 +107,19 @@ sealed class ApiCall implements ApiRequest permits StreamedApiCall {
   @Override
   public byte[] body() {
     return request.body();
+  }
+
+  @Override
+  public void admit(Privilege rank) throws ApiException {
+    if (!hasRoom.test(rank)) {
+      throw new ApiException(Api.busy());
+    }
+    privilege = rank;
+  }
+
+  @Override
+  public Privilege privilege() {
+    return privilege;
   }
 
   @Override

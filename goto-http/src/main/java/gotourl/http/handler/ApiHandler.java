@@ -4,6 +4,7 @@ import gotourl.access.Credential;
 import gotourl.api.Api;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.JsonBody;
+import gotourl.api.message.Privilege;
 import gotourl.audit.AuditAction;
 import gotourl.audit.AuditParty;
 import gotourl.http.message.HandlerResult;
@@ -72,18 +73,26 @@ public final class ApiHandler {
 
   /**
    * The maximum number of concurrent streamed calls. The store's write queue can hold the pending
-   * changes of all of them.
+   * changes of all of them. One is reserved for each {@link Privilege} above the lowest.
    */
   public static final int MAX_STREAMED = 8;
 
   /** The maximum number of live click streams. Each has a connection and a 16 KiB buffer. */
   public static final int MAX_LIVE = 512;
 
+  /** The calls and live streams that each {@link Privilege} has in addition to the one below. */
+  private static final int EXTRA_SLOTS = 16;
+
+  /** The part of {@link #MAX_REQUESTS_BYTES} that is reserved for each higher privilege. */
+  private static final int RESERVED_BYTES = 128 << 10;
+
   private static final Logger LOG = System.getLogger(ApiHandler.class.getName());
 
   private final Semaphore streamPermits = new Semaphore(MAX_STREAMED);
-  private final Semaphore livePermits = new Semaphore(MAX_LIVE);
-  private final Semaphore permits = new Semaphore(MAX_CALLS);
+  private final Semaphore livePermits =
+      new Semaphore(MAX_LIVE + Privilege.READER.reserve(EXTRA_SLOTS));
+  private final Semaphore permits =
+      new Semaphore(MAX_CALLS + Privilege.READER.reserve(EXTRA_SLOTS));
   private final Semaphore requestBytes = new Semaphore(Footprint.scaled(MAX_REQUESTS_BYTES));
   private final MemoryBudget parsed = new MemoryBudget(Footprint.scaled(MAX_PARSED_BYTES));
   private final BlockingTasks signingOut =
@@ -140,7 +149,13 @@ public final class ApiHandler {
   }
 
   HandlerResult answer(Request request) {
-    ApiCall call = new ApiCall(request, endpoint(request));
+    ApiCall call =
+        new ApiCall(
+            request,
+            endpoint(request),
+            caller ->
+                permits.availablePermits() >= caller.reserve(EXTRA_SLOTS)
+                    && requestBytes.availablePermits() >= caller.reserve(RESERVED_BYTES));
     if (!permits.tryAcquire()) {
       return call.fail(Failures.BUSY);
     }
@@ -180,9 +195,14 @@ public final class ApiHandler {
 
   void stream(Request request, StreamingExchange exchange) {
     ApiEndpoint endpoint = endpoint(request);
-    StreamedApiCall call = new StreamedApiCall(request, endpoint, exchange);
-    boolean isLive = endpoint.isLive(call);
+    boolean isLive = endpoint.isLive(new ApiCall(request, endpoint));
     Semaphore slots = isLive ? livePermits : streamPermits;
+    StreamedApiCall call =
+        new StreamedApiCall(
+            request,
+            endpoint,
+            exchange,
+            caller -> slots.availablePermits() >= caller.reserve(isLive ? EXTRA_SLOTS : 1));
     if (!slots.tryAcquire()) {
       exchange.answer(call.fail(Failures.BUSY));
       return;

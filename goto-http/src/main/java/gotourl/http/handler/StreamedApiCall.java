@@ -2,6 +2,7 @@ package gotourl.http.handler;
 
 import gotourl.api.Api;
 import gotourl.api.message.ApiResponse;
+import gotourl.api.message.Privilege;
 import gotourl.api.message.StreamingApiRequest;
 import gotourl.http.message.Request;
 import gotourl.http.message.Status;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +26,12 @@ final class StreamedApiCall extends ApiCall implements StreamingApiRequest {
   private final boolean isDownload;
   private @Nullable OutputStream answer;
 
-  StreamedApiCall(Request request, ApiEndpoint endpoint, StreamingExchange exchange) {
-    super(request, endpoint);
+  StreamedApiCall(
+      Request request,
+      ApiEndpoint endpoint,
+      StreamingExchange exchange,
+      Predicate<Privilege> hasRoom) {
+    super(request, endpoint, hasRoom);
     this.exchange = exchange;
     this.isDownload = endpoint.isDownload(this);
   }

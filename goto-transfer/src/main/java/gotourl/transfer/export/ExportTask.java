@@ -18,6 +18,7 @@ import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlPolicy;
+import gotourl.owner.Owner;
 import gotourl.transfer.click.ClickWriter;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import gotourl.transfer.file.CsvLinkWriter;
@@ -32,6 +33,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -160,9 +162,14 @@ public final class ExportTask {
     }
   }
 
+  /** Returns the owners whose links are exported, or an empty set for all owners. */
+  public Set<Owner> owners() {
+    return filter.owners().orElse(Set.of());
+  }
+
   /** An export of some owners' links must reveal neither other tags nor the orphan visits. */
   private boolean isOfSomeOwners() {
-    return filter.conditions().stream().anyMatch(LinkFilter.OwnedBy.class::isInstance);
+    return filter.owners().isPresent();
   }
 
   private ClickStore requireClicks() {

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * The jobs of all servers in a cluster. A job writes its files to its server's data directory, and
@@ -161,15 +162,22 @@ public final class ClusterJobs implements JobStore {
       spared.add(job.id());
       job.undoes().ifPresent(spared::add);
     }
-    int surplus = rows.size() - running.size() + 1 - MAX_KEPT;
+    List<JobSummary> ended =
+        rows.stream()
+            .filter(row -> running.stream().noneMatch(job -> job.id() == row.id()))
+            .sorted(Comparator.comparing(JobRow::updated))
+            .flatMap(row -> JobUpload.decode(row).stream())
+            .toList();
+    List<Long> rivals =
+        Stream.concat(
+                rows.stream().filter(row -> row.summary().isEmpty()).map(JobRow::id),
+                JobStore.rivals(begun, ended).stream().map(JobSummary::id))
+            .toList();
     try {
-      rows.stream()
-          .filter(row -> !spared.contains(row.id()))
-          .sorted(
-              Comparator.comparing((JobRow row) -> row.summary().isPresent())
-                  .thenComparing(JobRow::updated))
-          .limit(Math.clamp(surplus, 0, MAX_DELETED))
-          .forEach(row -> tables.delete(row.id()));
+      rivals.stream()
+          .filter(id -> !spared.contains(id))
+          .limit(Math.clamp(rivals.size() + 1L - MAX_KEPT, 0, MAX_DELETED))
+          .forEach(tables::delete);
     } catch (UnreachableException e) {
       LOG.log(
           Level.WARNING, "old jobs will be deleted when the next job starts: " + e.getMessage());
