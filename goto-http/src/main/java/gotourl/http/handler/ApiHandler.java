@@ -29,6 +29,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +92,10 @@ public final class ApiHandler {
   private static final Logger LOG = System.getLogger(ApiHandler.class.getName());
 
   private final Semaphore streamPermits = new Semaphore(MAX_STREAMED);
+
+  /** The streamed calls whose callers were admitted. Those that will be refused must not count. */
+  private final AtomicInteger admittedStreams = new AtomicInteger();
+
   private final Semaphore livePermits =
       new Semaphore(MAX_LIVE + Privilege.READER.reserve(EXTRA_SLOTS));
   private final Semaphore permits =
@@ -197,12 +204,17 @@ public final class ApiHandler {
     ApiEndpoint endpoint = endpoint(request);
     boolean isLive = endpoint.isLive(new ApiCall(request, endpoint));
     Semaphore slots = isLive ? livePermits : streamPermits;
-    StreamedApiCall call =
-        new StreamedApiCall(
-            request,
-            endpoint,
-            exchange,
-            caller -> slots.availablePermits() >= caller.reserve(isLive ? EXTRA_SLOTS : 1));
+    AtomicBoolean isAdmitted = new AtomicBoolean();
+    Predicate<Privilege> hasRoom =
+        isLive
+            ? caller -> livePermits.availablePermits() >= caller.reserve(EXTRA_SLOTS)
+            : caller -> {
+              int limit = MAX_STREAMED - caller.reserve(1);
+              isAdmitted.set(
+                  admittedStreams.getAndUpdate(count -> count < limit ? count + 1 : count) < limit);
+              return isAdmitted.get();
+            };
+    StreamedApiCall call = new StreamedApiCall(request, endpoint, exchange, hasRoom);
     if (!slots.tryAcquire()) {
       exchange.answer(call.fail(Failures.BUSY));
       return;
@@ -214,6 +226,9 @@ public final class ApiHandler {
             stream(endpoint, call, exchange);
           } finally {
             call.stopWatch();
+            if (isAdmitted.get()) {
+              admittedStreams.decrementAndGet();
+            }
             slots.release();
           }
         });
