@@ -130,7 +130,6 @@ public final class Api {
     this.credentials = credentials;
     this.signOn = signOn;
     this.audit = audit;
-
     this.resources =
         new Resources(
             new LinkApi(

@@ -25,8 +25,8 @@ record LinkAccess(LinkStore store, LinkWrites writes, LinkFilter filter, OwnerRu
     return canRead(link) && owners.mayChange(link.owner());
   }
 
-  AliasOwners aliasOwners() {
-    return new AliasOwners(store, writes);
+  AliasCopies aliasCopies() {
+    return new AliasCopies(store, writes);
   }
 
   /**
@@ -38,7 +38,7 @@ record LinkAccess(LinkStore store, LinkWrites writes, LinkFilter filter, OwnerRu
     if (named == null || named.successor().isEmpty() || (filter.isEmpty() && !owners.isLimited())) {
       return completedFuture(found.filter(this::canRead));
     }
-    return aliasOwners()
+    return aliasCopies()
         .linkOf(named)
         .thenApply(link ->
             link.isEmpty()

@@ -278,7 +278,7 @@ public final class LinkChangeService {
     if (!after.target().equals(before.target())) {
       titles.request(after);
     }
-    return access.aliasOwners().follow(before, after);
+    return access.aliasCopies().follow(before, after);
   }
 
   private DomainKey domainOf(Link link) {
@@ -323,7 +323,7 @@ public final class LinkChangeService {
    */
   public CompletionStage<Optional<Unsaved>> updateAliasOwner(
       Link alias, UnaryOperator<Owner> ifUnattached, int author) {
-    return access.aliasOwners().update(alias.key(), ifUnattached, Tags.NONE, author, 1);
+    return access.aliasCopies().update(alias.key(), ifUnattached, Tags.NONE, author, 1);
   }
 
   /**

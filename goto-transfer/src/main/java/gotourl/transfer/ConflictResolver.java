@@ -3,7 +3,7 @@ package gotourl.transfer;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.link.AddOptions;
-import gotourl.link.AliasOwners;
+import gotourl.link.AliasCopies;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -258,7 +258,7 @@ final class ConflictResolver {
       LinkValidator.Valid link, Link before, Replaced replaced) {
     return switch (replaced) {
       case LinkStore.Saved(Link saved) ->
-          new AliasOwners(store, store)
+          new AliasCopies(store, store)
               .follow(before, saved)
               .thenApply(_ -> replaced(link, before).saved(saved));
       case Unsaved unsaved -> completedFuture(new NotSaved(unsaved, replaced(link, before)));

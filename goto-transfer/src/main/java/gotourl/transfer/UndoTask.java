@@ -1,7 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.concurrent.Retry;
-import gotourl.link.AliasOwners;
+import gotourl.link.AliasCopies;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
@@ -238,7 +238,7 @@ final class UndoTask {
     switch (outcome) {
       case LinkStore.Saved(Link link) -> {
         changes.settled(Outcome.REPLACED, link);
-        new AliasOwners(store, store).follow(saving.link, link).toCompletableFuture().join();
+        new AliasCopies(store, store).follow(saving.link, link).toCompletableFuture().join();
         report(link.key(), saving.decision);
       }
       case Stale(Link now) ->

@@ -102,7 +102,6 @@ record ClickScope(CallerAccess access, LinkClicks totals) {
       BiFunction<LinkSelection, LinkFilter, Outcome> search)
       throws ApiException {
     if (choice.code().isPresent()) {
-
       Link link = access.link(new LinkName(choice.code().get(), choice.domain()));
       // An alias has no clicks of its own, so it stands for its link.
       Link current = totals.currentLink(link);

@@ -111,7 +111,6 @@ final class ClicksResource {
       StatisticsOptions options,
       StatisticsResponse.@Nullable Subject subject)
       throws ApiException {
-
     byte[] json =
         queries.query(
             call,

@@ -341,7 +341,8 @@ public final class CallerAccess {
         || (isLimitedToDomains()
             && domains(links).noneMatch(each -> each.number() == domain.number()))
         || (!tags.isEmpty() && !metadata.tags().hasAnyOf(tags))
-        || !withinLimits.ownerRules().mayChange(metadata.owner())) {
+        || !(metadata.owner().equals(user())
+            || withinLimits.ownerRules().mayChange(metadata.owner()))) {
       throw new IllegalArgumentException("the new link exceeds the limits of caller " + author());
     }
   }

@@ -31,7 +31,6 @@ final class ExportResource {
   }
 
   private static ExportOptions wanted(RoutedCall call) throws ApiException {
-
     ExportOptions options = ExportParameter.read(call);
     // An export includes all domains and tags, so keys that are limited to some are rejected.
     call.access().requireAllTagsAndDomains();

@@ -31,7 +31,6 @@ public final class JobApi {
 
   public JobApi(
       Transfer transfer, Jobs jobs, Optional<BackupResource.BackupTarget> backup, AuditLog audit) {
-
     this.imports = new ImportResource(transfer, jobs, audit);
     this.exports = new ExportResource(transfer, jobs, audit);
     this.jobs = new JobsResource(jobs, transfer);

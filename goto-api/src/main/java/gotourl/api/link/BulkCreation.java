@@ -28,7 +28,6 @@ final class BulkCreation {
   }
 
   void run(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
-
     AddOptions options = CreationQuery.readForRows(call);
     BulkCall.run(
         stream,

@@ -81,7 +81,6 @@ final class LinksResource {
   }
 
   ApiResponse list(RoutedCall call) throws ApiException {
-
     ListQuery.Listing listing = ListQuery.read(call, urls, new OwnerText(owners, call.access()));
     Optional<Total> total =
         listing.wantsTotal() ? count(call, listing.request()) : Optional.empty();

@@ -71,7 +71,6 @@ final class ListQuery {
 
   /** Reads a request for a page of links. */
   static Listing read(RoutedCall call, ShortUrls urls, OwnerText owners) throws ApiException {
-
     FieldErrors faults = new FieldErrors();
     ListQuery query = read(call, faults);
     Optional<NamedDomain> domain = query.domain(call.access(), faults);

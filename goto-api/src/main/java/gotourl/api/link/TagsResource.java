@@ -55,7 +55,6 @@ final class TagsResource {
     ListQuery query = ListQuery.read(call, faults);
     String after = decodeCursor(query.cursor, faults);
     faults.throwIfAny();
-
     TextFilter search = query.search;
     List<Tag> rest =
         visible(call).stream()

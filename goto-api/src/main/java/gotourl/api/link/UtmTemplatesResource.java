@@ -27,7 +27,6 @@ record UtmTemplatesResource(DocumentStore documents) {
   }
 
   ApiResponse save(RoutedCall call) throws ApiException {
-
     FieldErrors faults = new FieldErrors();
     String name = name(call);
     if (!UtmTemplate.isLine(name, UtmTemplate.MAX_NAME_LENGTH)) {
@@ -53,7 +52,6 @@ record UtmTemplatesResource(DocumentStore documents) {
   }
 
   ApiResponse delete(RoutedCall call) throws ApiException {
-
     String document = UtmTemplate.documentName(name(call));
     if (!documents.all().containsKey(document)) {
       throw new ApiException(Problem.NOT_FOUND, "There is no such UTM template.");

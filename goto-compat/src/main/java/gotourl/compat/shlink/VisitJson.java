@@ -37,7 +37,6 @@ final class VisitJson {
   }
 
   private static Map<Long, String> shortUrls(List<Click> clicks, Services services) {
-
     Map<Long, String> urls = new HashMap<>();
     clicks.stream()
         .map(Click::link)

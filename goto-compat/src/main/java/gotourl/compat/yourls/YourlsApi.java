@@ -24,7 +24,6 @@ public final class YourlsApi implements CompatibleApi {
   private static final String DATABASE_VERSION = "507";
 
   private final ApiKeyAuthentication authentication;
-
   private final StatsActions stats = new StatsActions(System::nanoTime);
 
   public YourlsApi(Api api) {

@@ -19,9 +19,9 @@ import java.util.function.UnaryOperator;
  * of them, so that lists can filter by them. The copies are saved after the link and can be out of
  * date, so {@link LinkAccess} decides by the link itself. Never blocks.
  */
-public record AliasOwners(LinkStore store, LinkWrites writes) {
+public record AliasCopies(LinkStore store, LinkWrites writes) {
 
-  private static final System.Logger LOG = System.getLogger(AliasOwners.class.getName());
+  private static final System.Logger LOG = System.getLogger(AliasCopies.class.getName());
 
   /** Finds the link that lists this alias or previous code. It is empty for any other argument. */
   CompletionStage<Optional<Link>> linkOf(Link alias) {
