@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import gotourl.http.FrameClient;
 import gotourl.http.RawClient;
+import gotourl.http.handler.ApiHandler;
 import gotourl.qr.TestLogos;
 import gotourl.support.GotoProcess;
 import gotourl.support.JsonTree;
@@ -291,7 +292,7 @@ class HeapLimitsTest {
   // The API.
 
   @Test
-  void eightBulkCallsTakeRowsOfTheMaximumSize() throws Exception {
+  void allBulkCallsAtOnceTakeRowsOfTheMaximumSize() throws Exception {
     try (SmallHeapServer server = new SmallHeapServer(directory)) {
       server.create("{\"shortCode\":\"many\"," + MANY_VALUES + "}");
       String longest = padded("{" + LARGE + "}", 65_536) + "\n";
@@ -315,7 +316,7 @@ class HeapLimitsTest {
   private static List<String> bulkCalls(SmallHeapServer server, String path, Path rows)
       throws IOException {
     List<CompletableFuture<HttpResponse<String>>> calls = new ArrayList<>();
-    for (int i = 0; i < 8; i++) {
+    for (int i = 0; i < ApiHandler.MAX_STREAMED; i++) {
       calls.add(server.upload(path, rows));
     }
     return calls.stream().map(SmallHeapServer::bodyOf).toList();

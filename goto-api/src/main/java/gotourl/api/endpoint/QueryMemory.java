@@ -31,8 +31,8 @@ public final class QueryMemory {
     this.queries =
         Math.clamp(half / MIN_QUERY_BYTES, MIN_QUERIES, Math.max(MIN_QUERIES, processors / 2));
     this.queryBytes = half / queries;
-    this.maxSelectionBytes = Math.clamp(half, 0, Integer.MAX_VALUE);
-    this.selectionBytes = new Semaphore(maxSelectionBytes);
+    this.maxSelectionBytes = Math.clamp(half, 0, Integer.MAX_VALUE / 2);
+    this.selectionBytes = new Semaphore(maxSelectionBytes + reserve(Privilege.READER));
   }
 
   static QueryMemory ofThisProcess() {
@@ -49,7 +49,12 @@ public final class QueryMemory {
   }
 
   Reservation reservation(Privilege privilege) {
-    return new Reservation(privilege.reserve(maxSelectionBytes / 16));
+    return new Reservation(reserve(privilege));
+  }
+
+  /** Each privilege above the lowest has a sixteenth more memory for selections. */
+  private int reserve(Privilege privilege) {
+    return privilege.reserve(maxSelectionBytes / 16);
   }
 
   /** Memory that one request holds until it closes the reservation. Not thread-safe. */
@@ -72,7 +77,8 @@ public final class QueryMemory {
               || (selectionBytes.availablePermits() - more >= reserve
                   && selectionBytes.tryAcquire(more));
       bytes += isFree ? more : 0;
-      isTooLarge = !isFree && (long) bytes + more > maxSelectionBytes - reserve;
+      isTooLarge =
+          !isFree && (long) bytes + more > maxSelectionBytes + reserve(Privilege.READER) - reserve;
       return isFree;
     }
 

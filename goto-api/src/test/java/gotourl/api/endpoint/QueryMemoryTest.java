@@ -30,8 +30,8 @@ class QueryMemoryTest {
   @Test
   void selectionsShare16MibUntilTheyAreClosed() {
     QueryMemory memory = new QueryMemory(128 * MIB, 2);
-    try (Reservation second = memory.reservation(Privilege.ADMIN)) {
-      try (Reservation first = memory.reservation(Privilege.ADMIN)) {
+    try (Reservation second = memory.reservation(Privilege.READER)) {
+      try (Reservation first = memory.reservation(Privilege.READER)) {
         assertThat(first.tryAdd(13 * MIB)).isTrue();
         assertThat(second.tryAdd(3 * MIB)).isTrue();
         assertThat(second.tryAdd(1)).isFalse();
@@ -47,7 +47,7 @@ class QueryMemoryTest {
   void aReaderLeavesMemoryForWritersAndAdmins() {
     QueryMemory memory = new QueryMemory(128 * MIB, 2);
     Reservation reader = memory.reservation(Privilege.READER);
-    assertThat(reader.tryAdd(14 * MIB)).isTrue();
+    assertThat(reader.tryAdd(16 * MIB)).isTrue();
     assertThat(reader.tryAdd(1)).isFalse();
     assertThat(reader.isTooLarge()).isTrue();
     assertThat(memory.reservation(Privilege.WRITER).tryAdd(2 * MIB)).isFalse();

@@ -78,7 +78,7 @@ public final class ApiHandler {
    * The maximum number of concurrent streamed calls. The store's write queue can hold the pending
    * changes of all of them. One is reserved for each {@link Privilege} above the lowest.
    */
-  public static final int MAX_STREAMED = 8;
+  public static final int MAX_STREAMED = 10;
 
   /** The maximum number of live click streams. Each has a connection and a 16 KiB buffer. */
   public static final int MAX_LIVE = 512;
