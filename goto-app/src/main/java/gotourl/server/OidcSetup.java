@@ -4,6 +4,7 @@ import gotourl.access.ApiKeyService;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.outbound.AddressPolicy;
+import gotourl.outbound.HttpProxy;
 import gotourl.outbound.OutboundClient;
 import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.visitor.AddressBlock;
@@ -34,7 +35,9 @@ final class OidcSetup {
     return new SingleSignOn(
         configuration.oidc().get(),
         configuration.base(),
-        client,
+        HttpProxy.of(System.getenv(), System.getProperties())
+            .map(proxy -> client.through(proxy, /* checksNames= */ false))
+            .orElse(client),
         TIMEOUT,
         secrets,
         InstantSource.system());

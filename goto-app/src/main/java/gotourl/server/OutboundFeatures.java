@@ -10,6 +10,7 @@ import gotourl.link.SiteIcons;
 import gotourl.link.url.UrlPolicy;
 import gotourl.metrics.Metrics;
 import gotourl.outbound.AddressPolicy;
+import gotourl.outbound.HttpProxy;
 import gotourl.outbound.OutboundClient;
 import gotourl.outbound.SiteClient;
 import gotourl.outbound.check.LinkChecker;
@@ -57,8 +58,15 @@ final class OutboundFeatures implements OutboundSetup {
     geoip =
         settings
             .geoipSource()
-            .map(source -> new GeoIpUpdater(client, source, directory, withCities, clock))
+            .map(source -> new GeoIpUpdater(proxied(client), source, directory, withCities, clock))
             .orElse(null);
+  }
+
+  /** The operator has chosen the download's URL but not its redirects, so names are checked. */
+  private static OutboundClient proxied(OutboundClient client) {
+    return HttpProxy.of(System.getenv(), System.getProperties())
+        .map(proxy -> client.through(proxy, /* checksNames= */ true))
+        .orElse(client);
   }
 
   /** Creates a client that follows the configured address policy. */

@@ -69,11 +69,61 @@ final class Connector implements AutoCloseable {
 
   /** Connects to the URL's host. The socket is closed when the call ends or connects again. */
   Socket connect(RequestUrl url, OutboundCall call) throws IOException {
-    List<InetAddress> permitted =
-        resolve(url.host(), call).stream().filter(policy::permits).toList();
-    IOException failure =
-        new OutboundException(
-            Kind.REFUSED, url.host() + " has no public IP address; see -outbound-allow");
+    return open(url, resolve(url.host(), call).stream().filter(policy::permits).toList(), call);
+  }
+
+  /**
+   * Connects to the URL's host through a proxy, whose own IP address may be private.
+   *
+   * @param checksName whether to resolve the host's name here too, only to apply the policy
+   */
+  Socket tunnel(RequestUrl url, HttpProxy proxy, boolean checksName, OutboundCall call)
+      throws IOException {
+    if ((checksName || isLiteral(url.host())) && hasForbiddenAddress(url.host(), call)) {
+      throw refusal(url);
+    }
+    Socket socket;
+    int status;
+    try {
+      socket = open(proxy.url(), resolve(proxy.url().host(), call), call);
+      status = Http1Exchange.connect(socket, url, proxy.headers());
+    } catch (IOException e) {
+      throw proxyFailure(proxy, url, "failed (" + e.getMessage() + ")");
+    }
+    if (status / 100 != 2) {
+      String hint = status == 407 ? " (it needs a valid user and password in HTTPS_PROXY)" : "";
+      throw proxyFailure(proxy, url, "responded with status " + status + hint);
+    }
+    return secure(socket, url);
+  }
+
+  /** The proxy may choose any of the addresses. A name that only the proxy knows has none. */
+  private boolean hasForbiddenAddress(String host, OutboundCall call) throws OutboundException {
+    try {
+      return !resolve(host, call).stream().allMatch(policy::permits);
+    } catch (OutboundException e) {
+      if (e.getCause() instanceof UnknownHostException) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  private static OutboundException proxyFailure(HttpProxy proxy, RequestUrl url, String problem) {
+    return new OutboundException(
+        Kind.CONNECTION,
+        "the proxy %s %s; to connect directly, add %s to NO_PROXY or http.nonProxyHosts"
+            .formatted(proxy.url(), problem, url.host()));
+  }
+
+  private static OutboundException refusal(RequestUrl url) {
+    return new OutboundException(
+        Kind.REFUSED, url.host() + " has no public IP address; see -outbound-allow");
+  }
+
+  private Socket open(RequestUrl url, List<InetAddress> permitted, OutboundCall call)
+      throws IOException {
+    IOException failure = refusal(url);
     for (InetAddress address : candidates(permitted)) {
       Socket socket = call.newSocket();
       try {
@@ -102,7 +152,7 @@ final class Connector implements AutoCloseable {
     if (host.isEmpty()) {
       throw new OutboundException(Kind.DNS, "the host name is empty");
     }
-    if (host.startsWith("[") || IPV4.matcher(host).matches()) {
+    if (isLiteral(host)) {
       try {
         return List.of(InetAddress.ofLiteral(host));
       } catch (IllegalArgumentException e) {
@@ -114,6 +164,10 @@ final class Connector implements AutoCloseable {
     } catch (RejectedExecutionException e) {
       throw new OutboundException(Kind.CANCELLED, "too many DNS lookups are in progress", e);
     }
+  }
+
+  private static boolean isLiteral(String host) {
+    return host.startsWith("[") || IPV4.matcher(host).matches();
   }
 
   private List<InetAddress> lookUp(String host) {

@@ -49,6 +49,19 @@ final class Http1Exchange {
       request.addHeader("Content-Length", body.length);
       request.setEntity(new ByteArrayEntity(body, null));
     }
+    return send(socket, request);
+  }
+
+  /** Asks a proxy for a tunnel to the URL's host, and returns the status of its response. */
+  static int connect(Socket proxy, RequestUrl url, Map<String, String> headers) throws IOException {
+    String target = url.host() + ":" + url.port();
+    ClassicHttpRequest request = new BasicClassicHttpRequest("CONNECT", null, null, target);
+    request.addHeader("Host", target);
+    headers.forEach(request::addHeader);
+    return send(proxy, request).status();
+  }
+
+  private static Http1Exchange send(Socket socket, ClassicHttpRequest request) throws IOException {
     DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(LIMITS);
     connection.bind(socket);
     try {

@@ -10,6 +10,7 @@ import gotourl.outbound.OutboundException.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -48,23 +49,57 @@ public final class OutboundClient implements AutoCloseable {
     List<InetAddress> resolve(String host) throws UnknownHostException;
   }
 
+  private interface Route {
+    Socket connect(RequestUrl url, OutboundCall call) throws IOException;
+  }
+
+  private record Counters(LongAdder answered, LongAdder refused, LongAdder failed) {}
+
   private final Connector connector;
+  private final Route route;
   private final String userAgent;
-  private final ScheduledThreadPoolExecutor deadlines =
-      new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().daemon().name("goto-outbound-timer").factory());
+  private final ScheduledThreadPoolExecutor deadlines;
 
   /** The calls in progress, of which each calling thread has at most one. */
-  private final Set<OutboundCall> calls = ConcurrentHashMap.newKeySet();
+  private final Set<OutboundCall> calls;
 
-  private final LongAdder answered = new LongAdder();
-  private final LongAdder refused = new LongAdder();
-  private final LongAdder failed = new LongAdder();
+  private final Counters counters;
 
   public OutboundClient(AddressPolicy policy, Resolver resolver, SSLContext tls, String userAgent) {
     this.connector = new Connector(policy, resolver, tls);
+    this.route = connector::connect;
     this.userAgent = userAgent;
+    this.deadlines =
+        new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("goto-outbound-timer").factory());
+    this.calls = ConcurrentHashMap.newKeySet();
+    this.counters = new Counters(new LongAdder(), new LongAdder(), new LongAdder());
     deadlines.setRemoveOnCancelPolicy(true);
+  }
+
+  private OutboundClient(OutboundClient shared, Route route) {
+    this.connector = shared.connector;
+    this.route = route;
+    this.userAgent = shared.userAgent;
+    this.deadlines = shared.deadlines;
+    this.calls = shared.calls;
+    this.counters = shared.counters;
+  }
+
+  /**
+   * Returns a view of this client that uses a proxy. Closing either closes both. The proxy resolves
+   * names itself, so use the view only for URLs that the operator has chosen.
+   *
+   * @param checksNames whether to apply the policy to the names that this server can resolve too.
+   *     It always applies to an IP address in a URL.
+   */
+  public OutboundClient through(HttpProxy proxy, boolean checksNames) {
+    return new OutboundClient(
+        this,
+        (url, call) ->
+            proxy.isUsedFor(url)
+                ? connector.tunnel(url, proxy, checksNames, call)
+                : connector.connect(url, call));
   }
 
   /** Sends a GET request and follows its redirects. The caller must close the response. */
@@ -96,12 +131,12 @@ public final class OutboundClient implements AutoCloseable {
     OutboundCall call = begin(request.timeout());
     try {
       OutboundResponse response = sender.send(call);
-      answered.increment();
+      counters.answered.increment();
       return response;
     } catch (IOException e) {
       OutboundException failure = call.explain(e);
       call.close();
-      (failure.kind() == Kind.REFUSED ? refused : failed).increment();
+      (failure.kind() == Kind.REFUSED ? counters.refused : counters.failed).increment();
       throw failure;
     } catch (RuntimeException e) {
       call.close();
@@ -147,7 +182,7 @@ public final class OutboundClient implements AutoCloseable {
     }
     Map<String, String> headers = new HashMap<>(request.headers());
     headers.put("User-Agent", userAgent);
-    return Http1Exchange.send(connector.connect(url, call), method, url, headers, body);
+    return Http1Exchange.send(route.connect(url, call), method, url, headers, body);
   }
 
   private static RequestUrl redirect(RequestUrl from, String location) throws OutboundException {
@@ -158,9 +193,9 @@ public final class OutboundClient implements AutoCloseable {
   }
 
   public void measure(Metrics metrics) {
-    metrics.read(Metric.OUTBOUND_REQUESTS, "answered", answered::sum);
-    metrics.read(Metric.OUTBOUND_REQUESTS, "refused", refused::sum);
-    metrics.read(Metric.OUTBOUND_REQUESTS, "failed", failed::sum);
+    metrics.read(Metric.OUTBOUND_REQUESTS, "answered", counters.answered::sum);
+    metrics.read(Metric.OUTBOUND_REQUESTS, "refused", counters.refused::sum);
+    metrics.read(Metric.OUTBOUND_REQUESTS, "failed", counters.failed::sum);
   }
 
   /** Cancels the requests in progress, and makes all later ones fail. */

@@ -1,0 +1,152 @@
+package gotourl.outbound;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import gotourl.link.url.RequestUrl;
+import gotourl.visitor.AddressBlock;
+import java.lang.System.Logger.Level;
+import java.net.InetAddress;
+import java.net.URLDecoder;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The operator's proxy for HTTPS requests, and the hosts that are reached without it. */
+public final class HttpProxy {
+
+  /** Splits a URL into its optional scheme, its optional credentials and the rest. */
+  private static final Pattern URL = Pattern.compile("(?s)(\\w+://)?(?:(.*)@)?(.*)");
+
+  private final RequestUrl url;
+  private final Map<String, String> headers;
+  private final Predicate<RequestUrl> isExempt;
+
+  private HttpProxy(RequestUrl url, Map<String, String> headers, Predicate<RequestUrl> isExempt) {
+    this.url = url;
+    this.headers = headers;
+    this.isExempt = isExempt;
+  }
+
+  /**
+   * Reads Java's proxy properties, or else the variables that curl reads. A value that Goto cannot
+   * use is only logged, because it may be meant for other programs.
+   */
+  public static Optional<HttpProxy> of(Map<String, String> environment, Properties properties) {
+    String host = properties.getProperty("https.proxyHost", "");
+    String text =
+        host.isEmpty()
+            ? variable(environment, "https_proxy")
+            : (host.matches("[^\\[]*:.*") ? "[" + host + "]" : host)
+                + (":" + properties.getProperty("https.proxyPort", "443"));
+    if (text.isEmpty()) {
+      return Optional.empty();
+    }
+    String patterns = properties.getProperty("http.nonProxyHosts", "");
+    Optional<HttpProxy> proxy =
+        parse(
+            text,
+            patterns.isEmpty()
+                ? noProxy(variable(environment, "no_proxy"))
+                : nonProxyHosts(patterns));
+    if (proxy.isEmpty()) {
+      System.getLogger(HttpProxy.class.getName())
+          .log(
+              Level.WARNING,
+              host.isEmpty()
+                  ? "HTTPS_PROXY is ignored: it must be a URL such as http://proxy.example:3128"
+                  : "https.proxyHost and https.proxyPort are ignored: they must be a host and a port");
+    }
+    return proxy;
+  }
+
+  private static String variable(Map<String, String> environment, String name) {
+    String value = environment.getOrDefault(name, "").strip();
+    return value.isEmpty()
+        ? environment.getOrDefault(name.toUpperCase(Locale.ROOT), "").strip()
+        : value;
+  }
+
+  private static Optional<HttpProxy> parse(String text, Predicate<RequestUrl> isExempt) {
+    Matcher parts = URL.matcher(text);
+    if (!parts.matches()) {
+      throw new AssertionError("every part of the pattern is optional");
+    }
+    String scheme = parts.group(1) == null ? "http://" : parts.group(1);
+    Map<String, String> headers =
+        parts.group(2) == null ? Map.of() : Map.of("Proxy-Authorization", basic(parts.group(2)));
+    return RequestUrl.parse(scheme + parts.group(3))
+        .map(url -> new HttpProxy(url, headers, isExempt));
+  }
+
+  /** Decodes only percent escapes, so that a password may contain a bare plus or percent sign. */
+  private static String basic(String userInfo) {
+    String escaped = userInfo.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B");
+    String pair = URLDecoder.decode(escaped, UTF_8) + (userInfo.contains(":") ? "" : ":");
+    return "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8));
+  }
+
+  /** Parses a list such as {@code id.example.org|*.corp|10.*}. */
+  private static Predicate<RequestUrl> nonProxyHosts(String list) {
+    Pattern hosts =
+        Pattern.compile(
+            Stream.of(list.split("\\|"))
+                .map(entry -> Pattern.quote(entry.strip()).replace("*", "\\E.*\\Q"))
+                .collect(Collectors.joining("|")),
+            Pattern.CASE_INSENSITIVE);
+    return url -> hosts.matcher(url.host()).matches();
+  }
+
+  /** Parses a list such as {@code example.org,.corp,id.example:8443,10.0.0.0/8}. */
+  private static Predicate<RequestUrl> noProxy(String list) {
+    return Stream.of(list.toLowerCase(Locale.ROOT).split("[,\\s]+"))
+        .filter(entry -> !entry.isEmpty())
+        .map(HttpProxy::noProxyEntry)
+        .reduce(_ -> false, Predicate::or);
+  }
+
+  private static Predicate<RequestUrl> noProxyEntry(String entry) {
+    try {
+      AddressBlock block = AddressBlock.parse(entry);
+      return url -> literal(url).filter(block::contains).isPresent();
+    } catch (IllegalArgumentException notAnAddress) {
+      String suffix = "." + entry.replaceAll("^\\*?\\.|\\.$", "");
+      return url ->
+          entry.equals("*")
+              || ("." + url.host()).endsWith(suffix)
+              || ("." + url.host() + ":" + url.port()).endsWith(suffix);
+    }
+  }
+
+  private static Optional<InetAddress> literal(RequestUrl url) {
+    try {
+      return Optional.of(InetAddress.ofLiteral(url.host()));
+    } catch (IllegalArgumentException aName) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns whether a request goes through the proxy. Plain HTTP and loopback never do. */
+  boolean isUsedFor(RequestUrl target) {
+    return target.isSecure()
+        && !("." + target.host()).endsWith(".localhost")
+        && literal(target).filter(InetAddress::isLoopbackAddress).isEmpty()
+        && !isExempt.test(target);
+  }
+
+  /** Returns the proxy's URL without its credentials. */
+  RequestUrl url() {
+    return url;
+  }
+
+  /** Returns the headers of a CONNECT request, which may contain the credentials. */
+  Map<String, String> headers() {
+    return headers;
+  }
+}
