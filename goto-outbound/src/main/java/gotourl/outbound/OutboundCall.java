@@ -6,6 +6,7 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.security.cert.CertPathBuilderException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -30,7 +31,7 @@ final class OutboundCall implements AutoCloseable {
     var _ = ended.thenRun(action);
   }
 
-  /** Creates an unconnected socket that never uses a proxy, and closes the previous one. */
+  /** Creates an unconnected socket that ignores the JVM's proxies, and closes the previous one. */
   synchronized Socket newSocket() throws OutboundException {
     requireRunning();
     Closer.closeQuietly(socket);
@@ -74,8 +75,16 @@ final class OutboundCall implements AutoCloseable {
           case MessageConstraintException _ -> Kind.TOO_LARGE;
           default -> Kind.CONNECTION;
         };
-    return new OutboundException(
-        kind, Objects.requireNonNullElse(failure.getMessage(), "the connection failed"), failure);
+    String message =
+        hasUnknownAuthority(failure)
+            ? "the certificate is not from a trusted authority; add a private one with SSL_CERT_FILE"
+            : Objects.requireNonNullElse(failure.getMessage(), "the connection failed");
+    return new OutboundException(kind, message, failure);
+  }
+
+  private static boolean hasUnknownAuthority(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof CertPathBuilderException || hasUnknownAuthority(failure.getCause()));
   }
 
   synchronized void abort(Kind kind, String message) {

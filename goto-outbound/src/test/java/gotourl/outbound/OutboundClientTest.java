@@ -7,6 +7,7 @@ import static gotourl.support.LoopbackSite.status;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.sun.net.httpserver.HttpServer;
@@ -212,6 +213,7 @@ class OutboundClientTest {
       assertThat(read(trusting, url, LONG)).isEqualTo("secure");
       assertThat(failure(trusting, url.replace("site.", "other."), LONG)).isEqualTo(Kind.TLS);
       assertThat(failure(url, LONG)).isEqualTo(Kind.TLS);
+      assertThatThrownBy(() -> read(client, url, LONG)).hasMessageContaining("SSL_CERT_FILE");
     }
   }
 
