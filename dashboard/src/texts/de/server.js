@@ -83,6 +83,8 @@ export const server = {
     'oidc-client-secret': 'Client-Secret dieses Servers beim Anbieter.',
     'oidc-scopes': 'Scopes, die beim Anbieter angefordert werden.',
     'oidc-groups-claim': 'Claim mit den Gruppen eines Benutzers.',
+    'oidc-userinfo': 'Ob Claims außer aus dem ID-Token auch vom UserInfo-Endpunkt gelesen werden.',
+    'oidc-trust-email': 'Ob alle E-Mail-Adressen des Anbieters als bestätigt gelten.',
     'oidc-label': 'Name des Anbieters auf der Anmeldeschaltfläche.',
     'oidc-allowed-domains': 'E-Mail-Domains, deren Benutzer sich ohne Einladung anmelden dürfen.',
     'oidc-allowed-groups': 'Gruppen, deren Mitglieder sich ohne Einladung anmelden dürfen.',

@@ -47,7 +47,9 @@ final class OidcSettings {
             values.read(Setting.OIDC_SCOPES, OidcSettings::scopes),
             claim.equals(NO_GROUPS) ? Optional.empty() : Optional.of(claim),
             values.read(Setting.OIDC_LABEL, SettingParsers::siteName),
-            rules(values)));
+            rules(values),
+            values.read(Setting.OIDC_TRUST_EMAIL, SettingParsers::trueOrFalse),
+            values.read(Setting.OIDC_USERINFO, SettingParsers::onOrOff)));
   }
 
   private static boolean isChanged(SettingValues values, Setting setting) {

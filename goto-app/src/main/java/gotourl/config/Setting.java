@@ -221,7 +221,17 @@ public enum Setting {
   OIDC_GROUPS_CLAIM(
       "NAME",
       "groups",
-      "claim that lists a user's groups, or none to assign groups in Goto",
+      "claim that lists a user's groups, a path such as realm_access.roles, or none to assign "
+          + "groups in Goto",
+      SERVE),
+  OIDC_USERINFO(
+      "WORD",
+      "on",
+      "on or off: read claims from the provider's UserInfo endpoint as well as from the ID token",
+      SERVE),
+  OIDC_TRUST_EMAIL(
+      "treat every email address from the provider as verified. Safe only if users cannot "
+          + "choose their own address there",
       SERVE),
   OIDC_LABEL("TEXT", "SSO", "name of the provider on the sign-in button", SERVE),
   OIDC_ALLOWED_DOMAINS(
@@ -617,7 +627,7 @@ public enum Setting {
       case TRUST_USER_HEADER, TRUST_GROUPS_HEADER, TRUST_GROUPS_SEPARATOR -> Group.ACCESS;
       case OIDC_ISSUER, OIDC_CLIENT_ID, OIDC_CLIENT_SECRET, OIDC_SCOPES, OIDC_LABEL -> Group.ACCESS;
       case OIDC_GROUPS_CLAIM, OIDC_ALLOWED_DOMAINS, OIDC_ALLOWED_GROUPS -> Group.ACCESS;
-      case OIDC_ROLES, OIDC_DEFAULT_ROLE -> Group.ACCESS;
+      case OIDC_ROLES, OIDC_DEFAULT_ROLE, OIDC_USERINFO, OIDC_TRUST_EMAIL -> Group.ACCESS;
       case AUDIT_DAYS -> Group.ACCESS;
       case GEOIP, GEOIP_CITIES, COUNTRY_HEADER, CLICKS, CLICK_EXCLUDE, CLICK_DAYS -> Group.CLICKS;
       case OUTBOUND, OUTBOUND_ALLOW, FETCH_TITLES, CHECK_LINKS, GEOIP_URL -> Group.OUTBOUND;

@@ -36,10 +36,20 @@ class OidcSettingsTest {
                 List.of("openid", "profile", "email"),
                 Optional.of("groups"),
                 "SSO",
-                new SignUpRules(Set.of(), Set.of(), Map.of(), Role.MEMBER)));
+                new SignUpRules(Set.of(), Set.of(), Map.of(), Role.MEMBER),
+                false,
+                true));
     assertThat(configuration.toString()).doesNotContain("hunter2");
     assertThat(errors(Map.of(Setting.OIDC_CLIENT_SECRET, "hunter2")).getFirst())
         .contains("other users can read the command line");
+  }
+
+  @Test
+  void theSwitchesChangeTheirOptions() {
+    environment.put("GOTO_OIDC_TRUST_EMAIL", "true");
+    assertThat(valid().oidc().orElseThrow().trustsEmail()).isTrue();
+    environment.put("GOTO_OIDC_USERINFO", "off");
+    assertThat(valid().oidc().orElseThrow().readsUserInfo()).isFalse();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package gotourl.access;
 
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +17,9 @@ import java.util.stream.Stream;
  */
 public record SignUpRules(
     Set<String> domains, Set<String> groups, Map<String, Role> roles, Role defaultRole) {
+
+  private static final String GOOGLE = "https://accounts.google.com";
+  private static final Set<String> GOOGLE_MAIL = Set.of("gmail.com", "googlemail.com");
 
   public SignUpRules {
     domains = Set.copyOf(domains);
@@ -37,6 +41,9 @@ public record SignUpRules(
     if (!domains.isEmpty() && !domains.contains(domainOf(user.verifiedEmail()))) {
       return Optional.of("has no verified email address in -oidc-allowed-domains");
     }
+    if (!domains.isEmpty() && isForeignGoogleAccount(user)) {
+      return Optional.of("has a Google account that no domain in -oidc-allowed-domains manages");
+    }
     if (!groups.isEmpty() && groupsOf(user).noneMatch(groups::contains)) {
       return Optional.of("is in none of the groups in -oidc-allowed-groups");
     }
@@ -44,6 +51,13 @@ public record SignUpRules(
       return Optional.of("is in none of the groups in -oidc-roles");
     }
     return Optional.empty();
+  }
+
+  /** A private Google account keeps its verified address after its owner has lost the mailbox. */
+  private boolean isForeignGoogleAccount(ProviderProfile user) {
+    return user.identity().issuer().equals(GOOGLE)
+        && !domains.contains(user.hostedDomain().toLowerCase(Locale.ROOT))
+        && !GOOGLE_MAIL.contains(domainOf(user.verifiedEmail()));
   }
 
   /** Returns the highest role of a user's groups, or empty if admins assign the roles. */
@@ -73,9 +87,14 @@ public record SignUpRules(
    * @param name the display name, or an empty string
    * @param verifiedEmail the email address if the provider has verified it, or an empty string
    * @param groups all of the user's groups, or empty if groups are not read from the provider
+   * @param hostedDomain the domain that manages a Google account ({@code hd}), or an empty string
    */
   public record ProviderProfile(
-      ExternalIdentity identity, String name, String verifiedEmail, Optional<Set<String>> groups) {
+      ExternalIdentity identity,
+      String name,
+      String verifiedEmail,
+      Optional<Set<String>> groups,
+      String hostedDomain) {
 
     /** Identifies the user in a log message. */
     @Override

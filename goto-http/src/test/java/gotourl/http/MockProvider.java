@@ -72,11 +72,14 @@ final class MockProvider implements AutoCloseable {
   final Map<String, Object> metadata = new ConcurrentHashMap<>();
   final Map<String, Object> idToken = new ConcurrentHashMap<>();
   final Map<String, Object> userInfo = new ConcurrentHashMap<>();
+  final Map<String, Object> tokenResponse = new ConcurrentHashMap<>();
 
   volatile JWK publishedKey = KEY;
   volatile Signer signer = signerWith(KEY);
   volatile Duration timeout = Duration.ofMinutes(1);
   volatile Optional<String> groupsClaim = Optional.of("groups");
+  volatile boolean trustsEmail;
+  volatile boolean readsUserInfo = true;
 
   MockProvider() {
     recover();
@@ -103,7 +106,16 @@ final class MockProvider implements AutoCloseable {
 
   SingleSignOn signOn(BaseUrl base, SignUpRules rules, ApiKeyService secrets, InstantSource clock) {
     var options =
-        new OidcOptions(issuer, CLIENT, SECRET, List.of("email"), groupsClaim, "A & B", rules);
+        new OidcOptions(
+            issuer,
+            CLIENT,
+            SECRET,
+            List.of("email"),
+            groupsClaim,
+            "A & B",
+            rules,
+            trustsEmail,
+            readsUserInfo);
     return new SingleSignOn(options, base, client, timeout, secrets, clock);
   }
 
@@ -118,6 +130,18 @@ final class MockProvider implements AutoCloseable {
 
   void failAt(String path, int status) {
     site.on(path, LoopbackSite.status(status, "Location", "/elsewhere"));
+  }
+
+  void replyAt(String path, int status, Map<String, ?> json) {
+    site.on(path, exchange -> reply(exchange, status, json));
+  }
+
+  /** Redirects the discovery document and the keys to the same paths below a URL. */
+  void moveDocumentsTo(String url) {
+    site.on(DISCOVERY, LoopbackSite.status(301, "Location", url + DISCOVERY));
+    site.on("/keys", LoopbackSite.status(302, "Location", url + "/keys"));
+    site.on("/moved" + DISCOVERY, this::discovery);
+    site.on("/moved/keys", this::keys);
   }
 
   /** Makes an endpoint hang until {@link #release}. The result completes at the first request. */
@@ -138,7 +162,7 @@ final class MockProvider implements AutoCloseable {
 
   void recover() {
     site.on(DISCOVERY, this::discovery);
-    site.on("/keys", exchange -> reply(exchange, 200, new JWKSet(publishedKey).toJSONObject()));
+    site.on("/keys", this::keys);
     site.on("/token", this::token);
     site.on("/userinfo", this::userInfo);
   }
@@ -146,6 +170,10 @@ final class MockProvider implements AutoCloseable {
   /** Returns the paths that were requested since the last call. */
   List<String> takeRequests() {
     return site.takeTargets();
+  }
+
+  private void keys(HttpExchange exchange) throws IOException {
+    reply(exchange, 200, new JWKSet(publishedKey).toJSONObject());
   }
 
   private void discovery(HttpExchange exchange) throws IOException {
@@ -177,10 +205,10 @@ final class MockProvider implements AutoCloseable {
     }
     String accessToken = "token-" + UUID.randomUUID();
     accessTokens.put("Bearer " + accessToken, grant);
-    reply(
-        exchange,
-        200,
+    Map<String, Object> json = new HashMap<>(tokenResponse);
+    json.putAll(
         Map.of("access_token", accessToken, "token_type", "Bearer", "id_token", idTokenOf(grant)));
+    reply(exchange, 200, json);
   }
 
   private static boolean matches(Map<String, String> request, Map<String, String> form) {

@@ -310,7 +310,7 @@ class OidcSignUpTest {
     ProviderUsers service = accounts.secrets().providerUsers(MockProvider.INVITED_ONLY);
     var profile =
         new ProviderProfile(
-            new ExternalIdentity("https://id.example", "1"), "", "", Optional.empty());
+            new ExternalIdentity("https://id.example", "1"), "", "", Optional.empty(), "");
     String ticket = ProviderUsers.ticket(eve, users.now().plusSeconds(1));
 
     for (String invalid :

@@ -3,23 +3,47 @@ package gotourl.outbound.oidc;
 import gotourl.access.ExternalIdentity;
 import gotourl.access.SignUpRules.ProviderProfile;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a user's profile from the claims in their ID token and their UserInfo. */
 record ClaimReader(
-    ExternalIdentity identity, Map<String, Object> idToken, Map<String, Object> userInfo) {
+    OidcOptions options,
+    ExternalIdentity identity,
+    Map<String, Object> idToken,
+    Map<String, Object> userInfo) {
 
-  ProviderProfile profile(Optional<String> groupsClaim) {
+  ProviderProfile profile() {
     return new ProviderProfile(
         identity,
-        text("name").or(() -> text("preferred_username")).orElse(""),
-        sources().flatMap(claims -> verifiedEmail(claims).stream()).findFirst().orElse(""),
-        groupsClaim.map(this::groups));
+        name().orElse(""),
+        email().orElse(""),
+        options.groupsClaim().map(this::groups),
+        text(idToken, "hd").orElse(""));
+  }
+
+  /** Returns whether every claim that Goto needs is present. */
+  boolean isComplete() {
+    return name().isPresent()
+        && email().isPresent()
+        && options.groupsClaim().map(claim -> !values(claim).isEmpty()).orElse(true);
+  }
+
+  private Optional<String> name() {
+    return text("name").or(() -> text("preferred_username"));
+  }
+
+  private Optional<String> email() {
+    return sources()
+        .flatMap(claims -> verifiedEmail(claims).stream())
+        .findFirst()
+        .or(() -> options.trustsEmail() ? text("email") : Optional.empty());
   }
 
   /** Returns whether a claim is only referred to, as Entra ID does with more than 200 groups. */
@@ -43,30 +67,53 @@ record ClaimReader(
         : Optional.empty();
   }
 
-  /** The flag vouches only for the address next to it. Some providers send it as a string. */
+  /**
+   * A flag vouches only for the address next to it. Entra ID sends {@code xms_edov} if the owner of
+   * the address's domain is verified. Some providers send the flag as a string.
+   */
   private static Optional<String> verifiedEmail(Map<String, Object> claims) {
-    boolean isVerified = String.valueOf(claims.get("email_verified")).equals("true");
+    boolean isVerified =
+        String.valueOf(claims.get("email_verified")).equals("true")
+            || String.valueOf(claims.get("xms_edov")).matches("true|1");
     return isVerified ? text(claims, "email") : Optional.empty();
   }
 
   private Set<String> groups(String claim) {
-    return sources().flatMap(claims -> names(claims.get(claim))).collect(Collectors.toSet());
+    return values(claim).stream().flatMap(ClaimReader::names).collect(Collectors.toSet());
+  }
+
+  /** Returns the values of the claims with exactly this name, or else of those at this path. */
+  private List<Object> values(String claim) {
+    List<Object> exact = sources().flatMap(claims -> Stream.ofNullable(claims.get(claim))).toList();
+    return exact.isEmpty() ? sources().flatMap(claims -> at(claims, claim)).toList() : exact;
+  }
+
+  /** Follows a path such as {@code realm_access.roles}, whose names may contain dots too. */
+  private static Stream<Object> at(@Nullable Object json, String path) {
+    if (!(json instanceof Map<?, ?> object)) {
+      return Stream.empty();
+    }
+    return Stream.concat(
+        Stream.<Object>ofNullable(object.get(path)),
+        IntStream.range(0, path.length())
+            .filter(i -> path.charAt(i) == '.')
+            .boxed()
+            .flatMap(dot -> at(object.get(path.substring(0, dot)), path.substring(dot + 1))));
   }
 
   /** Reads an array, a single value, or an object whose keys are the names (as Zitadel sends). */
-  private static Stream<String> names(@Nullable Object value) {
+  private static Stream<String> names(Object value) {
     return switch (value) {
-      case null -> Stream.empty();
-      case Collection<?> items -> items.stream().map(ClaimReader::name);
-      case Map<?, ?> object -> object.keySet().stream().map(ClaimReader::name);
-      default -> Stream.of(name(value));
+      case Collection<?> items -> items.stream().map(ClaimReader::groupName);
+      case Map<?, ?> object -> object.keySet().stream().map(ClaimReader::groupName);
+      default -> Stream.of(groupName(value));
     };
   }
 
   /**
    * Returns an empty string for any other type, so that the value is reported as an invalid name.
    */
-  private static String name(@Nullable Object value) {
+  private static String groupName(@Nullable Object value) {
     return value instanceof String || value instanceof Number ? value.toString() : "";
   }
 }

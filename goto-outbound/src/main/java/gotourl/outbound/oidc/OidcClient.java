@@ -1,15 +1,14 @@
 package gotourl.outbound.oidc;
 
+import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
-import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.ResponseType;
 import com.nimbusds.oauth2.sdk.Scope;
 import com.nimbusds.oauth2.sdk.TokenRequest;
 import com.nimbusds.oauth2.sdk.auth.ClientAuthentication;
-import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
 import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
 import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
 import com.nimbusds.oauth2.sdk.auth.Secret;
@@ -20,15 +19,16 @@ import com.nimbusds.oauth2.sdk.id.State;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.oauth2.sdk.token.AccessToken;
+import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.Prompt;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
-import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import gotourl.access.ExternalIdentity;
+import gotourl.access.RefusedUserLog;
 import gotourl.access.SignOnException;
 import gotourl.access.SignOnException.Reason;
 import java.net.URI;
@@ -36,7 +36,13 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import net.minidev.json.JSONObject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,72 +55,49 @@ final class OidcClient {
 
   private static final Pattern ERROR_CODE = Pattern.compile("[a-z_]{1,50}");
 
+  /** Entra ID's error numbers, which are the only part of a description that is safe to log. */
+  private static final Pattern ENTRA_ERROR = Pattern.compile("AADSTS\\d{1,9}");
+
+  private static final int MAX_ERROR_DETAILS = 5;
+
   private final OidcOptions options;
   private final ClientID clientId;
   private final URI callback;
   private final ProviderHttp http;
-  private final CachedDocument<OIDCProviderMetadata> metadata;
+  private final CachedDocument<ProviderMetadata> metadata;
   private final IdTokenVerifier idTokens;
+  private final RefusedUserLog log;
 
   OidcClient(OidcOptions options, URI callback, ProviderHttp http, InstantSource clock) {
     this.options = options;
     this.clientId = new ClientID(options.clientId());
     this.callback = callback;
     this.http = http;
-    this.metadata = new CachedDocument<>(this::discover, clock);
+    this.metadata = new CachedDocument<>(() -> ProviderMetadata.discover(options, http), clock);
+    this.log = new RefusedUserLog(clock);
     this.idTokens =
         new IdTokenVerifier(
             new Issuer(options.issuer()), clientId, new CachedDocument<>(this::fetchKeys, clock));
   }
 
-  private OIDCProviderMetadata discover() throws SignOnException {
-    URI url =
-        URI.create(options.issuer().replaceFirst("/$", "") + "/.well-known/openid-configuration");
-    OIDCProviderMetadata found;
-    try {
-      found = OIDCProviderMetadata.parse(document("discovery document", url));
-    } catch (ParseException | IllegalArgumentException e) {
-      throw invalid(url + " is not a valid discovery document: " + e.getMessage());
-    }
-    if (!found.getIssuer().getValue().equals(options.issuer())) {
-      throw invalid(
-          "the provider's issuer is \"%s\", but -oidc-issuer is \"%s\"; they must match exactly"
-              .formatted(found.getIssuer(), options.issuer()));
-    }
-    requireSecure("authorization_endpoint", found.getAuthorizationEndpointURI());
-    requireSecure("token_endpoint", found.getTokenEndpointURI());
-    requireSecure("jwks_uri", found.getJWKSetURI());
-    if (found.getUserInfoEndpointURI() != null) {
-      requireSecure("userinfo_endpoint", found.getUserInfoEndpointURI());
-    }
-    return found;
-  }
-
-  /** Only a provider on this machine may have plain HTTP endpoints. */
-  private void requireSecure(String name, @Nullable URI url) throws SignOnException {
-    if (url == null
-        || url.getHost() == null
-        || !OidcOptions.isSecure(url.toString())
-        || (options.issuer().startsWith("https:") && !"https".equals(url.getScheme()))) {
-      throw invalid("the provider's " + name + " must be an https URL, but is " + url);
-    }
-  }
-
   private JWKSet fetchKeys() throws SignOnException {
-    URI url = metadata.get().getJWKSetURI();
+    URI url = metadata.get().endpoint(ProviderMetadata.KEYS);
     try {
-      return JWKSet.parse(document("key set", url));
-    } catch (java.text.ParseException e) {
+      List<Object> keys =
+          JSONObjectUtils.getList(JSONObjectUtils.parse(http.get("key set", url)), "keys");
+      return new JWKSet(keys.stream().flatMap(key -> usableKey(key).stream()).toList());
+    } catch (ParseException e) {
       throw invalid(url + " is not a valid key set");
     }
   }
 
-  private String document(String name, URI url) throws SignOnException {
-    HTTPResponse response = http.get(name, url);
-    if (response.getStatusCode() != HTTPResponse.SC_OK) {
-      throw invalid(url + " responded with status " + response.getStatusCode());
+  /** A key that cannot be used does not affect the others (RFC 7517, section 5). */
+  private static Optional<JWK> usableKey(@Nullable Object json) {
+    try {
+      return json instanceof JSONObject key ? Optional.of(JWK.parse(key)) : Optional.empty();
+    } catch (java.text.ParseException | IllegalArgumentException | IllegalStateException unusable) {
+      return Optional.empty();
     }
-    return Objects.requireNonNullElse(response.getBody(), "");
   }
 
   /** Returns the URL of the provider's sign-in page. */
@@ -122,7 +105,7 @@ final class OidcClient {
     Scope scope = new Scope(options.scopes().toArray(String[]::new));
     scope.add("openid");
     return new AuthenticationRequest.Builder(ResponseType.CODE, scope, clientId, callback)
-        .endpointURI(metadata.get().getAuthorizationEndpointURI())
+        .endpointURI(metadata.get().endpoint(ProviderMetadata.AUTHORIZATION))
         .state(new State(flow.state()))
         .nonce(new Nonce(flow.nonce()))
         .codeChallenge(new CodeVerifier(flow.verifier()), CodeChallengeMethod.S256)
@@ -135,33 +118,63 @@ final class OidcClient {
 
   /** Redeems the code in a callback's parameters, whose state the caller has checked. */
   ClaimReader redeem(SignInFlow flow, Map<String, String> parameters) throws SignOnException {
-    OIDCProviderMetadata provider = metadata.get();
+    ProviderMetadata provider = metadata.get();
     OIDCTokens tokens = requestTokens(provider, codeOf(provider, parameters), flow);
     IDTokenClaimsSet idToken = idTokens.verify(tokens.getIDToken(), new Nonce(flow.nonce()));
     String subject = Objects.requireNonNullElse(idToken.getStringClaim("sub"), "");
     if (!ExternalIdentity.isPart(subject)) {
       throw invalid("the ID token's subject is malformed or too long");
     }
-    URI endpoint = provider.getUserInfoEndpointURI();
-    return new ClaimReader(
-        new ExternalIdentity(options.issuer(), subject),
-        idToken.toJSONObject(),
-        endpoint == null ? Map.of() : userInfo(endpoint, tokens.getAccessToken(), subject));
+    var claims =
+        new ClaimReader(
+            options,
+            new ExternalIdentity(options.issuer(), subject),
+            idToken.toJSONObject(),
+            Map.of());
+    return options.readsUserInfo() ? addUserInfo(claims, provider, tokens) : claims;
   }
 
-  private AuthorizationCode codeOf(OIDCProviderMetadata provider, Map<String, String> parameters)
+  /** A failure refuses only an incomplete ID token, whose missing groups would demote the user. */
+  private ClaimReader addUserInfo(ClaimReader claims, ProviderMetadata provider, OIDCTokens tokens)
+      throws SignOnException {
+    Optional<URI> endpoint = provider.optionalEndpoint(ProviderMetadata.USER_INFO);
+    if (endpoint.isEmpty()) {
+      return claims;
+    }
+    Map<String, Object> userInfo;
+    try {
+      userInfo = userInfo(endpoint.get(), tokens.getAccessToken());
+    } catch (SignOnException e) {
+      String message = e.getMessage() + "; to use only the ID token, set -oidc-userinfo off";
+      if (!claims.isComplete()) {
+        throw new SignOnException(e.reason(), message);
+      }
+      log.log("single sign-on continues without UserInfo: " + message);
+      return claims;
+    }
+    if (!claims.identity().subject().equals(userInfo.get("sub"))) {
+      throw invalid("the UserInfo response is about another subject than the ID token");
+    }
+    return new ClaimReader(options, claims.identity(), claims.idToken(), userInfo);
+  }
+
+  private AuthorizationCode codeOf(ProviderMetadata provider, Map<String, String> parameters)
       throws SignOnException {
     String issuer = parameters.get("iss");
-    if (issuer == null
-        ? provider.supportsAuthorizationResponseIssuerParam()
-        : !issuer.equals(options.issuer())) {
+    if (issuer == null ? provider.sendsIssuer() : !issuer.equals(options.issuer())) {
       throw invalid("the callback's iss parameter is missing or names another issuer"); // RFC 9207
     }
     String error = parameters.get("error");
     if (error != null) {
+      // Keycloak sends this description if a tab has been left open for too long.
+      boolean isStale = "authentication_expired".equals(parameters.get("error_description"));
       throw new SignOnException(
-          error.equals("access_denied") ? Reason.DENIED : Reason.INVALID,
-          "the provider refused the authorization request" + quote(error));
+          switch (error) {
+            case "access_denied" -> Reason.DENIED;
+            case "temporarily_unavailable" -> isStale ? Reason.EXPIRED : Reason.UNAVAILABLE;
+            default -> Reason.INVALID;
+          },
+          "the provider refused the authorization request" + quoteError(parameters));
     }
     String code = parameters.getOrDefault("code", "");
     if (code.isBlank()) {
@@ -171,22 +184,27 @@ final class OidcClient {
   }
 
   private OIDCTokens requestTokens(
-      OIDCProviderMetadata provider, AuthorizationCode code, SignInFlow flow)
-      throws SignOnException {
+      ProviderMetadata provider, AuthorizationCode code, SignInFlow flow) throws SignOnException {
     var grant = new AuthorizationCodeGrant(code, callback, new CodeVerifier(flow.verifier()));
     TokenRequest request =
-        new TokenRequest.Builder(provider.getTokenEndpointURI(), authentication(provider), grant)
+        new TokenRequest.Builder(
+                provider.endpoint(ProviderMetadata.TOKEN), authentication(provider), grant)
             .build();
     HTTPResponse response = http.send("token endpoint", request.toHTTPRequest());
     if (response.getStatusCode() != HTTPResponse.SC_OK) {
-      String error = ErrorObject.parse(response).getCode();
+      Map<String, Object> error = errorOf(response);
       throw new SignOnException(
-          "invalid_grant".equals(error) ? Reason.EXPIRED : Reason.INVALID,
-          "the token endpoint responded with status " + response.getStatusCode() + quote(error));
+          "invalid_grant".equals(error.get("error")) ? Reason.EXPIRED : Reason.INVALID,
+          "the token endpoint responded with status "
+              + response.getStatusCode()
+              + quoteError(error));
     }
     OIDCTokens tokens;
     try {
-      tokens = OIDCTokenResponse.parse(response).getOIDCTokens();
+      JSONObject json = response.getBodyAsJSONObject();
+      // The parser would also reject the response for a flaw in a field that Goto never uses.
+      json.keySet().retainAll(Set.of("access_token", "token_type", "id_token"));
+      tokens = OIDCTokenResponse.parse(json).getOIDCTokens();
     } catch (ParseException | IllegalArgumentException e) {
       throw invalid("the token endpoint's response is malformed");
     }
@@ -196,36 +214,52 @@ final class OidcClient {
     return tokens;
   }
 
-  /** Uses HTTP Basic, which is the default of a registration, unless the provider lacks it. */
-  private ClientAuthentication authentication(OIDCProviderMetadata provider) {
-    List<ClientAuthenticationMethod> methods = provider.getTokenEndpointAuthMethods();
+  private ClientAuthentication authentication(ProviderMetadata provider) {
     Secret secret = new Secret(options.clientSecret());
-    return methods == null || methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC)
+    return provider.acceptsBasic()
         ? new ClientSecretBasic(clientId, secret)
         : new ClientSecretPost(clientId, secret);
   }
 
-  private Map<String, Object> userInfo(URI endpoint, AccessToken token, String subject)
-      throws SignOnException {
+  private Map<String, Object> userInfo(URI endpoint, AccessToken token) throws SignOnException {
     HTTPResponse response =
         http.send("UserInfo endpoint", new UserInfoRequest(endpoint, token).toHTTPRequest());
     if (response.getStatusCode() != HTTPResponse.SC_OK) {
       throw invalid("the UserInfo endpoint responded with status " + response.getStatusCode());
     }
-    Map<String, Object> claims;
     try {
-      claims = response.getBodyAsJSONObject();
+      return response.getBodyAsJSONObject();
     } catch (ParseException e) {
       throw invalid("the UserInfo response must be plain JSON, and not be signed or encrypted");
     }
-    if (!subject.equals(claims.get("sub"))) {
-      throw invalid("the UserInfo response is about another subject than the ID token");
-    }
-    return claims;
   }
 
-  private static String quote(@Nullable String error) {
-    return error != null && ERROR_CODE.matcher(error).matches() ? " (" + error + ")" : "";
+  private static Map<String, Object> errorOf(HTTPResponse response) {
+    try {
+      return response.getBodyAsJSONObject();
+    } catch (ParseException notJson) {
+      return Map.of();
+    }
+  }
+
+  /** Returns the code and the numbers of an error in parentheses, or an empty string. */
+  private static String quoteError(Map<String, ?> error) {
+    Stream<String> numbers =
+        error.get("error_codes") instanceof List<?> codes
+            ? codes.stream().filter(Number.class::isInstance).map(String::valueOf)
+            : ENTRA_ERROR
+                .matcher(String.valueOf(error.get("error_description")))
+                .results()
+                .map(MatchResult::group);
+    String details =
+        Stream.concat(
+                Stream.ofNullable(error.get("error"))
+                    .map(String::valueOf)
+                    .filter(ERROR_CODE.asMatchPredicate()),
+                numbers)
+            .limit(MAX_ERROR_DETAILS)
+            .collect(Collectors.joining(", "));
+    return details.isEmpty() ? "" : " (" + details + ")";
   }
 
   private static SignOnException invalid(String message) {

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
  *
  * @param groupsClaim the claim with a user's groups, or empty if admins assign the groups
  * @param label the provider's name in the dashboard
+ * @param trustsEmail whether an email address counts as verified, whatever the provider says
  */
 public record OidcOptions(
     String issuer,
@@ -19,7 +20,9 @@ public record OidcOptions(
     List<String> scopes,
     Optional<String> groupsClaim,
     String label,
-    SignUpRules rules) {
+    SignUpRules rules,
+    boolean trustsEmail,
+    boolean readsUserInfo) {
 
   private static final Pattern LOOPBACK = Pattern.compile("localhost|\\[::1]|127(\\.\\d{1,3}){3}");
 

@@ -10,6 +10,8 @@ import gotourl.link.url.RequestUrl;
 import gotourl.outbound.OutboundClient;
 import gotourl.outbound.OutboundClient.OutboundRequest;
 import gotourl.outbound.OutboundClient.OutboundResponse;
+import gotourl.outbound.OutboundException;
+import gotourl.outbound.OutboundException.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -18,40 +20,71 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** Sends the library's requests through the outbound client. It never follows redirects. */
+/** Sends the library's requests through the outbound client. */
 record ProviderHttp(OutboundClient client, Duration timeout) {
 
   /** Enough for an ID token and an access token that each list a thousand groups. */
   static final int MAX_BYTES = 256 << 10;
 
-  HTTPResponse get(String endpoint, URI url) throws SignOnException {
-    return send(endpoint, new HTTPRequest(HTTPRequest.Method.GET, url));
+  private static final Map<String, String> ACCEPT = Map.of("Accept", "application/json");
+
+  /** Fetches a public document. It follows redirects, but only within the same origin. */
+  String get(String name, URI uri) throws SignOnException {
+    RequestUrl url = RequestUrl.parse(uri.toString()).orElseThrow();
+    var request =
+        new OutboundRequest(
+            url, ACCEPT, timeout, MAX_BYTES, next -> next.root().text().equals(url.root().text()));
+    HTTPResponse response;
+    try (OutboundResponse received = client.get(request)) {
+      response = read(name, received);
+    } catch (IOException e) {
+      if (e instanceof OutboundException failure && failure.kind() == Kind.REFUSED) {
+        throw new SignOnException(
+            Reason.INVALID,
+            "the %s must stay on its origin, %s: %s".formatted(name, url, e.getMessage()));
+      }
+      throw unavailable(name, url, "is unavailable: " + e.getMessage());
+    }
+    if (response.getStatusCode() != HTTPResponse.SC_OK) {
+      throw new SignOnException(
+          Reason.INVALID, uri + " responded with status " + response.getStatusCode());
+    }
+    return response.getBody();
   }
 
   /**
-   * Sends a request, and returns the response unless the provider is unavailable.
+   * Sends a request that may contain secrets, so it follows no redirects. Returns the response
+   * unless the provider is unavailable.
    *
-   * @param endpoint names the endpoint in error messages
+   * @param name names the endpoint in error messages
    */
-  HTTPResponse send(String endpoint, HTTPRequest request) throws SignOnException {
+  HTTPResponse send(String name, HTTPRequest request) throws SignOnException {
     RequestUrl url = RequestUrl.parse(request.getURI().toString()).orElseThrow();
-    Map<String, String> headers = new HashMap<>(Map.of("Accept", "application/json"));
-    request.getHeaderMap().forEach((name, values) -> headers.put(name, String.join(", ", values)));
+    Map<String, String> headers = new HashMap<>(ACCEPT);
+    request.getHeaderMap().forEach((key, values) -> headers.put(key, String.join(", ", values)));
     byte[] body = Objects.requireNonNullElse(request.getBody(), "").getBytes(UTF_8);
     OutboundRequest outbound = new OutboundRequest(url, headers, timeout, MAX_BYTES, _ -> true);
-    String where = "the " + endpoint + " at " + url;
-    try (OutboundResponse received = client.send(request.getMethod().name(), outbound, body);
-        InputStream in = received.body()) {
-      if (received.status() >= 500 || received.status() == 429) {
-        throw new SignOnException(
-            Reason.UNAVAILABLE, where + " responded with status " + received.status());
-      }
-      HTTPResponse response = new HTTPResponse(received.status());
-      received.header("Content-Type").ifPresent(type -> response.setHeader("Content-Type", type));
-      response.setBody(new String(in.readAllBytes(), UTF_8));
-      return response;
+    try (OutboundResponse received = client.send(request.getMethod().name(), outbound, body)) {
+      return read(name, received);
     } catch (IOException e) {
-      throw new SignOnException(Reason.UNAVAILABLE, where + " is unavailable: " + e.getMessage());
+      throw unavailable(name, url, "is unavailable: " + e.getMessage());
     }
+  }
+
+  private static HTTPResponse read(String name, OutboundResponse received)
+      throws IOException, SignOnException {
+    if (received.status() >= 500 || received.status() == 429) {
+      throw unavailable(name, received.url(), "responded with status " + received.status());
+    }
+    HTTPResponse response = new HTTPResponse(received.status());
+    received.header("Content-Type").ifPresent(type -> response.setHeader("Content-Type", type));
+    try (InputStream in = received.body()) {
+      response.setBody(new String(in.readAllBytes(), UTF_8));
+    }
+    return response;
+  }
+
+  private static SignOnException unavailable(String name, RequestUrl url, String problem) {
+    return new SignOnException(Reason.UNAVAILABLE, "the " + name + " at " + url + " " + problem);
   }
 }

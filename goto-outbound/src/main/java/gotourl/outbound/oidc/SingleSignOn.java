@@ -134,7 +134,7 @@ public final class SingleSignOn implements AutoCloseable {
   }
 
   private ProviderProfile profileOf(ClaimReader claims) {
-    ProviderProfile profile = claims.profile(options.groupsClaim());
+    ProviderProfile profile = claims.profile();
     if (options.groupsClaim().filter(claims::isDistributed).isPresent()) {
       log(
           Reason.NOT_ALLOWED,
