@@ -15,6 +15,11 @@ let error = '';
 /** The page outside the dashboard that a failed sign-in was meant to open. */
 let returnPath = '';
 
+/** Whether a text, which anyone can put into the fragment, is a path of this server. */
+function isOwnPage(/** @type {string} */ path) {
+  return /^\/(?![/\\])[!-~]*$/.test(path) && new URL(path, location.href).pathname.startsWith(`${BASE_PATH}/`);
+}
+
 /** Moves the failure from the URL into memory, and restores the page that the user came from. */
 export function takeSignOnError() {
   if (!provider || !location.hash.startsWith('#sso-error=')) {
@@ -27,7 +32,9 @@ export function takeSignOnError() {
   const isView = from.startsWith(`${location.pathname}#/`);
   history.replaceState(null, '', isView ? from : '#/');
   returnPath = isView || from === location.pathname ? '' : from;
-  if (currentUser()) {
+  if (currentUser() && parameters.get('sso-error') === 'expired' && isOwnPage(returnPath)) {
+    location.replace(returnPath); // Another tab has signed in meanwhile.
+  } else if (currentUser()) {
     toast(error, { isError: true });
     error = '';
   }

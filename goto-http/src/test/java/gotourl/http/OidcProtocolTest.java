@@ -12,7 +12,9 @@ import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.PlainJWT;
+import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Role;
 import gotourl.access.SignUpRules;
 import gotourl.http.RawClient.Response;
@@ -82,7 +84,7 @@ class OidcProtocolTest {
     assertThat(finished.all("Set-Cookie"))
         .satisfiesExactly(
             session -> assertThat(session).endsWith("SameSite=Strict"),
-            flow -> assertThat(flow).startsWith("goto-80-oidc=;").endsWith("Max-Age=0"));
+            flow -> assertThat(flow).matches("goto-80-oidc-[\\w-]{8}=;.*Max-Age=0"));
     assertThat(sso.browser(finished).get("account").field("email")).isEqualTo("ada@example.org");
   }
 
@@ -359,7 +361,8 @@ class OidcProtocolTest {
   @Test
   void aForgedCookieCannotNameAForeignReturnUrl() throws IOException {
     String cookie = new SignInFlow("a", Instant.EPOCH, "//other.example", false, "").cookie();
-    assertThat(sso.finish(new Flow("goto-80-oidc=" + cookie, "")).one("Location"))
+    Base64URL state = Base64URL.encode(SecretHash.ofText("state " + cookie).bytes());
+    assertThat(sso.finish(new Flow("goto-80-oidc=" + cookie, "state=" + state)).one("Location"))
         .endsWith("&return=%2F-%2F");
   }
 
@@ -373,7 +376,7 @@ class OidcProtocolTest {
     assertThat(started.one("Location"))
         .contains(URLEncoder.encode("https://h/s/-/oidc/callback", UTF_8));
     assertThat(started.one("Set-Cookie"))
-        .startsWith("__Secure-goto-oidc=")
+        .containsPattern("^__Secure-goto-oidc-[\\w-]{8}=")
         .contains("Path=/s;", "; Secure");
     Flow flow = sso.follow(started, ada);
     Response finished =

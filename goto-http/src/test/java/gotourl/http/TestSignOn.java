@@ -100,7 +100,9 @@ final class TestSignOn implements AutoCloseable {
   }
 
   static Optional<String> sessionCookie(Response response) {
-    return response.all("Set-Cookie").stream().filter(each -> !each.contains("-oidc=")).findAny();
+    return response.all("Set-Cookie").stream()
+        .filter(each -> !each.split("=", 2)[0].contains("-oidc"))
+        .findAny();
   }
 
   Caller browser(Response finished) {

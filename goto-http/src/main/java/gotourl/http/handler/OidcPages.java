@@ -60,6 +60,7 @@ final class OidcPages {
   private final UserSessions sessions;
   private final AuditLog audit;
   private final SessionCookies cookies;
+  private final FlowCookies flows;
   private final BaseUrl base;
   private final String dashboard;
   private final Page signedIn;
@@ -72,6 +73,7 @@ final class OidcPages {
     this.signOn = signOn;
     this.sessions = sessions;
     this.cookies = new SessionCookies(sessions, base);
+    this.flows = new FlowCookies(cookies);
     this.base = base;
     this.dashboard = base.path().resolve(Dashboard.PATH);
     this.signedIn = Page.standalone("signed-in", site);
@@ -114,15 +116,16 @@ final class OidcPages {
     }
     try {
       SingleSignOn.Begun begun = signOn.beginSignIn(returnPath, remember);
-      return with(redirect(begun.url()), cookies.flowCookie(request, begun.flow().cookie()));
+      return with(redirect(begun.url()), flows.add(request, begun.flow()));
     } catch (SignOnException e) {
       return failure(e.reason(), returnPath);
     }
   }
 
   private Response finish(Request request, Map<String, String> parameters) {
+    Optional<FlowCookies.Stored> stored = flows.find(request, parameters.getOrDefault("state", ""));
     Optional<SignInFlow> flow =
-        SignInFlow.parse(cookies.flow(request)).filter(found -> isOwnPath(found.returnPath()));
+        stored.map(FlowCookies.Stored::flow).filter(found -> isOwnPath(found.returnPath()));
     String returnPath = flow.map(SignInFlow::returnPath).orElse(dashboard);
     if (failures.spend(request.client()) > 0) {
       return failure(Reason.BUSY, returnPath);
@@ -139,15 +142,13 @@ final class OidcPages {
       // A redirect would continue the provider's cross-site navigation, in which browsers withhold
       // the SameSite=Strict session cookie. A page starts a navigation of its own.
       Response page = signedIn.reply(Status.OK, Map.of("target", returnPath));
-      response = session.map(token -> with(page, cookies.adopt(request, token))).orElse(page);
+      response =
+          session.map(token -> with(page, List.of(cookies.adopt(request, token)))).orElse(page);
     } catch (SignOnException e) {
       audit.signInFailed(null, SignInMethod.OIDC, ip);
       response = failure(e.reason(), returnPath);
     }
-    // A stale or forged callback must not end the sign-in that is in progress.
-    boolean isOver =
-        flow.filter(found -> found.hasState(parameters.getOrDefault("state", ""))).isPresent();
-    return isOver ? with(response, cookies.flowCookie(request, "")) : response;
+    return with(response, stored.stream().map(over -> flows.remove(request, over)).toList());
   }
 
   private boolean isOwnPath(String target) {
@@ -171,8 +172,12 @@ final class OidcPages {
         .with("Cache-Control", "no-store");
   }
 
-  private static Response with(Response response, Header header) {
-    return response.with(header.name(), header.value());
+  private static Response with(Response response, List<Header> headers) {
+    Response result = response;
+    for (Header header : headers) {
+      result = result.with(header.name(), header.value());
+    }
+    return result;
   }
 
   private static String encode(String text) {

@@ -17,7 +17,10 @@ import gotourl.visitor.UserAgent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +53,8 @@ final class SessionCookies {
    */
   private static final String TRIAL = "-trial";
 
-  /** The name suffix of the cookie that holds a {@link SignInFlow}. */
-  private static final String FLOW = "-oidc";
+  /** The start of the name suffixes of the {@link FlowCookies}. */
+  static final String FLOW = "-oidc";
 
   private static final String EXPIRED = "; Max-Age=0";
 
@@ -133,17 +136,12 @@ final class SessionCookies {
     return setCookie(request, name(request), token, age(token));
   }
 
-  /** Returns the value of the single sign-on cookie, or an empty string. */
-  String flow(Request request) {
-    return laxCookie(request, FLOW);
-  }
-
   /**
-   * Returns the header that sets the single sign-on cookie, or clears it if the value is empty. It
-   * is {@code Lax}, because the browser must send it when it comes back from the provider.
+   * Returns the header that stores the flow that connects an account. It replaces an earlier one,
+   * because only one of them could succeed.
    */
   Header flowCookie(Request request, String value) {
-    return setLaxCookie(request, FLOW, value, value.isEmpty() ? Duration.ZERO : SignInFlow.LIFE);
+    return setLaxCookie(request, FLOW, value, SignInFlow.LIFE);
   }
 
   private static String age(String token) {
@@ -215,15 +213,32 @@ final class SessionCookies {
 
   private static String cookie(Request request, String name) {
     String start = name + "=";
-    // Over HTTP/2, each cookie may arrive in its own header field. Those fields are joined with
-    // commas, so split on commas too.
-    for (String part : request.header(HttpHeaderNames.COOKIE).split("[;,]", -1)) {
-      String cookie = part.strip();
+    for (String cookie : all(request)) {
       if (cookie.startsWith(start)) {
         return cookie.substring(start.length());
       }
     }
     return "";
+  }
+
+  /** Returns the name suffixes of this server's cookies in a request. */
+  List<String> suffixes(Request request) {
+    String name = name(request);
+    return Stream.of(all(request))
+        .filter(cookie -> cookie.startsWith(name))
+        .map(cookie -> cookie.substring(name.length()).split("=", 2)[0])
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Over HTTP/2, each cookie may arrive in its own header field. Those fields are joined with
+   * commas, so this splits on commas too.
+   */
+  private static String[] all(Request request) {
+    String[] cookies = request.header(HttpHeaderNames.COOKIE).split("[;,]", -1);
+    Arrays.setAll(cookies, i -> cookies[i].strip());
+    return cookies;
   }
 
   private String name(Request request) {

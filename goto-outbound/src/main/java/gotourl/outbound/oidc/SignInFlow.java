@@ -61,6 +61,11 @@ public record SignInFlow(
     return encode(fields.getBytes(UTF_8));
   }
 
+  /** Returns a short name that tells this flow from the browser's others, and is not secret. */
+  public String id() {
+    return derive("id").substring(0, 8);
+  }
+
   /** Returns whether a callback with this {@code state} parameter belongs to this flow. */
   public boolean hasState(String state) {
     return MessageDigest.isEqual(state().getBytes(UTF_8), state.getBytes(UTF_8));

@@ -102,7 +102,7 @@ public final class SingleSignOn implements AutoCloseable {
   /**
    * Finishes a flow with the parameters of its callback.
    *
-   * @param flow the flow in the browser's cookie, if it has one
+   * @param flow the flow with the callback's state, if the browser has one
    * @return the new session's token, or empty if a signed-in user has connected their account
    */
   public Optional<String> finish(
@@ -120,12 +120,10 @@ public final class SingleSignOn implements AutoCloseable {
   }
 
   private SignInFlow validate(Optional<SignInFlow> flow, String state) throws SignOnException {
-    if (flow.isEmpty()) {
+    if (flow.isEmpty() || !flow.get().hasState(state)) {
       throw new SignOnException(
-          Reason.EXPIRED, "the browser sent no sign-in cookie; it has expired, or -host is wrong");
-    }
-    if (!flow.get().hasState(state)) {
-      throw new SignOnException(Reason.EXPIRED, "the callback's state belongs to another sign-in");
+          Reason.EXPIRED,
+          "the browser sent no cookie for this sign-in; it has expired, or -host is wrong");
     }
     if (!clock.instant().isBefore(flow.get().expires())) {
       throw new SignOnException(Reason.EXPIRED, "the sign-in took too long");
