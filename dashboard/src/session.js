@@ -1,6 +1,7 @@
 // The signed-in user and their permissions.
 
 import { callJson, get, onSignedOut, Problem } from './api.js';
+import { BASE_PATH } from './base-path.js';
 import { redraw } from './redraw.js';
 
 /**
@@ -93,6 +94,12 @@ export async function signIn(by) {
  * @throws {Problem}
  */
 export async function signOut() {
+  if (document.body.dataset['providerLogout'] === 'true') {
+    // The response leads to the identity provider if the session came from there.
+    const form = Object.assign(document.createElement('form'), { method: 'post', action: `${BASE_PATH}/-/sign-out?dashboard` });
+    document.body.appendChild(form).submit();
+    return;
+  }
   try {
     await callJson('DELETE', 'session');
   } catch (error) {

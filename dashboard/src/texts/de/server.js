@@ -85,6 +85,7 @@ export const server = {
     'oidc-groups-claim': 'Claim mit den Gruppen eines Benutzers.',
     'oidc-userinfo': 'Ob Claims außer aus dem ID-Token auch vom UserInfo-Endpunkt gelesen werden.',
     'oidc-trust-email': 'Ob alle E-Mail-Adressen des Anbieters als bestätigt gelten.',
+    'oidc-logout': 'Ob Benutzer beim Abmelden auch beim Anbieter abgemeldet werden.',
     'oidc-label': 'Name des Anbieters auf der Anmeldeschaltfläche.',
     'oidc-allowed-domains': 'E-Mail-Domains, deren Benutzer sich ohne Einladung anmelden dürfen.',
     'oidc-allowed-groups': 'Gruppen, deren Mitglieder sich ohne Einladung anmelden dürfen.',

@@ -49,7 +49,8 @@ final class OidcSettings {
             values.read(Setting.OIDC_LABEL, SettingParsers::siteName),
             rules(values),
             values.read(Setting.OIDC_TRUST_EMAIL, SettingParsers::trueOrFalse),
-            values.read(Setting.OIDC_USERINFO, SettingParsers::onOrOff)));
+            values.read(Setting.OIDC_USERINFO, SettingParsers::onOrOff),
+            values.read(Setting.OIDC_LOGOUT, SettingParsers::trueOrFalse)));
   }
 
   private static boolean isChanged(SettingValues values, Setting setting) {

@@ -233,6 +233,7 @@ public enum Setting {
       "treat every email address from the provider as verified. Safe only if users cannot "
           + "choose their own address there",
       SERVE),
+  OIDC_LOGOUT("also sign users out at the provider when they sign out of Goto", SERVE),
   OIDC_LABEL("TEXT", "SSO", "name of the provider on the sign-in button", SERVE),
   OIDC_ALLOWED_DOMAINS(
       "LIST",
@@ -627,7 +628,8 @@ public enum Setting {
       case TRUST_USER_HEADER, TRUST_GROUPS_HEADER, TRUST_GROUPS_SEPARATOR -> Group.ACCESS;
       case OIDC_ISSUER, OIDC_CLIENT_ID, OIDC_CLIENT_SECRET, OIDC_SCOPES, OIDC_LABEL -> Group.ACCESS;
       case OIDC_GROUPS_CLAIM, OIDC_ALLOWED_DOMAINS, OIDC_ALLOWED_GROUPS -> Group.ACCESS;
-      case OIDC_ROLES, OIDC_DEFAULT_ROLE, OIDC_USERINFO, OIDC_TRUST_EMAIL -> Group.ACCESS;
+      case OIDC_ROLES, OIDC_DEFAULT_ROLE, OIDC_USERINFO, OIDC_TRUST_EMAIL, OIDC_LOGOUT ->
+          Group.ACCESS;
       case AUDIT_DAYS -> Group.ACCESS;
       case GEOIP, GEOIP_CITIES, COUNTRY_HEADER, CLICKS, CLICK_EXCLUDE, CLICK_DAYS -> Group.CLICKS;
       case OUTBOUND, OUTBOUND_ALLOW, FETCH_TITLES, CHECK_LINKS, GEOIP_URL -> Group.OUTBOUND;

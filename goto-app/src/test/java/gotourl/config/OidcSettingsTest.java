@@ -38,7 +38,8 @@ class OidcSettingsTest {
                 "SSO",
                 new SignUpRules(Set.of(), Set.of(), Map.of(), Role.MEMBER),
                 false,
-                true));
+                true,
+                false));
     assertThat(configuration.toString()).doesNotContain("hunter2");
     assertThat(errors(Map.of(Setting.OIDC_CLIENT_SECRET, "hunter2")).getFirst())
         .contains("other users can read the command line");
@@ -50,6 +51,8 @@ class OidcSettingsTest {
     assertThat(valid().oidc().orElseThrow().trustsEmail()).isTrue();
     environment.put("GOTO_OIDC_USERINFO", "off");
     assertThat(valid().oidc().orElseThrow().readsUserInfo()).isFalse();
+    environment.put("GOTO_OIDC_LOGOUT", "true");
+    assertThat(valid().oidc().orElseThrow().signsOut()).isTrue();
   }
 
   @Test

@@ -10,7 +10,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Adds the sessions of users to an engine's {@link SessionStore}. An ordinary session is kept in
@@ -150,7 +153,16 @@ public final class UserSessions implements SessionStore {
   /** Lists the ordinary sessions. See {@link #remembered} for the others. */
   @Override
   public List<SessionInfo> list(String current) {
-    return ordinary.list(current);
+    return ordinary.list(current).stream()
+        .map(each ->
+            new SessionInfo(
+                each.id(),
+                each.credential(),
+                each.started(),
+                each.lastUsed(),
+                ProviderSession.unmark(each.browser()),
+                each.isCurrent()))
+        .toList();
   }
 
   /** Lists the remembered sessions of one user. A list for all users would be too long. */
@@ -167,7 +179,8 @@ public final class UserSessions implements SessionStore {
                         credentials.of(user),
                         session.started(),
                         session.lastUsed(),
-                        new UserAgent(session.browser(), session.system(), "", false),
+                        ProviderSession.unmark(
+                            new UserAgent(session.browser(), session.system(), "", false)),
                         session.token().equals(own))))
         .toList();
   }
@@ -180,6 +193,38 @@ public final class UserSessions implements SessionStore {
   /** Ends one of the sessions that {@link #remembered} lists. */
   public void endRemembered(int number, String id) throws UserException {
     writer.update(number, next -> next.sessions.removeIf(session -> session.id().equals(id)));
+  }
+
+  /**
+   * Ends the sessions of both kinds that the identity provider has signed out.
+   *
+   * @param identity the user, if the provider has named one. Otherwise all users are searched.
+   * @param onEnded receives the user of each session that has ended
+   */
+  public void endForProvider(
+      Optional<ExternalIdentity> identity, ProviderSession logout, Consumer<Credential> onEnded)
+      throws UserException {
+    UserTable table = store.latest();
+    Optional<User> named = identity.flatMap(table::withIdentity);
+    boolean isNamed = named.isPresent();
+    if (identity.isPresent() && !isNamed) {
+      return;
+    }
+    for (SessionInfo session : ordinary.list("")) {
+      if ((!isNamed || named.get().number() == session.credential().number())
+          && logout.ends(session.browser().system(), session.started(), isNamed)) {
+        ordinary.endById(session.id());
+        onEnded.accept(session.credential());
+      }
+    }
+    Predicate<RememberedSession> isOver =
+        session -> logout.ends(session.system(), session.started(), isNamed);
+    Stream<User> candidates = isNamed ? named.stream() : table.after(0).map(PackedUser::unpack);
+    for (User user :
+        candidates.filter(each -> each.sessions().stream().anyMatch(isOver)).toList()) {
+      writer.update(user.number(), next -> next.sessions.removeIf(isOver));
+      user.sessions().stream().filter(isOver).forEach(_ -> onEnded.accept(credentials.of(user)));
+    }
   }
 
   /**

@@ -1,5 +1,6 @@
 package gotourl.audit;
 
+import gotourl.access.Credential;
 import gotourl.access.ExternalIdentity;
 import gotourl.access.ExternalUserListener;
 import gotourl.access.User;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Records the accounts, roles and groups that come from an identity provider or a proxy. */
+/** Records the changes to users and sessions that come from an identity provider or a proxy. */
 public record ExternalUserAudit(AuditLog log) implements ExternalUserListener {
 
   @Override
@@ -28,6 +29,15 @@ public record ExternalUserAudit(AuditLog log) implements ExternalUserListener {
                 AuditParty.user(after.number(), after.profile().name()),
                 changes,
                 Map.of("source", source.label()));
+  }
+
+  /** Records that the provider, from this IP address, has ended one of a user's sessions. */
+  public void signedOut(Credential user, String ip) {
+    log.by(AuditParty.server(""), ip)
+        .record(
+            AuditAction.SESSION_REVOKED,
+            AuditParty.of(user),
+            Map.of("source", SignInMethod.OIDC.label()));
   }
 
   private static Map<String, Object> fields(User user) {

@@ -79,6 +79,7 @@ final class MockProvider implements AutoCloseable {
   volatile Duration timeout = Duration.ofMinutes(1);
   volatile Optional<String> groupsClaim = Optional.of("groups");
   volatile boolean trustsEmail;
+  volatile boolean signsOut;
   volatile boolean readsUserInfo = true;
 
   MockProvider() {
@@ -115,7 +116,8 @@ final class MockProvider implements AutoCloseable {
             "A & B",
             rules,
             trustsEmail,
-            readsUserInfo);
+            readsUserInfo,
+            signsOut);
     return new SingleSignOn(options, base, client, timeout, secrets, clock);
   }
 

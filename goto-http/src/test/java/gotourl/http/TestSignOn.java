@@ -62,6 +62,14 @@ final class TestSignOn implements AutoCloseable {
     return accounts.server().ask(TestServer.request("GET", base.path() + path, headers));
   }
 
+  Response post(String path, String form, String... headers) throws IOException {
+    return accounts
+        .server()
+        .ask(
+            TestServer.post(
+                base.path() + path, "application/x-www-form-urlencoded", form, headers));
+  }
+
   Response start(String query) throws IOException {
     return get("/-/oidc/start?" + query);
   }

@@ -141,17 +141,21 @@ public final class ApiHandler {
     return Objects.requireNonNull(findEndpoint(request), "the request is not for an API");
   }
 
-  HandlerResult signOut(Request request) {
+  /** Signs the browser out. {@code oidc} is {@code null} without OpenID Connect. */
+  HandlerResult signOut(Request request, @Nullable OidcPages oidc) {
     return signingOut.start(() -> {
       Optional<Credential> signedIn =
           api.creationAuthorization().sessions().find(cookies.token(request));
       Response response = cookies.signOut(request);
-      if (signedIn.isPresent() && response.status() == Status.SEE_OTHER) {
+      if (response.status() != Status.SEE_OTHER) {
+        return response;
+      }
+      if (signedIn.isPresent()) {
         api.audit()
             .by(AuditParty.of(signedIn.get()), request.client().text())
             .record(AuditAction.SESSION_ENDED, null, Map.of());
       }
-      return response;
+      return oidc == null ? response : oidc.continueSignOut(request, response);
     });
   }
 

@@ -11,6 +11,7 @@ import gotourl.http.message.Request;
 import gotourl.http.message.Response;
 import gotourl.http.message.Status;
 import gotourl.json.JsonWriter;
+import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.text.Html;
 import java.io.ByteArrayOutputStream;
 import java.net.URLEncoder;
@@ -70,13 +71,15 @@ final class Dashboard {
 
   private final Site site;
   private final String providerLabel;
+  private final boolean signsOutAtProvider;
 
   /** The files by path, loaded on the first request. Guarded by this. */
   private @Nullable CompletableFuture<Assets> assets;
 
-  /** Creates the dashboard. {@code providerLabel} is empty without OpenID Connect. */
-  Dashboard(Site site, String providerLabel) {
-    this.providerLabel = providerLabel;
+  /** Creates the dashboard. {@code signOn} is {@code null} without OpenID Connect. */
+  Dashboard(Site site, @Nullable SingleSignOn signOn) {
+    this.providerLabel = signOn == null ? "" : signOn.label();
+    this.signsOutAtProvider = signOn != null && signOn.logout().signsOutAtProvider();
     this.site = site;
   }
 
@@ -184,6 +187,7 @@ final class Dashboard {
         .replace("<!-- modules -->", modules)
         .replace("{{web}}", root)
         .replace("{{base}}", site.basePath().text())
+        .replace("{{provider-logout}}", Boolean.toString(signsOutAtProvider))
         .replace("{{provider}}", Html.escape(providerLabel))
         .replace("{{logo}}", site.logoUrl())
         .replace("{{site}}", Html.escape(site.name()))

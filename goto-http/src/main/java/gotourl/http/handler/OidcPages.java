@@ -19,6 +19,7 @@ import gotourl.http.message.Status;
 import gotourl.link.url.BaseUrl;
 import gotourl.outbound.oidc.SignInFlow;
 import gotourl.outbound.oidc.SingleSignOn;
+import gotourl.outbound.oidc.SingleSignOn.SignedIn;
 import gotourl.visitor.UserAgent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.net.URLEncoder;
@@ -31,9 +32,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Serves the two URLs of a single sign-on: the one that sends the browser to the provider, and the
- * one that it comes back to. Errors are shown by the dashboard, which also offers the other ways to
- * sign in.
+ * Sends the browser to the provider to sign in or out, and serves the URL that it comes back to.
+ * Errors are shown by the dashboard, which also offers the other ways to sign in.
  */
 final class OidcPages {
 
@@ -61,9 +61,11 @@ final class OidcPages {
   private final AuditLog audit;
   private final SessionCookies cookies;
   private final FlowCookies flows;
+  private final IdTokenCookies idTokens;
+  private final BackChannelLogout backChannel;
   private final BaseUrl base;
   private final String dashboard;
-  private final Page signedIn;
+  private final Page continuing;
   private final BlockingTasks tasks;
   private final ClientRateLimiter failures =
       new ClientRateLimiter(Optional.of(FAILED_CALLBACKS), System::nanoTime);
@@ -74,17 +76,24 @@ final class OidcPages {
     this.sessions = sessions;
     this.cookies = new SessionCookies(sessions, base);
     this.flows = new FlowCookies(cookies);
+    this.idTokens = new IdTokenCookies(cookies);
+    this.backChannel = new BackChannelLogout(signOn.logout(), sessions, audit);
     this.base = base;
     this.dashboard = base.path().resolve(Dashboard.PATH);
-    this.signedIn = Page.standalone("signed-in", site);
+    this.continuing = Page.standalone("continue", site);
     this.tasks = new BlockingTasks("goto-oidc", MAX_REQUESTS, failure(Reason.BUSY, dashboard));
   }
 
   static boolean has(String path) {
-    return path.equals(START) || path.equals(SingleSignOn.CALLBACK);
+    return path.equals(START)
+        || path.equals(SingleSignOn.CALLBACK)
+        || path.equals(BackChannelLogout.PATH);
   }
 
   HandlerResult answer(Request request, String path) {
+    if (path.equals(BackChannelLogout.PATH)) {
+      return backChannel.answer(request);
+    }
     if (!request.isGetOrHead()) {
       return StandardResponses.READ_ONLY;
     }
@@ -134,21 +143,50 @@ final class OidcPages {
     String ip = request.client().text();
     Response response;
     try {
-      Optional<String> session = signOn.finish(flow, parameters, sessions, browser);
+      Optional<SignedIn> session = signOn.finish(flow, parameters, sessions, browser);
       failures.refund(request.client());
       session
-          .flatMap(sessions::find)
+          .flatMap(started -> sessions.find(started.token()))
           .ifPresent(user -> audit.signedIn(AuditParty.of(user), SignInMethod.OIDC, ip));
       // A redirect would continue the provider's cross-site navigation, in which browsers withhold
       // the SameSite=Strict session cookie. A page starts a navigation of its own.
-      Response page = signedIn.reply(Status.OK, Map.of("target", returnPath));
-      response =
-          session.map(token -> with(page, List.of(cookies.adopt(request, token)))).orElse(page);
+      Response page = continuing.reply(Status.OK, Map.of("target", returnPath));
+      response = session.map(started -> adopt(request, started, page)).orElse(page);
     } catch (SignOnException e) {
       audit.signInFailed(null, SignInMethod.OIDC, ip);
       response = failure(e.reason(), returnPath);
     }
     return with(response, stored.stream().map(over -> flows.remove(request, over)).toList());
+  }
+
+  private Response adopt(Request request, SignedIn session, Response page) {
+    Response response = with(page, List.of(cookies.adopt(request, session.token())));
+    return signOn.logout().signsOutAtProvider()
+        ? with(response, idTokens.store(request, session.token(), session.idToken()))
+        : response;
+  }
+
+  /**
+   * Continues at the provider after a request has ended its session, if that session came from
+   * there. It blocks on the provider.
+   *
+   * @param local the response for a sign-out that ends here
+   */
+  Response continueSignOut(Request request, Response local) {
+    Optional<String> idToken = idTokens.find(request);
+    if (idToken.isEmpty() || !signOn.logout().signsOutAtProvider()) {
+      return local;
+    }
+    // A redirect would not work, because the policy of a form's page forbids other sites.
+    Response response =
+        signOn
+            .logout()
+            .url(idToken.get())
+            .map(url -> Map.of("target", url, "provider", signOn.label()))
+            .map(values ->
+                with(continuing.reply(Status.OK, values), List.of(cookies.remove(request))))
+            .orElse(local);
+    return with(response, idTokens.remove(request));
   }
 
   private boolean isOwnPath(String target) {

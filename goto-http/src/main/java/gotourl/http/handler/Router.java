@@ -91,7 +91,10 @@ public final class Router extends RequestHandler {
 
   @Override
   public boolean readsBody(Request request) {
-    return AddPage.PATH.equals(request.path()) || isForApi(request) || redirects.readsBody(request);
+    return AddPage.PATH.equals(request.path())
+        || (oidc != null && BackChannelLogout.PATH.equals(request.path()))
+        || isForApi(request)
+        || redirects.readsBody(request);
   }
 
   @Override
@@ -222,7 +225,7 @@ public final class Router extends RequestHandler {
       case AddPage.PATH -> add.answer(request);
       case RobotsPage.PATH -> robots.answer(request, domainResolver().of(request).number());
       case SessionCookies.SIGN_OUT ->
-          api == null ? redirects.answer(request, path) : api.signOut(request);
+          api == null ? redirects.answer(request, path) : api.signOut(request, oidc);
       case HealthProbes.LIVE, HealthProbes.READY -> probes.answer(request, path);
       case OpenSearch.DESCRIPTION, OpenSearch.SEARCH, OpenSearch.SUGGEST ->
           openSearch.answer(request, path);

@@ -153,7 +153,10 @@ final class SessionCookies {
         : "";
   }
 
-  /** Signs the browser out, unless the request is cross-site. */
+  /**
+   * Signs the browser out, unless the request is cross-site. It then opens {@code /add}, or the
+   * dashboard if the query is {@code dashboard}.
+   */
   Response signOut(Request request) {
     if (!HttpMethod.POST.equals(request.method())) {
       return StandardResponses.POST_ONLY;
@@ -166,11 +169,17 @@ final class SessionCookies {
     } catch (UserSessions.NotEndedException e) {
       return NOT_SIGNED_OUT;
     }
-    Header gone = setCookie(request, name(request), "", EXPIRED);
+    Header gone = remove(request);
+    String next = request.query().equals("dashboard") ? Dashboard.PATH : AddPage.PATH;
     return Response.empty(Status.SEE_OTHER)
-        .with("Location", base.path().resolve(AddPage.PATH))
+        .with("Location", base.path().resolve(next))
         .with("Cache-Control", "no-store")
         .with(gone.name(), gone.value());
+  }
+
+  /** Returns the header that removes the session cookie. */
+  Header remove(Request request) {
+    return setCookie(request, name(request), "", EXPIRED);
   }
 
   /**
@@ -195,9 +204,34 @@ final class SessionCookies {
     return setCookie(request, name(request) + suffix, value, "Lax", age);
   }
 
+  /** Returns the value of a cookie that {@link #setSignOutCookie} has set, or an empty string. */
+  String signOutCookie(Request request, String suffix) {
+    return cookie(request, signOutName(request) + suffix);
+  }
+
+  /**
+   * Sets a cookie that lasts as long as a session's cookie, and that browsers send only when they
+   * sign out. An empty value removes it.
+   */
+  Header setSignOutCookie(Request request, String suffix, String value, String session) {
+    String age = value.isEmpty() ? EXPIRED : age(session);
+    String path = base.path().resolve(SIGN_OUT);
+    return setCookie(request, signOutName(request) + suffix, value, path, "Strict", age);
+  }
+
+  /** A {@code __Host-} cookie cannot be limited to a path. */
+  private String signOutName(Request request) {
+    return name(request).replace(HOST_NAME, BASE_PATH_NAME);
+  }
+
   private Header setCookie(
       Request request, String name, String value, String sameSite, String age) {
     String path = base.path().isEmpty() ? "/" : base.path().text();
+    return setCookie(request, name, value, path, sameSite, age);
+  }
+
+  private static Header setCookie(
+      Request request, String name, String value, String path, String sameSite, String age) {
     return new Header(
         "Set-Cookie",
         name

@@ -2,6 +2,7 @@ package gotourl.outbound.oidc;
 
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jwt.JWT;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
 import com.nimbusds.oauth2.sdk.ParseException;
@@ -28,6 +29,7 @@ import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import gotourl.access.ExternalIdentity;
+import gotourl.access.ProviderSession;
 import gotourl.access.RefusedUserLog;
 import gotourl.access.SignOnException;
 import gotourl.access.SignOnException.Reason;
@@ -65,7 +67,7 @@ final class OidcClient {
   private final URI callback;
   private final ProviderHttp http;
   private final CachedDocument<ProviderMetadata> metadata;
-  private final IdTokenVerifier idTokens;
+  private final TokenVerifier verifier;
   private final RefusedUserLog log;
 
   OidcClient(OidcOptions options, URI callback, ProviderHttp http, InstantSource clock) {
@@ -75,8 +77,8 @@ final class OidcClient {
     this.http = http;
     this.metadata = new CachedDocument<>(() -> ProviderMetadata.discover(options, http), clock);
     this.log = new RefusedUserLog(clock);
-    this.idTokens =
-        new IdTokenVerifier(
+    this.verifier =
+        new TokenVerifier(
             new Issuer(options.issuer()), clientId, new CachedDocument<>(this::fetchKeys, clock));
   }
 
@@ -116,11 +118,18 @@ final class OidcClient {
         .toASCIIString();
   }
 
+  ProviderLogout logout(URI returnUrl, InstantSource clock) {
+    return new ProviderLogout(options, returnUrl, metadata, verifier, clock);
+  }
+
+  /** A user whom the provider has authenticated, and their session there. */
+  record Redeemed(ClaimReader claims, ProviderSession session, JWT idToken) {}
+
   /** Redeems the code in a callback's parameters, whose state the caller has checked. */
-  ClaimReader redeem(SignInFlow flow, Map<String, String> parameters) throws SignOnException {
+  Redeemed redeem(SignInFlow flow, Map<String, String> parameters) throws SignOnException {
     ProviderMetadata provider = metadata.get();
     OIDCTokens tokens = requestTokens(provider, codeOf(provider, parameters), flow);
-    IDTokenClaimsSet idToken = idTokens.verify(tokens.getIDToken(), new Nonce(flow.nonce()));
+    IDTokenClaimsSet idToken = verifier.verifyId(tokens.getIDToken(), new Nonce(flow.nonce()));
     String subject = Objects.requireNonNullElse(idToken.getStringClaim("sub"), "");
     if (!ExternalIdentity.isPart(subject)) {
       throw invalid("the ID token's subject is malformed or too long");
@@ -131,7 +140,11 @@ final class OidcClient {
             new ExternalIdentity(options.issuer(), subject),
             idToken.toJSONObject(),
             Map.of());
-    return options.readsUserInfo() ? addUserInfo(claims, provider, tokens) : claims;
+    return new Redeemed(
+        options.readsUserInfo() ? addUserInfo(claims, provider, tokens) : claims,
+        ProviderSession.of(
+            options.issuer(), idToken.getStringClaim("sid"), idToken.getIssueTime().toInstant()),
+        tokens.getIDToken());
   }
 
   /** A failure refuses only an incomplete ID token, whose missing groups would demote the user. */

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * @param groupsClaim the claim with a user's groups, or empty if admins assign the groups
  * @param label the provider's name in the dashboard
  * @param trustsEmail whether an email address counts as verified, whatever the provider says
+ * @param signsOut whether signing out of Goto also signs out at the provider
  */
 public record OidcOptions(
     String issuer,
@@ -22,7 +23,8 @@ public record OidcOptions(
     String label,
     SignUpRules rules,
     boolean trustsEmail,
-    boolean readsUserInfo) {
+    boolean readsUserInfo,
+    boolean signsOut) {
 
   private static final Pattern LOOPBACK = Pattern.compile("localhost|\\[::1]|127(\\.\\d{1,3}){3}");
 

@@ -20,6 +20,7 @@ record ProviderMetadata(String issuer, Map<String, Object> fields) {
   static final String TOKEN = "token_endpoint";
   static final String KEYS = "jwks_uri";
   static final String USER_INFO = "userinfo_endpoint";
+  static final String END_SESSION = "end_session_endpoint";
 
   /** Fetches the document, and validates the fields that every sign-in needs. */
   static ProviderMetadata discover(OidcOptions options, ProviderHttp http) throws SignOnException {
@@ -50,7 +51,9 @@ record ProviderMetadata(String issuer, Map<String, Object> fields) {
 
   /** Only a provider on this machine may have plain HTTP endpoints. */
   URI endpoint(String name) throws SignOnException {
-    String text = String.valueOf(fields.get(name));
+    if (!(fields.get(name) instanceof String text)) {
+      throw new SignOnException(Reason.INVALID, "the provider has no " + name);
+    }
     String problem = "the provider's " + name + " must be an https URL, but is " + text;
     URI url;
     try {

@@ -33,9 +33,13 @@ public final class SingleSignOn implements AutoCloseable {
   /** The path of the redirect URI, without the base path and the leading slash. */
   public static final String CALLBACK = "-/oidc/callback";
 
+  /** The page that the provider opens after a sign-out. It waits for the user to sign in again. */
+  private static final String DASHBOARD = "-/";
+
   private final OidcOptions options;
   private final OutboundClient http;
   private final OidcClient provider;
+  private final ProviderLogout logout;
   private final ProviderUsers users;
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
@@ -63,12 +67,27 @@ public final class SingleSignOn implements AutoCloseable {
             URI.create(base.url() + "/" + CALLBACK),
             new ProviderHttp(http, timeout),
             clock);
+    this.logout = provider.logout(URI.create(base.url() + "/" + DASHBOARD), clock);
     this.users = secrets.providerUsers(options.rules());
     this.clock = clock;
   }
 
   /** A flow that has begun. The browser must store it, and then open the provider's URL. */
   public record Begun(SignInFlow flow, String url) {}
+
+  /** A session that has started, and the ID token that it came from. */
+  public record SignedIn(String token, String idToken) {
+
+    /** Leaves out the tokens, because this text may end up in a log. */
+    @Override
+    public String toString() {
+      return "SignedIn";
+    }
+  }
+
+  public ProviderLogout logout() {
+    return logout;
+  }
 
   public String label() {
     return options.label();
@@ -103,9 +122,9 @@ public final class SingleSignOn implements AutoCloseable {
    * Finishes a flow with the parameters of its callback.
    *
    * @param flow the flow with the callback's state, if the browser has one
-   * @return the new session's token, or empty if a signed-in user has connected their account
+   * @return the new session, or empty if a signed-in user has connected their account
    */
-  public Optional<String> finish(
+  public Optional<SignedIn> finish(
       Optional<SignInFlow> flow,
       Map<String, String> parameters,
       UserSessions sessions,
@@ -113,7 +132,9 @@ public final class SingleSignOn implements AutoCloseable {
       throws SignOnException {
     try {
       SignInFlow valid = validate(flow, parameters.getOrDefault("state", ""));
-      return complete(valid, profileOf(provider.redeem(valid, parameters)), sessions, browser);
+      OidcClient.Redeemed user = provider.redeem(valid, parameters);
+      return complete(valid, profileOf(user.claims()), sessions, user.session().mark(browser))
+          .map(token -> new SignedIn(token, user.idToken().getParsedString()));
     } catch (SignOnException e) {
       throw refused(e);
     }

@@ -3,8 +3,8 @@
  *
  * <p>{@link gotourl.outbound.oidc.SingleSignOn} is the entry point. {@link
  * gotourl.outbound.oidc.OidcClient} speaks the protocol, and {@link gotourl.access.ProviderUsers}
- * decides who has access. The server keeps no state during a sign-in: the browser holds the {@link
- * gotourl.outbound.oidc.SignInFlow}.
+ * decides who has access. {@link gotourl.outbound.oidc.ProviderLogout} signs out. The server keeps
+ * no state during a sign-in: the browser holds the {@link gotourl.outbound.oidc.SignInFlow}.
  */
 @NullMarked
 package gotourl.outbound.oidc;
