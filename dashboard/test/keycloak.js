@@ -11,7 +11,7 @@ import { CLIENT, PASSWORD, signOnTests, USERS } from './support/single-sign-on.j
 const VERSION = '26.7.3';
 const HOME = join(ROOT, `target/keycloak/keycloak-${VERSION}`);
 
-const realm = (/** @type {string} */ redirectUri) => ({
+const realm = (/** @type {import('./support/single-sign-on.js').ClientUris} */ uris) => ({
   realm: 'main',
   enabled: true,
   groups: [{ name: 'it' }, { name: 'staff' }],
@@ -26,8 +26,14 @@ const realm = (/** @type {string} */ redirectUri) => ({
     {
       clientId: CLIENT.id,
       secret: CLIENT.secret,
-      redirectUris: [redirectUri],
-      attributes: { 'pkce.code.challenge.method': 'S256' },
+      redirectUris: [uris.redirect],
+      frontchannelLogout: false,
+      attributes: {
+        'pkce.code.challenge.method': 'S256',
+        'post.logout.redirect.uris': uris.postLogoutRedirect,
+        'backchannel.logout.url': uris.backChannelLogout,
+        'backchannel.logout.session.required': 'true',
+      },
       protocolMappers: [
         {
           name: 'groups',
@@ -45,9 +51,9 @@ if (!existsSync(HOME)) {
   execFileSync('./mvnw', ['-q', '-N', 'dependency:unpack', `-Dartifact=${artifact}`, '-DoutputDirectory=target/keycloak'], { cwd: ROOT });
 }
 
-await signOnTests('/realms/main', async (port, redirectUri) => {
+await signOnTests('/realms/main', async (port, uris) => {
   await mkdir(join(HOME, 'data/import'), { recursive: true });
-  await writeFile(join(HOME, 'data/import/main-realm.json'), JSON.stringify(realm(redirectUri)));
+  await writeFile(join(HOME, 'data/import/main-realm.json'), JSON.stringify(realm(uris)));
   const keycloak = spawn(join(HOME, 'bin/kc.sh'), ['start-dev', '--db=dev-mem', '--import-realm', '--http-host=127.0.0.1', `--http-port=${port}`], {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { ...process.env, JAVA_OPTS_APPEND: '-XX:TieredStopAtLevel=1' },

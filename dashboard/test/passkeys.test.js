@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { browserTests } from './support/browser.js';
+import { SERVERS } from './support/cluster.js';
 
 /**
  * @typedef {import('./support/browser.js').Page} Page
@@ -10,7 +11,7 @@ import { browserTests } from './support/browser.js';
 
 const PASSWORD = 'correct horse battery';
 
-const browserTest = browserTests();
+const browserTest = browserTests({ servers: SERVERS });
 
 const button = (/** @type {Page} */ page, /** @type {string} */ name) => page.getByRole('button', { name, exact: true });
 

@@ -11,17 +11,38 @@ import { CLIENT, signOnTests, USERS } from './support/single-sign-on.js';
 const FORM = `<!doctype html><title>Provider</title>
   <form method="post"><input name="username"><input name="password" type="password"><button>Sign In</button></form>`;
 
+/** Like Keycloak, this asks for confirmation unless the request has an ID token. */
+const logoutPage = (/** @type {string} */ form, /** @type {boolean} */ hasHint) => `<!doctype html><title>Provider</title>
+  ${form}<button form="op.logoutForm" name="logout" value="yes">Logout</button>
+  ${hasHint ? '<script>document.querySelector("button").click()</script>' : ''}`;
+
 function claimsOf(/** @type {string} */ sub) {
   const user = USERS.find(({ username }) => username === sub);
   return { sub, name: `${user?.firstName} ${user?.lastName}`, email: `${sub}@example.org`, email_verified: true, groups: user?.groups };
 }
 
-await signOnTests('', async (port, redirectUri) => {
+await signOnTests('', async (port, uris) => {
   const provider = new Provider(`http://127.0.0.1:${port}`, {
-    clients: [{ client_id: CLIENT.id, client_secret: CLIENT.secret, redirect_uris: [redirectUri] }],
+    clients: [
+      {
+        client_id: CLIENT.id,
+        client_secret: CLIENT.secret,
+        redirect_uris: [uris.redirect],
+        post_logout_redirect_uris: [uris.postLogoutRedirect],
+        backchannel_logout_uri: uris.backChannelLogout,
+        backchannel_logout_session_required: true,
+      },
+    ],
     claims: { profile: ['name', 'groups'], email: ['email', 'email_verified'] },
     cookies: { keys: ['test'] },
-    features: { devInteractions: { enabled: false } },
+    features: {
+      backchannelLogout: { enabled: true },
+      devInteractions: { enabled: false },
+      rpInitiatedLogout: {
+        logoutSource: (context, form) => void (context.body = logoutPage(form, !!context.oidc.params?.['id_token_hint'])),
+        postLogoutSuccessSource: (context) => void (context.body = '<!doctype html><title>Provider</title><p>You are logged out'),
+      },
+    },
     findAccount: (_, accountId) => ({ accountId, claims: () => claimsOf(accountId) }),
     jwks: { keys: [generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' })] },
     pkce: { required: () => true },

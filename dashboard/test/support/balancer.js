@@ -4,6 +4,9 @@ import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import { pipeline } from 'node:stream';
 
+/** The steps of signing in and out take their own turns, so that each reaches another server than the one before. */
+const SIGN_IN = /\/-\/(oidc\/|sign-out|api\/v1\/(session$|.*passkey))/;
+
 /**
  * Starts a balancer on a loopback port.
  *
@@ -12,10 +15,11 @@ import { pipeline } from 'node:stream';
  * @returns {Promise<() => void>} a function that stops it
  */
 export async function startBalancer(port, serverPorts) {
-  let turn = 0;
+  const turns = { signIn: 0, other: 0 };
   const balancer = createServer((incoming, outgoing) => {
     const { method, url: path, headers } = incoming;
-    const forwarded = request({ host: '127.0.0.1', port: serverPorts[turn++ % serverPorts.length], method, path, headers, agent: false });
+    const turn = turns[SIGN_IN.test(path ?? '') && (method === 'POST' || path?.includes('/oidc/')) ? 'signIn' : 'other']++;
+    const forwarded = request({ host: '127.0.0.1', port: serverPorts[turn % serverPorts.length], method, path, headers, agent: false });
     forwarded.on('response', (response) => {
       outgoing.writeHead(response.statusCode ?? 502, response.headers).flushHeaders();
       pipeline(response, outgoing, () => forwarded.destroy());

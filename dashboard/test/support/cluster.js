@@ -10,6 +10,9 @@ export const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 
 export const IS_CLUSTER = process.env['GOTO_TEST_ENGINE'] === 'cluster';
 
+/** The number of servers for tests whose steps must also work if they reach different servers. */
+export const SERVERS = IS_CLUSTER ? 2 : 1;
+
 /** Returns the value of a test's `skip` option for a feature that a cluster does not have. */
 export const notInCluster = (/** @type {string} */ reason) => IS_CLUSTER && reason;
 

@@ -7,9 +7,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after } from 'node:test';
 import { browserTests, eventually } from './browser.js';
+import { SERVERS } from './cluster.js';
 import { freePort } from './server.js';
 
-/** @typedef {import('./browser.js').Page} Page */
+/**
+ * @typedef {import('./browser.js').Page} Page
+ * @typedef {{redirect: string, postLogoutRedirect: string, backChannelLogout: string}} ClientUris
+ */
 
 /** The secret has characters that HTTP Basic authentication must encode. */
 export const CLIENT = { id: 'goto', secret: 'a secret: 100% +random' };
@@ -31,15 +35,23 @@ async function signInAtProvider(/** @type {Page} */ page, /** @type {string} */ 
   await button(page, 'Sign In').click();
 }
 
+/** Signs in as Ada, and waits for the dashboard. */
+async function signIn(/** @type {Page} */ page, /** @type {string} */ url, remember = false) {
+  await page.goto(`${url}/-/oidc/start?remember=${remember}`);
+  await signInAtProvider(page, 'ada');
+  await button(page, 'Account: Ada Lovelace').waitFor();
+}
+
 /**
  * Declares the tests. The provider starts after Goto, which must not need it to start.
  *
  * @param {string} issuerPath
- * @param {(port: number, redirectUri: string) => Promise<() => unknown>} startProvider returns a function that stops it
+ * @param {(port: number, uris: ClientUris) => Promise<() => unknown>} startProvider returns a function that stops it
  */
 export async function signOnTests(issuerPath, startProvider) {
   const port = await freePort();
   const provider = `http://127.0.0.1:${port}`;
+  const discovery = `${provider}${issuerPath}/.well-known/openid-configuration`;
   const directory = await mkdtemp(join(tmpdir(), 'goto-sso-'));
   const accessLog = join(directory, 'access.log');
   /** @type {(() => unknown) | undefined} */
@@ -47,10 +59,18 @@ export async function signOnTests(issuerPath, startProvider) {
   process.env['GOTO_OIDC_CLIENT_SECRET'] = CLIENT.secret;
   const browserTest = browserTests({
     provider,
+    servers: SERVERS,
     basePath: '/s',
-    flags: ['-oidc-issuer', provider + issuerPath, '-oidc-client-id', CLIENT.id, '-oidc-roles', 'it=admin,staff=editor', '-access-log', accessLog],
+    flags: [
+      ...['-oidc-issuer', provider + issuerPath, '-oidc-client-id', CLIENT.id, '-oidc-roles', 'it=admin,staff=editor'],
+      ...['-oidc-logout', '-add', 'secret', '-access-log', accessLog],
+    ],
     async prepare(server) {
-      stopProvider = await startProvider(port, `${server.url}/-/oidc/callback`);
+      stopProvider = await startProvider(port, {
+        redirect: `${server.url}/-/oidc/callback`,
+        postLogoutRedirect: `${server.url}/-/`,
+        backChannelLogout: `${server.url.replace('localhost', '127.0.0.1')}/-/oidc/backchannel-logout`,
+      });
     },
   });
   after(async () => {
@@ -74,7 +94,9 @@ export async function signOnTests(issuerPath, startProvider) {
       const cookies = await page.context().cookies(`${server.url}/`);
       assert.deepEqual(cookies.map(({ sameSite, expires }) => [sameSite, expires > 0]), [['Strict', true]]);
 
-      await eventually(async () => /callback\?.*\/session /s.test(await readFile(accessLog, 'utf8')), true);
+      // Two servers write their lines in no particular order.
+      const logged = SERVERS === 1 ? /callback\?.*\/session /s : /callback\?/;
+      await eventually(async () => logged.test(await readFile(accessLog, 'utf8')), true);
       assert.doesNotMatch(await readFile(accessLog, 'utf8'), /code=/);
     },
     { signedIn: false },
@@ -83,15 +105,95 @@ export async function signOnTests(issuerPath, startProvider) {
   browserTest(
     'a private link leads through the provider to its target',
     async ({ page, server }) => {
-      const target = `${provider}${issuerPath}/.well-known/openid-configuration`;
-      await server.add({ longUrl: target, shortCode: 'plans', private: true });
+      await server.add({ longUrl: discovery, shortCode: 'plans', private: true });
       await page.goto(`${server.url}/plans`);
       await button(page, 'Continue with SSO').click();
       await signInAtProvider(page, 'ada');
-      await page.waitForURL(target);
+      await page.waitForURL(discovery);
     },
     { signedIn: false },
   );
+
+  browserTest(
+    'two tabs that sign in at once each reach their own link',
+    async ({ page, server }) => {
+      await server.add(...['older', 'newer'].map((shortCode) => ({ longUrl: `${discovery}?${shortCode}`, shortCode, private: true })));
+      await page.goto(`${server.url}/older`);
+      await button(page, 'Continue with SSO').click();
+      await page.locator('[name=username]').waitFor();
+
+      const newer = await page.context().newPage();
+      await newer.goto(`${server.url}/newer`);
+      const authorization = newer.waitForRequest((request) => request.url().startsWith(provider));
+      await button(newer, 'Continue with SSO').click();
+      await newer.locator('[name=username]').waitFor();
+      // The tab waits elsewhere, because Keycloak's form moves on by itself once another tab has signed in.
+      await newer.goto('about:blank');
+
+      await signInAtProvider(page, 'ada');
+      await page.waitForURL(`${discovery}?older`);
+      const callback = newer.waitForResponse((response) => response.url().startsWith(`${server.url}/-/oidc/callback`));
+      await newer.goto((await authorization).url(), { waitUntil: 'commit' });
+      assert.equal((await callback).status(), 200);
+      await newer.waitForURL(`${discovery}?newer`);
+    },
+    { signedIn: false },
+  );
+
+  browserTest('a stale tab of a signed-in user opens its page, but only on this server', async ({ page, server }) => {
+    const fail = (/** @type {string} */ path) => page.goto(`${server.url}/-/#sso-error=expired&return=${encodeURIComponent(path)}`, { waitUntil: 'commit' });
+    await page.goto('about:blank');
+    await fail('/s/add');
+    await page.waitForURL(`${server.url}/add`);
+    await fail(`${provider.replace('http:', '')}/s/add`);
+    await button(page, 'Account: admin').waitFor();
+    assert.equal(page.url(), `${server.url}/-/#/`);
+  });
+
+  for (const place of ['the dashboard', '/add']) {
+    browserTest(
+      `signing out of ${place} also signs out at the provider`,
+      async ({ page, server }) => {
+        await signIn(page, server.url);
+        if (place === '/add') {
+          await page.goto(`${server.url}/add`);
+          await button(page, 'Sign out').click();
+        } else {
+          await button(page, 'Account: Ada Lovelace').click();
+          await page.getByRole('menuitem', { name: 'Sign out' }).click();
+        }
+        await button(page, 'Continue with SSO').click();
+        await page.locator('[name=username]').waitFor();
+      },
+      { signedIn: false },
+    );
+  }
+
+  browserTest('a session that did not come from the provider ends only in Goto', async ({ page, server }) => {
+    await button(page, 'Account: admin').click();
+    const signedOut = page.waitForResponse(`${server.url}/-/sign-out?dashboard`);
+    await page.getByRole('menuitem', { name: 'Sign out' }).click();
+    assert.equal((await signedOut).status(), 303);
+    await button(page, 'Continue with SSO').waitFor();
+  });
+
+  for (const remember of [false, true]) {
+    browserTest(
+      `signing out at the provider ends ${remember ? 'a remembered' : 'an ordinary'} session through the back channel`,
+      async ({ page, server }) => {
+        await signIn(page, server.url, remember);
+        const { end_session_endpoint: endpoint } = await (await fetch(discovery)).json();
+        await page.goto(endpoint);
+        await page.getByRole('button', { name: /^Log ?out$/ }).click();
+        await page.getByText('You are logged out').first().waitFor();
+
+        for (let i = 0; i < SERVERS; i++) {
+          await eventually(async () => (await page.request.get(`${server.url}/-/api/v1/session`)).status(), 401);
+        }
+      },
+      { signedIn: false },
+    );
+  }
 
   browserTest(
     'a user without access is told so in their language',
