@@ -54,6 +54,20 @@ browserTest(
 );
 
 browserTest(
+  'a tab tries again if another one that opened at the same time has replaced its cookie',
+  async ({ page }) => {
+    await page.route('**/visit-tokens', async (route) => {
+      const cookies = await page.context().cookies(shortUrl);
+      await page.context().addCookies(cookies.map((cookie) => ({ ...cookie, value: '0'.repeat(32) })));
+      await route.continue();
+    }, { times: 1 });
+    await page.goto(shortUrl, { waitUntil: 'commit' });
+    await page.waitForURL(TARGET);
+  },
+  { hosts },
+);
+
+browserTest(
   'a browser that drops the cookies of the domain gets an explanation instead of a loop',
   async ({ page }) => {
     await page.route('**/visit-tokens', async (route) => {

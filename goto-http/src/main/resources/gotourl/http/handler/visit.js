@@ -2,6 +2,7 @@
 // in this tab's storage, so no other site can choose where the visitor ends up.
 const RETURN_URL = "goto-visit-url";
 const STARTED_AT = "goto-visit-started";
+const MAY_RETRY = "goto-visit-retry";
 
 /** If the same URL asks again this soon, signing in has not helped, and another attempt could loop. */
 const RETRY_MILLIS = 5000;
@@ -19,6 +20,7 @@ function start() {
     Date.now() - Number(sessionStorage.getItem(STARTED_AT)) < RETRY_MILLIS;
   sessionStorage.setItem(RETURN_URL, location.href);
   sessionStorage.setItem(STARTED_AT, String(Date.now()));
+  sessionStorage.setItem(MAY_RETRY, "true");
   if (!isRepeated) {
     location.replace(link.href);
   }
@@ -28,10 +30,16 @@ async function finish() {
   const token = location.hash.slice(1);
   history.replaceState(null, "", location.pathname);
   const response = await fetch(location.pathname, { method: "POST", headers: { "Visit-Token": token } });
-  if (!response.ok) {
+  const mayRetry = sessionStorage.getItem(MAY_RETRY) !== null;
+  sessionStorage.removeItem(MAY_RETRY);
+  if (response.ok) {
+    location.replace(sessionStorage.getItem(RETURN_URL) ?? root);
+  } else if (mayRetry) {
+    // Tabs that start at the same moment replace each other's cookie. A second attempt uses the remaining one.
+    location.replace(link.href);
+  } else {
     throw new Error(await response.text());
   }
-  location.replace(sessionStorage.getItem(RETURN_URL) ?? root);
 }
 
 try {
