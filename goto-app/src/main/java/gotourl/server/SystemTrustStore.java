@@ -4,6 +4,7 @@ import gotourl.console.CommandException;
 import gotourl.link.url.BaseUrl;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.System.Logger.Level;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -75,25 +76,38 @@ public final class SystemTrustStore {
   /** Returns the authorities of a bundle, or else the JVM's, and those of {@code SSL_CERT_FILE}. */
   static List<Certificate> authorities(Optional<Path> bundle, Path added)
       throws CommandException, GeneralSecurityException {
-    String name = added + " (" + VARIABLE + ")";
-    List<Certificate> all = new ArrayList<>(read(added, name));
-    if (all.isEmpty()) {
-      throw new CommandException(name + " contains no certificate; it must be a PEM file");
-    }
+    List<Certificate> all = new ArrayList<>(readAdded(added));
     if (bundle.isPresent()) {
-      all.addAll(read(bundle.get(), bundle.get().toString()));
+      all.addAll(read(bundle.get()));
     } else if (managers(null)[0] instanceof X509TrustManager jvm) {
       all.addAll(List.of(jvm.getAcceptedIssuers()));
     }
     return all;
   }
 
-  /** Returns a TLS context that trusts only the certificates in a PEM file. */
-  public static SSLContext of(Path pem) throws CommandException {
-    return trusting(read(pem, pem.toString()));
+  /** An unusable file is only logged, because the variable may be meant for other programs. */
+  private static List<Certificate> readAdded(Path pem) {
+    String problem;
+    try {
+      List<Certificate> authorities = read(pem);
+      if (!authorities.isEmpty()) {
+        return authorities;
+      }
+      problem = pem + " contains no certificate; it must be a PEM file";
+    } catch (CommandException e) {
+      problem = e.getMessage();
+    }
+    System.getLogger(SystemTrustStore.class.getName())
+        .log(Level.WARNING, VARIABLE + " is ignored: " + problem);
+    return List.of();
   }
 
-  private static List<Certificate> read(Path pem, String name) throws CommandException {
+  /** Returns a TLS context that trusts only the certificates in a PEM file. */
+  public static SSLContext of(Path pem) throws CommandException {
+    return trusting(read(pem));
+  }
+
+  private static List<Certificate> read(Path pem) throws CommandException {
     try (InputStream in = Files.newInputStream(pem)) {
       return List.copyOf(CertificateFactory.getInstance("X.509").generateCertificates(in));
     } catch (IOException | GeneralSecurityException e) {
@@ -104,7 +118,7 @@ public final class SystemTrustStore {
             default -> e.getMessage();
           };
       throw new CommandException(
-          "cannot read the trusted certificates from " + name + ": " + reason, e);
+          "cannot read the trusted certificates from " + pem + ": " + reason, e);
     }
   }
 

@@ -1,17 +1,19 @@
 package gotourl.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gotourl.console.CommandException;
+import gotourl.support.LogLines;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SslCertFileTest {
 
@@ -31,17 +33,21 @@ class SslCertFileTest {
         .hasSizeGreaterThan(1);
   }
 
-  @Test
-  void aMissingEmptyOrInvalidFileIsReported() throws Exception {
-    Map.of(
-            dir.resolve("missing.pem"), "does not exist",
-            Files.writeString(dir.resolve("empty.pem"), ""), "contains no certificate",
-            Files.writeString(dir.resolve("text.pem"), "text"), "cannot read")
-        .forEach((file, reason) ->
-            assertThatThrownBy(
-                    () -> SystemTrustStore.ofSystem(Map.of("SSL_CERT_FILE", file.toString())))
-                .isInstanceOf(CommandException.class)
-                .hasMessageContainingAll(file + " (SSL_CERT_FILE)", reason));
+  @ParameterizedTest
+  @CsvSource({", does not exist", "'', contains no certificate", "text, cannot read"})
+  void anUnusableFileIsIgnoredWithAWarning(@Nullable String content, String reason)
+      throws Exception {
+    Path file = dir.resolve("ca.pem");
+    if (content != null) {
+      Files.writeString(file, content);
+    }
+    try (LogLines log = LogLines.of(SystemTrustStore.class)) {
+      var _ = SystemTrustStore.ofSystem(Map.of("SSL_CERT_FILE", file.toString()));
+      assertThat(log.lines())
+          .singleElement()
+          .asString()
+          .contains("SSL_CERT_FILE is ignored", file.toString(), reason);
+    }
   }
 
   private static X509Bundle authority() throws Exception {

@@ -3,6 +3,7 @@ package gotourl.outbound;
 import gotourl.link.url.RequestUrl;
 import gotourl.outbound.OutboundException.Kind;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -79,7 +80,9 @@ final class Connector implements AutoCloseable {
    */
   Socket tunnel(RequestUrl url, HttpProxy proxy, boolean checksName, OutboundCall call)
       throws IOException {
-    if ((checksName || isLiteral(url.host())) && hasForbiddenAddress(url.host(), call)) {
+    // The proxy may choose any of the addresses.
+    if ((checksName || isLiteral(url.host()))
+        && !knownAddresses(url.host(), call).stream().allMatch(policy::permits)) {
       throw refusal(url);
     }
     Socket socket;
@@ -88,32 +91,44 @@ final class Connector implements AutoCloseable {
       socket = open(proxy.url(), resolve(proxy.url().host(), call), call);
       status = Http1Exchange.connect(socket, url, proxy.headers());
     } catch (IOException e) {
-      throw proxyFailure(proxy, url, "failed (" + e.getMessage() + ")");
+      return bypass(proxy, "failed (" + e.getMessage() + ")", url, call);
     }
     if (status / 100 != 2) {
       String hint = status == 407 ? " (it needs a valid user and password in HTTPS_PROXY)" : "";
-      throw proxyFailure(proxy, url, "responded with status " + status + hint);
+      return bypass(proxy, "responded with status " + status + hint, url, call);
     }
     return secure(socket, url);
   }
 
-  /** The proxy may choose any of the addresses. A name that only the proxy knows has none. */
-  private boolean hasForbiddenAddress(String host, OutboundCall call) throws OutboundException {
+  /**
+   * Connects directly to an intranet host after the proxy has failed, because proxies are often
+   * configured for a whole machine and do not serve the intranet. Throws for any other host.
+   */
+  private Socket bypass(HttpProxy proxy, String problem, RequestUrl url, OutboundCall call)
+      throws IOException {
+    String message =
+        "the proxy %s %s; to skip it, add %s to NO_PROXY or http.nonProxyHosts"
+            .formatted(proxy.url(), problem, url.host());
+    List<InetAddress> addresses = knownAddresses(url.host(), call);
+    if (addresses.isEmpty() || !addresses.stream().allMatch(AddressPolicy::isInternal)) {
+      throw new OutboundException(Kind.CONNECTION, message);
+    }
+    System.getLogger(Connector.class.getName())
+        .log(Level.WARNING, "connecting directly, because " + message);
+    return open(url, addresses.stream().filter(policy::permits).toList(), call);
+  }
+
+  /** Resolves a name. One that only the proxy knows has no addresses. */
+  private List<InetAddress> knownAddresses(String host, OutboundCall call)
+      throws OutboundException {
     try {
-      return !resolve(host, call).stream().allMatch(policy::permits);
+      return resolve(host, call);
     } catch (OutboundException e) {
       if (e.getCause() instanceof UnknownHostException) {
-        return false;
+        return List.of();
       }
       throw e;
     }
-  }
-
-  private static OutboundException proxyFailure(HttpProxy proxy, RequestUrl url, String problem) {
-    return new OutboundException(
-        Kind.CONNECTION,
-        "the proxy %s %s; to connect directly, add %s to NO_PROXY or http.nonProxyHosts"
-            .formatted(proxy.url(), problem, url.host()));
   }
 
   private static OutboundException refusal(RequestUrl url) {

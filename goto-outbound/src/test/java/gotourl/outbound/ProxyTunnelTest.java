@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpsServer;
 import gotourl.link.url.RequestUrl;
 import gotourl.outbound.OutboundClient.OutboundRequest;
 import gotourl.outbound.OutboundClient.OutboundResponse;
+import gotourl.support.LogLines;
 import gotourl.support.LoopbackSite;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
@@ -49,6 +50,7 @@ class ProxyTunnelTest {
             .subject("CN=gone.test")
             .addSanDnsName("gone.test")
             .addSanDnsName("inner.test")
+            .addSanDnsName("intranet.test")
             .setIsCertificateAuthority(true)
             .ecp256()
             .buildSelfSigned();
@@ -134,6 +136,16 @@ class ProxyTunnelTest {
     assertThatThrownBy(() -> get("https://gone.test/", false))
         .hasMessageContainingAll("the proxy http://proxy.test:", "status " + status, "NO_PROXY")
         .hasMessageNotContaining("hunter2");
+  }
+
+  @Test
+  void anIntranetHostThatTheProxyRefusesIsReachedDirectlyWithAWarning() throws IOException {
+    answerWith(403);
+    try (LogLines log = LogLines.of(Connector.class)) {
+      int port = URI.create(site.url("/")).getPort();
+      assertThat(get("https://intranet.test:" + port + "/", false)).isEqualTo(204);
+      assertThat(log.lines()).singleElement().asString().contains("status 403", "NO_PROXY");
+    }
   }
 
   @Test
