@@ -2,6 +2,7 @@
 
 import { BASE_PATH } from './base-path.js';
 import { t } from './texts.js';
+import { toast } from './toasts.js';
 
 const ROOT = `${BASE_PATH}/-/api/v1/`;
 
@@ -135,6 +136,7 @@ export async function call(method, where, { query, body, headers = {}, signal } 
     throw new Problem(0, {});
   }
   if (response.ok) {
+    showWarnings(response);
     return response;
   }
   const problem = new Problem(
@@ -147,6 +149,14 @@ export async function call(method, where, { query, body, headers = {}, signal } 
     whenSignedOut();
   }
   throw problem;
+}
+
+/** Shows the side effects that the server reports for a successful request. */
+function showWarnings(/** @type {Response} */ { headers }) {
+  const warnings = [...(headers.get('Goto-Warning') ?? '').matchAll(/([a-z-]+)="([^"]*)"/g)];
+  if (warnings.length > 0) {
+    toast(warnings.map(([, code = '', message]) => t.common.warnings[code] ?? message).join(' '), { isError: true });
+  }
 }
 
 /**

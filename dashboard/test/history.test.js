@@ -44,6 +44,12 @@ browserTest('a history that the server has truncated says so', async (fixture) =
   await eventually(() => versions(fixture.page).count(), 2);
 });
 
+browserTest('restoring a version says if the link becomes more public', async (fixture) => {
+  await open(fixture, 'limited', { maxVisits: 1 });
+  await fixture.page.getByRole('button', { name: 'Restore version 1' }).click();
+  await fixture.page.getByText('The link is now more public').waitFor();
+});
+
 browserTest('an earlier version can be restored, and that undone', async (fixture) => {
   const { page, server } = fixture;
   await open(fixture, 'back', { longUrl: 'https://example.org/second' });

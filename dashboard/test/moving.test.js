@@ -83,6 +83,7 @@ browserTest('an import can be undone, and so can the undo', async ({ page, serve
   assert.equal((await server.ask('GET', 'links/regret')).state, 'binned');
   await page.getByRole('button', { name: 'Redo' }).click();
   await page.getByText('1 link restored to its previous version').waitFor();
+  await page.getByText('“regret” becomes more public').waitFor();
   assert.equal((await server.ask('GET', 'links/regret')).state, 'active');
   await page.getByRole('link', { name: 'Back' }).click();
   await page.getByRole('heading', { name: 'Recent imports and exports' }).waitFor();

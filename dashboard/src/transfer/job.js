@@ -13,7 +13,7 @@ import { showStep } from './importer.js';
 import { failureOf, jobName } from './job-labels.js';
 import { changed, isUndoable, undo } from './jobs.js';
 import { notice, oldLinks } from './old-links.js';
-import { outcomes, warnings } from './outcomes.js';
+import { isExposure, outcomes, warnings } from './outcomes.js';
 import { progressOf } from './progress.js';
 import { EMPTY_REPORT, readReport, saveReport, MAX_SHOWN } from './report.js';
 import { pause } from './upload.js';
@@ -126,7 +126,7 @@ function importResult(/** @type {Job} */ now) {
 function undoResult(/** @type {Job} */ now, /** @type {NonNullable<Job['undone']>} */ undone) {
   const counts = /** @type {const} */ (['binned', 'restored', 'unchanged', 'left']).filter((each) => undone[each] > 0);
   const list = html`<ul class="remarks">${counts.map((each) => html`<li>${many(undone[each], t.transfer.undoCounts[each])}</li>`)}</ul>`;
-  return result(now, t.transfer.undone, html`${list}${remarks()}`);
+  return result(now, t.transfer.undone, html`${list}${warnings(report.rows.filter(isExposure))}${remarks()}`);
 }
 
 /** Renders the result of an export, including any data that the file format could not represent. */
@@ -135,9 +135,9 @@ function exportResult(/** @type {Job} */ now) {
   return result(now, jobName(now), html`${now.state === 'done' && now.kind === 'export' ? html`<p>${summary}</p>` : nothing}${remarks()}`);
 }
 
-/** Renders the report of an export or an undo. Its messages have no codes, so they are not translated. */
+/** Renders the messages of an export or an undo that have no codes, and are therefore not translated. */
 function remarks() {
-  const messages = report.rows.map(({ words }) => words);
+  const messages = report.rows.filter((row) => !isExposure(row)).map(({ words }) => words);
   const list = html`<ul class="remarks soft">${messages.map((words) => html`<li>${words}</li>`)}</ul>`;
   return messages.length === 0
     ? nothing

@@ -40,13 +40,19 @@ function shortList(/** @type {string[]} */ entries, classes = 'remarks') {
 
 const isSecondCode = (/** @type {ReportRow} */ { code }) => code === 'second-code';
 
+/** Whether a warning says that something is more public than the user may expect. */
+export const isExposure = (/** @type {ReportRow} */ { code = '' }) =>
+  ['more-public', 'stays-public', 'domain-stays-public', 'shared-again'].includes(code);
+
 const secondLinks = (/** @type {ReportRow} */ { values = [] }) => values.map(readable).join(', ');
 
 /** Renders the warnings of an import. */
 export function warnings(/** @type {ReportRow[]} */ rows) {
   const seconds = rows.filter(isSecondCode).map((row) => `${secondLinks(row)} (${positionOf(row)})`);
-  const others = rows.filter((row) => !row.outcome && !isSecondCode(row)).map(t.transfer.rowMessage);
-  return html`${seconds.length > 0 ? notice(html`${t.transfer.secondCodes}${shortList(seconds, 'remarks verbatim')}`, true) : nothing}
+  const exposed = rows.filter(isExposure).map(t.transfer.rowMessage);
+  const others = rows.filter((row) => !row.outcome && !isSecondCode(row) && !isExposure(row)).map(t.transfer.rowMessage);
+  return html`${exposed.length > 0 ? notice(shortList(exposed), true) : nothing}
+    ${seconds.length > 0 ? notice(html`${t.transfer.secondCodes}${shortList(seconds, 'remarks verbatim')}`, true) : nothing}
     ${others.length > 0 ? notice(shortList(others)) : nothing}`;
 }
 

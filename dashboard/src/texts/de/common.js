@@ -18,6 +18,9 @@ export const common = {
     mayBeCreated: 'Der Link wurde möglicherweise erstellt, aber die Datenbank hat nicht rechtzeitig geantwortet. Ein erneuter Versuch erstellt ihn nicht doppelt.',
     notFound: 'Seite nicht gefunden',
     notLoaded: 'Ein Teil des Dashboards konnte nicht geladen werden. Laden Sie die Seite neu.',
+    warnings: {
+      'more-public': 'Der Link ist jetzt für mehr Besucher zugänglich. Prüfen Sie Status, Passwort, Zeitraum und Besuchslimit.',
+    },
     notCopied: (text) => `Das Kopieren ist fehlgeschlagen. Bitte manuell kopieren: ${text}`,
     notInserted: 'Es wurde nichts eingefügt, weil dieses Feld nur eine URL in einer Zeile erlaubt.',
     now: 'gerade eben',

@@ -4,6 +4,19 @@ import { many } from '../../language.js';
 
 const quoted = (/** @type {string[]} */ values) => values.map((value) => `„${value}“`).join(', ');
 
+/** @type {Record<string, string>} */
+const RESTRICTIONS = {
+  private: 'privat',
+  password: 'Passwort',
+  disabled: 'deaktiviert',
+  trash: 'im Papierkorb',
+  validSince: 'Startdatum',
+  validUntil: 'Ablaufdatum',
+  maxVisits: 'Besuchslimit',
+};
+
+const restrictions = (/** @type {string[]} */ names) => names.map((name) => RESTRICTIONS[name] ?? name).join(', ');
+
 /** The texts by the code of a row, a warning or a job. @type {Record<string, (values: string[]) => string>} */
 export const CODES = {
   'missing-code': () => 'Der Kurzcode fehlt.',
@@ -34,6 +47,11 @@ export const CODES = {
 
   'separate-link': (code) => `Der zusätzliche Kurzcode ${quoted(code)} kann kein Alias sein und wird als eigener Link behandelt.`,
   'second-code': (urls) => `Zusätzliche Kurzlinks werden nicht übernommen: ${urls.join(', ')}`,
+  'more-public': ([code, ...lost]) => `„${code}“ wird für mehr Besucher zugänglich. Diese Beschränkungen entfallen oder ändern sich: ${restrictions(lost)}`,
+  'stays-public': ([code, ...missing]) => `„${code}“ bleibt für mehr Besucher zugänglich als in der Datei. Diese Beschränkungen werden nicht übernommen: ${restrictions(missing)}`,
+  'stays-private': (code) => `${quoted(code)} bleibt privat, weil die Zeile nicht von der aktuellen Version stammt. Bearbeiten Sie den Link, um ihn zu veröffentlichen.`,
+  'domain-stays-public': (name) => `Die Domain ${quoted(name)} ist in der Datei privat, bleibt hier aber öffentlich. Nur die Links, die der Import speichert, werden privat.`,
+  'shared-again': ([code]) => `Die geteilte Statistik von „${code}“ wird wieder öffentlich. Sie können sie in den Einstellungen widerrufen.`,
   'outcome-unknown': (code) => `Der Link ${quoted(code)} wurde möglicherweise gespeichert. Importieren Sie ihn sicherheitshalber erneut.`,
   'combined-rules': (code) => `Mehrere Regeln für ${quoted(code)} werden zu einem Link zusammengefasst.`,
   'combined-settings': (code) => `Mehrere Regeln für ${quoted(code)} werden zu einem Link zusammengefasst. Statuscode und Weitergabe der URL-Parameter stammen nur von einer Regel.`,
@@ -87,7 +105,7 @@ export const reports = {
   message(/** @type {import('../../transfer/report.js').ReportRow} */ { row, outcome, code = '', values = [] }) {
     const text = CODES[code]?.(values);
     if (!row) {
-      return 'Siehe „Technische Details“.';
+      return text ?? 'Siehe „Technische Details“.';
     }
     return outcome ? (text ?? OUTCOMES[outcome]) : `${position(row)}: ${text ?? 'Hierzu gibt es einen Hinweis unter „Technische Details“.'}`;
   },

@@ -17,6 +17,10 @@ export const common = {
     mayBeCreated: 'The link may have been created, but the database did not respond in time. Trying again here does not create it twice.',
     notFound: 'Page not found',
     notLoaded: 'A part of the dashboard could not be loaded. Reload the page.',
+    /** @type {Record<string, string>} The texts by the code in a Goto-Warning header. */
+    warnings: {
+      'more-public': 'The link is now more public. Check its status, password, dates and visit limit.',
+    },
     notCopied: (/** @type {string} */ text) => `Could not copy to the clipboard. Copy this manually: ${text}`,
     notInserted: 'Nothing was pasted, because this field accepts only one URL on one line.',
     now: 'just now',

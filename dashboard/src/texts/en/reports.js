@@ -4,6 +4,19 @@ import { many } from '../../language.js';
 
 const quoted = (/** @type {string[]} */ values) => values.map((value) => `“${value}”`).join(', ');
 
+/** @type {Record<string, string>} */
+const RESTRICTIONS = {
+  private: 'private',
+  password: 'password',
+  disabled: 'disabled',
+  trash: 'in the trash',
+  validSince: 'start date',
+  validUntil: 'expiry date',
+  maxVisits: 'visit limit',
+};
+
+const restrictions = (/** @type {string[]} */ names) => names.map((name) => RESTRICTIONS[name] ?? name).join(', ');
+
 /** The texts by the code of a row or a warning. @type {Record<string, (values: string[]) => string>} */
 const CODES = {
   'missing-code': () => 'The short code is missing.',
@@ -32,6 +45,11 @@ const CODES = {
   'duplicate-code': () => 'The short code appears earlier in the file with a different destination.',
   renamed: (code) => `The short code is already in use. The link gets the short code ${quoted(code)}.`,
 
+  'more-public': ([code, ...lost]) => `“${code}” becomes more public. These restrictions are removed or changed: ${restrictions(lost)}`,
+  'stays-public': ([code, ...missing]) => `“${code}” stays more public than in the file. These restrictions are not applied: ${restrictions(missing)}`,
+  'stays-private': (code) => `${quoted(code)} stays private because the row is not from its current version. Edit the link to make it public.`,
+  'domain-stays-public': (name) => `The domain ${quoted(name)} is private in the file, but stays public here. Only the links that the import saves become private.`,
+  'shared-again': ([code]) => `The shared statistics of “${code}” become public again. You can revoke them in the settings.`,
   'outcome-unknown': (code) => `The link ${quoted(code)} may have been saved. Import it again to make sure.`,
   'separate-link': (code) => `The additional short code ${quoted(code)} cannot be an alias and is treated as a separate link.`,
   'combined-rules': (code) => `Several rules for ${quoted(code)} become one link.`,

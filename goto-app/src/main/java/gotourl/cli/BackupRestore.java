@@ -158,7 +158,9 @@ final class BackupRestore {
               .importing(
                   backup.toString(),
                   isDryRun ? replacing.dry() : replacing,
-                  row -> report.take(row.outcome().word(), row.message()));
+                  row ->
+                      report.take(
+                          row.outcome().word(), row.diagnostic().code().word(), row.message()));
       try (InputStream in = Files.newInputStream(links);
           Progress progress = Progress.of(terminal, () -> importing.report().rows())) {
         var done =

@@ -80,7 +80,7 @@ final class RestoreCommand extends RemoteCommand {
     String of = version.isEmpty() ? "" : "/history/" + version;
     LinkPath link = LinkResolver.resolve(api, input.first());
     results.printLink(
-        api.post(link.path(of + "/restore"), RemoteCommand.ifMatch(input)),
+        results.warn(api.post(link.path(of + "/restore"), RemoteCommand.ifMatch(input))),
         link.code(),
         "restored " + link.code());
   }

@@ -2,6 +2,7 @@ package gotourl.cli;
 
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
+import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Report;
 import gotourl.transfer.model.RowReport.Outcome;
 import java.io.IOException;
@@ -27,12 +28,20 @@ final class RestoreReport {
 
   void takeRows(InputStream report) throws IOException, CommandException {
     JobsCommand.forEachRow(
-        report, row -> take(JsonTree.text(row, "outcome"), JsonTree.text(row, "words")));
+        report,
+        row ->
+            take(
+                JsonTree.text(row, "outcome"),
+                JsonTree.text(row, "code"),
+                JsonTree.text(row, "words")));
   }
 
-  /** Reports one restored link. {@code outcome} is an {@link Outcome#word}. */
-  void take(String outcome, String message) {
-    if (outcome.equals(Outcome.NEW.word())) {
+  /** Reports one row, given the words of its {@link Outcome} and its {@link Diagnostic.Code}. */
+  void take(String outcome, String code, String message) {
+    if (code.equals(Diagnostic.Code.MORE_PUBLIC.word())) {
+      // This describes a change, but unlike the others it is never left out.
+      results.forRows().println("warning: " + message.replaceFirst("^line [0-9]+: ", ""));
+    } else if (outcome.equals(Outcome.NEW.word())) {
       row("created: ", message);
     } else if (outcome.equals(Outcome.REPLACED.word())) {
       row("changed: ", message);

@@ -50,6 +50,12 @@ record ResultPrinter(Terminal terminal, boolean json) {
     }
   }
 
+  /** Prints the warnings of a response on standard error, and returns the response. */
+  HttpReply warn(HttpReply reply) {
+    reply.warnings().forEach(terminal::printError);
+    return reply;
+  }
+
   /** Returns the terminal for per-row messages, which go to standard error in JSON mode. */
   Terminal forRows() {
     return json ? new Terminal(terminal.err(), terminal.err()) : terminal;

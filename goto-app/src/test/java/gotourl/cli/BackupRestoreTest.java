@@ -180,6 +180,24 @@ class BackupRestoreTest {
   }
 
   @Test
+  void aRestoreReportsEachLinkThatBecomesMorePublic() throws Exception {
+    try (CliTestServer server = new CliTestServer(dir)) {
+      done(server.run("add", "https://example.org/a", "-code=a"));
+      backUp();
+      done(server.run("edit", "a", "-max-visits=1"));
+
+      assertThat(server.run("restore", "-all", "-from", copy).out().getFirst())
+          .startsWith("warning: code \"a\" becomes more public")
+          .endsWith("maxVisits");
+      done(server.run("restore", "a", "2"));
+      assertThat(server.run("restore", "a", "1").err())
+          .singleElement()
+          .asString()
+          .contains("more public", "maxVisits");
+    }
+  }
+
+  @Test
   void aDryRunReportsTheOutcomeAndChangesNothing() throws Exception {
     try (CliTestServer server = new CliTestServer(dir)) {
       for (int i = 0; i < 25; i++) {

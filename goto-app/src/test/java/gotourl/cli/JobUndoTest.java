@@ -71,8 +71,13 @@ class JobUndoTest {
   void anImportIsUndoneExceptForLinksChangedSince() throws Exception {
     assertThat(follow("docs")).isEqualTo(302);
     Map<String, @Nullable Object> before = link("docs");
-    assertThat(server.hand(BENT, "import", "-", "-on-conflict=replace").line())
-        .isEqualTo(
+    Output imported = server.hand(BENT, "import", "-", "-on-conflict=replace");
+    assertThat(imported.code()).isZero();
+    assertThat(imported.err())
+        .containsExactly(
+            "line 1: code \"docs\" becomes more public, because these restrictions are removed or changed: maxVisits");
+    assertThat(imported.out())
+        .containsExactly(
             "-: 1 links added, 0 already there, 2 replaced, 0 refused (at " + server.url() + ")");
     server.run("edit", "mine", "-title=Mine");
 

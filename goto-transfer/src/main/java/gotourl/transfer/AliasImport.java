@@ -4,6 +4,7 @@ import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
+import gotourl.link.Restriction;
 import gotourl.link.code.LinkKey;
 import gotourl.transfer.LinkValidator.Valid;
 import gotourl.transfer.model.Diagnostic.Code;
@@ -12,6 +13,7 @@ import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.model.SeenCodes;
 import gotourl.transfer.model.SourceLink;
 import gotourl.transfer.model.SourceLink.SourceName;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -100,6 +102,7 @@ final class AliasImport {
       }
       if (obstacle != null) {
         warnOfSeparateLink(place, source, code, obstacle);
+        existing.ifPresent(original -> warnIfMorePublic(place, original, copy));
         others.add(copy);
       } else if (isListed) {
         // Keeps the alias's record as it is. It is missing if an earlier import was interrupted.
@@ -147,6 +150,15 @@ final class AliasImport {
     return find(alias)
         .map(holder -> holder.successor().filter(link::equals).isPresent())
         .orElse(!seen.contains(alias));
+  }
+
+  /** Warns if a new separate link reveals the target of a link that is restricted here. */
+  private void warnIfMorePublic(RowPosition place, Link original, Valid copy) {
+    if (original.target().equals(copy.content().target()) && find(copy.key()).isEmpty()) {
+      Set<Restriction> lost =
+          Restriction.lost(original.settings(), copy.content().settings(), Instant.now());
+      AccessWarning.morePublic(copy.key().code(), lost).forEach(each -> pipeline.warn(place, each));
+    }
   }
 
   private void warnOfSeparateLink(

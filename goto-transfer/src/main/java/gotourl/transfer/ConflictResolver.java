@@ -15,6 +15,7 @@ import gotourl.link.LinkStore.Replaced;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.SeparatorRules;
 import gotourl.link.code.LinkKey;
+import gotourl.link.document.Share;
 import gotourl.transfer.ConflictResolver.Settled.Done;
 import gotourl.transfer.ConflictResolver.Settled.NotSaved;
 import gotourl.transfer.ImportOptions.OnConflict;
@@ -24,14 +25,18 @@ import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.RowReport.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +52,10 @@ final class ConflictResolver {
   private final LinkStore store;
   private final OnConflict onConflict;
   private final int author;
+  private final AccessComparison access;
+
+  /** The shares of links from before the import, by the creation time of their link. */
+  private final Map<Instant, List<Share>> shares = new HashMap<>();
 
   /**
    * Creates a resolver. Replaced links are attributed to {@code author}. If that is {@link
@@ -56,6 +65,12 @@ final class ConflictResolver {
     this.store = store;
     this.onConflict = onConflict;
     this.author = author;
+    this.access = new AccessComparison(store);
+    for (Share share : Share.all(store.documents())) {
+      if (share.subject() instanceof Share.OfLink shared) {
+        shares.computeIfAbsent(shared.created(), _ -> new ArrayList<>()).add(share);
+      }
+    }
   }
 
   /** Starts saving the link and returns immediately. Later stages run on the store's threads. */
@@ -100,18 +115,24 @@ final class ConflictResolver {
       case LinkStore.Existing _ ->
           throw new IllegalStateException("an import never reuses an existing link");
       case LinkStore.Taken(Link existing) ->
-          switch (onConflict) {
-            case REPLACE -> replace(link, existing);
-            case RENAME ->
-                hasSameTarget(link, existing) ? keep(link, existing) : rename(link, existing, 2);
-            case KEEP, FAIL ->
-                hasSameTarget(link, existing)
-                    ? keep(link, existing)
-                    : completedFuture(kept(link, existing));
-          };
+          replaces()
+              ? replace(link, existing)
+              : access
+                  .ofKeeping(existing, link.content().settings())
+                  .thenCompose(warnings ->
+                      keepOrRename(link, existing).thenApply(settled -> settled.with(warnings)));
       case LinkStore.Reserved _ ->
           completedFuture(new Done(Outcome.TAKEN, () -> reserved(link.key())));
     };
+  }
+
+  private CompletionStage<Settled> keepOrRename(LinkValidator.Valid link, Link existing) {
+    if (hasSameTarget(link, existing)) {
+      return keep(link, existing);
+    }
+    return onConflict == OnConflict.RENAME
+        ? rename(link, existing, 2)
+        : completedFuture(kept(link, existing));
   }
 
   private static String reserved(LinkKey key) {
@@ -181,16 +202,59 @@ final class ConflictResolver {
   /** Returns the outcome for a link whose code is available. */
   Done fresh(LinkValidator.Valid link) {
     return new Done(
-        Outcome.NEW,
-        () ->
-            QuotedText.code(link.key().code())
-                + " redirects to "
-                + QuotedText.of(link.content().target()));
+            Outcome.NEW,
+            () ->
+                QuotedText.code(link.key().code())
+                    + " redirects to "
+                    + QuotedText.of(link.content().target()))
+        .with(revivedShares(link));
   }
 
+  /** Warns of the shares that work again because their deleted link is recreated. */
+  private List<AccessWarning> revivedShares(LinkValidator.Valid link) {
+    List<Share> candidates = link.origin().created().map(shares::get).orElse(null);
+    if (candidates == null || link.content().settings().movedTo().isPresent()) {
+      return List.of();
+    }
+    String code = link.key().code();
+    List<String> otherCodes = link.content().metadata().otherCodes();
+    return candidates.stream()
+        .filter(share ->
+            share.subject() instanceof Share.OfLink shared
+                && shared.domain().equals(link.details().domain())
+                && (shared.code().equals(code) || otherCodes.contains(shared.code())))
+        .map(share -> AccessWarning.sharedAgain(code, share.id()))
+        .toList();
+  }
+
+  /** The content that replaces a link, and the warnings to report with it. */
+  private record Replacement(LinkContent content, List<AccessWarning> warnings) {}
+
   private CompletionStage<Settled> replace(LinkValidator.Valid link, Link existing) {
+    return plan(link, existing)
+        .thenCompose(plan ->
+            replace(link, existing, plan.content)
+                .thenApply(settled -> settled.with(plan.warnings)));
+  }
+
+  private CompletableFuture<Replacement> plan(LinkValidator.Valid link, Link existing) {
     return current(existing)
-        .thenCompose(current -> replace(link, existing, replacement(link, existing, current)));
+        .thenCompose(current -> {
+          LinkContent content = replacement(link, existing, current);
+          boolean isOverruled =
+              link.isExplicitlyPublic()
+                  && !link.content().settings().isPrivate()
+                  && content.settings().isPrivate();
+          List<AccessWarning> overruled =
+              isOverruled ? List.of(AccessWarning.staysPrivate(link.key().code())) : List.of();
+          return access
+              .ofReplacing(existing, content.settings())
+              .thenApply(lost -> new Replacement(content, concat(overruled, lost)));
+        });
+  }
+
+  private static List<AccessWarning> concat(List<AccessWarning> first, List<AccessWarning> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   /** Returns the link that an alias or previous code belongs to, and any other link itself. */
@@ -225,9 +289,23 @@ final class ConflictResolver {
       content = content.withMetadata(content.metadata().withOwner(current.owner()));
     }
     boolean isAlias = content.settings().movedTo().isPresent();
-    return current.settings().isPrivate() && !link.isExplicitlyPublic() && !isAlias
+    return current.settings().isPrivate() && !publishes(link, existing) && !isAlias
         ? content.withSettings(content.settings().withPrivate(true))
         : content;
+  }
+
+  /**
+   * Returns whether a row asks to make a link public. Goto's CSV files and API responses have
+   * {@code false} for each link that was public at the time. That value is a request only if the
+   * row names no version or the current one, because someone must then have written it.
+   */
+  private static boolean publishes(LinkValidator.Valid link, Link existing) {
+    ImportOrigin origin = link.origin();
+    boolean namesVersion = origin.changed().isPresent() || origin.version() > 1;
+    boolean isCurrent =
+        origin.version() == existing.version()
+            && origin.changed().map(existing.changed()::equals).orElse(true);
+    return link.isExplicitlyPublic() && (!namesVersion || isCurrent);
   }
 
   /**
@@ -334,15 +412,17 @@ final class ConflictResolver {
 
   /** Predicts the outcome of {@link #save} for a dry run. */
   Done predicted(LinkValidator.Valid link, Link existing) {
-    return switch (onConflict) {
-      case KEEP, FAIL -> kept(link, existing);
-      case REPLACE ->
-          existing.content().hasSameContentAs(replacement(link, existing, current(existing).join()))
-              ? SAME.saved(existing)
-              : replaced(link, existing).saved(existing);
-      case RENAME ->
-          hasSameTarget(link, existing) ? SAME.saved(existing) : predictedRename(link, existing);
-    };
+    if (replaces()) {
+      Replacement plan = plan(link, existing).join();
+      Done done =
+          existing.content().hasSameContentAs(plan.content) ? SAME : replaced(link, existing);
+      return done.saved(existing).with(plan.warnings);
+    }
+    Done done =
+        onConflict == OnConflict.RENAME && !hasSameTarget(link, existing)
+            ? predictedRename(link, existing)
+            : kept(link, existing);
+    return done.with(access.ofKeeping(existing, link.content().settings()).join());
   }
 
   private Done predictedRename(LinkValidator.Valid link, Link existing) {
@@ -380,19 +460,27 @@ final class ConflictResolver {
 
   sealed interface Settled {
 
+    /** Returns a copy with additional warnings. */
+    Settled with(List<AccessWarning> more);
+
     /**
      * The final outcome of a row.
      *
      * @param message creates the message for the report
      * @param link the saved link or the identical existing one, without its content; null if there
      *     is neither
+     * @param warnings the warnings that follow the row in the report
      */
     record Done(
-        Outcome outcome, Supplier<String> message, Diagnostic diagnostic, @Nullable Link link)
+        Outcome outcome,
+        Supplier<String> message,
+        Diagnostic diagnostic,
+        @Nullable Link link,
+        List<AccessWarning> warnings)
         implements Settled {
 
       Done(Outcome outcome, Supplier<String> message) {
-        this(outcome, message, Diagnostic.NONE, null);
+        this(outcome, message, Diagnostic.NONE, null, List.of());
       }
 
       Done(Outcome outcome, String message) {
@@ -400,7 +488,7 @@ final class ConflictResolver {
       }
 
       Done(Outcome outcome, String message, Diagnostic diagnostic) {
-        this(outcome, () -> message, diagnostic, null);
+        this(outcome, () -> message, diagnostic, null, List.of());
       }
 
       /**
@@ -408,7 +496,14 @@ final class ConflictResolver {
        * because thousands of outcomes may be queued.
        */
       Done saved(Link saved) {
-        return new Done(outcome, message, diagnostic, saved.withContent(NO_CONTENT));
+        return new Done(outcome, message, diagnostic, saved.withContent(NO_CONTENT), warnings);
+      }
+
+      @Override
+      public Done with(List<AccessWarning> more) {
+        return more.isEmpty()
+            ? this
+            : new Done(outcome, message, diagnostic, link, concat(warnings, more));
       }
     }
 
@@ -418,6 +513,11 @@ final class ConflictResolver {
      * @param intended the outcome of the row if the write turns out to have been applied
      */
     record NotSaved(Unsaved unsaved, Done intended) implements Settled {
+
+      @Override
+      public NotSaved with(List<AccessWarning> more) {
+        return new NotSaved(unsaved, intended.with(more));
+      }
 
       /** Tries to find out whether the write was applied. */
       CompletionStage<Settled> settle() {

@@ -19,6 +19,7 @@ import gotourl.transfer.model.BlockingReads;
 import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.QuotedText;
+import gotourl.transfer.model.Row.RowPosition;
 import gotourl.transfer.model.SourceDomain;
 import java.io.IOException;
 import java.util.Comparator;
@@ -110,12 +111,8 @@ final class ImportDomains {
         : notCreated(name);
   }
 
-  /**
-   * Creates a domain if it is missing. An existing domain keeps its settings.
-   *
-   * @return the reason why the domain cannot be created, or empty if it now exists
-   */
-  Optional<String> create(SourceDomain domain) {
+  /** Creates a domain if it is missing. An existing domain keeps its settings. */
+  void take(RowPosition place, SourceDomain domain, ImportPipeline pipeline) {
     try {
       if (domain.options().containsKey(DomainOption.PRIVATE)) {
         rememberPrivate(domain.name());
@@ -125,15 +122,18 @@ final class ImportDomains {
         Object value = domain.options().get(option);
         valid = option.set(valid, value instanceof String text ? check(option, text) : value);
       }
-      if (!domain.name().isEmpty()
-          && find(domain.name()).filter(NamedDomain::isDefault).isPresent()) {
-        takeDefault(valid.fallbacks(), valid.options());
-      } else {
-        takeOther(domain, valid.fallbacks(), valid.options());
+      boolean isDefault =
+          !domain.name().isEmpty()
+              && find(domain.name()).filter(NamedDomain::isDefault).isPresent();
+      DomainOptions result =
+          isDefault
+              ? takeDefault(valid.fallbacks(), valid.options())
+              : takeOther(domain, valid.fallbacks(), valid.options());
+      if (valid.isPrivate() && !result.isPrivate()) {
+        pipeline.warn(place, AccessWarning.domainStaysPublic(domain.name()));
       }
-      return Optional.empty();
     } catch (InvalidRowException refusal) {
-      return Optional.of("domain " + QuotedText.of(domain.name()) + ": " + refusal.reason());
+      pipeline.refuse(place, "domain " + QuotedText.of(domain.name()) + ": " + refusal.reason());
     }
   }
 
@@ -153,13 +153,18 @@ final class ImportDomains {
         && privateInSource.contains(own.isEmpty() ? DomainKey.DEFAULT_NAME : own);
   }
 
-  private void takeDefault(Fallbacks fallbacks, DomainOptions options) throws InvalidRowException {
+  /** Returns the options that the default domain has afterwards, or would have in a dry run. */
+  private DomainOptions takeDefault(Fallbacks fallbacks, DomainOptions options)
+      throws InvalidRowException {
     NamedDomain now = store.domains().current().ofDefault();
     NamedDomain imported =
         now.withFallbacks(fallbacks)
             .withOptions(options.withPrivate(options.isPrivate() && isDefaultUnused()));
-    if (!createsDomains || now.isConfigured() || !imported.isConfigured()) {
-      return;
+    if (now.isConfigured() || !imported.isConfigured()) {
+      return now.options();
+    }
+    if (!createsDomains) {
+      return imported.options();
     }
     switch (store.domains().update(now.number(), _ -> imported).toCompletableFuture().join()) {
       case Domains.Saved(NamedDomain saved) -> {
@@ -172,6 +177,7 @@ final class ImportDomains {
       case Domains.Missing _ -> throw new IllegalStateException("the default domain is missing");
       case Unsaved unsaved -> throw new InvalidRowException(unsaved.message());
     }
+    return imported.options();
   }
 
   /**
@@ -190,14 +196,19 @@ final class ImportDomains {
     }
   }
 
-  private void takeOther(SourceDomain domain, Fallbacks fallbacks, DomainOptions options)
+  /** Returns the options that the domain has afterwards, or would have in a dry run. */
+  private DomainOptions takeOther(SourceDomain domain, Fallbacks fallbacks, DomainOptions options)
       throws InvalidRowException {
     String name =
         DomainName.parse(domain.name())
             .orElseThrow(() -> new InvalidRowException("the domain name is invalid"));
-    if (createsDomains && store.domains().current().named(name).isEmpty()) {
-      var _ = createDomain(name, domain.foldsCase(), fallbacks, options);
+    Optional<NamedDomain> existing = store.domains().current().named(name);
+    if (existing.isPresent()) {
+      return existing.get().options();
     }
+    return createsDomains
+        ? createDomain(name, domain.foldsCase(), fallbacks, options).options()
+        : options;
   }
 
   /** Validates the value of an option, and returns it in the form that is stored. */

@@ -190,11 +190,16 @@ final class ImportPipeline {
         Footprint.of(code)
             + Footprint.of(message)
             + done.diagnostic().footprint()
+            + done.warnings().stream().mapToInt(each -> 2 * Footprint.of(each.message())).sum()
             + (link == null ? 0 : link.footprint());
     makeRoom(footprint);
     rows.add(
         new Decided(
-            place, code, new Done(done.outcome(), message, done.diagnostic()), link, footprint));
+            place,
+            code,
+            new Done(done.outcome(), message, done.diagnostic()).with(done.warnings()),
+            link,
+            footprint));
     bytes += footprint;
   }
 
@@ -209,6 +214,10 @@ final class ImportPipeline {
   /** Adds a warning, which does not count as a row. */
   void warn(RowPosition place, String message, Diagnostic diagnostic) {
     add(place, "", new Done(Outcome.WARNING, message, diagnostic), null);
+  }
+
+  void warn(RowPosition place, AccessWarning warning) {
+    warn(place, warning.message(), warning.diagnostic());
   }
 
   void countClick(boolean isNew) {
@@ -339,6 +348,9 @@ final class ImportPipeline {
     counter(done.outcome()).incrementAndGet();
     reports.accept(
         new RowReport(place, code, done.outcome(), done.message(), done.diagnostic(), link));
+    for (AccessWarning warning : done.warnings()) {
+      count(place, "", new Done(Outcome.WARNING, warning.message(), warning.diagnostic()), null);
+    }
   }
 
   /**
@@ -399,22 +411,23 @@ final class ImportPipeline {
               unsaved
                   .write()
                   .ifPresentOrElse(
-                      write -> reportUnconfirmed(saving, intended.outcome(), write.link()),
+                      write -> reportUnconfirmed(saving, intended, write.link()),
                       () -> changes.settled(Outcome.REFUSED, null));
         }
       }
     }
   }
 
-  private void reportUnconfirmed(Saving saving, Outcome intended, Link link) {
+  private void reportUnconfirmed(Saving saving, Done intended, Link link) {
     unconfirmedRows++;
-    changes.unconfirmed(intended, link);
+    changes.unconfirmed(intended.outcome(), link);
     String code = link.key().code();
     String message = QuotedText.code(code) + " may have been saved; import it again to make sure";
     count(
         saving.place,
         saving.code,
-        new Done(Outcome.WARNING, message, Diagnostic.Code.OUTCOME_UNKNOWN.of(code)),
+        new Done(Outcome.WARNING, message, Diagnostic.Code.OUTCOME_UNKNOWN.of(code))
+            .with(intended.warnings()),
         null);
   }
 }

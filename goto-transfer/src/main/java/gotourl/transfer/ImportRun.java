@@ -6,8 +6,10 @@ import gotourl.audit.AuditEvent;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
+import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.Restriction;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.transfer.ConflictResolver.Settled.Done;
 import gotourl.transfer.ImportOptions.OnConflict;
@@ -27,6 +29,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -145,7 +148,7 @@ final class ImportRun {
       case Row.UnreadableClick(RowPosition place, String reason) ->
           pipeline.refuseClicks(place, "", 1, reason, Diagnostic.NONE);
       case Row.OfDomain(RowPosition place, SourceDomain domain) ->
-          domains.create(domain).ifPresent(reason -> pipeline.refuse(place, reason));
+          domains.take(place, domain, pipeline);
       case Row.OfDocument(RowPosition place, String name, String body) ->
           serverState.document(place, name, body);
       case Row.OfTag(RowPosition place, String name) -> serverState.tag(place, name);
@@ -186,7 +189,7 @@ final class ImportRun {
     LinkValidator.Valid valid = clicks.subtract(whole);
     OptionalLong before =
         detectsRepeats()
-            ? seen.add(valid.key(), ConflictResolver.destination(valid.content()))
+            ? seen.add(valid.key(), fingerprint(valid, restrictions(valid).isEmpty()))
             : NEVER;
     if (before.isPresent()) {
       pipeline.add(place, code, duplicateOutcome(code, valid, before.getAsLong()), valid.details());
@@ -218,12 +221,25 @@ final class ImportRun {
    * policy.
    */
   private static Done duplicateOutcome(String code, LinkValidator.Valid valid, long before) {
-    return SeenCodes.hash(ConflictResolver.destination(valid.content())) == before
+    if (SeenCodes.hash(fingerprint(valid, true)) == before) {
+      return ConflictResolver.SAME.with(AccessWarning.staysPublic(code, restrictions(valid)));
+    }
+    return SeenCodes.hash(fingerprint(valid, false)) == before
         ? ConflictResolver.SAME
         : new Done(
             Outcome.TAKEN,
             QuotedText.code(code) + " appears earlier in the source with a different target",
             Code.DUPLICATE_CODE.of());
+  }
+
+  /** Returns what is remembered of a row, in order to compare its duplicates with it. */
+  private static String fingerprint(LinkValidator.Valid link, boolean isUnrestricted) {
+    String destination = ConflictResolver.destination(link.content());
+    return isUnrestricted ? destination : destination + " restricted";
+  }
+
+  private static Set<Restriction> restrictions(LinkValidator.Valid link) {
+    return Restriction.lost(link.content().settings(), LinkSettings.NONE, Instant.now());
   }
 
   private void predict(RowPosition place, String code, LinkValidator.Valid valid) {

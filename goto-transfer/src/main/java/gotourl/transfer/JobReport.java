@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.json.JsonWriter;
+import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.RowReport;
 import gotourl.transfer.model.RowReport.Outcome;
 import java.io.Closeable;
@@ -51,8 +52,10 @@ final class JobReport implements Closeable {
   }
 
   /** Adds the outcome for a link that has no row position, as in an undo. */
-  void add(String code, Outcome outcome, String message) {
-    if (all || outcome.needsAttention()) {
+  void add(String code, Outcome outcome, String message, Diagnostic diagnostic) {
+    if (outcome == Outcome.WARNING) {
+      add(new JobReportLine("", code, null, message, diagnostic, null));
+    } else if (all || outcome.needsAttention()) {
       add(new JobReportLine(code, outcome, message));
     }
   }

@@ -16,6 +16,7 @@ import gotourl.transfer.JobSummary.UndoReport;
 import gotourl.transfer.UndoDecisions.Count;
 import gotourl.transfer.UndoDecisions.Decision;
 import gotourl.transfer.model.BlockingReads;
+import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.RowReport.Outcome;
 import gotourl.transfer.model.TransferException;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class UndoTask {
 
   interface Rows {
-    void add(String code, Outcome outcome, String message);
+    void add(String code, Outcome outcome, String message, Diagnostic diagnostic);
   }
 
   /** A link that is being saved, with the version that the decision was based on. */
@@ -161,6 +162,7 @@ final class UndoTask {
       Decision decision = decisions.of(each, earlier, now);
       if (decision.content() == null || now.isEmpty() || isDryRun) {
         report(each.key(), decision);
+        now.ifPresent(link -> warnIfMorePublic(link, decision));
       } else {
         savings.add(new Saving(each, earlier, decision, decision.content(), now.get()));
         bytes += decision.content().footprint() + now.get().footprint();
@@ -240,6 +242,7 @@ final class UndoTask {
         changes.settled(Outcome.REPLACED, link);
         new AliasCopies(store, store).follow(saving.link, link).toCompletableFuture().join();
         report(link.key(), saving.decision);
+        warnIfMorePublic(saving.link, saving.decision);
       }
       case Stale(Link now) ->
           leave(saving, decisions.of(saving.changed, saving.before, Optional.of(now)));
@@ -287,7 +290,18 @@ final class UndoTask {
           case UNCHANGED -> Outcome.SAME;
           case LEFT -> Outcome.TAKEN;
         };
-    rows.add(key.code(), outcome, named(key) + " " + decision.message());
+    rows.add(key.code(), outcome, named(key) + " " + decision.message(), Diagnostic.NONE);
+  }
+
+  private void warnIfMorePublic(Link link, Decision decision) {
+    LinkContent restored = decision.content();
+    if (restored != null) {
+      new AccessComparison(store)
+          .ofReplacing(link, restored.settings())
+          .join()
+          .forEach(each ->
+              rows.add(link.key().code(), Outcome.WARNING, each.message(), each.diagnostic()));
+    }
   }
 
   private String named(LinkKey key) {

@@ -8,7 +8,9 @@ import gotourl.access.PackedUser;
 import gotourl.access.User;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
+import gotourl.link.LinkFilter;
 import gotourl.link.LinkMetadata;
+import gotourl.link.code.DomainKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.Owner;
@@ -18,6 +20,7 @@ import gotourl.support.TestUsers;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.model.RowReport.Outcome;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,5 +174,25 @@ class OwnerImportTest {
 
     assertThat(link().metadata().owner()).isEqualTo(Owner.ofGroup("Support"));
     assertThat(link().settings().isPrivate()).isFalse();
+  }
+
+  @Test
+  void aLinkFromThePrivateDefaultDomainOfABackupIsRestoredAsPrivate() throws IOException {
+    MemoryStore backup = new MemoryStore();
+    backup.add(key("a"), "http://a/");
+    backup
+        .domains()
+        .update(
+            DomainKey.DEFAULT_NUMBER,
+            domain -> domain.withOptions(domain.options().withPrivate(true)));
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    new Transfer(backup, credentials, POLICY, BASE)
+        .exporting(LinkFilter.ALL)
+        .forRestore(file, false, _ -> false);
+    store.add(key("other"), "http://other/");
+
+    run(file.toString(UTF_8), REPLACE);
+
+    assertThat(link().settings().isPrivate()).isTrue();
   }
 }

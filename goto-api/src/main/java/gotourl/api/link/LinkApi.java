@@ -7,6 +7,7 @@ import static gotourl.access.Scope.WRITE;
 import static gotourl.api.openapi.Operation.ResponseHeader.ETAG;
 import static gotourl.api.openapi.Operation.ResponseHeader.LOCATION;
 import static gotourl.api.openapi.Operation.ResponseHeader.REPLAYED;
+import static gotourl.api.openapi.Operation.ResponseHeader.WARNING;
 
 import gotourl.access.CreationQuotas;
 import gotourl.api.endpoint.ApiRoute;
@@ -223,7 +224,7 @@ public final class LinkApi {
           .problems(Problem.BUSY)
           .handler((api, call) -> api.versions.list(call));
       linkChange("POST", LINK + "/history/{version}/restore", "restoreLink", "Restore a version")
-          .returns(200, "Link", ETAG)
+          .returns(200, "Link", ETAG, WARNING)
           .problems(Problem.REFUSED)
           .handler((api, call) -> api.versions.restore(call));
       route("GET", LINK + "/explain", "explainLink", "Simulate a visit to a link")

@@ -8,14 +8,18 @@ import gotourl.api.message.ApiResponse;
 import gotourl.api.message.PositiveInteger;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StepCancellation;
+import gotourl.link.Link;
 import gotourl.link.LinkChangeService;
 import gotourl.link.LinkStore;
 import gotourl.link.PendingPage;
+import gotourl.link.Restriction;
 import gotourl.link.code.LinkKey;
 import gotourl.memory.Footprint;
 import gotourl.memory.MemoryBudget;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /** Serves {@code links/{code}/history}: lists the versions of a link and restores one. */
 final class LinkHistoryResource {
@@ -52,6 +56,7 @@ final class LinkHistoryResource {
     if (number.isEmpty()) {
       throw AccessDenied.notFound();
     }
+    Optional<Link> before = access.links().findUncached(key).toCompletableFuture().join();
     LinkChangeService.Edited restored =
         access
             .links()
@@ -59,6 +64,19 @@ final class LinkHistoryResource {
             .restore(key, EntityTags.ifMatch(call), number.getAsInt(), access.author())
             .toCompletableFuture()
             .join();
-    return mapper.of(restored, access);
+    ApiResponse response = mapper.of(restored, access);
+    return before.isPresent() && restored instanceof LinkStore.Saved(Link after) && access.mayRead()
+        ? warnIfMorePublic(response, before.get(), after)
+        : response;
+  }
+
+  private static ApiResponse warnIfMorePublic(ApiResponse response, Link before, Link after) {
+    Set<Restriction> lost = Restriction.lost(before.settings(), after.settings(), after.changed());
+    return lost.isEmpty()
+        ? response
+        : response.withWarning(
+            "more-public",
+            "The link is now more public, because these restrictions were removed or changed: "
+                + Restriction.describe(lost));
   }
 }

@@ -15,6 +15,9 @@ public record ApiResponse(int status, List<Field> fields, byte[] body) {
 
   public static final String JSON = "application/json";
 
+  /** The header that describes a side effect of a successful request. It can be repeated. */
+  public static final String WARNING = "Goto-Warning";
+
   private static final byte[] NO_BODY = {};
 
   public ApiResponse {
@@ -47,6 +50,11 @@ public record ApiResponse(int status, List<Field> fields, byte[] body) {
     List<Field> more = new ArrayList<>(fields);
     more.add(new Field(name, value));
     return new ApiResponse(status, more, body);
+  }
+
+  /** Adds a {@link #WARNING}. The message must be ASCII without quotation marks. */
+  public ApiResponse withWarning(String code, String message) {
+    return with(WARNING, code + "=\"" + message + '"');
   }
 
   /** Disables caching, because the response may change soon and is specific to one client. */

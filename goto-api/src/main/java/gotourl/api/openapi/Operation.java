@@ -77,6 +77,10 @@ public record Operation(
         "The suggested file name.",
         "attachment; filename=\"goto-links.csv\""),
     SET_COOKIE("Set-Cookie", "Sets or clears the session cookie.", "goto=; Max-Age=0"),
+    WARNING(
+        "Goto-Warning",
+        "A side effect of the request, as a code and a message. It can be repeated.",
+        "keys-gain-tag=\"API keys that are limited to the new name can now access these links.\""),
     RETRY_AFTER("Retry-After", "The number of seconds to wait before retrying.", "1"),
     WWW_AUTHENTICATE("WWW-Authenticate", "The authentication scheme.", "Bearer realm=\"Goto\"");
 

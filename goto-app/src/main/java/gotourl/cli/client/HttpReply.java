@@ -1,5 +1,6 @@
 package gotourl.cli.client;
 
+import gotourl.api.message.ApiResponse;
 import gotourl.console.CommandException;
 import gotourl.console.JsonInput;
 import gotourl.json.JsonTree;
@@ -8,10 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record HttpReply(int status, HttpHeaders headers, byte[] body) {
+
+  private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
 
   public String text() {
     return new String(body, StandardCharsets.UTF_8).strip();
@@ -20,6 +24,14 @@ public record HttpReply(int status, HttpHeaders headers, byte[] body) {
   /** Returns the header's value, or an empty string if it is missing. */
   public String header(String name) {
     return headers.firstValue(name).orElse("");
+  }
+
+  /** Returns the messages about side effects of the request. */
+  public List<String> warnings() {
+    return headers.allValues(ApiResponse.WARNING).stream()
+        .flatMap(value -> QUOTED.matcher(value).results())
+        .map(match -> match.group(1))
+        .toList();
   }
 
   boolean isSuccessful() {

@@ -2,6 +2,7 @@ package gotourl.link.document;
 
 import gotourl.json.JsonReader;
 import gotourl.json.JsonTree;
+import gotourl.link.DocumentStore;
 import gotourl.link.TagName;
 import gotourl.owner.Owner;
 import java.nio.charset.StandardCharsets;
@@ -10,8 +11,10 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -47,6 +50,14 @@ public record Share(String token, Subject subject, ZoneId zone, Instant created)
       implements Subject {}
 
   public record OfTag(TagName tag) implements Subject {}
+
+  /** Returns all shares, newest first, including those whose link has been deleted. */
+  public static List<Share> all(DocumentStore documents) {
+    return documents.withPrefix(PREFIX).values().stream()
+        .flatMap(body -> parse(body).stream())
+        .sorted(Comparator.comparing(Share::created).reversed())
+        .toList();
+  }
 
   public static Share create(Subject subject, ZoneId zone, Instant now, RandomGenerator random) {
     byte[] token = new byte[ID_BYTES + SECRET_BYTES];

@@ -7,7 +7,6 @@ import gotourl.link.Link;
 import gotourl.link.LinkService;
 import gotourl.link.TagName;
 import gotourl.link.code.LinkKey;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -24,10 +23,7 @@ public record Shares(LinkService links) {
 
   /** Returns all shares, newest first, including those whose link has been deleted. */
   public List<Share> all() {
-    return links.documents().withPrefix(Share.PREFIX).values().stream()
-        .flatMap(body -> Share.parse(body).stream())
-        .sorted(Comparator.comparing(Share::created).reversed())
-        .toList();
+    return Share.all(links.documents());
   }
 
   public Optional<Share> withId(String id) {

@@ -115,7 +115,7 @@ final class NativeEndpoint implements ApiEndpoint {
             .with("Access-Control-Allow-Origin", origin)
             .with(
                 "Access-Control-Expose-Headers",
-                "Content-Disposition, ETag, Idempotent-Replayed, Location, Retry-After, WWW-Authenticate");
+                "Content-Disposition, ETag, Goto-Warning, Idempotent-Replayed, Location, Retry-After, WWW-Authenticate");
   }
 
   /** Returns the value of Access-Control-Allow-Origin, or null if the origin is not allowed. */

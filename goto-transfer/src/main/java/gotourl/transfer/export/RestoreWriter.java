@@ -7,11 +7,14 @@ import gotourl.access.UserTable;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.TagStore;
+import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.NamedDomain;
 import gotourl.transfer.model.LinkWriter.ExportedLinks;
+import gotourl.transfer.model.SourceDomain;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -72,13 +75,17 @@ final class RestoreWriter implements ExportedLinks.Each {
   }
 
   /**
-   * Writes a link, preceded by its domain and author if necessary. The default domain is skipped,
-   * because every store has its own.
+   * Writes a link, preceded by its domain and author if necessary. Every store has its own default
+   * domain, so the import only learns whether that was private.
    */
   @Override
   public void link(Link link, NamedDomain domain) throws IOException {
     if (!domain.isDefault()) {
       domain(domain);
+    } else if (domain.isPrivate() && domains.add(domain.number())) {
+      writer.domain(
+          new SourceDomain(
+              domain.name(), domain.domain().foldsCase(), Map.of(DomainOption.PRIVATE, true)));
     }
     Optional<User> author =
         authors.add(link.author())

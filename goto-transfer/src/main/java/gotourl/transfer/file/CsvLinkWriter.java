@@ -21,7 +21,9 @@ import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -63,7 +65,8 @@ public final class CsvLinkWriter implements LinkWriter {
   /**
    * Creates a writer that leaves {@code out} open.
    *
-   * @param omissions receives a message for each password or rule set that is left out
+   * @param omissions receives a message for each password, rule set or private domain that is left
+   *     out
    */
   public CsvLinkWriter(
       OutputStream out, ShortUrls urls, LinkStates states, Consumer<String> omissions) {
@@ -81,7 +84,14 @@ public final class CsvLinkWriter implements LinkWriter {
       // The CSV writer is never closed, because that would also close the caller's stream.
       CsvWriter rows = CsvWriter.builder().lineDelimiter(LineDelimiter.CRLF).build(text);
       rows.writeRecord(COLUMNS.stream().map(LinkField::label).toList());
-      links.forEach((link, _) -> {
+      Set<String> privateDomains = new HashSet<>();
+      links.forEach((link, domain) -> {
+        if (domain.isPrivate() && privateDomains.add(domain.name())) {
+          omissions.accept(
+              "domain "
+                  + QuotedText.of(domain.name())
+                  + " is private, which the file does not record");
+        }
         write(rows, link);
         count[0]++;
       });

@@ -114,6 +114,16 @@ public record Diagnostic(Code code, List<String> values) {
     EXPIRY_START_OF_DAY,
     /** The value is the first expiry date without a time. */
     EXPIRY_END_OF_DAY,
+    /** The values are the short code and the restrictions that its link loses. */
+    MORE_PUBLIC,
+    /** The values are the short code and the row's restrictions that its link does not get. */
+    STAYS_PUBLIC,
+    /** The value is the short code of a link that is public in an outdated row. */
+    STAYS_PRIVATE,
+    /** The value is the name of a domain that is private only in the source. */
+    DOMAIN_STAYS_PUBLIC,
+    /** The values are the short code of a recreated link and the ID of its share. */
+    SHARED_AGAIN,
 
     // Reasons why a file cannot be imported.
     UNSUPPORTED_FILE,

@@ -1,0 +1,70 @@
+package gotourl.transfer;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import gotourl.link.Link;
+import gotourl.link.LinkSettings;
+import gotourl.link.LinkStore;
+import gotourl.link.Restriction;
+import gotourl.link.code.LinkKey;
+import gotourl.transfer.model.BlockingReads;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/** Compares who can follow a short code with two sets of settings. Never blocks. */
+record AccessComparison(LinkStore store) {
+
+  /** Returns the warnings for replacing a link's settings. */
+  CompletableFuture<List<AccessWarning>> ofReplacing(Link link, LinkSettings replacement) {
+    return compare(
+        link,
+        replacement,
+        (before, after) ->
+            AccessWarning.morePublic(
+                link.key().code(), Restriction.lost(before, after, Instant.now())));
+  }
+
+  /** Returns the warnings for keeping a link instead of applying the imported settings. */
+  CompletableFuture<List<AccessWarning>> ofKeeping(Link link, LinkSettings imported) {
+    return compare(
+        link,
+        imported,
+        (kept, ignored) -> {
+          Set<Restriction> missing = Restriction.lost(ignored, kept, Instant.now());
+          if (store.domains().current().isPrivate(link.key().domain())) {
+            missing.remove(Restriction.PRIVATE);
+          }
+          if (kept.password().isPresent()) {
+            missing.remove(Restriction.PASSWORD);
+          }
+          return AccessWarning.staysPublic(link.key().code(), missing);
+        });
+  }
+
+  private CompletableFuture<List<AccessWarning>> compare(
+      Link link,
+      LinkSettings other,
+      BiFunction<LinkSettings, LinkSettings, List<AccessWarning>> comparison) {
+    return link.settings().movedTo().equals(other.movedTo())
+        ? completedFuture(comparison.apply(link.settings(), other))
+        : effective(link.key(), link.settings())
+            .thenCombine(effective(link.key(), other), comparison);
+  }
+
+  /** Returns the settings that apply to visitors, which for an alias are mostly its link's. */
+  private CompletableFuture<LinkSettings> effective(LinkKey key, LinkSettings own) {
+    if (own.movedTo().isEmpty()) {
+      return completedFuture(own);
+    }
+    return BlockingReads.start(store, key.withCode(own.movedTo().get()))
+        .thenApply(found -> {
+          LinkSettings shared = found.map(Link::settings).orElse(own);
+          return shared
+              .withEnabled(shared.enabled() && own.enabled())
+              .withTrashed(shared.trashed() || own.trashed());
+        });
+  }
+}

@@ -1,0 +1,68 @@
+package gotourl.transfer;
+
+import gotourl.link.Restriction;
+import gotourl.transfer.model.Diagnostic;
+import gotourl.transfer.model.Diagnostic.Code;
+import gotourl.transfer.model.QuotedText;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A warning that a link or domain is more public, or less public, than the user may expect. */
+record AccessWarning(String message, Diagnostic diagnostic) {
+
+  /** Warns that a link loses restrictions. Returns no warning if there are none. */
+  static List<AccessWarning> morePublic(String code, Set<Restriction> lost) {
+    return of(
+        Code.MORE_PUBLIC,
+        code,
+        " becomes more public, because these restrictions are removed or changed: ",
+        lost);
+  }
+
+  /** Warns that a row's restrictions are not applied. Returns no warning if there are none. */
+  static List<AccessWarning> staysPublic(String code, Set<Restriction> missing) {
+    return of(
+        Code.STAYS_PUBLIC,
+        code,
+        " stays more public than in the source, because these restrictions are not applied: ",
+        missing);
+  }
+
+  private static List<AccessWarning> of(
+      Code kind, String code, String reason, Set<Restriction> restrictions) {
+    if (restrictions.isEmpty()) {
+      return List.of();
+    }
+    List<String> values =
+        Stream.concat(Stream.of(code), restrictions.stream().map(Restriction::label)).toList();
+    return List.of(
+        new AccessWarning(
+            QuotedText.code(code) + reason + Restriction.describe(restrictions),
+            new Diagnostic(kind, values)));
+  }
+
+  static AccessWarning staysPrivate(String code) {
+    return new AccessWarning(
+        QuotedText.code(code)
+            + " stays private, because the row is not from its current version; edit the link to"
+            + " make it public",
+        Code.STAYS_PRIVATE.of(code));
+  }
+
+  static AccessWarning domainStaysPublic(String name) {
+    return new AccessWarning(
+        "domain "
+            + QuotedText.of(name)
+            + " is private in the source, but stays public here; only the links that the import"
+            + " saves become private",
+        Code.DOMAIN_STAYS_PUBLIC.of(name));
+  }
+
+  static AccessWarning sharedAgain(String code, String share) {
+    return new AccessWarning(
+        "the statistics of %s become public again through the share %s; revoke it if it is no longer needed"
+            .formatted(QuotedText.code(code), share),
+        Code.SHARED_AGAIN.of(code, share));
+  }
+}
