@@ -101,3 +101,13 @@ browserTest('Share asks for a tag when all links are shown, and is not offered t
   await hasClicks(page, '2');
   assert.equal(await share.count(), 0);
 });
+
+browserTest('the settings show who created a share, and whether it is inactive', async ({ page, server }) => {
+  await server.add({ longUrl: 'https://example.org/', shortCode: 'gone' });
+  const { createdByName } = await server.ask('POST', 'shares', { shortCode: 'gone' });
+  await server.ask('DELETE', 'links/gone?release=true');
+  await page.goto('/-/#/settings?part=shares');
+  const share = page.getByRole('listitem').filter({ hasText: 'gone' });
+  await share.getByText('Inactive').waitFor();
+  await share.getByText(`Created by: ${createdByName}`).waitFor();
+});

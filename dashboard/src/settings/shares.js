@@ -1,6 +1,6 @@
 // The list of shared statistics, where users copy and revoke the read-only URLs.
 
-import { html } from '../lib/lit-html.js';
+import { html, nothing } from '../lib/lit-html.js';
 import { link } from '../route.js';
 import { callJson, get, path } from '../api.js';
 import { copy } from '../copy.js';
@@ -10,6 +10,7 @@ import { day, readable } from '../format.js';
 import { iconTile, tagLabel } from '../labels.js';
 import { SEPARATOR } from '../menu.js';
 import { Remote } from '../remote.js';
+import { shortLinkText } from '../short-link.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../toasts.js';
 import { emptyCard, facts, item, listCard, rowMenu } from './cards.js';
@@ -24,12 +25,16 @@ import { emptyCard, facts, item, listCard, rowMenu } from './cards.js';
  * @property {string | null} tag
  * @property {string} zone
  * @property {string} createdAt
+ * @property {string | null} createdBy
+ * @property {string | null} createdByName
+ * @property {boolean} active
  */
 
 /** @type {Remote<Share[]>} */
 const shares = new Remote(async () => (await get('shares')).shares);
 
-const nameOf = (/** @type {Share} */ { tag, shortUrl }) => tag ?? readable(shortUrl ?? '');
+const nameOf = (/** @type {Share} */ { tag, shortUrl, shortCode, domain }) =>
+  tag ?? (shortUrl ? readable(shortUrl) : shortLinkText(domain, shortCode ?? ''));
 
 async function revoke(/** @type {Share} */ share) {
   const texts = t.settings.shares;
@@ -50,10 +55,14 @@ function row(/** @type {Share} */ share, /** @type {number} */ index) {
   const texts = t.settings.shares;
   const { tag, shortCode: code, domain } = share;
   const name = nameOf(share);
+  const label = html`<bdi>${name}</bdi>`;
+  const linkTitle = share.shortUrl ? html`<a href=${link('link', { code, domain })}>${label}</a>` : label;
+  const creator = share.createdByName ?? (share.createdBy && texts.apiKey);
   return item({
     picture: iconTile(tag ? 'tag' : 'links'),
-    title: tag ? tagLabel(tag, link('statistics', { tag })) : html`<a href=${link('link', { code, domain })}><bdi>${name}</bdi></a>`,
-    details: facts(texts.created(day(share.createdAt)), texts.zone(share.zone.replaceAll('_', ' '))),
+    title: html`${tag ? tagLabel(tag, link('statistics', { tag })) : linkTitle}
+      ${share.active ? nothing : html`<span class="badge warning" title=${texts.inactiveHint}>${texts.inactive}</span>`}`,
+    details: facts(texts.created(day(share.createdAt)), creator && texts.createdBy(creator), texts.zone(share.zone.replaceAll('_', ' '))),
     actions: html`<button type="button" class="quiet" aria-label=${texts.copyOne(name)} @click=${() => copy(share.url, texts.copied)}
         >${t.common.copy}</button>
       ${rowMenu(index, name, () => [

@@ -19,7 +19,7 @@ import { allTags, hasNoLinks } from './choices.js';
 
 /**
  * @typedef {import('./query.js').Choice} Choice
- * @typedef {{id: string | number, url: string, createdAt: string}} Share
+ * @typedef {{id: string | number, url: string, createdAt: string, active: boolean}} Share
  */
 
 const words = t.statistics.sharing;
@@ -118,7 +118,8 @@ function openShareDialog(/** @type {Choice} */ { code, domain, tag = '' }) {
     <input readonly aria-label=${words.url} .value=${share.url}
       @focus=${(/** @type {Event} */ event) => /** @type {HTMLInputElement} */ (event.target).select()}>
     <button type="button" id="copy-share-${share.id}" @click=${() => copyUrl(share)}>${icon('copy')} ${t.common.copy}</button>
-    <span class="hint">${words.createdOn(day(share.createdAt))}</span>
+    <span class="hint">${words.createdOn(day(share.createdAt))}
+      ${share.active ? nothing : html`<span class="badge warning">${t.settings.shares.inactive}</span>`}</span>
     <button type="button" class="bare revoke" @click=${() => revoke(share)}>${words.revoke}</button>
   </li>`;
 

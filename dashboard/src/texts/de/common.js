@@ -20,6 +20,9 @@ export const common = {
     notLoaded: 'Ein Teil des Dashboards konnte nicht geladen werden. Laden Sie die Seite neu.',
     warnings: {
       'more-public': 'Der Link ist jetzt für mehr Besucher zugänglich. Prüfen Sie Status, Passwort, Zeitraum und Besuchslimit.',
+      'keys-keep-tag': 'API-Schlüssel, die auf den alten Tag-Namen beschränkt sind, verlieren den Zugriff auf dessen Links. Ein Administrator muss sie ersetzen oder widerrufen.',
+      'keys-gain-tag': 'API-Schlüssel, die auf den neuen Tag-Namen beschränkt sind, haben jetzt Zugriff auf dessen Links.',
+      'webhooks-keep-tag': 'Webhooks, die auf diesen Tag beschränkt sind, erhalten die Ereignisse seiner Links nicht mehr.',
     },
     notCopied: (text) => `Das Kopieren ist fehlgeschlagen. Bitte manuell kopieren: ${text}`,
     notInserted: 'Es wurde nichts eingefügt, weil dieses Feld nur eine URL in einer Zeile erlaubt.',

@@ -10,7 +10,7 @@ export const owners = {
     givesAway: 'Mit diesem Eigentümer können Sie keine Änderungen mehr vornehmen.',
     group: 'Gruppe',
     handedOver: (count) => `${many(count, ['Link', 'Links'])} übertragen.`,
-    handoverIntro: 'Alle Links dieses Eigentümers gehen an den neuen Eigentümer, auch die im Papierkorb. Die Kurzlinks funktionieren weiter.',
+    handoverIntro: 'Alle Links dieses Eigentümers gehen an den neuen Eigentümer, auch die im Papierkorb. Die Kurzlinks funktionieren weiter, und geteilte Statistiken werden nicht widerrufen.',
     handoverTitle: (name) => `Links übertragen: ${name}`,
     matches: 'Treffer',
     newOwner: 'Neuer Eigentümer',

@@ -20,6 +20,9 @@ export const common = {
     /** @type {Record<string, string>} The texts by the code in a Goto-Warning header. */
     warnings: {
       'more-public': 'The link is now more public. Check its status, password, dates and visit limit.',
+      'keys-keep-tag': 'API keys that are limited to the old tag name can no longer access its links. An admin must replace or revoke them.',
+      'keys-gain-tag': 'API keys that are limited to the new tag name can now access its links.',
+      'webhooks-keep-tag': 'Webhooks that are limited to this tag no longer get the events of its links.',
     },
     notCopied: (/** @type {string} */ text) => `Could not copy to the clipboard. Copy this manually: ${text}`,
     notInserted: 'Nothing was pasted, because this field accepts only one URL on one line.',

@@ -9,7 +9,7 @@ export const owners = {
     givesAway: 'With this owner, you can no longer make changes.',
     group: 'Group',
     handedOver: (/** @type {number} */ count) => `${many(count, ['link', 'links'])} handed over.`,
-    handoverIntro: 'All of this owner’s links go to the new owner, including those in the trash. The short links keep working.',
+    handoverIntro: 'All of this owner’s links go to the new owner, including those in the trash. The short links keep working, and shared statistics are not revoked.',
     handoverTitle: (/** @type {string} */ name) => `Hand over links: ${name}`,
     matches: 'Matches',
     newOwner: 'New owner',

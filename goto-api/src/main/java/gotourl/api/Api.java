@@ -55,6 +55,7 @@ import gotourl.link.url.BaseUrl;
 import gotourl.outbound.oidc.SingleSignOn;
 import gotourl.owner.OwnerDirectory;
 import gotourl.owner.OwnerRules;
+import gotourl.reference.TagReferences;
 import gotourl.transfer.Jobs;
 import gotourl.transfer.Transfer;
 import gotourl.webhook.Webhooks;
@@ -141,7 +142,7 @@ public final class Api {
                 passwords,
                 quotas,
                 directory,
-                shares,
+                new TagReferences(shares, webhooks, secrets),
                 features.icons(),
                 urls,
                 queries),

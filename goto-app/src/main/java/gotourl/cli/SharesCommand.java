@@ -37,7 +37,9 @@ final class SharesCommand extends RemoteCommandGroup {
   @Override
   Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table) {
     return table
-        .add("[list]: prints the ID, the link or tag, and the URL of each share.", this::list)
+        .add(
+            "[list]: prints the ID, the creator, the link or tag, and the URL of each share.",
+            this::list)
         .add(
             "add [LINK]: prints a new URL at which anyone can see the click totals. Days use the local time zone (TZ).",
             this::add)
@@ -81,12 +83,39 @@ final class SharesCommand extends RemoteCommandGroup {
   private static Columns table(List<Map<String, @Nullable Object>> shares) {
     Columns columns = new Columns();
     for (Map<String, @Nullable Object> share : shares) {
-      String tag = JsonTree.text(share, "tag");
       columns.add(
           JsonTree.text(share, "id"),
-          tag.isEmpty() ? JsonTree.text(share, "shortUrl") : "tag " + tag,
+          first(share, "createdByName", "createdBy"),
+          subject(share),
           JsonTree.text(share, "url"));
     }
     return columns;
+  }
+
+  private static String subject(Map<String, @Nullable Object> share) {
+    String tag = JsonTree.text(share, "tag");
+    String subject = tag.isEmpty() ? first(share, "shortUrl", "shortCode") : "tag " + tag;
+    return Boolean.FALSE.equals(share.get("active")) ? subject + " (inactive)" : subject;
+  }
+
+  private static String first(Map<String, @Nullable Object> share, String name, String fallback) {
+    return share.get(name) instanceof String value ? value : JsonTree.text(share, fallback);
+  }
+
+  /**
+   * Returns a reminder of the shares that a user has created, if there are any. Call it before the
+   * user loses access, because the user may be the caller.
+   */
+  static Optional<String> reminder(ApiClient api, UserLookup.Account user) throws CommandException {
+    List<String> ids =
+        api.get(PATH).list(PATH).stream()
+            .filter(share -> JsonTree.text(user.json(), "id").equals(share.get("createdBy")))
+            .map(share -> JsonTree.text(share, "id"))
+            .toList();
+    return ids.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the statistics that this user has shared stay public until you run \"goto shares revoke ID\": "
+                + String.join(", ", ids));
   }
 }

@@ -32,7 +32,7 @@ final class TagsCommand extends RemoteCommandGroup {
   private void remove(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     String tag = input.at(1);
-    var _ = api.delete(path(tag), "");
+    var _ = results.warn(api.delete(path(tag), ""));
     results.print(
         Map.of("removed", tag),
         "removed the tag " + tag + " from all links" + api.locationSuffix());
@@ -59,7 +59,7 @@ final class TagsCommand extends RemoteCommandGroup {
   private void rename(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     results.print(
-        api.patch(path(input.at(1)), Map.of("name", input.at(2)), ""),
+        results.warn(api.patch(path(input.at(1)), Map.of("name", input.at(2)), "")),
         _ -> List.of(input.at(1) + " was renamed to " + input.at(2) + api.locationSuffix()));
   }
 }

@@ -13,6 +13,7 @@ import gotourl.json.JsonTree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +80,7 @@ final class UsersCommand extends RemoteCommandGroup {
         .add(
             "handover FROM TO: gives all links of one owner to another. Each is an email address, group:NAME, me, none, or"
                 + " a user:ID as \"goto get\" prints it, which also works for a deleted user. Editors can"
-                + " run this too.",
+                + " run this too. Shared statistics are not revoked; see \"goto shares\".",
             HandoverAction::run)
         .add("rm USER: permanently deletes a user. Their links are kept.", this::remove)
         .add(
@@ -146,10 +147,12 @@ final class UsersCommand extends RemoteCommandGroup {
   private static RemoteAction setDisabled(boolean isDisabled) {
     return (api, input, results) -> {
       Account user = user(api, input);
+      Optional<String> shares = isDisabled ? SharesCommand.reminder(api, user) : Optional.empty();
       String done = (isDisabled ? "disabled " : "enabled ") + user.description();
       results.print(
           api.patch(user.path(), Map.of("disabled", isDisabled), ""),
           _ -> List.of(done + api.locationSuffix()));
+      shares.ifPresent(results::note);
     };
   }
 
@@ -185,10 +188,12 @@ final class UsersCommand extends RemoteCommandGroup {
   private void remove(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     Account user = user(api, input);
+    Optional<String> shares = SharesCommand.reminder(api, user);
     var _ = api.delete(user.path(), "");
     results.print(
         Map.of("removed", new Numeral(user.number())),
         "deleted " + user.description() + api.locationSuffix());
+    shares.ifPresent(results::note);
     if (!user.signIn().equals("password")) {
       results.note("their next single sign-on creates a new user; disable a user to keep them out");
     }

@@ -38,4 +38,9 @@ class OwnershipOnClusterTest {
   class Owners extends ApiOwnershipTest {
     Owners() throws IOException {}
   }
+
+  @Nested
+  class References extends ReferencesTest {
+    References() throws IOException {}
+  }
 }

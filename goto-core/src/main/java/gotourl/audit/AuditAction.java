@@ -27,6 +27,8 @@ public enum AuditAction {
   WEBHOOK_UPDATED("webhook.updated"),
   WEBHOOK_DELETED("webhook.deleted"),
   WEBHOOK_SECRET_ROTATED("webhook.secret-rotated"),
+  SHARE_CREATED("share.created"),
+  SHARE_REVOKED("share.revoked"),
   SETTINGS_CHANGED("settings.changed"),
   SETTINGS_SCOPES_CHANGED("settings.scopes-changed"),
   DATA_EXPORTED("data.exported"),

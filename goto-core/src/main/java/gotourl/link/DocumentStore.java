@@ -13,8 +13,20 @@ public interface DocumentStore {
   /** The maximum length of a document's name and body together, in UTF-16 units. */
   int MAX_DOCUMENT_CHARS = 8_192;
 
-  /** The maximum length of all documents. They are held in memory, where they take about 4 MB. */
+  /**
+   * The maximum length of all documents other than webhooks and signatures. They are held in
+   * memory, where they take about 4 MB.
+   */
   int MAX_TOTAL_CHARS = 1 << 20;
+
+  /**
+   * The maximum length of all webhooks and signatures, which only admins save. It is enough for the
+   * largest number of both, at their largest size.
+   */
+  int MAX_RESERVED_CHARS = 1 << 18;
+
+  String WEBHOOK_PREFIX = "webhook/";
+  String SIGNATURE_PREFIX = "yourls-signature/";
 
   /** Returns the bodies by name. Reads only memory and never blocks. */
   NavigableMap<String, String> all();
@@ -49,20 +61,32 @@ public interface DocumentStore {
     }
   }
 
-  /** Returns whether these documents stay within {@link #MAX_TOTAL_CHARS} after a put. */
+  /** Returns whether these documents stay within their total limit after a put. */
   static boolean hasRoom(NavigableMap<String, String> all, String name, String body) {
+    return lengthAfter(all, name, body)
+        <= (isReserved(name) ? MAX_RESERVED_CHARS : MAX_TOTAL_CHARS);
+  }
+
+  private static boolean isReserved(String name) {
+    return name.startsWith(WEBHOOK_PREFIX) || name.startsWith(SIGNATURE_PREFIX);
+  }
+
+  /** Returns the length, after a put, of all documents that count towards the same limit. */
+  static long lengthAfter(NavigableMap<String, String> all, String name, String body) {
+    boolean isReserved = isReserved(name);
     long others =
         all.entrySet().stream()
+            .filter(each -> isReserved(each.getKey()) == isReserved)
             .filter(each -> !each.getKey().equals(name))
             .mapToLong(each -> each.getKey().length() + each.getValue().length())
             .sum();
-    return others + name.length() + body.length() <= MAX_TOTAL_CHARS;
+    return others + name.length() + body.length();
   }
 
   sealed interface Outcome permits Done, NoRoom, LinkStore.Unsaved {}
 
   record Done() implements Outcome {}
 
-  /** The document would exceed {@link #MAX_TOTAL_CHARS}. Nothing was changed. */
+  /** The document would exceed a total limit. Nothing was changed. */
   record NoRoom() implements Outcome {}
 }

@@ -18,6 +18,12 @@ public interface TagStore {
   /** Returns all tags, sorted by {@link TagName#ORDER}. Reads only memory and never blocks. */
   List<Tag> all();
 
+  /** Returns the number of tags. Reads only memory and never blocks. */
+  int size();
+
+  /** Returns whether a tag exists. Reads only memory and never blocks. */
+  boolean exists(TagName name);
+
   /** Creates the tag unless it already exists. A tag can exist without any links. */
   CompletionStage<CreateOutcome> create(TagName name);
 

@@ -29,7 +29,7 @@ public record Webhook(
     String installation,
     boolean isGone,
     Instant created) {
-  static final String PREFIX = "webhook/";
+  static final String PREFIX = DocumentStore.WEBHOOK_PREFIX;
   static final int ID_BYTES = 6;
 
   private static final Pattern ID = Pattern.compile("[0-9a-f]{" + 2 * ID_BYTES + "}");

@@ -2,6 +2,7 @@ package gotourl.webhook;
 
 import gotourl.link.DocumentStore;
 import gotourl.link.LinkStore;
+import gotourl.link.TagName;
 import gotourl.link.UnreachableException;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -142,6 +143,26 @@ public final class WebhookAdministration {
     }
     Webhook changed = found.get().withSettings(settings);
     return save(resumes ? changed.withInstallation(runtime.get().store.installation()) : changed);
+  }
+
+  /** Makes the filters follow a renamed tag. Logs each failure, and returns the last one. */
+  public synchronized DocumentStore.Outcome renameTag(TagName from, TagName to) {
+    DocumentStore.Outcome result = new DocumentStore.Done();
+    for (Webhook webhook : all()) {
+      if (webhook.settings().tags().contains(from)) {
+        Webhook renamed = webhook.withSettings(webhook.settings().withTagRenamed(from, to));
+        DocumentStore.Outcome outcome =
+            documents.put(renamed.documentName(), renamed.body()).toCompletableFuture().join();
+        if (!(outcome instanceof DocumentStore.Done)) {
+          LOG.log(
+              Level.WARNING,
+              "webhook %s: cannot change the tag \"%s\" in its filter to \"%s\"; edit the webhook"
+                  .formatted(webhook.id(), from, to));
+          result = outcome;
+        }
+      }
+    }
+    return result;
   }
 
   /** Replaces the secret. For a day, requests are signed with both the old and the new one. */

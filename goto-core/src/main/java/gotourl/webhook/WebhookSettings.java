@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * What an admin chooses for a webhook.
@@ -84,6 +85,12 @@ public record WebhookSettings(
 
   public WebhookSettings withEnabled(boolean enabled) {
     return new WebhookSettings(url, description, events, domains, tags, enabled);
+  }
+
+  WebhookSettings withTagRenamed(TagName from, TagName to) {
+    Set<TagName> renamed =
+        tags.stream().map(tag -> tag.equals(from) ? to : tag).collect(Collectors.toSet());
+    return new WebhookSettings(url, description, events, domains, renamed, isEnabled);
   }
 
   /** Returns the URL's scheme, host and port. The rest may be secret, and must not be logged. */

@@ -1373,6 +1373,8 @@ public abstract class LinkStoreContract {
           .isEqualTo(new DocumentStore.Done());
     }
     assertThat(join(documents.put("more", ""))).isEqualTo(new DocumentStore.NoRoom());
+    assertThat(join(documents.put("webhook/1", "has its own room")))
+        .isEqualTo(new DocumentStore.Done());
     assertThat(join(documents.put("0000", "shorter"))).isEqualTo(new DocumentStore.Done());
     assertThat(join(documents.put("more", ""))).isEqualTo(new DocumentStore.Done());
   }

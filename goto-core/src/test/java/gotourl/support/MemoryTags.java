@@ -78,6 +78,20 @@ final class MemoryTags implements TagStore {
   }
 
   @Override
+  public int size() {
+    synchronized (lock) {
+      return names.size();
+    }
+  }
+
+  @Override
+  public boolean exists(TagName name) {
+    synchronized (lock) {
+      return names.contains(name);
+    }
+  }
+
+  @Override
   public CompletionStage<CreateOutcome> create(TagName name) {
     synchronized (lock) {
       Unsaved refusal = refusing.get();

@@ -96,8 +96,7 @@ public final class RegisteredApiKeys {
       case DocumentStore.Done _ -> {}
       case DocumentStore.NoRoom _ ->
           throw new ApiException(
-              Problem.NO_ROOM,
-              "There is no room for the key's value. Delete a share or a UTM template first.");
+              Problem.NO_ROOM, "There is no room for the key's value. Delete a webhook first.");
       case LinkStore.Unsaved unsaved ->
           throw new ApiException(
               StoreFailures.notSaved(unsaved.cause().message(), unsaved.retryAfter()));

@@ -12,6 +12,7 @@ import gotourl.api.endpoint.QueryPool;
 import gotourl.api.endpoint.RouteGroup;
 import gotourl.api.message.Problem;
 import gotourl.api.openapi.Operation.Content;
+import gotourl.audit.AuditAction;
 import gotourl.json.JsonType;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
@@ -119,6 +120,7 @@ public final class ClickApi {
           .body(Content.json("NewShare"))
           .returns(201, "Share")
           .problems(Problem.NO_ROOM, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.SHARE_CREATED, "id", "shortUrl", "tag")
           .handler((api, call) -> api.shares.create(call));
       route("DELETE", "/shares/{id}", "revokeShare", "Revoke a share")
           .describe("This also needs the read scope.")
@@ -126,6 +128,7 @@ public final class ClickApi {
           .guard(CAN_READ)
           .returns(204)
           .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .audit(AuditAction.SHARE_REVOKED, "id")
           .handler((api, call) -> api.shares.revoke(call));
       route("GET", "/shared-stats", "showSharedStatistics", "Get the statistics of a share")
           .describe("Only whole days and some breakdowns are available.")

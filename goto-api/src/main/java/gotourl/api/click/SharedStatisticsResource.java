@@ -114,7 +114,7 @@ final class SharedStatisticsResource {
         Link link =
             shares
                 .link(shared)
-                .filter(found -> !found.settings().trashed() && shares.isShareable(found))
+                .filter(found -> shares.isActive(shared, found))
                 .orElseThrow(SharedStatisticsResource::notShared);
         yield new Shared(
             new Selection(

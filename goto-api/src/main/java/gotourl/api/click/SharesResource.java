@@ -5,6 +5,7 @@ import static gotourl.json.JsonType.TEXT;
 import static gotourl.json.JsonType.TIME;
 import static gotourl.json.JsonType.URL;
 
+import gotourl.access.Scope;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.CallerAccess.LinkName;
 import gotourl.api.endpoint.RoutedCall;
@@ -28,6 +29,7 @@ import gotourl.link.Link;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
+import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
@@ -52,7 +54,7 @@ final class SharesResource {
 
   static final List<Spec> PARAMETERS = List.of(CODE, RoutedCall.DOMAIN, TAG_PARAMETER);
 
-  /** Keeps one link or tag from using up the storage limit for all shares. */
+  /** The limit on the shares of one link or tag that have the same creator. */
   private static final int MAX_PER_SUBJECT = 20;
 
   private final Shares shares;
@@ -94,7 +96,10 @@ final class SharesResource {
   private boolean isSame(Share.Subject one, Share.Subject other) {
     if (one instanceof Share.OfLink first && other instanceof Share.OfLink second) {
       return first.created().equals(second.created())
-          && shares.link(first).map(Link::key).equals(shares.link(second).map(Link::key));
+          && shares
+              .linkOfAnyOwner(first)
+              .map(Link::key)
+              .equals(shares.linkOfAnyOwner(second).map(Link::key));
     }
     return one.equals(other);
   }
@@ -124,15 +129,23 @@ final class SharesResource {
                   Json.SHORT_CODE.name(), "is a private link, whose statistics cannot be shared")
               .response());
     }
-    if (shares.all().stream().filter(each -> isSame(subject, each.subject())).count()
+    CallerAccess access = call.access();
+    Share.Creator creator =
+        Share.Creator.of(access.user(), access.author(), call.credential().name());
+    Share share =
+        Share.create(subject, zone, creator, access.links().states().at(), new SecureRandom());
+    if (shares.all().stream()
+            .filter(share::hasSameCreatorAs)
+            .filter(each -> isSame(subject, each.subject()))
+            .count()
         >= MAX_PER_SUBJECT) {
       throw new ApiException(
           Problem.NO_ROOM,
-          "A link or tag can have at most " + MAX_PER_SUBJECT + " shares. Revoke one first.");
+          "You can create at most "
+              + MAX_PER_SUBJECT
+              + " shares of a link or tag. Revoke one first.");
     }
-    Share share =
-        Share.create(subject, zone, call.access().links().states().at(), new SecureRandom());
-    StoreFailures.requireDone(shares.save(share));
+    StoreFailures.requireDone(shares.save(share, access.allowance()));
     return ApiResponse.json(
         201,
         Json.SHARE,
@@ -204,29 +217,60 @@ final class SharesResource {
     return access.seesTag(tag) && !access.changesOnlyOwnLinks();
   }
 
-  /** Returns a share to show, or empty if its subject is deleted or the caller cannot share it. */
+  /** Returns a share to show, or empty if the caller cannot manage it. */
   private Optional<View> view(CallerAccess access, Share share) {
+    // Only admins can list API keys.
+    String creatorName =
+        share.creator().isKey() && !access.allows(Scope.ADMIN) ? "" : share.creator().name();
     return switch (share.subject()) {
       case Share.OfTag(TagName tag) ->
-          Optional.of(new View(share, urls, null, tag.text())).filter(_ -> canSee(access, tag));
-      case Share.OfLink shared ->
-          shares
-              .link(shared)
-              .filter(access.links()::mayChange)
-              .map(link -> new View(share, urls, link.key(), null));
+          Optional.of(new View(share, urls, null, tag.text(), true, creatorName))
+              .filter(_ -> canSee(access, tag));
+      case Share.OfLink shared -> {
+        Optional<Link> link =
+            access.changesAllLinks() ? shares.linkOfAnyOwner(shared) : shares.link(shared);
+        boolean isListed =
+            link.map(access.links()::mayChange)
+                .orElseGet(() -> access.changesAllLinks() && shares.isRestorable(shared));
+        if (!isListed) {
+          yield Optional.empty();
+        }
+        LinkKey key = link.map(Link::key).orElse(null);
+        boolean isActive = link.filter(found -> shares.isActive(shared, found)).isPresent();
+        yield Optional.of(new View(share, urls, key, null, isActive, creatorName));
+      }
     };
   }
 
-  /** A share, with either the current key of its link or the name of its tag. */
-  record View(Share share, ShortUrls urls, @Nullable LinkKey key, @Nullable String tag) {
+  /**
+   * A share, with the current key of its link or the name of its tag. It has neither if its link
+   * has been deleted.
+   */
+  record View(
+      Share share,
+      ShortUrls urls,
+      @Nullable LinkKey key,
+      @Nullable String tag,
+      boolean isActive,
+      String creatorName) {
 
     /** The token is in the fragment, which browsers send neither to servers nor in a Referer. */
     String url() {
       return urls.base().url() + "/-/#/shared?token=" + share.token();
     }
 
+    @Nullable String code() {
+      if (key != null) {
+        return key.code();
+      }
+      return share.subject() instanceof Share.OfLink shared ? shared.code() : null;
+    }
+
     @Nullable String domain() {
-      return key == null || urls.isInDefaultDomain(key) ? null : urls.domainName(key);
+      return share.subject() instanceof Share.OfLink shared
+              && !shared.domain().equals(DomainKey.DEFAULT_NAME)
+          ? shared.domain()
+          : null;
     }
   }
 
@@ -247,16 +291,22 @@ final class SharesResource {
             .field("id", TEXT, view -> view.share.id())
             .field("url", URL, View::url)
             .doc("The public page. Anyone who has this URL can see the statistics.")
-            .field(SHORT_CODE, view -> view.key == null ? null : view.key.code())
+            .field(SHORT_CODE, View::code)
             .field(DOMAIN, View::domain)
             .field(
                 "shortUrl",
                 TEXT.orNull(),
                 view -> view.key == null ? null : view.urls.shortUrl(view.key))
-            .doc("The short URL of the link.")
+            .doc("The short URL of the link. It is null for a tag or a deleted link.")
             .field(TAG, View::tag)
             .field(ZONE.name(), TEXT, view -> view.share.zone().getId())
             .field("createdAt", TIME, view -> view.share.created())
+            .field("createdBy", TEXT.orNull(), view -> unlessEmpty(view.share.creator().id()))
+            .doc("The creator as user:ID or key:NUMBER. It is null for a share from version 0.3.0.")
+            .field("createdByName", TEXT.orNull(), view -> unlessEmpty(view.creatorName))
+            .doc("The creator's name at that time. Only admins get the name of an API key.")
+            .field("active", JsonType.FLAG, View::isActive)
+            .doc("False while the link is private, in the trash, deleted or given away.")
             .named("Share");
 
     static final JsonObject<List<View>> LIST =
@@ -264,6 +314,10 @@ final class SharesResource {
 
     private static JsonField<String> text(String name, String description) {
       return JsonField.of(name, TEXT.orNull(), description).ignoringNull();
+    }
+
+    private static @Nullable String unlessEmpty(String text) {
+      return text.isEmpty() ? null : text;
     }
 
     private Json() {}

@@ -9,6 +9,7 @@ import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.Problem;
 import gotourl.link.AddOptions;
+import gotourl.link.Allowance;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
@@ -173,6 +174,16 @@ public final class CallerAccess {
 
   public boolean changesAllLinks() {
     return allows(Scope.WRITE) && !isLimitedToTagsOrDomains() && !changesOnlyOwnLinks();
+  }
+
+  /** Returns how much of the room for tags, shares and UTM templates the caller may use. */
+  public Allowance allowance() {
+    if (allows(Scope.ADMIN)) {
+      return Allowance.ADMIN;
+    }
+    return isLimitedToTagsOrDomains() || changesOnlyOwnLinks()
+        ? Allowance.RESTRICTED
+        : Allowance.EDITOR;
   }
 
   /** Returns whether the caller may see this tag. Tags are shared by all domains. */

@@ -16,7 +16,7 @@ sealed interface RouteAudit {
   /**
    * Records the action without a target.
    *
-   * @param details the fields of the request or response body to record
+   * @param details the path variables and the fields of the request or response body to record
    */
   record Action(AuditAction action, List<String> details) implements RouteAudit {}
 

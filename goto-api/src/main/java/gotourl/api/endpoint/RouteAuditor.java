@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +137,9 @@ public final class RouteAuditor {
       Map<String, @Nullable Object> fields =
           new HashMap<>(AuditedCall.object(call.request().body()));
       fields.putAll(isSuccess(response) ? AuditedCall.object(response.body()) : Map.of());
+      fields.putAll(call.variables());
       fields.keySet().retainAll(declared.details());
+      fields.values().removeIf(Objects::isNull);
       fields.putAll(details(call, response));
       trail(call).record(declared.action(), null, fields);
     }

@@ -7,6 +7,7 @@ import gotourl.api.message.Problem;
 import gotourl.json.InvalidValueException;
 import gotourl.link.PasswordHash;
 import gotourl.link.Passwords;
+import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
@@ -37,6 +38,14 @@ record FieldValidation(CallerAccess access, Passwords passwords) {
       case UrlPolicy.Accepted(String target) -> target;
       case UrlPolicy.Refused refused -> throw ApiTypes.refused(refused);
     };
+  }
+
+  Tags tags(Tags tags) throws InvalidValueException {
+    if (!access.allowance().permits(access.links().tags(), tags)) {
+      throw InvalidValueException.value(
+          "must have only existing tags, because the server has no room for new ones");
+    }
+    return tags;
   }
 
   Rules.Parsed rules(List<RuleText> texts) {

@@ -28,11 +28,11 @@ import gotourl.link.LinkService;
 import gotourl.link.Passwords;
 import gotourl.link.ShortUrls;
 import gotourl.link.SiteIcons;
-import gotourl.link.document.Shares;
 import gotourl.link.ranking.LinkClicks;
 import gotourl.link.ranking.Ranking;
 import gotourl.link.redirect.Explainer;
 import gotourl.owner.OwnerDirectory;
+import gotourl.reference.TagReferences;
 import java.util.List;
 
 /** The API of links, with their tags, owners and UTM templates. */
@@ -60,7 +60,7 @@ public final class LinkApi {
       Passwords passwords,
       CreationQuotas quotas,
       OwnerDirectory directory,
-      Shares shares,
+      TagReferences tagReferences,
       SiteIcons icons,
       ShortUrls urls,
       QueryPool queries) {
@@ -75,7 +75,7 @@ public final class LinkApi {
     this.explanation = new ExplainResource(explainer);
     this.qrCodes = new QrCodeResource(passwords, urls);
     this.icons = new IconResource(icons);
-    this.tags = new TagsResource(links.tags(), shares);
+    this.tags = new TagsResource(links.tags(), tagReferences);
     this.hosts = new HostResource(links.changes().hostDisabling());
     this.owners = new OwnersResource(directory, mapper::of);
     this.utmTemplates = new UtmTemplatesResource(links.documents());
@@ -328,15 +328,15 @@ public final class LinkApi {
           .needs(WRITE)
           .guard(TAG_IS_WRITABLE)
           .body(Content.mergePatch("TagChange"))
-          .returns(200, "Tag")
-          .returns(204)
+          .returns(200, "Tag", WARNING)
+          .returns(204, WARNING)
           .problems(Problem.TAG_TAKEN, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .handler((api, call) -> api.tags.rename(call));
       route("DELETE", "/tags/{tag...}", "deleteTag", "Remove a tag from all links")
           .describe("This does not create new versions of the tagged links.")
           .needs(WRITE)
           .guard(TAG_IS_WRITABLE)
-          .returns(204)
+          .returns(204, WARNING)
           .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .handler((api, call) -> api.tags.delete(call));
     }

@@ -279,7 +279,7 @@ final class LinkJson {
       case DOMAIN -> input.domain = rules.domain(TEXT.parse(json));
       case OWNER -> input.owner = reading.owners().parse(json);
       case TAGS -> {
-        Tags tags = ApiTypes.tags(json);
+        Tags tags = rules.tags(ApiTypes.tags(json));
         input.changeMetadata(metadata -> metadata.withTags(tags));
       }
       case ALIASES -> {

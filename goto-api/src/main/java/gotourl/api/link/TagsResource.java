@@ -23,12 +23,13 @@ import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
 import gotourl.link.AccessibleTags;
+import gotourl.link.DocumentStore;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.TagStore.Tag;
 import gotourl.link.TextFilter;
-import gotourl.link.document.Shares;
+import gotourl.reference.TagReferences;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -40,11 +41,11 @@ final class TagsResource {
 
   private final TagStore tags;
 
-  private final Shares shares;
+  private final TagReferences references;
 
-  TagsResource(TagStore tags, Shares shares) {
+  TagsResource(TagStore tags, TagReferences references) {
     this.tags = tags;
-    this.shares = shares;
+    this.references = references;
   }
 
   ApiResponse list(RoutedCall call) throws ApiException {
@@ -109,8 +110,15 @@ final class TagsResource {
     }
     return switch (tags.rename(name, wanted.get()).toCompletableFuture().join()) {
       case TagStore.Known(Tag tag) -> {
-        StoreFailures.requireDone(shares.rename(name, tag.name()));
-        yield shown(tag, call.access());
+        DocumentStore.Outcome followed = references.follow(name, tag.name());
+        if (followed instanceof Unsaved unsaved) {
+          yield StoreFailures.outcomeUnknown(
+              "the tag's webhooks and shares were not all updated: " + unsaved.cause().message(),
+              "Ask an admin to check them.",
+              unsaved.retryAfter());
+        }
+        StoreFailures.requireDone(followed);
+        yield warn(shown(tag, call.access()), references.ofRenaming(name, tag.name()));
       }
       case TagStore.NameTaken(Tag holder) ->
           Problem.of(
@@ -128,6 +136,14 @@ final class TagsResource {
         : ApiResponse.empty(204).uncached();
   }
 
+  private static ApiResponse warn(ApiResponse response, List<TagReferences.Warning> warnings) {
+    ApiResponse warned = response;
+    for (TagReferences.Warning warning : warnings) {
+      warned = warned.withWarning(warning.code(), warning.message());
+    }
+    return warned;
+  }
+
   private static TagName parseName(String text) throws InvalidValueException {
     return switch (TagName.parse(text)) {
       case TagName.Valid(TagName name) -> name;
@@ -138,9 +154,9 @@ final class TagsResource {
 
   ApiResponse delete(RoutedCall call) throws ApiException {
     TagName name = name(call);
-    StoreFailures.requireDone(shares.revokeAll(name));
+    StoreFailures.requireDone(references.release(name));
     return switch (tags.delete(name).toCompletableFuture().join()) {
-      case TagStore.Gone _ -> ApiResponse.empty(204).uncached();
+      case TagStore.Gone _ -> warn(ApiResponse.empty(204).uncached(), references.ofDeleting(name));
       case TagStore.NoSuchTag _ -> noSuchTag();
       case Unsaved unsaved -> StoreFailures.of(unsaved);
     };

@@ -44,10 +44,7 @@ record UtmTemplatesResource(DocumentStore documents) {
     faults.throwIfAny();
     UtmTemplate template = new UtmTemplate(name, values);
     StoreFailures.requireDone(
-        documents
-            .put(UtmTemplate.documentName(name), template.body())
-            .toCompletableFuture()
-            .join());
+        call.access().allowance().put(documents, UtmTemplate.documentName(name), template.body()));
     return ApiResponse.json(200, Json.TEMPLATE, template);
   }
 

@@ -37,7 +37,8 @@ final class Examples {
   private static final String SHARE =
       """
       {"id": "4f9c2a71d03b", "url": "https://go.example/-/#/shared?token=TOKEN", "shortCode": "docs", "domain": null,
-       "shortUrl": "https://go.example/docs", "tag": null, "zone": "Europe/Berlin", "createdAt": "2026-01-31T12:00:00.000Z"}\
+       "shortUrl": "https://go.example/docs", "tag": null, "zone": "Europe/Berlin", "createdAt": "2026-01-31T12:00:00.000Z",
+       "createdBy": "user:5d1e0c7a93b4", "createdByName": "Ada Lovelace", "active": true}\
       """;
 
   private static final String UTM_TEMPLATE =

@@ -155,8 +155,7 @@ record WebhooksResource(WebhookAdministration webhooks) {
             "The limit of %d webhooks has been reached. Delete a webhook first."
                 .formatted(WebhookAdministration.MAX_WEBHOOKS))
         : new ApiException(
-            Problem.NO_ROOM,
-            "There is no room for the webhook. Delete a share or a UTM template first.");
+            Problem.NO_ROOM, "There is no room for the webhook. Delete another one first.");
   }
 
   private static <T> T fromStore(StoreCall<T> call) throws ApiException {

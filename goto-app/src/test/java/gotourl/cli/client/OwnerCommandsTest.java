@@ -140,6 +140,23 @@ class OwnerCommandsTest {
   }
 
   @Test
+  void theSharesOfSomeoneWhoLeavesArePointedOut() throws Exception {
+    String ada = keyOf(invite(ADA, "Ada", "member"));
+    server.runAs(ada, "add", URL, "-code=a").line();
+    String id = server.runAs(ada, "shares", "add", "a").line().replaceAll(".*=(.{12}).*", "$1");
+    server.run("edit", "a", "-private");
+    assertThat(server.run("shares").line()).startsWith(id).contains("Ada", "inactive");
+
+    for (String command : List.of("disable 2", "rm 2")) {
+      assertThat(server.run(("users " + command).split(" ")).err())
+          .as(command)
+          .singleElement()
+          .asString()
+          .contains(id, "goto shares revoke");
+    }
+  }
+
+  @Test
   void aMemberCannotHandOverLinks() throws Exception {
     String ada = keyOf(invite(ADA, "Ada", "member"));
     server.run("add", URL, "-code=a", "-owner=group:sales").line();

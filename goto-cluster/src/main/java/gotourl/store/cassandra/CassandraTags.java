@@ -128,6 +128,16 @@ final class CassandraTags implements TagStore, TagList.Source {
   }
 
   @Override
+  public int size() {
+    return table.now().size();
+  }
+
+  @Override
+  public boolean exists(TagName name) {
+    return table.now().number(name).isPresent();
+  }
+
+  @Override
   public CompletionStage<CreateOutcome> create(TagName name) {
     return calls.save(
         () -> changeIfMissing(List.of(name), rules -> rules.create(name)), unsaved -> unsaved);

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * @param zone the time zone of the days. It is fixed, because comparing the days of two zones would
  *     reveal the time of a click.
  */
-public record Share(String token, Subject subject, ZoneId zone, Instant created) {
+public record Share(String token, Subject subject, ZoneId zone, Instant created, Creator creator) {
 
   static final String PREFIX = "share/";
 
@@ -59,11 +59,47 @@ public record Share(String token, Subject subject, ZoneId zone, Instant created)
         .toList();
   }
 
-  public static Share create(Subject subject, ZoneId zone, Instant now, RandomGenerator random) {
+  /**
+   * The user or API key that created a share.
+   *
+   * @param id {@code user:ID} or {@code key:NUMBER}
+   * @param name the name at that time, which still identifies a deleted user
+   */
+  public record Creator(String id, String name) {
+
+    /** The creator of a share that version 0.3.0 has saved. */
+    public static final Creator UNKNOWN = new Creator("", "");
+
+    private static final String KEY = "key:";
+
+    /** Returns the user, or the API key with this number if there is no user. */
+    public static Creator of(Owner user, int number, String name) {
+      return new Creator(user.isNone() ? KEY + number : user.text(), name);
+    }
+
+    public boolean isKey() {
+      return id.startsWith(KEY);
+    }
+  }
+
+  public static Share create(
+      Subject subject, ZoneId zone, Creator creator, Instant now, RandomGenerator random) {
     byte[] token = new byte[ID_BYTES + SECRET_BYTES];
     random.nextBytes(token);
     return new Share(
-        HexFormat.of().formatHex(token), subject, zone, now.truncatedTo(ChronoUnit.MILLIS));
+        HexFormat.of().formatHex(token),
+        subject,
+        zone,
+        now.truncatedTo(ChronoUnit.MILLIS),
+        creator);
+  }
+
+  Share withSubject(Subject other) {
+    return new Share(token, other, zone, created, creator);
+  }
+
+  public boolean hasSameCreatorAs(Share other) {
+    return creator.id.equals(other.creator.id);
   }
 
   /** Returns the name of this share in the API, which is not secret. */
@@ -101,6 +137,10 @@ public record Share(String token, Subject subject, ZoneId zone, Instant created)
     }
     members.put("zone", zone.getId());
     members.put("createdAt", created);
+    if (!creator.equals(Creator.UNKNOWN)) {
+      members.put("createdBy", creator.id);
+      members.put("createdByName", creator.name);
+    }
     return JsonTree.write(members);
   }
 
@@ -118,8 +158,10 @@ public record Share(String token, Subject subject, ZoneId zone, Instant created)
                   Owner.of(texts.getOrDefault("owner", "")));
       ZoneId zone = ZoneId.of(texts.getOrDefault("zone", ""));
       Instant created = Instant.parse(texts.getOrDefault("createdAt", ""));
+      Creator creator =
+          new Creator(texts.getOrDefault("createdBy", ""), texts.getOrDefault("createdByName", ""));
       return TOKEN.matcher(token).matches()
-          ? Optional.of(new Share(token, subject, zone, created))
+          ? Optional.of(new Share(token, subject, zone, created, creator))
           : Optional.empty();
     } catch (DateTimeException | IllegalArgumentException invalid) {
       return Optional.empty();

@@ -1,5 +1,6 @@
 package gotourl.link.document;
 
+import gotourl.link.Allowance;
 import gotourl.link.DocumentStore;
 import gotourl.link.DocumentStore.Outcome;
 import gotourl.link.DomainRules;
@@ -39,6 +40,30 @@ public record Shares(LinkService links) {
    * Returns the shared link under its current code, or empty if it has been deleted or given away.
    */
   public Optional<Link> link(Share.OfLink shared) {
+    return linkOfAnyOwner(shared).filter(link -> hasOwner(shared, link));
+  }
+
+  /** Returns the shared link under its current code, or empty if it has been deleted. */
+  public Optional<Link> linkOfAnyOwner(Share.OfLink shared) {
+    return holder(shared).filter(link -> link.created().equals(shared.created()));
+  }
+
+  /** Returns whether a share currently shows the statistics of its link. */
+  public boolean isActive(Share.OfLink shared, Link link) {
+    return hasOwner(shared, link) && !link.settings().trashed() && isShareable(link);
+  }
+
+  private static boolean hasOwner(Share.OfLink shared, Link link) {
+    return shared.owner().isNone() || shared.owner().equals(link.owner());
+  }
+
+  /** Returns whether the shared link is gone but its code is free, so that it could be restored. */
+  public boolean isRestorable(Share.OfLink shared) {
+    return holder(shared).isEmpty();
+  }
+
+  /** Returns the link that now has the shared code. */
+  private Optional<Link> holder(Share.OfLink shared) {
     return links.domains().current().all().stream()
         .filter(domain -> domain.name().equals(shared.domain()))
         .findFirst()
@@ -46,9 +71,7 @@ public record Shares(LinkService links) {
             LinkKey.parse(domain.domain(), shared.code()) instanceof LinkKey.Valid(LinkKey key)
                 ? join(links.find(key))
                 : Optional.empty())
-        .flatMap(this::current)
-        .filter(link -> link.created().equals(shared.created()))
-        .filter(link -> shared.owner().isNone() || shared.owner().equals(link.owner()));
+        .flatMap(this::current);
   }
 
   /** Returns whether a link's clicks may appear in shared statistics. */
@@ -63,18 +86,26 @@ public record Shares(LinkService links) {
         : join(links.find(link.successor().get())).filter(next -> next.isSuccessorOf(link));
   }
 
-  /** Saves a share. If there is no room, it first removes the shares of deleted links. */
-  public Outcome save(Share share) {
-    Outcome outcome = put(share);
+  /**
+   * Saves a new share. If there is no room, it first removes the same creator's shares of deleted
+   * links, or everyone's for an admin.
+   */
+  public Outcome save(Share share, Allowance allowance) {
+    Outcome outcome = add(share, allowance);
     if (!(outcome instanceof DocumentStore.NoRoom)) {
       return outcome;
     }
     List<Share> orphaned =
         all().stream()
+            .filter(each -> allowance == Allowance.ADMIN || each.hasSameCreatorAs(share))
             .filter(each -> each.subject() instanceof Share.OfLink shared && link(shared).isEmpty())
             .toList();
     outcome = forEach(orphaned, this::revoke);
-    return outcome.equals(DONE) ? put(share) : outcome;
+    return outcome.equals(DONE) ? add(share, allowance) : outcome;
+  }
+
+  private Outcome add(Share share, Allowance allowance) {
+    return allowance.put(links.documents(), Share.documentName(share.id()), share.body());
   }
 
   private Outcome put(Share share) {
@@ -101,9 +132,7 @@ public record Shares(LinkService links) {
 
   private Outcome moveTo(TagName tag, Share share) {
     boolean isRevoked = withId(share.id()).isEmpty();
-    return isRevoked
-        ? DONE
-        : put(new Share(share.token(), new Share.OfTag(tag), share.zone(), share.created()));
+    return isRevoked ? DONE : put(share.withSubject(new Share.OfTag(tag)));
   }
 
   private List<Share> ofTag(TagName tag) {

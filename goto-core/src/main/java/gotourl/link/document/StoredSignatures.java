@@ -15,7 +15,7 @@ public final class StoredSignatures {
   /** The limit on values, because a token does not name its key and is checked against each. */
   public static final int MAX_COUNT = 100;
 
-  private static final String PREFIX = "yourls-signature/";
+  private static final String PREFIX = DocumentStore.SIGNATURE_PREFIX;
   private static final String VALUE = "signature";
 
   private final DocumentStore documents;

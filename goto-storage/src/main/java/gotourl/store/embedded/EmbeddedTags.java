@@ -22,6 +22,16 @@ record EmbeddedTags(StoreTables tables, TagRecordWriter recordWriter, SaveLoop s
   }
 
   @Override
+  public int size() {
+    return tables.auxiliary().tags().size();
+  }
+
+  @Override
+  public boolean exists(TagName name) {
+    return tables.auxiliary().tags().number(name).isPresent();
+  }
+
+  @Override
   public CompletionStage<CreateOutcome> create(TagName name) {
     return save(rules -> rules.create(name), unsaved -> unsaved);
   }

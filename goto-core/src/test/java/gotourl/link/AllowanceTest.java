@@ -1,0 +1,30 @@
+package gotourl.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.access.CompatibilityApiKey;
+import gotourl.link.document.StoredSignatures;
+import gotourl.support.MemoryStore;
+import gotourl.webhook.WebhookAdministration;
+import org.junit.jupiter.api.Test;
+
+class AllowanceTest {
+
+  @Test
+  void allWebhooksAndSignaturesFitAtTheirLargestSize() {
+    DocumentStore documents = new MemoryStore().documents();
+    for (int i = 0; i < WebhookAdministration.MAX_WEBHOOKS; i++) {
+      String name = DocumentStore.WEBHOOK_PREFIX + i;
+      documents.put(name, "x".repeat(DocumentStore.MAX_DOCUMENT_CHARS - name.length()));
+    }
+    StoredSignatures signatures = new StoredSignatures(documents);
+    for (int i = 0; i < StoredSignatures.MAX_COUNT; i++) {
+      var _ = signatures.save("%016x".formatted(i), "\"".repeat(CompatibilityApiKey.MAX_LENGTH));
+    }
+
+    assertThat(documents.all())
+        .hasSize(WebhookAdministration.MAX_WEBHOOKS + StoredSignatures.MAX_COUNT);
+    assertThat(Allowance.RESTRICTED.put(documents, "share/1", "x"))
+        .isEqualTo(new DocumentStore.Done());
+  }
+}
