@@ -58,7 +58,7 @@ function saveTemplate(/** @type {UtmValues} */ values) {
     return html`<form @submit=${submit}>
       <div class="field">
         <label for="template-name">${t.utm.templateName}</label>
-        <input id="template-name" required maxlength="100" pattern=".*\\S.*" autocomplete="off" aria-describedby="template-hint" @input=${type}>
+        <input id="template-name" required pattern=".*\\S.*" autocomplete="off" aria-describedby="template-hint" @input=${type}>
         <p class="error" role="alert">${error || nothing}</p>
         <p id="template-hint" class="hint">${isTaken() ? t.utm.replaces : t.utm.shared}</p>
       </div>

@@ -73,10 +73,10 @@ function valueField(field) {
         @input=${(/** @type {Event} */ event) => set({ value: textOf(event) })}>`;
     case 'query':
       return html`<span>?</span><input aria-label=${t.rules.parameter} aria-describedby=${describedBy} autocomplete="off"
-          spellcheck="false" maxlength="128" placeholder="ref" .value=${live(condition.name ?? '')}
+          spellcheck="false" placeholder="ref" .value=${live(condition.name ?? '')}
           @input=${(/** @type {Event} */ event) => set({ name: textOf(event) })}>
         <span>=</span><input aria-label=${t.rules.value} aria-describedby=${describedBy} autocomplete="off"
-          spellcheck="false" maxlength="1024" placeholder=${condition.value === '' ? t.rules.emptyValue : t.rules.anyValue}
+          spellcheck="false" placeholder=${condition.value === '' ? t.rules.emptyValue : t.rules.anyValue}
           .value=${live(condition.value ?? '')} @input=${(/** @type {Event} */ event) => set({ value: textOf(event) || null })}>`;
     case 'date':
       return periodField(field, describedBy);

@@ -119,7 +119,7 @@ export class Form {
   }
 
   /**
-   * Renders a labelled input with its hint and error.
+   * Renders a labelled input with its hint and error. The server checks the length, because maxlength counts UTF-16 units.
    *
    * @param {string} name the field name in the API
    * @param {string} label
@@ -131,13 +131,12 @@ export class Form {
    * @param {string} [more.autocomplete]
    * @param {string | null | undefined} [more.value] the initial value
    * @param {boolean} [more.isRequired]
-   * @param {number} [more.maxLength]
    */
-  input(name, label, { hint, placeholder, type = 'text', keyboard, autocomplete = 'off', value, isRequired = false, maxLength } = {}) {
+  input(name, label, { hint, placeholder, type = 'text', keyboard, autocomplete = 'off', value, isRequired = false } = {}) {
     return html`<div class="field">
       <label for=${name}>${label}</label>
       <input id=${name} name=${name} type=${type} value=${value ?? ''} placeholder=${placeholder ?? nothing} ?required=${isRequired}
-        inputmode=${keyboard ?? nothing} maxlength=${maxLength ?? nothing} min=${type === 'number' ? 1 : nothing}
+        inputmode=${keyboard ?? nothing} min=${type === 'number' ? 1 : nothing}
         autocomplete=${autocomplete} spellcheck="false" autocapitalize="none"
         aria-invalid=${name in this.errors ? 'true' : nothing} aria-describedby="${name}-error ${name}-hint">
       ${this.notes(name, hint)}

@@ -109,7 +109,7 @@ export function askForApiKey() {
   tags = [];
   allDomains.refresh();
   const fields = (/** @type {Form} */ form) => html`
-    ${form.input('name', texts.name, { hint: texts.nameHint, isRequired: true, maxLength: 100 })}
+    ${form.input('name', texts.name, { hint: texts.nameHint, isRequired: true })}
     ${hasCompatibleApi() ? keyTypeFields(form, keyType, chooseType) : nothing}
     ${scopes(form)}
     <fieldset class="settings-form" ?disabled=${isAdmin} ?hidden=${isAdmin}>
@@ -144,7 +144,7 @@ export function askForPersonalKey({ email, hasPassword }) {
   return Form.open({
     title: t.settings.apiKeys.new,
     action: texts.create,
-    fields: (form) => html`${form.input('name', texts.name, { hint: texts.personalNameHint, isRequired: true, maxLength: 100 })}
+    fields: (form) => html`${form.input('name', texts.name, { hint: texts.personalNameHint, isRequired: true })}
       ${scopes(form)}
       ${form.input('expiresAt', texts.expires, { hint: texts.expiresHint, type: 'date' })}
       ${hasPassword ? password(form) : nothing}`,

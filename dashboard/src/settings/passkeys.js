@@ -22,7 +22,7 @@ import { lastUse } from './permissions.js';
  */
 
 const nameField = (/** @type {Form} */ form, value = '') =>
-  form.input('name', t.settings.users.name, { value, hint: t.settings.passkeys.nameHint, isRequired: true, maxLength: 100 });
+  form.input('name', t.settings.users.name, { value, hint: t.settings.passkeys.nameHint, isRequired: true });
 
 async function register(/** @type {FormData} */ data) {
   const name = textOf(data, 'name');

@@ -15,7 +15,7 @@ const ROLES = /** @type {const} */ (['viewer', 'member', 'editor', 'admin']);
 
 /** @param {Form} form @param {Account} [user] */
 const identityFields = (form, user) => html`
-  ${form.input('name', t.settings.users.name, { value: user?.name, isRequired: true, maxLength: 100 })}
+  ${form.input('name', t.settings.users.name, { value: user?.name, isRequired: true })}
   ${form.input('email', t.session.email, { value: user?.email, keyboard: 'email', isRequired: user?.email !== '' })}`;
 
 const roleField = (/** @type {Account['role']} */ chosen) => html`<fieldset class="settings-form">

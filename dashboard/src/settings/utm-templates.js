@@ -42,7 +42,7 @@ async function edit(/** @type {Template | null} */ template) {
   const name = await Form.open({
     title: template ? texts.editTitle : texts.new,
     action: t.common.save,
-    fields: (form) => html`${form.input('name', t.utm.templateName, { value: template?.name, isRequired: true, maxLength: 100 })}
+    fields: (form) => html`${form.input('name', t.utm.templateName, { value: template?.name, isRequired: true })}
       <div class="field-grid">
         ${UTM_NAMES.map((each) => form.input(each, t.utm[each], { value: template?.[each], placeholder: t.utm.examples[each] }))}
       </div>`,

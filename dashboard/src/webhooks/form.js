@@ -62,7 +62,7 @@ function open(labels, initial, save) {
     ...labels,
     fields: (form) => html`
       ${form.input('url', texts.url, { hint: texts.urlHint, placeholder: 'https://example.com/webhooks', keyboard: 'url', value: initial.url, isRequired: true })}
-      ${form.input('description', texts.description, { hint: texts.descriptionHint, value: initial.description, maxLength: 200 })}
+      ${form.input('description', texts.description, { hint: texts.descriptionHint, value: initial.description })}
       ${eventsField(form, initial.events)}
       ${domainsField(form, initial.domains)}
       <div class="field">

@@ -9,6 +9,7 @@ import gotourl.link.code.CodeAlphabet;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.link.url.UrlTemplate;
+import gotourl.text.Utf16;
 import gotourl.visitor.AddressBlock;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
@@ -215,7 +216,7 @@ final class SettingParsers {
   }
 
   static String siteName(String text) throws InvalidSettingException {
-    if (text.isBlank() || text.length() > MAX_NAME_LENGTH) {
+    if (text.isBlank() || !Utf16.fits(text, MAX_NAME_LENGTH)) {
       throw new InvalidSettingException("must be 1 to " + MAX_NAME_LENGTH + " characters long");
     }
     if (text.chars().anyMatch(Character::isISOControl)) {

@@ -1,6 +1,6 @@
 package gotourl.text;
 
-/** Detects unpaired surrogates, which Java and JSON strings can contain. */
+/** Handles the surrogates in Java and JSON strings, where a character can take two units. */
 public final class Utf16 {
 
   private Utf16() {}
@@ -16,5 +16,15 @@ public final class Utf16 {
       }
     }
     return true;
+  }
+
+  /** Returns whether the text has at most this many Unicode characters. */
+  public static boolean fits(String text, int maxChars) {
+    return text.length() <= maxChars || text.codePointCount(0, text.length()) <= maxChars;
+  }
+
+  /** Returns the first {@code maxChars} Unicode characters. */
+  public static String truncate(String text, int maxChars) {
+    return fits(text, maxChars) ? text : text.substring(0, text.offsetByCodePoints(0, maxChars));
   }
 }

@@ -1,5 +1,6 @@
 package gotourl.access;
 
+import gotourl.text.Utf16;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -40,7 +41,7 @@ public record UserProfile(
   }
 
   public static boolean isEmail(String text) {
-    return text.length() <= MAX_EMAIL_LENGTH && EMAIL.matcher(text).matches();
+    return Utf16.fits(text, MAX_EMAIL_LENGTH) && EMAIL.matcher(text).matches();
   }
 
   /** Returns the form in which email addresses are compared. */

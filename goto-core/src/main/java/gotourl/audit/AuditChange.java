@@ -1,6 +1,7 @@
 package gotourl.audit;
 
 import gotourl.json.JsonTree;
+import gotourl.text.Utf16;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,15 +87,11 @@ public record AuditChange(String field, @Nullable Object from, @Nullable Object 
   /** Replaces a value that is too long with the start of its text. */
   static @Nullable Object shorten(@Nullable Object value) {
     String text = value instanceof String string ? string : JsonTree.write(value);
-    return text.length() <= MAX_VALUE_CHARS ? value : shortenText(text);
+    return Utf16.fits(text, MAX_VALUE_CHARS) ? value : shortenText(text);
   }
 
   private static String shortenText(String text) {
-    if (text.length() <= MAX_VALUE_CHARS) {
-      return text;
-    }
-    boolean splitsPair = Character.isLowSurrogate(text.charAt(MAX_VALUE_CHARS));
-    return text.substring(0, MAX_VALUE_CHARS - (splitsPair ? 1 : 0)) + "…";
+    return Utf16.fits(text, MAX_VALUE_CHARS) ? text : Utf16.truncate(text, MAX_VALUE_CHARS) + "…";
   }
 
   static AuditChange parse(@Nullable Object json) {

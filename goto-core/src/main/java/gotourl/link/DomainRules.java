@@ -54,7 +54,7 @@ public final class DomainRules {
         domains.all().stream().filter(domain -> domain.number() != changed.number());
     return Stream.concat(others, Stream.of(changed))
             .flatMap(domain -> domain.options().files().values().stream())
-            .mapToLong(String::length)
+            .mapToLong(LinkMetadata::length)
             .sum()
         <= Domains.MAX_FILE_CHARS;
   }

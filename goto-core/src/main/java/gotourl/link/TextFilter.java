@@ -63,7 +63,7 @@ public final class TextFilter implements LinkFilter.Condition {
     if (given.isEmpty()) {
       return new Invalid(Fault.EMPTY);
     }
-    if (given.length() > MAX_CHARS) {
+    if (!Utf16.fits(given, MAX_CHARS)) {
       return new Invalid(Fault.TOO_LONG);
     }
     if (!Utf16.isWellFormed(given)) {

@@ -36,6 +36,7 @@ public record Webhook(
 
   private static final JsonField<String> URL = StoredFields.text("url");
   private static final JsonField<String> DESCRIPTION = StoredFields.text("description");
+  private static final JsonField<String> FULL_DESCRIPTION = StoredFields.text("fullDescription");
   private static final JsonField<List<String>> EVENTS = StoredFields.texts("events");
   private static final JsonField<List<String>> DOMAINS = StoredFields.texts("domains");
   private static final JsonField<List<String>> TAGS = StoredFields.texts("tags");
@@ -51,7 +52,10 @@ public record Webhook(
   private static final JsonObject<WebhookSettings> SETTINGS =
       new JsonObject<WebhookSettings>()
           .field(URL, WebhookSettings::url)
-          .field(DESCRIPTION, WebhookSettings::description)
+          .field(DESCRIPTION, Webhook::shortDescription)
+          .optional(
+              FULL_DESCRIPTION,
+              each -> shortDescription(each).equals(each.description()) ? null : each.description())
           .field(
               EVENTS, each -> each.events().stream().sorted().map(WebhookEventType::label).toList())
           .field(DOMAINS, each -> each.domains().stream().sorted().toList())
@@ -81,6 +85,15 @@ public record Webhook(
   /** Returns whether this is a document that Goto could have saved for a webhook. */
   public static boolean isWellFormed(String name, String body) {
     return parse(name, body).isPresent();
+  }
+
+  /** Version 0.3.0 ignores a webhook whose description exceeds the limit in UTF-16 units. */
+  private static String shortDescription(WebhookSettings settings) {
+    String text = settings.description();
+    int end = WebhookSettings.MAX_DESCRIPTION_LENGTH;
+    return text.length() <= end
+        ? text
+        : text.substring(0, Character.isLowSurrogate(text.charAt(end)) ? end - 1 : end);
   }
 
   Webhook withSettings(WebhookSettings other) {
@@ -140,7 +153,7 @@ public record Webhook(
       WebhookSettings settings =
           new WebhookSettings(
               URL.in(json),
-              DESCRIPTION.in(json),
+              (FULL_DESCRIPTION.in(json).isEmpty() ? DESCRIPTION : FULL_DESCRIPTION).in(json),
               EVENTS.in(json).stream()
                   .flatMap(label -> WebhookEventType.ofLabel(label).stream())
                   .collect(Collectors.toSet()),

@@ -59,7 +59,7 @@ public record WebhookSettings(
           new Fault(
               "url", "must not contain a user name or password; verify the signature instead"));
     }
-    if (description.length() > MAX_DESCRIPTION_LENGTH || hasControlCharacter(description)) {
+    if (!Utf16.fits(description, MAX_DESCRIPTION_LENGTH) || hasControlCharacter(description)) {
       faults.add(
           new Fault(
               "description",

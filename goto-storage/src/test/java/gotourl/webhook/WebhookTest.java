@@ -61,7 +61,7 @@ class WebhookTest {
     WebhookSettings settings =
         new WebhookSettings(
             "http://a.example/" + quotes.apply(WebhookSettings.MAX_URL_LENGTH - 17),
-            quotes.apply(WebhookSettings.MAX_DESCRIPTION_LENGTH),
+            quotes.apply(WebhookSettings.MAX_DESCRIPTION_LENGTH - 1) + "😀",
             Set.copyOf(WebhookEventType.SUBSCRIBABLE),
             IntStream.range(0, WebhookSettings.MAX_FILTER_VALUES)
                 .mapToObj(i -> i + "a".repeat(252))
@@ -74,6 +74,24 @@ class WebhookTest {
         webhook(settings).withNewSecret(SigningSecret.random(new Random(1)), NOW).asGone();
 
     assertThat(DocumentStore.isValid(webhook.documentName(), webhook.body())).isTrue();
+    assertThat(Webhook.parse(webhook.documentName(), webhook.body())).hasValue(webhook);
+  }
+
+  @Test
+  void aLongDescriptionIsAlsoStoredInAFormThatEarlierVersionsAccept() {
+    String description = "a" + "😀".repeat(WebhookSettings.MAX_DESCRIPTION_LENGTH - 1);
+    Webhook webhook =
+        webhook(
+            new WebhookSettings(
+                "http://a.example/",
+                description,
+                WebhookEventType.DEFAULTS,
+                Set.of(),
+                Set.of(),
+                true));
+
+    assertThat(StoredFields.parse(webhook.body()))
+        .containsEntry("description", "a" + "😀".repeat(99));
     assertThat(Webhook.parse(webhook.documentName(), webhook.body())).hasValue(webhook);
   }
 

@@ -119,7 +119,7 @@ final class ConditionReader {
   }
 
   private void checkText(String part, String text, int maxChars) {
-    if (!isStored && text.length() > maxChars) {
+    if (!isStored && !Utf16.fits(text, maxChars)) {
       refuse(part, "must be at most " + maxChars + " characters long");
     } else if (!Utf16.isWellFormed(text)) {
       refuse(part, "must be well-formed Unicode text");
@@ -263,7 +263,8 @@ final class ConditionReader {
   }
 
   private static String quoted(String text) {
-    String some = text.length() > MAX_SHOWN_CHARS ? text.substring(0, MAX_SHOWN_CHARS) + "…" : text;
+    String some =
+        Utf16.fits(text, MAX_SHOWN_CHARS) ? text : Utf16.truncate(text, MAX_SHOWN_CHARS) + "…";
     return "\"" + some + "\"";
   }
 }

@@ -13,6 +13,7 @@ import gotourl.link.url.UrlPolicy.Refused;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Parses rules and collects all errors in them. */
@@ -60,7 +61,8 @@ public final class RulesReader {
   private Parsed parse(List<RuleText> texts) {
     if (texts.size() > Rules.MAX_RULES) {
       refuse("rules", "a link may have at most " + Rules.MAX_RULES + " rules");
-    } else if (!isStored && chars(texts) > Rules.MAX_CHARS) {
+    } else if (!isStored
+        && length(texts, text -> text.codePointCount(0, text.length())) > Rules.MAX_CHARS) {
       refuse("rules", "must be at most " + Rules.MAX_CHARS + " characters long in total");
     }
     if (!faults.isEmpty()) {
@@ -81,24 +83,29 @@ public final class RulesReader {
 
   /** Returns an upper bound for the size of the rules' texts. Targets are stored in ASCII. */
   private static long storedBytes(List<Rule> rules, List<RuleText> texts) {
-    long conditions = chars(texts) - texts.stream().mapToLong(rule -> rule.target().length()).sum();
+    long conditions =
+        length(texts, String::length)
+            - texts.stream().mapToLong(rule -> rule.target().length()).sum();
     return MAX_UTF_8_BYTES * conditions
         + rules.stream().mapToLong(rule -> rule.target().length()).sum();
   }
 
-  private static long chars(List<RuleText> texts) {
+  private static long length(List<RuleText> texts, ToIntFunction<String> measure) {
     long chars = 0;
     for (RuleText rule : texts) {
-      chars += rule.target().length();
+      chars += measure.applyAsInt(rule.target());
       for (ConditionText condition : rule.conditions()) {
-        chars += condition.type().length() + chars(condition.name()) + chars(condition.value());
+        chars +=
+            measure.applyAsInt(condition.type())
+                + length(condition.name(), measure)
+                + length(condition.value(), measure);
       }
     }
     return chars;
   }
 
-  private static int chars(@Nullable String text) {
-    return text == null ? 0 : text.length();
+  private static int length(@Nullable String text, ToIntFunction<String> measure) {
+    return text == null ? 0 : measure.applyAsInt(text);
   }
 
   private @Nullable Rule rule(int place, RuleText text) {

@@ -1,5 +1,7 @@
 package gotourl.transfer.model;
 
+import gotourl.text.Utf16;
+
 /**
  * Quotes untrusted text for a single-line message. Control characters are escaped, and long text is
  * truncated.
@@ -12,9 +14,10 @@ public final class QuotedText {
   private QuotedText() {}
 
   public static String of(String text) {
-    return text.length() <= MAX_SHOWN
-        ? '"' + escaped(text) + '"'
-        : '"' + escaped(text.substring(0, MAX_SHOWN)) + "…\" (" + text.length() + " characters)";
+    String quoted = '"' + escaped(shortened(text)) + '"';
+    return Utf16.fits(text, MAX_SHOWN)
+        ? quoted
+        : quoted + " (" + text.codePointCount(0, text.length()) + " characters)";
   }
 
   /** Formats a short code for a message, as in {@code code "docs"}. */
@@ -34,9 +37,7 @@ public final class QuotedText {
 
   /** Truncates a text to {@link #MAX_SHOWN} characters, without quoting or escaping it. */
   public static String shortened(String text) {
-    return text.length() <= MAX_SHOWN || text.codePointCount(0, text.length()) <= MAX_SHOWN
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN)) + "…";
+    return Utf16.fits(text, MAX_SHOWN) ? text : Utf16.truncate(text, MAX_SHOWN) + "…";
   }
 
   /** Returns whether the text needs no escaping, which is the usual case. */
