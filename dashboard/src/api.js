@@ -145,7 +145,7 @@ export async function call(method, where, { query, body, headers = {}, signal } 
     Number(response.headers.get('Retry-After') ?? 0),
     where,
   );
-  if (problem.status === 401 && where !== 'session') {
+  if (problem.status === 401 && !/^session(\/|$)/.test(where)) {
     whenSignedOut();
   }
   throw problem;

@@ -2,13 +2,14 @@
 
 import { html, nothing } from './lib/lit-html.js';
 import { focusOn } from './focus.js';
-import { currentUser } from './session.js';
-import { PASSWORD_LENGTH, passwordOf, rememberBox, SignInForm, signInPage } from './sign-in-form.js';
+import { currentUser, isSsoOnly } from './session.js';
+import { PASSWORD_LENGTH, PasswordForm, rememberBox, signInPage } from './sign-in-form.js';
+import { provider, signOnForm } from './single-sign-on.js';
 import { t } from './texts.js';
 
 let token = '';
 let email = '';
-let form = new SignInForm();
+let form = new PasswordForm();
 
 export const hasInvitation = () => token !== '';
 
@@ -20,7 +21,7 @@ export function takeInvitation() {
     history.replaceState(null, '', '#/');
     token = found;
     email = parameters.get('email') ?? '';
-    form = new SignInForm();
+    form = new PasswordForm();
     focusOn('#password');
   }
 }
@@ -28,7 +29,7 @@ export function takeInvitation() {
 addEventListener('hashchange', takeInvitation);
 
 const submit = (/** @type {SubmitEvent} */ event) =>
-  form.submit(event, (data) => ({ invitation: token, ...passwordOf(data) }), t.session.invitationUsed);
+  form.submitPassword(event, () => ({ invitation: token }), t.session.invitationUsed);
 
 // The password has no maxlength, because browsers would silently shorten a pasted password.
 function fields() {
@@ -52,7 +53,13 @@ function fields() {
   </form>`;
 }
 
+// Without a provider, a proxy has already signed the user in, and reloading opens the dashboard.
+const signOnInstead = () => html`<p class="notice">${t.singleSignOn.invitation(email)}</p>
+  ${provider ? signOnForm() : html`<button type="button" @click=${() => location.reload()}>${t.session.signIn}</button>`}`;
+
+const title = () => (isSsoOnly ? t.session.signIn : t.session.choosePassword);
+
 export const invitationView = {
-  title: () => t.session.choosePassword,
-  render: () => signInPage(t.session.choosePassword, fields(), nothing),
+  title,
+  render: () => form.codePage() ?? signInPage(title(), isSsoOnly ? signOnInstead() : fields(), nothing),
 };

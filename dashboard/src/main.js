@@ -119,7 +119,7 @@ function page() {
     return html`<main id="main">${loading()}</main>`;
   }
   if (hasInvitation()) {
-    return invitationView.render();
+    return html`${invitationView.render()}${toastRegion()}`;
   }
   if (isPublic()) {
     return currentView()?.render() ?? html`<main id="main">${withoutView()}</main>`;

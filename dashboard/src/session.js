@@ -7,7 +7,7 @@ import { redraw } from './redraw.js';
 /**
  * @typedef {'clicks' | 'countries' | 'siteIcons' | 'linkChecks' | 'shlinkApi' | 'yourlsApi'} Feature an optional feature of the server
  *
- * @typedef {{password: string, remember: boolean} & ({email: string} | {invitation: string})} PasswordCredentials
+ * @typedef {{password: string, remember: boolean, code?: string} & ({email: string} | {invitation: string})} PasswordCredentials
  * @typedef {{secret: string} | {token: string} | {passkey: object, remember: boolean} | PasswordCredentials} Credentials
  *
  * @typedef {object} User
@@ -35,6 +35,9 @@ let failure = null;
 
 /** Whether an authenticating proxy has signed in a user who has no permissions. */
 let lacksAccess = false;
+
+/** Whether the server refuses passwords and passkeys. */
+export const isSsoOnly = document.body.dataset['ssoOnly'] === 'true';
 
 export function currentUser() {
   return signedIn;

@@ -1,8 +1,10 @@
 // The parts that the sign-in page and the invitation page share.
 
-import { html } from './lib/lit-html.js';
+import { html, nothing } from './lib/lit-html.js';
 import { Problem } from './api.js';
 import { brand } from './brand.js';
+import { focusOn } from './focus.js';
+import { lazy } from './lazy.js';
 import { redraw } from './redraw.js';
 import { signIn } from './session.js';
 import { t } from './texts.js';
@@ -14,6 +16,9 @@ export class SignInForm {
   error = '';
   isBusy = false;
 
+  /** The type of the problem with which the server has refused the last attempt. */
+  problem = '';
+
   /**
    * @param {import('./session.js').Credentials} credentials
    * @param {string} refusal the error to show if the server rejects the credentials
@@ -21,10 +26,12 @@ export class SignInForm {
   async attempt(credentials, refusal) {
     this.isBusy = true;
     this.error = '';
+    this.problem = '';
     redraw();
     try {
       await signIn(credentials);
     } catch (problem) {
+      this.problem = problem instanceof Problem ? problem.type : '';
       this.error = problem instanceof Problem ? explain(problem, refusal) : t.common.offline;
     }
     this.isBusy = false;
@@ -43,17 +50,84 @@ export class SignInForm {
     const form = /** @type {HTMLFormElement} */ (event.target);
     await this.attempt(read(new FormData(form)), refusal);
     if (this.error) {
-      /** @type {HTMLInputElement} */ (form.querySelector('[type=password]')).focus();
+      /** @type {HTMLInputElement} */ (form.querySelector('[type=password], #code')).focus();
     } else {
       location.reload();
     }
   }
 }
 
-const explain = (/** @type {Problem} */ problem, /** @type {string} */ refusal) =>
-  problem.errors['password'] ?? ([401, 422].includes(problem.status) ? refusal : problem.message);
+/** A form whose password may have to be followed by a code, or by the setup of two-factor authentication. */
+export class PasswordForm extends SignInForm {
+  /** The accepted credentials that still need a code. @type {import('./session.js').PasswordCredentials | null} */
+  #pending = null;
 
-export const passwordOf = (/** @type {FormData} */ data) => ({ password: String(data.get('password')), remember: data.has('remember') });
+  #refusal = '';
+  #usesRecoveryCode = false;
+
+  /**
+   * @param {SubmitEvent} event
+   * @param {(data: FormData) => {email: string} | {invitation: string}} identify
+   * @param {string} refusal
+   */
+  async submitPassword(event, identify, refusal) {
+    const data = new FormData(/** @type {HTMLFormElement} */ (event.target));
+    const credentials = { ...identify(data), password: String(data.get('password')), remember: data.has('remember') };
+    await this.submit(event, () => credentials, refusal);
+    if (this.problem === 'code-required') {
+      this.#pending = credentials;
+      this.#refusal = refusal;
+      this.#askForCode(false);
+    } else if (this.problem === 'two-factor-setup-required') {
+      await this.#setUp(String(data.get('email')).trim(), credentials);
+    }
+  }
+
+  #askForCode(/** @type {boolean} */ usesRecoveryCode) {
+    this.#usesRecoveryCode = usesRecoveryCode;
+    this.error = '';
+    focusOn('#code');
+  }
+
+  async #setUp(/** @type {string} */ email, /** @type {{password: string, remember: boolean}} */ credentials) {
+    this.error = '';
+    try {
+      const { runRequiredSetup } = await lazy(() => import('./settings/two-factor.js'));
+      await runRequiredSetup(email, credentials);
+      location.reload();
+    } catch (error) {
+      this.error = /** @type {Error} */ (error).message;
+      redraw();
+    }
+  }
+
+  /** Renders the page that asks for the code, or returns null if none is needed. */
+  codePage() {
+    const pending = this.#pending;
+    if (!pending) {
+      return null;
+    }
+    const texts = t.twoFactor;
+    const isRecovery = this.#usesRecoveryCode;
+    const submit = (/** @type {SubmitEvent} */ event) => this.submit(event, (data) => ({ ...pending, code: String(data.get('code')) }), this.#refusal);
+    const form = html`<form @submit=${submit}>
+      <div class="field">
+        <label for="code">${isRecovery ? texts.recoveryCode : texts.code}</label>
+        <input id="code" name="code" required inputmode=${isRecovery ? 'text' : 'numeric'} autocomplete=${isRecovery ? 'off' : 'one-time-code'}
+          autocapitalize="none" spellcheck="false" aria-describedby="code-error code-hint">
+        <p id="code-error" class="error" role="alert">${this.error || nothing}</p>
+        <p id="code-hint" class="hint">${isRecovery ? texts.recoveryHint : texts.codeHint}</p>
+      </div>
+      <button type="submit" ?disabled=${this.isBusy}>${texts.verify}</button>
+      <button type="reset" class="quiet" @click=${() => this.#askForCode(!isRecovery)}>${isRecovery ? texts.useApp : texts.useRecoveryCode}</button>
+      <button type="button" class="quiet" @click=${() => location.reload()}>${t.common.cancel}</button>
+    </form>`;
+    return signInPage(texts.title, form, nothing);
+  }
+}
+
+const explain = (/** @type {Problem} */ problem, /** @type {string} */ refusal) =>
+  problem.errors['password'] ?? (problem.type === 'unauthenticated' || problem.status === 422 ? refusal : problem.message);
 
 export const rememberBox = () => html`<label class="choice"><input type="checkbox" name="remember">${t.session.remember}</label>`;
 

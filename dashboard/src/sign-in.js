@@ -3,14 +3,14 @@
 import { html, nothing } from './lib/lit-html.js';
 import { siteName } from './brand.js';
 import { passkeyButton } from './passkey-button.js';
-import { hasNoAccess, currentUser } from './session.js';
-import { passwordOf, rememberBox, SignInForm, signInPage } from './sign-in-form.js';
+import { hasNoAccess, currentUser, isSsoOnly } from './session.js';
+import { PasswordForm, rememberBox, SignInForm, signInPage } from './sign-in-form.js';
 import { signOnForm } from './single-sign-on.js';
 import { t } from './texts.js';
 
 const TOKEN = /^#signin=([0-9A-Za-z_-]+)$/;
 
-const byPassword = new SignInForm();
+const byPassword = new PasswordForm();
 const byKey = new SignInForm();
 
 /**
@@ -36,7 +36,7 @@ addEventListener('hashchange', async () => {
 });
 
 const submitPassword = (/** @type {SubmitEvent} */ event) =>
-  byPassword.submit(event, (data) => ({ email: String(data.get('email')).trim(), ...passwordOf(data) }), t.session.wrongPassword);
+  byPassword.submitPassword(event, (data) => ({ email: String(data.get('email')).trim() }), t.session.wrongPassword);
 
 const submitKey = (/** @type {SubmitEvent} */ event) =>
   byKey.submit(event, (data) => ({ secret: String(data.get('secret')).trim() }), t.session.invalidKey);
@@ -70,7 +70,7 @@ const keyForm = () => html`<form @submit=${submitKey}>
 const help = () => html`<section class="help">
   <h2>${t.session.helpTitle}</h2>
   <ul>
-    <li>${t.session.helpUser}</li>
+    <li>${isSsoOnly ? t.singleSignOn.only : t.session.helpUser}</li>
     <li>${t.session.helpFile} <code>admin-secret</code>.</li>
     <li>${t.session.helpCommand} <code>goto signin</code></li>
   </ul>
@@ -78,5 +78,5 @@ const help = () => html`<section class="help">
 
 export const signInView = {
   title: () => t.session.signIn,
-  render: () => signInPage(t.session.title(siteName), html`${signOnForm()}${passwordForm()}${keyForm()}`, help()),
+  render: () => byPassword.codePage() ?? signInPage(t.session.title(siteName), html`${signOnForm()}${isSsoOnly ? nothing : passwordForm()}${keyForm()}`, help()),
 };

@@ -2,7 +2,7 @@
 
 import { html, nothing } from './lib/lit-html.js';
 import { BASE_PATH } from './base-path.js';
-import { currentUser } from './session.js';
+import { currentUser, isSsoOnly } from './session.js';
 import { rememberBox } from './sign-in-form.js';
 import { t } from './texts.js';
 import { toast } from './toasts.js';
@@ -28,6 +28,9 @@ export function takeSignOnError() {
   const parameters = new URLSearchParams(location.hash.slice(1));
   const texts = t.singleSignOn.errors;
   error = Object.entries(texts).find(([reason]) => reason === parameters.get('sso-error'))?.[1] ?? texts.invalid;
+  if (isSsoOnly && parameters.get('sso-error') === 'email-taken') {
+    error = t.singleSignOn.notInvited;
+  }
   const from = parameters.get('return') ?? '';
   const isView = from.startsWith(`${location.pathname}#/`);
   history.replaceState(null, '', isView ? from : '#/');

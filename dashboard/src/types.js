@@ -67,6 +67,8 @@
  * @property {'password' | 'oidc' | 'proxy'} signIn
  * @property {boolean} disabled
  * @property {boolean} hasPassword
+ * @property {boolean} [twoFactor] whether the user has an authenticator app
+ * @property {number} [recoveryCodesLeft]
  * @property {string | null} lastSignInAt
  * @property {string | null} invitationExpiresAt
  * @property {PersonalKey[]} keys

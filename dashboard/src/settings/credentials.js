@@ -4,10 +4,12 @@ import { html, nothing } from '../lib/lit-html.js';
 import { callJson, get } from '../api.js';
 import { focusOn } from '../focus.js';
 import { Remote } from '../remote.js';
+import { isSsoOnly } from '../session.js';
 import { PASSWORD_LENGTH } from '../sign-in-form.js';
 import { t } from '../texts.js';
 import { toast } from '../toasts.js';
 import { addButton, card } from './cards.js';
+import { confirmationFields } from './confirmation.js';
 import { createdApiKey } from './created-api-key.js';
 import { Form } from './form.js';
 import { identityCard } from './identity.js';
@@ -15,6 +17,7 @@ import { askForPersonalKey } from './new-api-key.js';
 import { passkeysCard } from './passkeys.js';
 import { personalKeys } from './personal-keys.js';
 import { loadSessions } from './sessions.js';
+import { twoFactorCard } from './two-factor.js';
 
 /** @typedef {import('../types.js').Account} Account */
 
@@ -28,14 +31,12 @@ export function forgetCreatedKey() {
   created = null;
 }
 
-async function changePassword(/** @type {Account} */ { email }) {
+async function changePassword(/** @type {Account} */ account) {
   const texts = t.settings.account;
   const isChanged = await Form.open({
     title: texts.changePassword,
     action: t.common.save,
-    // The hidden field tells password managers which entry to update.
-    fields: (form) => html`<input hidden autocomplete="username" value=${email}>
-      ${form.input('currentPassword', texts.currentPassword, { type: 'password', autocomplete: 'current-password', isRequired: true })}
+    fields: (form) => html`${confirmationFields(form, account)}
       ${form.input('newPassword', t.session.newPassword, {
         type: 'password',
         autocomplete: 'new-password',
@@ -67,13 +68,17 @@ function closeCreatedKey() {
   focusOn('#add-item');
 }
 
+const passwordCards = (/** @type {Account} */ account) => html`${twoFactorCard(account, () => Promise.all([ownAccount.load(), loadSessions()]))}
+  ${passkeysCard(account, () => ownAccount.load())}
+  ${identityCard(account)}`;
+
 function cards(/** @type {Account} */ account) {
   const texts = t.settings.account;
   const change = html`<button type="button" class="quiet" @click=${() => changePassword(account)}>${texts.changePassword}</button>`;
-  const password = account.hasPassword ? { about: texts.passwordAbout(account.email), action: change } : { about: texts.noPassword };
+  const usesPassword = account.hasPassword && !isSsoOnly;
+  const password = usesPassword ? { about: texts.passwordAbout(account.email), action: change } : { about: texts.noPassword };
   return html`${card({ id: 'own-password', title: t.session.password, ...password })}
-    ${passkeysCard(account, () => ownAccount.load())}
-    ${identityCard(account)}
+    ${usesPassword ? passwordCards(account) : nothing}
     ${card(
       { id: 'own-keys', title: texts.keys, about: texts.keysAbout, action: addButton(t.settings.apiKeys.new, () => createKey(account)) },
       personalKeys(account.keys, 'account', () => ownAccount.load()),

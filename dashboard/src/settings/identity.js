@@ -5,19 +5,18 @@ import { callJson } from '../api.js';
 import { provider } from '../single-sign-on.js';
 import { t } from '../texts.js';
 import { card } from './cards.js';
+import { confirmationFields } from './confirmation.js';
 import { Form } from './form.js';
 
 /** @typedef {import('../types.js').Account & {signIn?: string}} Account */
 
-function connect(/** @type {Account} */ { email }) {
+function connect(/** @type {Account} */ account) {
   const texts = t.settings.identity;
   return Form.open({
     title: texts.connectTo(provider),
     action: texts.connect,
-    // The hidden field tells password managers which entry to use.
     fields: (form) => html`<p>${texts.effects(provider)}</p>
-      <input hidden autocomplete="username" value=${email}>
-      ${form.input('currentPassword', t.settings.account.currentPassword, { type: 'password', autocomplete: 'current-password', isRequired: true })}`,
+      ${confirmationFields(form, account)}`,
     async send(data) {
       const { url } = await callJson('POST', 'account/identity', { body: Object.fromEntries(data) });
       location.assign(url);
@@ -26,7 +25,7 @@ function connect(/** @type {Account} */ { email }) {
 }
 
 export function identityCard(/** @type {Account} */ account) {
-  if (!provider || !account.hasPassword || account.signIn === 'proxy') {
+  if (!provider || account.signIn === 'proxy') {
     return nothing;
   }
   const texts = t.settings.identity;

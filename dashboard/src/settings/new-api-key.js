@@ -4,9 +4,10 @@ import { html, nothing } from '../lib/lit-html.js';
 import { callJson } from '../api.js';
 import { allDomains, domainName } from '../domains.js';
 import { redraw } from '../redraw.js';
-import { may } from '../session.js';
+import { isSsoOnly, may } from '../session.js';
 import { tagField } from '../tag-field.js';
 import { t } from '../texts.js';
+import { confirmationFields, confirmationOf } from './confirmation.js';
 import { checkbox, Form, textOf } from './form.js';
 import { hasCompatibleApi, keyTypeFields, keyTypeValues } from './key-type.js';
 
@@ -134,20 +135,17 @@ export function askForApiKey() {
  * @param {import('../types.js').Account} account
  * @returns {Promise<{name: string, secret: string} | null>} null if the user cancels
  */
-export function askForPersonalKey({ email, hasPassword }) {
+export function askForPersonalKey(account) {
   const texts = t.settings.newApiKey;
   isAdmin = false;
   keyType = 'standard';
-  // The hidden field tells password managers which entry to use.
-  const password = (/** @type {Form} */ form) => html`<input hidden autocomplete="username" value=${email}>
-    ${form.input('currentPassword', t.settings.account.currentPassword, { type: 'password', autocomplete: 'current-password', isRequired: true })}`;
   return Form.open({
     title: t.settings.apiKeys.new,
     action: texts.create,
     fields: (form) => html`${form.input('name', texts.name, { hint: texts.personalNameHint, isRequired: true })}
       ${scopes(form)}
       ${form.input('expiresAt', texts.expires, { hint: texts.expiresHint, type: 'date' })}
-      ${hasPassword ? password(form) : nothing}`,
-    send: (data) => callJson('POST', 'account/keys', { body: { ...commonFields(data), currentPassword: data.get('currentPassword') ?? undefined } }),
+      ${account.hasPassword && !isSsoOnly ? confirmationFields(form, account) : nothing}`,
+    send: (data) => callJson('POST', 'account/keys', { body: { ...commonFields(data), ...confirmationOf(data) } }),
   });
 }

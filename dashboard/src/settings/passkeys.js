@@ -12,6 +12,7 @@ import { t } from '../texts.js';
 import { toast, toastError } from '../toasts.js';
 import { createCredential, PasskeyError } from '../webauthn.js';
 import { card, facts, item, items } from './cards.js';
+import { confirmationFields, confirmationOf } from './confirmation.js';
 import { Form, InvalidField, textOf } from './form.js';
 import { lastUse } from './permissions.js';
 
@@ -30,21 +31,20 @@ async function register(/** @type {FormData} */ data) {
     // Otherwise the authenticator would keep a passkey that the server then refuses.
     throw new InvalidField('name', t.settings.passkeys.nameMissing);
   }
-  const { publicKey } = await callJson('POST', 'account/passkey-options', { body: { currentPassword: data.get('currentPassword') } });
+  const { publicKey } = await callJson('POST', 'account/passkey-options', { body: confirmationOf(data) });
   const credential = await createCredential(publicKey).catch((error) => {
     throw error instanceof PasskeyError ? new InvalidField('credential', error.message) : error;
   });
   return callJson('POST', 'account/passkeys', { body: { name, credential } });
 }
 
-async function add(/** @type {Account} */ { email }, /** @type {Reload} */ reload) {
+async function add(/** @type {Account} */ account, /** @type {Reload} */ reload) {
   const texts = t.settings.passkeys;
   const added = await Form.open({
     title: texts.add,
     action: texts.next,
     fields: (form) => html`${nameField(form)}
-      <input hidden autocomplete="username" value=${email}>
-      ${form.input('currentPassword', t.settings.account.currentPassword, { type: 'password', autocomplete: 'current-password', isRequired: true })}`,
+      ${confirmationFields(form, account)}`,
     send: register,
   });
   if (added) {
@@ -114,9 +114,6 @@ function obstacle() {
 
 /** Renders the card with the signed-in user's own passkeys. */
 export function passkeysCard(/** @type {Account} */ account, /** @type {Reload} */ reload) {
-  if (!account.hasPassword) {
-    return nothing;
-  }
   const texts = t.settings.passkeys;
   const reason = obstacle();
   const action = reason ? nothing : html`<button type="button" class="quiet" @click=${() => add(account, reload)}>${icon('add')}${texts.add}</button>`;

@@ -11,7 +11,7 @@ import { initial, tint } from '../labels.js';
 import { SEPARATOR } from '../menu.js';
 import { handOverUser, offerHandover } from '../owners/dialogs.js';
 import { Remote } from '../remote.js';
-import { currentUser, resume } from '../session.js';
+import { currentUser, isSsoOnly, resume } from '../session.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../toasts.js';
 import { addButton, emptyCard, facts, item, listCard, rowMenu } from './cards.js';
@@ -132,6 +132,20 @@ async function removePassword(/** @type {Account} */ user) {
   }
 }
 
+async function resetTwoFactor(/** @type {Account} */ user) {
+  const texts = t.settings.twoFactor;
+  if (await confirm(texts.resetTitle(user.name), texts.resetText, texts.reset)) {
+    try {
+      await callJson('DELETE', `${pathOf(user)}/two-factor`);
+      toast(texts.wasReset);
+    } catch (error) {
+      toastError(error);
+    }
+    await reload();
+    focusOn('#part');
+  }
+}
+
 /**
  * Returns the menu item for a user's password. A user of single sign-on has one only after being recovered.
  *
@@ -143,7 +157,7 @@ function passwordAction(user) {
   if (user.signIn !== 'password' || user.disabled) {
     return user.hasPassword && { label: texts.removePassword, icon: 'lock', run: () => removePassword(user) };
   }
-  return user.hasPassword
+  return user.hasPassword && !isSsoOnly
     ? { label: texts.resetPassword, icon: 'lock', run: async () => showLink(await resetPassword(user, isOwn(user))) }
     : { label: texts.inviteAgain, icon: 'lock', run: () => createLink(user) };
 }
@@ -183,7 +197,8 @@ function row(/** @type {Account} */ user) {
   return item({
     picture: initial(user.name),
     title: html`<strong><bdi>${user.name}</bdi></strong> ${isOwn(user) ? html`<span class="badge good">${texts.own}</span>` : nothing}
-      <span class="badge">${t.settings.roles[user.role]}</span> ${status(user)}`,
+      <span class="badge">${t.settings.roles[user.role]}</span> ${status(user)}
+      ${user.twoFactor ? html`<span class="badge good">${t.settings.twoFactor.badge}</span>` : nothing}`,
     details: html`${facts(
       user.email && html`<bdi>${user.email}</bdi>`,
       user.signIn !== 'password' && texts.signIn[user.signIn],
@@ -192,6 +207,7 @@ function row(/** @type {Account} */ user) {
     actions: rowMenu(user.number, user.name, () => [
       { label: t.common.edit, icon: 'edit', run: () => edit(user) },
       passwordAction(user),
+      !!user.twoFactor && { label: t.settings.twoFactor.reset, icon: 'lock', run: () => resetTwoFactor(user) },
       user.disabled ? { label: texts.enable, icon: 'check', run: () => enable(user) } : { label: texts.disable, icon: 'off', run: () => disable(user) },
       { label: t.links.handOver, icon: 'links', run: () => handOverUser(user) },
       SEPARATOR,
@@ -235,9 +251,9 @@ function list(/** @type {Page} */ found) {
 
 function linkCard(/** @type {InvitedAccount} */ { name, hasPassword, lastSignInAt, invitationUrl, invitationExpiresAt }) {
   const texts = t.settings.userLink;
-  const label = hasPassword || lastSignInAt ? texts.reset : texts.invitation;
+  const label = !isSsoOnly && (hasPassword || lastSignInAt) ? texts.reset : texts.invitation;
   const warning = html`<strong>${texts.once}</strong> ${texts.send}`;
-  const hint = texts.validUntil(moment(invitationExpiresAt));
+  const hint = (isSsoOnly ? texts.signOnUntil : texts.validUntil)(moment(invitationExpiresAt));
   return shownOnce({ id: 'invitation', title: texts.title(name), label, value: invitationUrl, warning, hint }, forgetLink);
 }
 

@@ -48,7 +48,20 @@ export const common = {
     otherHost: (host) => `Passkeys funktionieren nur unter ${host}.`,
     failed: (reason) => `Der Browser konnte keinen Passkey verwenden: ${reason}`,
   },
+  twoFactor: {
+    title: 'Zwei-Faktor-Authentifizierung',
+    code: 'Bestätigungscode',
+    codeHint: 'Geben Sie den sechsstelligen Code aus Ihrer Authenticator-App ein.',
+    recoveryCode: 'Wiederherstellungscode',
+    recoveryHint: 'Jeder Wiederherstellungscode gilt einmal. Wenn Sie keinen haben, kann Ihr Administrator die Zwei-Faktor-Authentifizierung zurücksetzen.',
+    useRecoveryCode: 'Wiederherstellungscode verwenden',
+    useApp: 'Authenticator-App verwenden',
+    verify: 'Bestätigen',
+  },
   singleSignOn: {
+    only: 'Dieser Server verwendet Single Sign-on. Wenn Sie keinen Zugriff haben, bitten Sie Ihren Administrator um eine Einladung.',
+    invitation: (email) => `Auf diesem Server brauchen Sie kein Passwort. Melden Sie sich per Single Sign-on mit dem Konto für ${email} an.`,
+    notInvited: 'Es gibt ein Konto mit Ihrer E-Mail-Adresse, das nicht mit Single Sign-on verknüpft ist. Bitten Sie Ihren Administrator um eine neue Einladung.',
     signIn: (provider) => `Mit ${provider} anmelden`,
     errors: {
       expired: 'Diese Anmeldung ist abgelaufen oder wurde in einem anderen Tab begonnen. Versuchen Sie es noch einmal.',

@@ -78,6 +78,8 @@ export const server = {
     'yourls-api': 'Ob der Server die API von YOURLS unter /yourls-api.php anbietet.',
     cors: 'Origins, deren Seiten die API mit einem API-Schlüssel aufrufen dürfen.',
     'user-scopes': 'Datei mit den Berechtigungen der Proxy-Benutzer.',
+    'require-2fa': 'Benutzer mit Passwort müssen eine Authenticator-App oder einen Passkey verwenden.',
+    'sso-only': 'Deaktiviert Passwörter und Passkeys. Benutzer melden sich nur per Single Sign-on an.',
     'oidc-issuer': 'Issuer-URL des OpenID-Connect-Anbieters, bei dem sich Benutzer anmelden.',
     'oidc-client-id': 'Client-ID dieses Servers beim Anbieter.',
     'oidc-client-secret': 'Client-Secret dieses Servers beim Anbieter.',

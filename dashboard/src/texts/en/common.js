@@ -48,7 +48,20 @@ export const common = {
     otherHost: (/** @type {string} */ host) => `Passkeys work only at ${host}.`,
     failed: (/** @type {string} */ reason) => `The browser could not use a passkey: ${reason}`,
   },
+  twoFactor: {
+    title: 'Two-factor authentication',
+    code: 'Authentication code',
+    codeHint: 'Enter the six-digit code from your authenticator app.',
+    recoveryCode: 'Recovery code',
+    recoveryHint: 'Each recovery code works once. If you have none, ask your administrator to reset two-factor authentication.',
+    useRecoveryCode: 'Use a recovery code',
+    useApp: 'Use your authenticator app',
+    verify: 'Verify',
+  },
   singleSignOn: {
+    only: 'This server uses single sign-on. If you have no access, ask your administrator for an invitation.',
+    invitation: (/** @type {string} */ email) => `You do not need a password on this server. Use single sign-on with the account for ${email}.`,
+    notInvited: 'An account with your email address exists, but is not connected to single sign-on. Ask your administrator for a new invitation.',
     signIn: (/** @type {string} */ provider) => `Continue with ${provider}`,
     errors: {
       expired: 'This sign-in has expired or was started in another tab. Please try again.',

@@ -56,7 +56,7 @@ final class CompletionCommand implements Command {
   static List<String> choices(Command command) {
     String first =
         command.fullInfo().arguments().stream().findFirst().orElse("").replaceAll("[\\[\\]]", "");
-    return first.matches("[a-z][a-z|-]*") ? List.of(first.split("\\|", -1)) : List.of();
+    return first.matches("[a-z][a-z0-9|-]*") ? List.of(first.split("\\|", -1)) : List.of();
   }
 
   static final class FishCompletion {

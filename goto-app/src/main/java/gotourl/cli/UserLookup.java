@@ -50,6 +50,10 @@ record UserLookup(ApiClient api) {
       return JsonTree.objects(json.get("passkeys"));
     }
 
+    boolean hasTwoFactor() {
+      return Boolean.TRUE.equals(json.get("twoFactor"));
+    }
+
     boolean hasEmail(String email) {
       return !email().isEmpty()
           && UserProfile.normalize(email()).equals(UserProfile.normalize(email));

@@ -26,7 +26,7 @@ final class UserReport {
         user.email(),
         JsonTree.text(user.json(), "role"),
         status(user),
-        user.signIn(),
+        user.signIn() + (user.hasTwoFactor() ? "+2fa" : ""),
         Columns.date(user.json().get("lastSignInAt")),
         JsonTree.text(user.json(), "groups"));
   }

@@ -78,6 +78,9 @@ final class UsersCommand extends RemoteCommandGroup {
         .add(
             "rm-passkey USER KEY: removes a passkey, given by its ID or name.", this::removePasskey)
         .add(
+            "reset-2fa USER: removes a user's authenticator app and recovery codes.",
+            this::resetTwoFactor)
+        .add(
             "handover FROM TO: gives all links of one owner to another. Each is an email address, group:NAME, me, none, or"
                 + " a user:ID as \"goto get\" prints it, which also works for a deleted user. Editors can"
                 + " run this too. Shared statistics are not revoked; see \"goto shares\".",
@@ -185,6 +188,15 @@ final class UsersCommand extends RemoteCommandGroup {
         "removed passkey " + id + " of " + user.description() + api.locationSuffix());
   }
 
+  private void resetTwoFactor(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    Account user = user(api, input);
+    var _ = api.delete(user.path() + "/two-factor", "");
+    results.print(
+        Map.of("reset", new Numeral(user.number())),
+        "reset two-factor authentication of " + user.description() + api.locationSuffix());
+  }
+
   private void remove(ApiClient api, CommandInput input, ResultPrinter results)
       throws CommandException {
     Account user = user(api, input);
@@ -204,7 +216,7 @@ final class UsersCommand extends RemoteCommandGroup {
     Account user = user(api, input);
     HttpReply invited = api.post(user.path() + "/invitation?mode=recover", "");
     results.note(user.description() + " is enabled and is an admin" + api.locationSuffix());
-    if (!user.signIn().equals("password")) {
+    if (!user.signIn().equals("password") && !invited.object().containsKey("ssoOnly")) {
       results.note(
           ("the password bypasses single sign-on; remove it later with \"goto users "
                   + (user.signIn().equals("oidc") ? "reset %s -reconnect\"" : "edit %s -revoke\""))
@@ -259,9 +271,21 @@ final class UsersCommand extends RemoteCommandGroup {
       throws CommandException {
     Account user = new Account(reply.object());
     results.print(reply, _ -> List.of(JsonTree.text(user.json(), "invitationUrl")));
+    String expires = JsonTree.text(user.json(), "invitationExpiresAt");
+    if (Boolean.TRUE.equals(user.json().get("ssoOnly"))) {
+      results.note(
+          "passwords are turned off; %s must sign in with single sign-on before %s"
+              .formatted(user.description(), expires));
+      return;
+    }
     results.note(
         "this link sets the password of %s; it works once and expires at %s"
-            .formatted(user.description(), JsonTree.text(user.json(), "invitationExpiresAt")));
+            .formatted(user.description(), expires));
+    if (user.hasTwoFactor()) {
+      results.note(
+          "it also needs their two-factor code; if they have none, run \"goto users reset-2fa %s\""
+              .formatted(user.number()));
+    }
   }
 
   private static void printDetails(HttpReply reply, ResultPrinter results) throws CommandException {

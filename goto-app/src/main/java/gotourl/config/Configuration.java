@@ -1,6 +1,7 @@
 package gotourl.config;
 
 import gotourl.access.ApiKey;
+import gotourl.access.PasswordPolicy;
 import gotourl.http.HttpServer;
 import gotourl.http.handler.AddMode;
 import gotourl.http.handler.ApiOptions;
@@ -66,6 +67,7 @@ public record Configuration(
     List<AddressBlock> outboundAllowed,
     TrashCleanup.Options cleanUp,
     boolean showsMembersOnlyOwnLinks,
+    PasswordPolicy passwordPolicy,
     Optional<Path> userScopes,
     Optional<OidcOptions> oidc,
     ClickSettings clicks,
@@ -173,6 +175,7 @@ public record Configuration(
             Duration.ofDays(values.read(Setting.BIN_DAYS, SettingParsers::days)),
             Duration.ofDays(values.read(Setting.EXPIRED_DAYS, SettingParsers::days))),
         values.read(Setting.MEMBER_ACCESS, SettingParsers::isOwnOnly),
+        passwordPolicy(values),
         values.read(Setting.USER_SCOPES, SettingParsers::optionalPath),
         OidcSettings.of(values),
         ClickSettings.of(values),
@@ -184,6 +187,19 @@ public record Configuration(
         values.read(Setting.IMPORT_KEY, String::strip),
         ClientSettings.of(values, base, environment),
         EffectiveSetting.of(values, cluster.isPresent()));
+  }
+
+  private static PasswordPolicy passwordPolicy(SettingValues values) {
+    boolean requiresTwoFactor = values.read(Setting.REQUIRE_2FA, SettingParsers::trueOrFalse);
+    if (!values.read(Setting.SSO_ONLY, SettingParsers::trueOrFalse)) {
+      return requiresTwoFactor ? PasswordPolicy.TWO_FACTOR : PasswordPolicy.ALLOWED;
+    }
+    if (!values.isGiven(Setting.OIDC_ISSUER) && !values.isGiven(Setting.TRUST_USER_HEADER)) {
+      values.addError(
+          Setting.SSO_ONLY,
+          "requires -oidc-issuer or -trust-user-header, because no user could sign in otherwise");
+    }
+    return PasswordPolicy.SSO_ONLY;
   }
 
   private static HttpServer.Options http(

@@ -145,6 +145,10 @@ public enum Setting {
       "all",
       "which links users with the member role can see: all, or own (only their own and their groups' links)",
       SERVE),
+  REQUIRE_2FA("require users who have a password to use an authenticator app or a passkey", SERVE),
+  SSO_ONLY(
+      "turn off passwords and passkeys for users. Requires -oidc-issuer or -trust-user-header. API keys and goto signin keep working",
+      SERVE),
   SHLINK_API(
       "WORD",
       "off",
@@ -630,6 +634,7 @@ public enum Setting {
       case OIDC_GROUPS_CLAIM, OIDC_ALLOWED_DOMAINS, OIDC_ALLOWED_GROUPS -> Group.ACCESS;
       case OIDC_ROLES, OIDC_DEFAULT_ROLE, OIDC_USERINFO, OIDC_TRUST_EMAIL, OIDC_LOGOUT ->
           Group.ACCESS;
+      case REQUIRE_2FA, SSO_ONLY -> Group.ACCESS;
       case AUDIT_DAYS -> Group.ACCESS;
       case GEOIP, GEOIP_CITIES, COUNTRY_HEADER, CLICKS, CLICK_EXCLUDE, CLICK_DAYS -> Group.CLICKS;
       case OUTBOUND, OUTBOUND_ALLOW, FETCH_TITLES, CHECK_LINKS, GEOIP_URL -> Group.OUTBOUND;

@@ -106,6 +106,7 @@ public final class ServerAssembly implements AutoCloseable {
     try {
       ApiKeyService secrets = engine.secrets();
       secrets.showMembersOnlyOwnLinks(configuration.showsMembersOnlyOwnLinks());
+      secrets.setPasswordPolicy(configuration.passwordPolicy());
       engine.start(configuration, secrets, terminal);
       SettingsAudit settingsAudit =
           new SettingsAudit(engine.audit(), configuration.store().directory());

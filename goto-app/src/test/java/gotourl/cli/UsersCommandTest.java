@@ -2,6 +2,7 @@ package gotourl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.AuthenticatorApp;
 import gotourl.cli.CliTestServer.Output;
 import gotourl.cli.client.HttpReply;
 import gotourl.console.ExitCode;
@@ -13,6 +14,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -307,6 +309,25 @@ class UsersCommandTest {
     accept(reset);
     assertThat(server.run("users", "edit", ADA, "-revoke", "-json").line())
         .contains("\"hasPassword\":false");
+  }
+
+  @Test
+  void aSecondFactorIsShownAndCanBeReset() throws Exception {
+    var begin = request("account/two-factor-setup").header("Cookie", accept(invite(ADA, "Ada")));
+    var setup = object(post(begin, Map.of("currentPassword", "a long passphrase")));
+    String code = new AuthenticatorApp(JsonTree.text(setup, "secret")).codeAt(Instant.now());
+    post(
+        request("session/two-factor"),
+        Map.of("setupToken", JsonTree.text(setup, "setupToken"), "code", code));
+    assertThat(row(ADA)).contains("password+2fa");
+    assertThat(server.run("users", "recover", ADA).err())
+        .anyMatch(line -> line.contains("reset-2fa 2"));
+
+    assertThat(server.run("users", "reset-2fa", ADA).line())
+        .startsWith("reset two-factor authentication of user 2");
+
+    assertThat(row(ADA)).doesNotContain("2fa");
+    assertFails(ExitCode.FAILED, "has not set up two-factor authentication", "reset-2fa", ADA);
   }
 
   private void assertFails(int code, String message, String... arguments) {

@@ -2,6 +2,7 @@ package gotourl.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.PasswordPolicy;
 import gotourl.access.Role;
 import gotourl.access.SignUpRules;
 import gotourl.outbound.oidc.OidcOptions;
@@ -106,6 +107,21 @@ class OidcSettingsTest {
   void rulesForGroupsNeedAGroupsClaim() {
     assertThat(errors(Map.of(Setting.OIDC_GROUPS_CLAIM, "none", Setting.OIDC_ROLES, "it=admin")))
         .containsExactly("-oidc-roles: cannot be combined with -oidc-groups-claim none");
+  }
+
+  @Test
+  void ssoOnlyNeedsAProviderAndOverridesTheRequiredSecondFactor() {
+    assertThat(valid().passwordPolicy()).isEqualTo(PasswordPolicy.ALLOWED);
+    environment.put("GOTO_REQUIRE_2FA", "true");
+    assertThat(valid().passwordPolicy()).isEqualTo(PasswordPolicy.TWO_FACTOR);
+    environment.put("GOTO_SSO_ONLY", "true");
+    assertThat(valid().passwordPolicy()).isEqualTo(PasswordPolicy.SSO_ONLY);
+
+    environment.clear();
+    assertThat(errors(Map.of(Setting.SSO_ONLY, "true")))
+        .singleElement()
+        .asString()
+        .startsWith("-sso-only: requires -oidc-issuer or -trust-user-header");
   }
 
   private Configuration valid() {

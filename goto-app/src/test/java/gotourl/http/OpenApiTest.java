@@ -7,6 +7,7 @@ import static gotourl.http.TestAccounts.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.CredentialStore;
+import gotourl.access.PasswordPolicy;
 import gotourl.access.Scope;
 import gotourl.access.User;
 import gotourl.access.UserStore;
@@ -173,6 +174,7 @@ class OpenApiTest {
     useUsers(file);
     useAccount(file);
     usePasskeys(file);
+    useTwoFactor(file);
     useIdentity(file);
     useTags(all, reader, writer, stranger);
     useOwners(all, reader, stranger);
@@ -902,6 +904,61 @@ class OpenApiTest {
     }
   }
 
+  private static void useTwoFactor(ApiDescription file) throws IOException {
+    try (TestAccounts accounts = new TestAccounts(file);
+        MockProvider provider = new MockProvider()) {
+      accounts.restart(TestServer.BASE, provider, MockProvider.INVITED_ONLY);
+      String user = accounts.join(ADA, "editor").user();
+      Caller browser = accounts.anonymous();
+      Caller program = accounts.admin();
+      accounts.server().setPasswordPolicy(PasswordPolicy.TWO_FACTOR);
+      String begin = "session/two-factor-setup";
+      String credentials = "{'email': '%s', 'password': '%s'}";
+      program.post(begin, credentials.formatted(ADA, PASSWORD));
+      TestAccounts.countUntilLimited(_ -> browser.post(begin, credentials.formatted("a@b", "x")));
+      Reply setup =
+          failAndSucceed(accounts, browser, "POST", begin, credentials.formatted(ADA, PASSWORD));
+      String finish = TestTwoFactor.finish(accounts, setup);
+      program.post("session/two-factor", finish);
+      failAndSucceed(accounts, browser, "POST", "session/two-factor", finish);
+      browser.post("session/two-factor", finish);
+      accounts.server().setPasswordPolicy(PasswordPolicy.ALLOWED);
+      failAndSucceed(accounts, program, "DELETE", user + "/two-factor", "");
+      program.delete(user + "/two-factor");
+
+      Caller ada = accounts.withSession(accounts.signIn(ADA, PASSWORD));
+      ada.delete(user + "/two-factor");
+      ada.post("account/recovery-codes", TestTwoFactor.CONFIRMATION);
+      ada.post("account/two-factor-removal", TestTwoFactor.CONFIRMATION);
+      TestTwoFactor app = TestTwoFactor.enable(accounts, ada);
+      program.get(user);
+      ada = accounts.withSession(app.signIn(app.nextCode()));
+      String[][] confirmed = {
+        {"account/identity", ""},
+        {"account/keys", ", 'name': 'a', 'scopes': ['read']"},
+        {"account/passkey-options", ""},
+        {"account/two-factor-setup", ""},
+        {"account/recovery-codes", ""},
+        {"account/password", ", 'newPassword': '" + PASSWORD + "'"},
+        {"account/two-factor-removal", ""}
+      };
+      for (String[] request : confirmed) {
+        String body = TestTwoFactor.CONFIRMATION.replace("}", request[1] + "}");
+        program.post(request[0], body);
+        ada.post(request[0], body);
+        Reply reply = failAndSucceed(accounts, ada, "POST", request[0], app.withCode(body));
+        ada = request[0].endsWith("password") ? accounts.withSession(reply) : ada;
+      }
+      Caller guesser = ada;
+      TestAccounts.countUntilLimited(
+          _ -> guesser.post("account/two-factor-setup", "{'currentPassword': 'x'}"));
+      guesser.post("account/recovery-codes", TestTwoFactor.CONFIRMATION);
+      guesser.post("account/two-factor-removal", TestTwoFactor.CONFIRMATION);
+      accounts.server().setPasswordPolicy(PasswordPolicy.SSO_ONLY);
+      accounts.invite("grace@example.org", "viewer");
+    }
+  }
+
   /**
    * Sends a request in the ways in which any route can reject it, and then as it is.
    *
@@ -960,6 +1017,8 @@ class OpenApiTest {
             "PasswordConfirmation",
             "SignIn",
             "TagChange",
+            "TwoFactorConfirmation",
+            "TwoFactorSetupRequest",
             "UserChange",
             "UtmParameters",
             "WebhookChange");

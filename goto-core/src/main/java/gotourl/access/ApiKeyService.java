@@ -81,7 +81,7 @@ public final class ApiKeyService implements Authenticator, AutoCloseable {
     this.sessions = sessions;
     this.remoteUsers =
         new RemoteUsers(store, userCredentials, uses, this::externalUserSaved, clock, random);
-    this.users = new UserService(store, clock, random, hashKib);
+    this.users = new UserService(store, userCredentials::policy, clock, random, hashKib);
     this.userAuthenticator = new UserAuthenticator(store.users(), userCredentials, clock);
   }
 
@@ -146,7 +146,15 @@ public final class ApiKeyService implements Authenticator, AutoCloseable {
   }
 
   public PasskeyService passkeys() {
-    return new PasskeyService(store.users(), signInTokens, clock, random);
+    return new PasskeyService(store.users(), userCredentials::policy, signInTokens, clock, random);
+  }
+
+  public TwoFactorService twoFactor() {
+    return new TwoFactorService(users, store.users(), random);
+  }
+
+  public void setPasswordPolicy(PasswordPolicy policy) {
+    userCredentials.setPolicy(policy);
   }
 
   /** Creates the service for the users of an identity provider. */

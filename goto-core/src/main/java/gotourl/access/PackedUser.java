@@ -33,6 +33,13 @@ public final class PackedUser {
 
   private static final int FORMAT = 1;
 
+  /**
+   * Starts a password field that has a second factor before the hash. Version 0.3.0 preserves that
+   * text, and matches no password with it. With a new format, it would instead use an older
+   * revision of the user, or fail to load the users of a cluster.
+   */
+  private static final String TOTP = "$totp$";
+
   /** The scopes in the order of their bits. */
   private static final List<Scope> SCOPES =
       List.of(Scope.CREATE, Scope.READ, Scope.WRITE, Scope.ADMIN);
@@ -59,9 +66,13 @@ public final class PackedUser {
     out.list(profile.groups(), out::text);
     out.list(
         user.identity().stream().toList(), each -> out.text(each.issuer()).text(each.subject()));
-    out.text(user.passwordHash()).hash(user.sessionKey());
+    out.text(
+        user.secondFactor().map(each -> TOTP + each.encode() + "$").orElse("")
+            + user.passwordHash());
+    out.hash(user.sessionKey());
     out.list(
-        user.invitation().stream().toList(), each -> out.hash(each.token()).time(each.expires()));
+        user.invitation().stream().toList(),
+        each -> out.hash(masked(each.token(), user.secondFactor())).time(each.expires()));
     out.list(
         user.sessions(),
         each ->
@@ -90,6 +101,21 @@ public final class PackedUser {
                 .time(each.created())
                 .time(each.lastUsed()));
     return new PackedUser(user, out.bytes.toByteArray());
+  }
+
+  /**
+   * Inverts the hash of a reset link if its user has a second factor. Version 0.3.0 then does not
+   * find the link, with which it would overwrite the password field without asking for a code.
+   */
+  private static SecretHash masked(SecretHash link, Optional<SecondFactor> factor) {
+    if (factor.isEmpty()) {
+      return link;
+    }
+    byte[] bytes = link.bytes();
+    for (int i = 0; i < bytes.length; i++) {
+      bytes[i] = (byte) ~bytes[i];
+    }
+    return SecretHash.of(bytes);
   }
 
   private static int bit(Scope scope) {
@@ -203,9 +229,15 @@ public final class PackedUser {
       List<String> groups = list(UserProfile.MAX_GROUPS, this::text);
       require(groups.stream().allMatch(Owner::isGroupName));
       List<ExternalIdentity> identity = list(1, () -> new ExternalIdentity(text(), text()));
-      String passwordHash = text();
+      String password = text();
+      int hashStart = password.startsWith(TOTP) ? password.indexOf('$', TOTP.length()) + 1 : 0;
+      Optional<SecondFactor> secondFactor =
+          hashStart == 0
+              ? Optional.empty()
+              : Optional.of(SecondFactor.decode(password.substring(TOTP.length(), hashStart - 1)));
       SecretHash sessionKey = hash();
-      List<Invitation> invitation = list(1, () -> new Invitation(hash(), time()));
+      List<Invitation> invitation =
+          list(1, () -> new Invitation(masked(hash(), secondFactor), time()));
       List<RememberedSession> sessions =
           list(
               User.MAX_SESSIONS,
@@ -237,7 +269,8 @@ public final class PackedUser {
           identity.stream().findAny(),
           created,
           lastSignIn,
-          passwordHash,
+          password.substring(hashStart),
+          secondFactor,
           invitation.stream().findAny(),
           sessionKey,
           sessions,

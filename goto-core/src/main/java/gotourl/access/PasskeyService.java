@@ -16,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -32,12 +33,18 @@ public final class PasskeyService {
   private static final Logger LOG = Logger.getLogger(PasskeyService.class.getName());
 
   private final UserStore store;
+  private final Supplier<PasswordPolicy> policy;
   private final UserWriter writer;
   private final PasskeyChallenges challenges;
   private final InstantSource clock;
 
   PasskeyService(
-      UserStore store, SignInTokens tokens, InstantSource clock, RandomGenerator random) {
+      UserStore store,
+      Supplier<PasswordPolicy> policy,
+      SignInTokens tokens,
+      InstantSource clock,
+      RandomGenerator random) {
+    this.policy = policy;
     this.store = store;
     this.writer = new UserWriter(store);
     this.challenges = new PasskeyChallenges(tokens, clock, random);
@@ -58,6 +65,7 @@ public final class PasskeyService {
   /** Verifies and saves a new passkey. The caller must have validated the name. */
   public Passkey register(RelyingParty party, User user, String name, Attestation response)
       throws UserException, WebAuthnException {
+    policy.get().requirePasswords();
     Verified verified = WebAuthnVerifier.verify(party, response);
     if (!challenges.redeem(verified.challenge(), user)) {
       throw new UserException(Reason.INVALID_CHALLENGE);
@@ -108,6 +116,16 @@ public final class PasskeyService {
     writer.update(number, next -> next.passkeys.remove(indexOf(next.passkeys, shortId)));
   }
 
+  /** Removes a passkey at its user's request, unless it is their last required factor. */
+  public void removeOwn(int number, String shortId) throws UserException {
+    writer.update(
+        number,
+        next -> {
+          next.passkeys.remove(indexOf(next.passkeys, shortId));
+          policy.get().requireFactorLeft(next);
+        });
+  }
+
   private static int indexOf(List<Passkey> passkeys, String shortId) throws UserException {
     return indexOf(passkeys, passkey -> passkey.shortId().equals(shortId), Reason.NO_SUCH_PASSKEY);
   }
@@ -130,6 +148,7 @@ public final class PasskeyService {
    * that records the use, so a concurrent replay, removal or disabling cannot slip past them.
    */
   public User verify(RelyingParty party, Assertion response) throws UserException {
+    policy.get().requirePasswords();
     byte[] handle = Base64.getUrlDecoder().decode(response.userHandle());
     int number =
         Owner.parse(new String(handle, StandardCharsets.US_ASCII))

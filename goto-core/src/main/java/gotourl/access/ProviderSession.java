@@ -33,6 +33,11 @@ public record ProviderSession(String tag, Instant issued) {
     return withSystem(browser, browser.system() + " oidc:" + issued.getEpochSecond() + ":" + tag);
   }
 
+  /** Returns whether the stored operating system of a session says that it came from a provider. */
+  static boolean isMarked(String system) {
+    return SUFFIX.matcher(system).find();
+  }
+
   static UserAgent unmark(UserAgent stored) {
     return withSystem(stored, SUFFIX.matcher(stored.system()).replaceFirst(""));
   }

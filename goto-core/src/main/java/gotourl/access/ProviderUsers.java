@@ -87,9 +87,7 @@ public final class ProviderUsers {
   }
 
   private boolean isInvited(User.Builder user, ProviderProfile claimed) {
-    return user.identity.isEmpty()
-        && user.passwordHash.isEmpty()
-        && user.lastSignIn.isEmpty()
+    return users.isClaimable(user)
         && user.invitation.filter(found -> users.now().isBefore(found.expires())).isPresent()
         && isSameEmail(user.profile.email(), emailOf(claimed));
   }
@@ -169,6 +167,9 @@ public final class ProviderUsers {
               UserProfile profile = merge(next.profile, claimed);
               if (next.identity.isEmpty() || !isSameEmail(next.profile.email(), profile.email())) {
                 next.invitation = Optional.empty();
+              }
+              if (next.identity.isEmpty() && users.policy() == PasswordPolicy.SSO_ONLY) {
+                users.signOut(next); // Otherwise the sessions of the password would work again.
               }
               next.identity = Optional.of(claimed.identity());
               next.profile = profile;

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param revision starts at 1 and increases with each change; see {@link UserStore#put}
  * @param identity who the user is at an identity provider or proxy
  * @param passwordHash an Argon2id hash, or an empty string until the user has chosen a password
+ * @param secondFactor the authenticator app, which stays when the password is revoked or reset
  * @param sessionKey a random value that the user's sessions in the {@link SessionStore} refer to.
  *     Replacing it ends them.
  * @param sessions the sessions with "Stay signed in", oldest first
@@ -33,6 +34,7 @@ public record User(
     Instant created,
     Optional<Instant> lastSignIn,
     String passwordHash,
+    Optional<SecondFactor> secondFactor,
     Optional<Invitation> invitation,
     SecretHash sessionKey,
     List<RememberedSession> sessions,
@@ -121,6 +123,7 @@ public record User(
         Optional.empty(),
         "",
         Optional.empty(),
+        Optional.empty(),
         sessionKey,
         List.of(),
         List.of(),
@@ -169,6 +172,7 @@ public record User(
         created,
         lastSignIn,
         passwordHash,
+        secondFactor,
         invitation,
         sessionKey,
         sessions,
@@ -194,6 +198,7 @@ public record User(
     public Optional<ExternalIdentity> identity;
     public Optional<Instant> lastSignIn;
     public String passwordHash;
+    public Optional<SecondFactor> secondFactor;
     public Optional<Invitation> invitation;
     public SecretHash sessionKey;
     public final List<RememberedSession> sessions;
@@ -206,6 +211,7 @@ public record User(
       identity = user.identity;
       lastSignIn = user.lastSignIn;
       passwordHash = user.passwordHash;
+      secondFactor = user.secondFactor;
       invitation = user.invitation;
       sessionKey = user.sessionKey;
       sessions = new ArrayList<>(user.sessions);
@@ -232,6 +238,7 @@ public record User(
           previous.created,
           lastSignIn,
           passwordHash,
+          secondFactor,
           invitation,
           sessionKey,
           sessions,

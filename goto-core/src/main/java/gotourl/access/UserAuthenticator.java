@@ -43,6 +43,9 @@ final class UserAuthenticator {
     if (user.sessionKey().equals(hash)) {
       return session(user);
     }
+    if (!credentials.policy().acceptsKeysOf(user)) {
+      return Optional.empty();
+    }
     Instant now = clock.instant();
     Optional<PersonalKey> key = user.key(hash).filter(found -> found.isValidAt(now));
     if (isUse && key.isPresent() && tryBeginSave(key.get().lastUsed().orElse(Instant.EPOCH), now)) {
@@ -59,7 +62,10 @@ final class UserAuthenticator {
     Instant now = clock.instant();
     Optional<User> user = enabled(token);
     Optional<RememberedSession> session =
-        user.flatMap(found -> found.session(token)).filter(found -> found.isValidAt(now));
+        user.flatMap(found ->
+            found
+                .session(token)
+                .filter(each -> each.isValidAt(now) && credentials.policy().accepts(found, each)));
     if (isUse && session.isPresent() && tryBeginSave(session.get().lastUsed(), now)) {
       User.Builder next = user.orElseThrow().next();
       next.sessions.replaceAll(each -> each.token().equals(token) ? each.usedAt(now) : each);
@@ -69,7 +75,10 @@ final class UserAuthenticator {
   }
 
   private Optional<Credential> session(User user) {
-    return Optional.of(credentials.of(user)).filter(credential -> !credential.scopes().isEmpty());
+    return Optional.of(user)
+        .filter(credentials.policy()::acceptsSessionsOf)
+        .map(credentials::of)
+        .filter(credential -> !credential.scopes().isEmpty());
   }
 
   private Optional<User> enabled(SecretHash hash) {

@@ -16,6 +16,15 @@ final class UserCredentials {
 
   private volatile Limit memberLimit = Limit.CHANGES;
   private volatile UserScopes proxyScopes = UserScopes.STANDARD;
+  private volatile PasswordPolicy policy = PasswordPolicy.ALLOWED;
+
+  PasswordPolicy policy() {
+    return policy;
+  }
+
+  void setPolicy(PasswordPolicy policy) {
+    this.policy = policy;
+  }
 
   void showMembersOnlyOwnLinks(boolean isOn) {
     memberLimit = isOn ? Limit.CHANGES_AND_READS : Limit.CHANGES;

@@ -1,5 +1,6 @@
 package gotourl.access;
 
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,21 @@ public final class UserException extends Exception {
     INVALID_CHALLENGE,
     /** A sign-in with a passkey has failed, for a reason that the client must not learn. */
     WRONG_PASSKEY,
+    /** The server allows only single sign-on. */
+    PASSWORDS_OFF,
+    /** The password or link is valid, but the user also has a second factor. */
+    CODE_REQUIRED,
+    /** The code of the second factor is wrong or has been used. */
+    WRONG_CODE,
+    /** See {@link #pause}. */
+    TOO_MANY_CODES,
+    /** A second factor is required, and the user's only one is a passkey. */
+    PASSKEY_REQUIRED,
+    /** The token of a two-factor setup is forged, used or expired. */
+    INVALID_SETUP,
+    NO_SECOND_FACTOR,
+    /** A second factor is required, and the user would have none left. */
+    LAST_FACTOR,
     /** Too many passwords are being hashed, or the user is being changed by other requests. */
     BUSY,
     /** See {@link #unsaved}. */
@@ -42,20 +58,27 @@ public final class UserException extends Exception {
 
   private final Reason reason;
   private final transient CredentialStore.@Nullable Unsaved unsaved;
+  private final Duration pause;
 
   UserException(Reason reason) {
-    this(reason, null);
+    this(reason, null, Duration.ZERO);
   }
 
-  private UserException(Reason reason, CredentialStore.@Nullable Unsaved unsaved) {
+  private UserException(Reason reason, CredentialStore.@Nullable Unsaved unsaved, Duration pause) {
     super(reason.name(), null, false, false);
     this.reason = reason;
     this.unsaved = unsaved;
+    this.pause = pause;
+  }
+
+  static UserException tooManyCodes(Duration pause) {
+    return new UserException(Reason.TOO_MANY_CODES, null, pause);
   }
 
   static UserException of(UserStore.Failure failure) {
     return switch (failure) {
-      case CredentialStore.Unsaved unsaved -> new UserException(Reason.UNSAVED, unsaved);
+      case CredentialStore.Unsaved unsaved ->
+          new UserException(Reason.UNSAVED, unsaved, Duration.ZERO);
       case UserStore.Refused.OUTDATED -> new UserException(Reason.BUSY);
       case UserStore.Refused.EMAIL_TAKEN -> new UserException(Reason.EMAIL_TAKEN);
       case UserStore.Refused.IDENTITY_TAKEN -> new UserException(Reason.IDENTITY_TAKEN);
@@ -66,6 +89,11 @@ public final class UserException extends Exception {
 
   public Reason reason() {
     return reason;
+  }
+
+  /** Returns the time until the next attempt, if the reason is {@link Reason#TOO_MANY_CODES}. */
+  public Duration pause() {
+    return pause;
   }
 
   /** Returns the store's failure, if the reason is {@link Reason#UNSAVED}. */

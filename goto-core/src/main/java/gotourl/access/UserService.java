@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -24,13 +25,19 @@ public final class UserService {
   public static final Duration RESET_LIFE = Duration.ofDays(1);
 
   private final CredentialStore credentials;
+  private final Supplier<PasswordPolicy> policy;
   private final UserWriter writer;
   private final UserPasswords passwords;
   private final InstantSource clock;
   private final RandomGenerator random;
 
   UserService(
-      CredentialStore credentials, InstantSource clock, RandomGenerator random, int hashKib) {
+      CredentialStore credentials,
+      Supplier<PasswordPolicy> policy,
+      InstantSource clock,
+      RandomGenerator random,
+      int hashKib) {
+    this.policy = policy;
     this.credentials = credentials;
     this.writer = new UserWriter(credentials.users());
     this.passwords = new UserPasswords(random, hashKib);
@@ -40,6 +47,7 @@ public final class UserService {
 
   private UserService(UserService other, BooleanSupplier isAuthorized) {
     this.credentials = other.credentials;
+    this.policy = other.policy;
     this.writer = new UserWriter(credentials.users(), isAuthorized);
     this.passwords = other.passwords;
     this.clock = other.clock;
@@ -56,6 +64,10 @@ public final class UserService {
 
   /** A new personal API key. This is the only time its value is available. */
   public record CreatedKey(PersonalKey key, ApiKey secret) {}
+
+  public PasswordPolicy policy() {
+    return policy.get();
+  }
 
   public UserTable all() {
     return credentials.users().latest();
@@ -130,7 +142,9 @@ public final class UserService {
                   && next.identity.filter(ExternalIdentity::isProxy).isEmpty()) {
                 next.identity = Optional.empty();
                 next.lastSignIn = Optional.empty();
-              } else if (next.identity.isPresent() && !hasPassword) {
+              } else if (next.identity.isPresent()
+                  && (!hasPassword
+                      || (reset == Reset.KEEP && policy() == PasswordPolicy.SSO_ONLY))) {
                 throw new UserException(Reason.SINGLE_SIGN_ON_ONLY);
               }
               if (old.email().isEmpty()) {
@@ -139,15 +153,21 @@ public final class UserService {
               if (reset != Reset.KEEP) {
                 revokeAccess(next);
               }
-              boolean isNew =
-                  next.passwordHash.isEmpty()
-                      && next.lastSignIn.isEmpty()
-                      && next.identity.isEmpty();
-              next.invitation = invitation(token, isNew ? INVITATION_LIFE : RESET_LIFE);
+              next.invitation = invitation(token, isClaimable(next) ? INVITATION_LIFE : RESET_LIFE);
             });
     return new Invited(user, token);
   }
 
+  /**
+   * Returns whether an invitation lets an identity provider claim a user by email address. With
+   * {@link PasswordPolicy#SSO_ONLY}, a user cannot connect their account with their password.
+   */
+  boolean isClaimable(User.Builder user) {
+    boolean isNew = user.passwordHash.isEmpty() && user.lastSignIn.isEmpty();
+    return user.identity.isEmpty() && (isNew || policy() == PasswordPolicy.SSO_ONLY);
+  }
+
+  /** Keeps the second factor, which a new password must not bypass. */
   private void revokeAccess(User.Builder user) {
     if (!user.passwordHash.isEmpty()) {
       // Anyone who knew the password could have connected their own identity.
@@ -193,6 +213,18 @@ public final class UserService {
         });
   }
 
+  /** Removes the authenticator app and the recovery codes of a user who has lost them. */
+  public void resetSecondFactor(int number) throws UserException {
+    writer.update(
+        number,
+        next -> {
+          if (next.secondFactor.isEmpty()) {
+            throw new UserException(Reason.NO_SECOND_FACTOR);
+          }
+          next.secondFactor = Optional.empty();
+        });
+  }
+
   /** Deletes a user. A proxy user's entry goes first, so that their number is not used again. */
   public void delete(int number) throws UserException {
     if (get(number).isProxyUser()
@@ -214,6 +246,7 @@ public final class UserService {
   }
 
   private User verify(Optional<User> claimed, String password) throws UserException {
+    policy().requirePasswords();
     Optional<User> user = claimed.filter(found -> !found.profile().isDisabled());
     if (!passwords.matches(password, user.map(User::passwordHash).orElse(""))) {
       throw new UserException(Reason.WRONG_PASSWORD);
@@ -221,18 +254,28 @@ public final class UserService {
     return user.orElseThrow();
   }
 
-  /**
-   * Consumes an invitation and sets the password. This ends all of the user's sessions, passkeys
-   * and API keys, because someone else may have had access to the account.
-   */
-  public User accept(String token, String password) throws UserException {
+  /** Returns the user of an invitation, if {@link #accept} would set this password. */
+  public User checkInvitation(String token, String password) throws UserException {
+    policy().requirePasswords();
     SecretHash hash = SecretHash.ofText(token);
     User user =
         all()
             .withHash(hash)
             .filter(found -> isValid(found.invitation(), hash))
             .orElseThrow(() -> new UserException(Reason.INVALID_INVITATION));
-    String passwordHash = hashNewPassword(user, password);
+    requireStrong(user, password);
+    return user;
+  }
+
+  /**
+   * Consumes an invitation and sets the password. This ends all of the user's sessions, passkeys
+   * and API keys, because someone else may have had access to the account. The caller must have
+   * checked the user's second factor.
+   */
+  public User accept(String token, String password) throws UserException {
+    SecretHash hash = SecretHash.ofText(token);
+    User user = checkInvitation(token, password);
+    String passwordHash = passwords.hash(password);
     return writer.update(
         user.number(),
         next -> {
@@ -244,11 +287,10 @@ public final class UserService {
         });
   }
 
-  private String hashNewPassword(User user, String password) throws UserException {
+  public static void requireStrong(User user, String password) throws UserException {
     if (WeakPasswords.isWeak(password, user.profile())) {
       throw new UserException(Reason.WEAK_PASSWORD);
     }
-    return passwords.hash(password);
   }
 
   private boolean isValid(Optional<Invitation> invitation, SecretHash token) {
@@ -259,7 +301,8 @@ public final class UserService {
 
   /** Changes the password of a user whom {@link #verify} returned, and ends all their sessions. */
   public User changePassword(User verified, String password) throws UserException {
-    String hash = hashNewPassword(verified, password);
+    requireStrong(verified, password);
+    String hash = passwords.hash(password);
     return writer.update(
         verified.number(),
         next -> {
@@ -271,7 +314,7 @@ public final class UserService {
         });
   }
 
-  private void signOut(User.Builder user) {
+  void signOut(User.Builder user) {
     user.sessionKey = newSessionKey(random);
     user.sessions.clear();
     user.invitation = Optional.empty();

@@ -64,6 +64,10 @@ public final class UserSessions implements SessionStore {
     }
   }
 
+  public PasswordPolicy policy() {
+    return credentials.policy();
+  }
+
   public static boolean isRemembered(String token) {
     return token.length() == 2 * REMEMBERED_TOKEN_BYTES;
   }
@@ -172,7 +176,7 @@ public final class UserSessions implements SessionStore {
     return store.latest().find(number).stream()
         .flatMap(user ->
             user.sessions().stream()
-                .filter(session -> session.isValidAt(now))
+                .filter(session -> session.isValidAt(now) && policy().accepts(user, session))
                 .map(session ->
                     new SessionInfo(
                         session.id(),

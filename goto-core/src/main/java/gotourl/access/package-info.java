@@ -6,6 +6,7 @@
  *   <li>{@link gotourl.access.UserService} manages user accounts, which the engines keep in a
  *       {@link gotourl.access.UserStore}.
  *   <li>{@link gotourl.access.PasskeyService} manages and verifies the passkeys of users.
+ *   <li>{@link gotourl.access.TwoFactorService} manages and verifies their second factors.
  *   <li>{@link gotourl.access.Authenticator} authenticates requests.
  *   <li>{@link gotourl.access.CredentialStore} is implemented by the storage engines, which share
  *       {@link gotourl.access.CredentialRules}.

@@ -1,5 +1,6 @@
 package gotourl.access;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -8,6 +9,7 @@ import gotourl.access.User.Invitation;
 import gotourl.access.User.PersonalKey;
 import gotourl.access.User.RememberedSession;
 import gotourl.owner.Owner;
+import gotourl.support.TestUsers;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Collections;
@@ -30,7 +32,7 @@ class PackedUserTest {
           SecretHash.ofText("session key"));
 
   static Stream<User> users() {
-    return Stream.of(NEW, typical(), largest());
+    return Stream.of(NEW, typical(), withSecondFactor(NEW), withSecondFactor(typical()), largest());
   }
 
   /** Returns a user whose fields all differ, so that swapping any two is noticed. */
@@ -53,6 +55,12 @@ class PackedUserTest {
               Optional.empty()));
     }
     return user.build();
+  }
+
+  private static User withSecondFactor(User user) {
+    User.Builder next = user.next();
+    next.secondFactor = Optional.of(TestUsers.SECOND_FACTOR);
+    return next.buildUnsaved();
   }
 
   private static Instant time(int millis) {
@@ -84,11 +92,13 @@ class PackedUserTest {
         last,
         Optional.of(last),
         passwordHash,
+        Optional.of(TestUsers.SECOND_FACTOR),
         Optional.of(new Invitation(hash, last)),
         hash,
+        // Browser names come from a fixed set of short words.
         Collections.nCopies(
             User.MAX_SESSIONS,
-            new RememberedSession(hash, "b".repeat(64), "s".repeat(64), last, last)),
+            new RememberedSession(hash, "b".repeat(16), "s".repeat(64), last, last)),
         Collections.nCopies(
             User.MAX_KEYS,
             new PersonalKey(
@@ -113,6 +123,20 @@ class PackedUserTest {
     assertThat(read.unpack()).isEqualTo(user);
     assertThat(read.number()).isEqualTo(user.number());
     assertThat(read.revision()).isEqualTo(user.revision());
+  }
+
+  /** Renaming the marker makes this version read the bytes as version 0.3.0 does. */
+  @Test
+  void thePreviousReleaseAcceptsNeitherThePasswordNorTheLinkOfAUserWithASecondFactor() {
+    User.Builder user = withSecondFactor(typical()).next();
+    user.passwordHash = TestUsers.PASSWORD_HASH;
+    String stored = ISO_8859_1.decode(PackedUser.of(user.build()).bytes()).toString();
+
+    User old = PackedUser.read(ISO_8859_1.encode(stored.replace("$totp$", "$what$"))).unpack();
+
+    assertThat(UserPasswords.isHash(old.passwordHash())).isFalse();
+    assertThat(old.invitation()).isPresent().isNotEqualTo(user.invitation);
+    assertThat(old.keys()).isEqualTo(user.keys);
   }
 
   @Test

@@ -48,7 +48,8 @@ class PasskeyServiceTest {
   private final User ada = TestUsers.user(2, "ada@example.org");
 
   private PasskeyService server(UserStore store, int seed) {
-    return new PasskeyService(store, tokens, InstantSource.system(), new Random(seed));
+    return new PasskeyService(
+        store, () -> PasswordPolicy.ALLOWED, tokens, InstantSource.system(), new Random(seed));
   }
 
   @BeforeEach

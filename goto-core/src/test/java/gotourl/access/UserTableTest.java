@@ -132,6 +132,7 @@ class UserTableTest {
         Instant.EPOCH,
         Optional.empty(),
         "",
+        Optional.empty(),
         invitation,
         hash(number, random.nextInt(HASHES_PER_USER)),
         List.of(),

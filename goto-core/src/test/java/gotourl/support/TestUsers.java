@@ -5,6 +5,7 @@ import gotourl.access.ExternalIdentity;
 import gotourl.access.Passkey;
 import gotourl.access.Role;
 import gotourl.access.Scope;
+import gotourl.access.SecondFactor;
 import gotourl.access.User;
 import gotourl.access.UserProfile;
 import gotourl.owner.Owner;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Creates users for tests. */
 public final class TestUsers {
@@ -22,6 +24,15 @@ public final class TestUsers {
       "$argon2id$v=19$m=19456,t=2,p=1$" + "A".repeat(22) + "$" + "A".repeat(43);
 
   private static final Instant TIME = Instant.parse("2026-11-23T12:00:00Z");
+
+  /** A second factor with all recovery codes, whose fields all differ. */
+  public static final SecondFactor SECOND_FACTOR =
+      new SecondFactor(
+          "0123456789".repeat(4),
+          59_000_000,
+          3,
+          TIME,
+          IntStream.range(0, 10).mapToObj(i -> SecretHash.ofText("code" + i)).toList());
 
   private TestUsers() {}
 
@@ -37,6 +48,7 @@ public final class TestUsers {
         created,
         Optional.of(created),
         PASSWORD_HASH,
+        Optional.empty(),
         Optional.empty(),
         SecretHash.ofText("session key of " + email),
         List.of(

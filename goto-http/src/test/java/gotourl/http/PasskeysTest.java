@@ -334,6 +334,10 @@ class PasskeysTest {
   }
 
   private Object requestOptions() throws IOException {
+    return requestOptions(accounts);
+  }
+
+  private static Object requestOptions(TestAccounts accounts) throws IOException {
     accounts.advance(Duration.ofSeconds(1));
     return member(accounts.anonymous().post("session/passkey-options", "").json(), "publicKey");
   }
@@ -353,7 +357,13 @@ class PasskeysTest {
   }
 
   private Reply signIn(SoftwarePasskey passkey) throws IOException {
-    return send(passkey.get(requestOptions()));
+    return signIn(accounts, passkey);
+  }
+
+  static Reply signIn(TestAccounts accounts, SoftwarePasskey passkey) throws IOException {
+    return accounts
+        .anonymous()
+        .post("session", "{'passkey': " + passkey.get(requestOptions(accounts)) + "}");
   }
 
   private static void assertRefused(Reply reply) {

@@ -90,6 +90,11 @@ class RoutePermissionsTest {
       PATCH /account/passkeys/{id}                        | person
       DELETE /account/passkeys/{id}                       | person
       POST /session/passkey-options                       | anyone
+      POST /account/two-factor-setup                      | person
+      POST /account/two-factor-removal                    | person
+      POST /account/recovery-codes                        | person
+      POST /session/two-factor-setup                      | anyone
+      POST /session/two-factor                            | anyone
       GET /session                                        | known
       POST /session                                       | anyone
       DELETE /session                                     | known
@@ -145,6 +150,7 @@ class RoutePermissionsTest {
       DELETE /users/{number}/keys/{id}                    | admin
       POST /visit-tokens                                  | known
       DELETE /users/{number}/passkeys/{id}                | admin
+      DELETE /users/{number}/two-factor                   | admin
       POST /sign-in-links                                 | admin
       GET /server                                         | admin
       GET /audit-log                                      | admin

@@ -155,6 +155,10 @@ final class TestAccounts implements AutoCloseable {
     return secrets;
   }
 
+  Instant now() {
+    return now;
+  }
+
   void advance(Duration time) {
     now = now.plus(time);
   }

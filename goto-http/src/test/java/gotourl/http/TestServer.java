@@ -2,6 +2,7 @@ package gotourl.http;
 
 import gotourl.access.ApiKeyService;
 import gotourl.access.Authenticator;
+import gotourl.access.PasswordPolicy;
 import gotourl.access.QuickUserPasswords;
 import gotourl.access.RemoteUsers;
 import gotourl.accesslog.AccessLog;
@@ -407,6 +408,10 @@ public final class TestServer implements AutoCloseable {
   /** What can be made over the API. */
   MemoryCredentials credentials() {
     return kept;
+  }
+
+  void setPasswordPolicy(PasswordPolicy policy) {
+    made.setPasswordPolicy(policy);
   }
 
   void showMembersOnlyOwnLinks() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.access.ApiKey;
 import gotourl.access.ApiKeyService;
+import gotourl.access.AuthenticatorApp;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
@@ -12,6 +13,7 @@ import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
 import gotourl.access.Scope;
 import gotourl.access.StoredCredential;
+import gotourl.access.TwoFactorService;
 import gotourl.access.User;
 import gotourl.access.UserStore;
 import java.time.Instant;
@@ -20,7 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -257,6 +265,44 @@ public abstract class CredentialStoreContract {
       assertThat(each.users().table().withEmail("Anna@Example.org")).contains(user);
       assertThat(each.users().table().withHash(user.keys().getFirst().hash())).contains(user);
     }
+  }
+
+  @Test
+  void aTwoFactorCodeWorksOnceEvenForConcurrentRequests() throws Exception {
+    TwoFactorService service = secrets(store).twoFactor();
+    TwoFactorService.Setup setup = service.beginSetup(addUser("anna@example.org"));
+    AuthenticatorApp app = new AuthenticatorApp(setup.secret());
+    TwoFactorService.Enabled enabled =
+        successes(1, () -> service.enable(setup.token(), app.codeAt(now))).getFirst();
+    User user = enabled.user();
+    List<String> codes =
+        List.of(app.codeAt(now.plusSeconds(30)), enabled.recoveryCodes().getFirst());
+
+    for (String code : codes) {
+      assertThat(successes(3, () -> service.redeem(user, code))).hasSize(1);
+    }
+
+    TwoFactorService elsewhere = secrets(reopen()).twoFactor();
+    for (String code : codes) {
+      assertThat(successes(1, () -> elsewhere.redeem(user, code))).isEmpty();
+    }
+    assertThat(successes(1, () -> elsewhere.redeem(user, enabled.recoveryCodes().getLast())))
+        .containsExactly(true);
+  }
+
+  /** Runs a blocking call on several threads at once, and returns the results that it has had. */
+  private <T> List<T> successes(int threads, Callable<T> call) {
+    List<FutureTask<T>> tasks =
+        Stream.generate(() -> new FutureTask<>(call)).limit(threads).toList();
+    tasks.forEach(Thread::startVirtualThread);
+    while (!tasks.stream().allMatch(Future::isDone)) {
+      join(CompletableFuture.completedFuture(true)); // A store may save only while a test waits.
+      LockSupport.parkNanos(1_000_000);
+    }
+    return tasks.stream()
+        .filter(task -> task.state() == Future.State.SUCCESS)
+        .map(Future::resultNow)
+        .toList();
   }
 
   @Test

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,6 +72,18 @@ class UserImportTest {
     assertThat(imported.sessions()).isEmpty();
     assertThat(imported.sessionKey()).isNotEqualTo(anna.sessionKey());
     assertThat(target.author()).isEqualTo(2);
+  }
+
+  @Test
+  void onlyASensitiveExportMovesASecondFactor() throws IOException {
+    User.Builder protectedAnna = anna.next();
+    protectedAnna.secondFactor = Optional.of(TestUsers.SECOND_FACTOR);
+    source.credentials.users().put(PackedUser.of(protectedAnna.build()));
+
+    assertThat(target.run(source.export(true))).isEmpty();
+
+    assertThat(target.users().getFirst().secondFactor()).contains(TestUsers.SECOND_FACTOR);
+    assertThat(source.export(false)).doesNotContain("secondFactor");
   }
 
   @Test
@@ -129,6 +142,7 @@ class UserImportTest {
     "anna@example.org, anna, is not a valid email address",
     "User 2, '', is not a valid name",
     "editor, owner, unknown role",
+    "'\"role\"', '\"secondFactor\":\"AAAA\",\"role\"', secondFactor is not",
     "m=19456, m=99999999, passwordHash is not",
     "user:, group:, the user's id is missing or invalid",
     "'\"role\"', '\"groups\":[\" a\"],\"role\"', is not a valid name for a group",

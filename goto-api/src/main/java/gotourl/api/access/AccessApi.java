@@ -41,6 +41,7 @@ public final class AccessApi {
   private final UsersResource users;
   private final AccountResource account;
   private final PasskeysResource passkeys;
+  private final TwoFactorResource twoFactor;
   private final IdentityResource identity;
   private final SessionResource session;
   private final SessionsResource sessions;
@@ -64,7 +65,8 @@ public final class AccessApi {
         new CreationAuthorization(credentials, sessions, secrets.remoteUsers(), quotas, audit);
     this.secrets = new ApiKeysResource(secrets, links.documents());
     this.users = new UsersResource(secrets.users(), base);
-    this.account = new AccountResource(secrets.users(), sessions);
+    this.account =
+        new AccountResource(secrets.users(), sessions, new CodeCheck(secrets.twoFactor(), audit));
     this.passkeys = new PasskeysResource(secrets.passkeys(), account, base);
     this.identity = new IdentityResource(account, signOn, base);
     this.session =
@@ -77,6 +79,7 @@ public final class AccessApi {
             hasGroups,
             features,
             base);
+    this.twoFactor = new TwoFactorResource(secrets.twoFactor(), account, session, audit, base);
     this.sessions = new SessionsResource(sessions);
     this.signInLinks = new SignInLinkResource(secrets.signInTokens(), base, InstantSource.system());
     this.visitTokens = new VisitTokensResource(secrets.visitPasses(credentials, sessions), urls);
@@ -116,6 +119,7 @@ public final class AccessApi {
       users();
       account();
       passkeys();
+      twoFactor();
       sessions();
     }
 
@@ -146,7 +150,11 @@ public final class AccessApi {
           PasskeyJson.NEW_PASSKEY,
           PasskeyJson.CHANGE,
           AccountJson.CONFIRMATION,
-          PasskeyJson.OPTIONS);
+          PasskeyJson.OPTIONS,
+          TwoFactorJson.SETUP_REQUEST,
+          TwoFactorJson.SETUP,
+          TwoFactorJson.CONFIRMATION,
+          TwoFactorJson.RECOVERY_CODES);
     }
 
     private void secrets() {
@@ -244,43 +252,22 @@ public final class AccessApi {
       accountRoute("GET", "/account", "showAccount", "Get your own user")
           .returns(200, "User")
           .handler((api, call) -> api.account.show(call.credential()));
-      accountRoute("POST", "/account/password", "changePassword", "Change your password")
+      confirmedRoute("/account/password", "changePassword", "Change your password")
           .body(Content.json("PasswordChange"))
           .returns(204, SET_COOKIE)
-          .problems(
-              Problem.REFUSED,
-              Problem.TOO_MANY_ATTEMPTS,
-              Problem.BUSY,
-              Problem.NOT_SAVED,
-              Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.USER_PASSWORD_CHANGED, AuditSubject.ACCOUNT)
           .handler((api, call) -> api.account.changePassword(call, call.credential()));
-      accountRoute(
-              "POST",
-              "/account/identity",
-              "connectIdentity",
-              "Connect your account to single sign-on")
+      confirmedRoute(
+              "/account/identity", "connectIdentity", "Connect your account to single sign-on")
           .body(Content.json("IdentityRequest"))
           .returns(200, "IdentityRedirect", SET_COOKIE)
-          .problems(
-              Problem.REFUSED,
-              Problem.NO_PROVIDER,
-              Problem.TOO_MANY_ATTEMPTS,
-              Problem.BUSY,
-              Problem.PROVIDER_UNAVAILABLE)
+          .problems(Problem.NO_PROVIDER, Problem.PROVIDER_UNAVAILABLE)
           .auditExempt("the account changes when the provider's callback arrives")
           .handler((api, call) -> api.identity.connect(call, call.credential()));
-      accountRoute("POST", "/account/keys", "createPersonalKey", "Create a personal API key")
+      confirmedRoute("/account/keys", "createPersonalKey", "Create a personal API key")
           .body(Content.json("NewPersonalKey"))
           .returns(201, "PersonalKey")
-          .problems(
-              Problem.TOO_MANY_SECRETS,
-              Problem.TOO_MANY_USERS,
-              Problem.REFUSED,
-              Problem.TOO_MANY_ATTEMPTS,
-              Problem.BUSY,
-              Problem.NOT_SAVED,
-              Problem.OUTCOME_UNKNOWN)
+          .problems(Problem.TOO_MANY_SECRETS, Problem.TOO_MANY_USERS)
           .audit(AuditAction.KEY_CREATED, AuditSubject.ACCOUNT)
           .handler((api, call) ->
               api.account.onlyWhile(call.caller()::hasAccess).createKey(call, call.credential()));
@@ -293,17 +280,17 @@ public final class AccessApi {
 
     private void passkeys() {
       section = Section.PASSKEYS;
-      accountRoute("POST", "/account/passkey-options", "beginPasskey", "Start adding a passkey")
+      confirmedRoute("/account/passkey-options", "beginPasskey", "Start adding a passkey")
           .body(Content.json("PasswordConfirmation"))
           .returns(200, "PasskeyOptions")
-          .problems(Problem.REFUSED, Problem.TOO_MANY_PASSKEYS, Problem.TOO_MANY_ATTEMPTS)
+          .problems(Problem.TOO_MANY_PASSKEYS)
           .auditExempt("this only issues a challenge")
           .handler((api, call) -> api.passkeys.creationOptions(call, call.credential()));
       accountRoute("POST", "/account/passkeys", "addPasskey", "Add a passkey")
           .body(Content.json("NewPasskey"))
           .returns(201, "Passkey")
           .problems(Problem.REFUSED, Problem.TOO_MANY_PASSKEYS, Problem.TOO_MANY_USERS)
-          .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .problems(Problem.SSO_ONLY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.USER_UPDATED, AuditSubject.ACCOUNT)
           .handler((api, call) -> api.passkeys.add(call, call.credential()));
       accountRoute("PATCH", "/account/passkeys/{id}", "renamePasskey", "Rename a passkey")
@@ -316,10 +303,10 @@ public final class AccessApi {
               (api, call) -> api.passkeys.rename(call, call.credential(), call.variable("id")));
       accountRoute("DELETE", "/account/passkeys/{id}", "removePasskey", "Remove a passkey")
           .returns(204)
+          .problems(Problem.LAST_FACTOR)
           .problems(Problem.NOT_FOUND, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .audit(AuditAction.USER_UPDATED, AuditSubject.ACCOUNT)
-          .handler(
-              (api, call) -> api.passkeys.remove(call.credential().number(), call.variable("id")));
+          .handler((api, call) -> api.passkeys.removeOwn(call.credential(), call.variable("id")));
       userChange("DELETE", USER + "/passkeys/{id}", "removeUserPasskey", "Remove a user's passkey")
           .returns(204)
           .audit(AuditAction.USER_UPDATED, AuditSubject.USER)
@@ -332,6 +319,75 @@ public final class AccessApi {
           .problems(Problem.FORBIDDEN)
           .auditExempt("this only issues a challenge")
           .handler((api, call) -> api.passkeys.requestOptions(call));
+    }
+
+    private void twoFactor() {
+      section = Section.TWO_FACTOR;
+      confirmedRoute(
+              "/account/two-factor-setup",
+              "beginTwoFactor",
+              "Start setting up an authenticator app")
+          .body(Content.json("PasswordConfirmation"))
+          .returns(200, "TwoFactorSetup")
+          .auditExempt("nothing changes until the setup is finished")
+          .handler((api, call) -> api.twoFactor.beginSetup(call, call.credential()));
+      route(
+              "POST",
+              "/session/two-factor-setup",
+              "beginRequiredTwoFactor",
+              "Start the setup that a sign-in has asked for")
+          .describe("Only this server's dashboard can call this endpoint.")
+          .anonymous()
+          .body(Content.json("TwoFactorSetupRequest"))
+          .returns(200, "TwoFactorSetup")
+          .problems(
+              Problem.UNAUTHENTICATED,
+              Problem.FORBIDDEN,
+              Problem.SSO_ONLY,
+              Problem.TOO_MANY_ATTEMPTS)
+          .auditExempt("the handler records wrong passwords")
+          .handler((api, call) -> api.twoFactor.beginRequiredSetup(call));
+      route("POST", "/session/two-factor", "enableTwoFactor", "Finish a setup and sign in")
+          .describe(
+              "This ends the user's other sessions. Only this server's dashboard can call this endpoint.")
+          .anonymous()
+          .body(Content.json("TwoFactorConfirmation"))
+          .returns(201, "RecoveryCodes", SET_COOKIE)
+          .problems(Problem.FORBIDDEN, Problem.SSO_ONLY, Problem.REFUSED, Problem.TOO_MANY_USERS)
+          .problems(Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
+          .auditExempt("the handler records the setup and the sign-in")
+          .handler((api, call) -> api.twoFactor.enable(call));
+      confirmedRoute(
+              "/account/recovery-codes", "replaceRecoveryCodes", "Replace your recovery codes")
+          .body(Content.json("PasswordConfirmation"))
+          .returns(201, "RecoveryCodes")
+          .problems(Problem.NOT_FOUND, Problem.TOO_MANY_USERS)
+          .audit(AuditAction.USER_RECOVERY_CODES_CREATED, AuditSubject.ACCOUNT)
+          .handler((api, call) -> api.twoFactor.replaceRecoveryCodes(call, call.credential()));
+      confirmedRoute(
+              "/account/two-factor-removal",
+              "disableTwoFactor",
+              "Turn off two-factor authentication")
+          .body(Content.json("PasswordConfirmation"))
+          .returns(204)
+          .problems(Problem.NOT_FOUND, Problem.LAST_FACTOR)
+          .audit(AuditAction.USER_TWO_FACTOR_DISABLED, AuditSubject.ACCOUNT)
+          .handler((api, call) -> api.twoFactor.disable(call, call.credential()));
+      userChange(
+              "DELETE",
+              USER + "/two-factor",
+              "resetUserTwoFactor",
+              "Remove a user's authenticator app and recovery codes")
+          .returns(204)
+          .audit(AuditAction.USER_TWO_FACTOR_RESET, AuditSubject.USER)
+          .handler((api, call) -> users(api, call).resetTwoFactor(call.variable("number")));
+    }
+
+    /** Declares a route that calls {@link AccountResource#confirm}. */
+    private ApiRoute<AccessApi> confirmedRoute(String path, String operationId, String summary) {
+      return accountRoute("POST", path, operationId, summary)
+          .problems(Problem.REFUSED, Problem.SSO_ONLY, Problem.TOO_MANY_ATTEMPTS)
+          .problems(Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN);
     }
 
     private ApiRoute<AccessApi> accountRoute(
@@ -358,6 +414,8 @@ public final class AccessApi {
           .body(Content.json("SignIn"))
           .returns(201, "Session", SET_COOKIE)
           .problems(Problem.UNAUTHENTICATED, Problem.FORBIDDEN, Problem.REFUSED)
+          .problems(Problem.CODE_REQUIRED, Problem.WRONG_CODE, Problem.PASSKEY_REQUIRED)
+          .problems(Problem.TWO_FACTOR_SETUP_REQUIRED, Problem.SSO_ONLY)
           .problems(
               Problem.TOO_MANY_USERS,
               Problem.TOO_MANY_ATTEMPTS,

@@ -34,6 +34,12 @@ final class AccountJson {
 
   static final JsonField<String> CURRENT_PASSWORD =
       JsonField.of("currentPassword", TEXT).required();
+  static final JsonField<String> CODE =
+      JsonField.of(
+              "code",
+              TEXT,
+              "A code from the authenticator app, or a recovery code. A user who has two-factor authentication must send one with their password.")
+          .ignoringNull();
   static final JsonField<String> NEW_PASSWORD =
       JsonField.of(
           "newPassword",
@@ -44,10 +50,10 @@ final class AccountJson {
                       .formatted(UserPasswords.MIN_LENGTH, UserPasswords.MAX_LENGTH)));
 
   static final JsonObject<RequestValues> PASSWORD_CHANGE =
-      JsonObject.request(AS_DECLARED, CURRENT_PASSWORD, NEW_PASSWORD.required())
+      JsonObject.request(AS_DECLARED, CURRENT_PASSWORD, NEW_PASSWORD.required(), CODE)
           .named("PasswordChange");
   static final JsonObject<RequestValues> CONFIRMATION =
-      JsonObject.request(AS_DECLARED, CURRENT_PASSWORD).named("PasswordConfirmation");
+      JsonObject.request(AS_DECLARED, CURRENT_PASSWORD, CODE).named("PasswordConfirmation");
 
   static final JsonField<String> EMAIL =
       JsonField.of("email", TEXT, "The email address of a user.");
@@ -63,12 +69,13 @@ final class AccountJson {
           .ignoringNull();
 
   static final JsonObject<RequestValues> PASSWORD_SIGN_IN =
-      JsonObject.request(AS_DECLARED, EMAIL.required(), PASSWORD.required(), REMEMBER);
+      JsonObject.request(AS_DECLARED, EMAIL.required(), PASSWORD.required(), CODE, REMEMBER);
   static final JsonObject<RequestValues> INVITATION_SIGN_IN =
       JsonObject.request(
           AS_DECLARED,
           INVITATION.required(),
           JsonField.of(PASSWORD.name(), NEW_PASSWORD.type()).required(),
+          CODE,
           REMEMBER);
 
   static final JsonField<Set<Scope>> SCOPES =
@@ -94,7 +101,8 @@ final class AccountJson {
       JsonObject.request(
               AS_DECLARED,
               JsonField.of(CURRENT_PASSWORD.name(), TEXT, "The user's current password.")
-                  .required())
+                  .required(),
+              CODE)
           .named("IdentityRequest");
   static final JsonObject<String> IDENTITY_REDIRECT =
       JsonObject.of(
@@ -105,6 +113,6 @@ final class AccountJson {
 
   private static JsonObject<RequestValues> newKey(JsonField<String> password) {
     return JsonObject.request(
-        AS_DECLARED, NAME.required(), SCOPES.required(), EXPIRES_AT, password);
+        AS_DECLARED, NAME.required(), SCOPES.required(), EXPIRES_AT, password, CODE);
   }
 }

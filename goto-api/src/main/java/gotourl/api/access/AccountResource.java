@@ -13,6 +13,7 @@ import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.NewCredential;
+import gotourl.access.PasswordPolicy;
 import gotourl.access.Scope;
 import gotourl.access.User;
 import gotourl.access.UserException;
@@ -23,10 +24,10 @@ import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ContentTypes;
-import gotourl.api.message.FieldError;
 import gotourl.api.message.JsonBody;
 import gotourl.api.message.PasswordAttempts;
 import gotourl.api.message.Problem;
+import gotourl.audit.AuditAction;
 import gotourl.json.InvalidValueException;
 import gotourl.json.RequestValues;
 import gotourl.visitor.UserAgent;
@@ -40,11 +41,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Signs users in, and serves {@code account}: their own password and API keys. */
-record AccountResource(UserService users, UserSessions sessions) {
+record AccountResource(UserService users, UserSessions sessions, CodeCheck codes) {
 
   /** See {@link UserService#onlyWhile}. */
   AccountResource onlyWhile(BooleanSupplier isAuthorized) {
-    return new AccountResource(users.onlyWhile(isAuthorized), sessions);
+    return new AccountResource(users.onlyWhile(isAuthorized), sessions, codes);
   }
 
   /** Returns whether a sign-in request has a user's fields rather than an API key or token. */
@@ -66,11 +67,27 @@ record AccountResource(UserService users, UserSessions sessions) {
     boolean remember = body.find(AccountJson.REMEMBER).orElse(false);
     return attempt(() -> {
       User user =
-          isInvited
-              ? users.accept(identity, password)
-              : limited(call, accountOf(identity), () -> users.verify(identity, password));
+          isInvited ? users.checkInvitation(identity, password) : verify(call, identity, password);
+      users.policy().requireNoPasskeyBypass(user);
+      codes.require(call, user, body);
+      if (isInvited) {
+        user = users.accept(identity, password);
+      }
+      if (users.policy().requiresSetup(user)) {
+        if (isInvited) {
+          codes.record(call, AuditAction.USER_PASSWORD_CHANGED, user); // No sign-in records it.
+        }
+        throw new ApiException(
+            Problem.TWO_FACTOR_SETUP_REQUIRED,
+            "This server requires two-factor authentication. Set it up to sign in.");
+      }
       return sessions.signIn(user, browser(call), remember);
     });
+  }
+
+  /** Verifies the password of a user who is not signed in, but not their second factor. */
+  User verify(ApiRequest call, String email, String password) throws UserException, ApiException {
+    return limited(call, accountOf(email), () -> users.verify(email, password));
   }
 
   /** Returns the ID for rate limits. Unknown addresses have one too, so a limit reveals nothing. */
@@ -78,23 +95,21 @@ record AccountResource(UserService users, UserSessions sessions) {
     return ByteBuffer.wrap(SecretHash.ofText(UserProfile.normalize(email)).bytes()).getLong();
   }
 
-  /** Verifies the password of the signed-in user. */
-  User confirm(ApiRequest call, Credential caller, String password)
-      throws UserException, ApiException {
+  /** Verifies the password of the signed-in user, and their code if they have a second factor. */
+  User confirm(ApiRequest call, Credential caller, RequestValues body) throws ApiException {
+    String password = body.get(CURRENT_PASSWORD);
     try {
       // Attempts count by number here, so that failed sign-ins by others cannot get in the way.
-      return limited(call, caller.number(), () -> users.verify(caller.number(), password));
-    } catch (UserException e) {
-      if (e.reason() == UserException.Reason.WRONG_PASSWORD) {
-        throw wrongCurrentPassword();
+      User user = limited(call, caller.number(), () -> users.verify(caller.number(), password));
+      Optional<String> newPassword = body.find(NEW_PASSWORD);
+      if (newPassword.isPresent()) {
+        UserService.requireStrong(user, newPassword.get()); // Fail before the code is used up.
       }
-      throw e;
+      codes.require(call, user, body);
+      return user;
+    } catch (UserException e) {
+      throw new ApiException(UserProblems.confirmationResponse(e));
     }
-  }
-
-  /** Avoids status 401, which would tell the dashboard that the session has ended. */
-  private static ApiException wrongCurrentPassword() {
-    return new ApiException(FieldError.value(CURRENT_PASSWORD.name(), "is wrong").response());
   }
 
   /** Runs a password check within the limits on wrong passwords. */
@@ -150,7 +165,7 @@ record AccountResource(UserService users, UserSessions sessions) {
         throw new ApiException(
             Problem.REFUSED, "You sign in through single sign-on, so you have no password here.");
       }
-      User user = confirm(call, caller, body.get(CURRENT_PASSWORD));
+      User user = confirm(call, caller, body);
       User changed = users.changePassword(user, body.get(NEW_PASSWORD));
       String token =
           sessions
@@ -159,26 +174,22 @@ record AccountResource(UserService users, UserSessions sessions) {
       ApiResponse.Field cookie = call.sessionCookie(token).orElseThrow();
       return ApiResponse.empty(204).uncached().with(cookie.name(), cookie.value());
     } catch (UserException e) {
-      return switch (e.reason()) {
-        case WRONG_PASSWORD -> wrongCurrentPassword().response();
-        case WEAK_PASSWORD -> UserProblems.weakPassword(NEW_PASSWORD.name());
-        default -> UserProblems.response(e);
-      };
+      return UserProblems.confirmationResponse(e);
     }
   }
 
   /** Asks for the password, so that a stolen session cannot be turned into a permanent key. */
   ApiResponse createKey(ApiRequest call, Credential caller) throws ApiException {
     User user = attempt(() -> users.get(caller.number()));
+    boolean usesPassword = user.hasPassword() && users.policy() != PasswordPolicy.SSO_ONLY;
     RequestValues body =
         ContentTypes.read(
             call,
             ContentTypes.JSON,
-            user.hasPassword() ? AccountJson.CONFIRMED_NEW_KEY : AccountJson.NEW_KEY,
+            usesPassword ? AccountJson.CONFIRMED_NEW_KEY : AccountJson.NEW_KEY,
             new RequestValues()
                 .checking(SCOPES, scopes -> requireHeld(scopes, caller))
                 .checking(EXPIRES_AT, this::requireFuture));
-    Optional<String> password = body.find(CURRENT_PASSWORD);
     NewCredential request =
         new NewCredential(
             body.get(AccountJson.NAME),
@@ -186,8 +197,8 @@ record AccountResource(UserService users, UserSessions sessions) {
             CredentialLimits.NONE,
             body.find(EXPIRES_AT).orElse(null));
     return attempt(() -> {
-      if (password.isPresent()) {
-        var _ = confirm(call, caller, password.get());
+      if (body.find(CURRENT_PASSWORD).isPresent()) {
+        var _ = confirm(call, caller, body);
       }
       UserService.CreatedKey created = users.createKey(caller.number(), request);
       return ApiResponse.json(

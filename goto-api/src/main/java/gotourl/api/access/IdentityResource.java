@@ -35,7 +35,7 @@ record IdentityResource(AccountResource account, @Nullable SingleSignOn signOn, 
       if (user.identity().filter(ExternalIdentity::isProxy).isPresent()) {
         return Problem.of(Problem.FORBIDDEN, "Your account is already connected to the proxy.");
       }
-      User verified = account.confirm(call, caller, body.get(AccountJson.CURRENT_PASSWORD));
+      User verified = account.confirm(call, caller, body);
       SingleSignOn.Begun begun =
           signOn.beginConnecting(verified, base.path().resolve(ACCOUNT_PAGE));
       ApiResponse.Field cookie = call.flowCookie(begun.flow().cookie()).orElseThrow();

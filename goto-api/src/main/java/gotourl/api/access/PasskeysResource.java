@@ -80,7 +80,7 @@ record PasskeysResource(PasskeyService passkeys, AccountResource account, BaseUr
             Problem.FORBIDDEN,
             "Your account uses single sign-on. Add a passkey at your identity provider instead.");
       }
-      User user = account.confirm(call, caller, body.get(AccountJson.CURRENT_PASSWORD));
+      User user = account.confirm(call, caller, body);
       // The challenge is stored, so even the right password counts. This keeps a user from
       // evicting sign-in links.
       spend(call, caller.number());
@@ -116,12 +116,15 @@ record PasskeysResource(PasskeyService passkeys, AccountResource account, BaseUr
 
   /** Removes a passkey of the user whose number is in the path. No user has the number 0. */
   ApiResponse remove(String number, String id) throws ApiException {
-    return remove(PositiveInteger.parse(number).orElse(0), id);
+    return attempt(() -> {
+      passkeys.remove(PositiveInteger.parse(number).orElse(0), id);
+      return ApiResponse.empty(204).uncached();
+    });
   }
 
-  ApiResponse remove(int number, String id) throws ApiException {
+  ApiResponse removeOwn(Credential caller, String id) throws ApiException {
     return attempt(() -> {
-      passkeys.remove(number, id);
+      passkeys.removeOwn(caller.number(), id);
       return ApiResponse.empty(204).uncached();
     });
   }

@@ -45,6 +45,7 @@ final class SessionJson {
   static final JsonObject<RequestValues> SIGN_IN =
       JsonObject.request(
               AS_SENT,
+              AccountJson.CODE,
               AccountJson.EMAIL,
               AccountJson.INVITATION,
               PasskeyJson.ASSERTION,

@@ -66,9 +66,7 @@ final class SessionResource {
     }
     RequestValues proof = proof(body);
     Optional<String> token = proof.find(SessionJson.TOKEN);
-    if (call.sessionCookie("").isEmpty()) {
-      throw crossSiteError(); // Fail before the one-time token is consumed.
-    }
+    requireSameSite(call); // Fail before the one-time token is consumed.
     Optional<SecretHash> secret =
         token.isPresent()
             ? tokens.redeem(token.get())
@@ -89,9 +87,7 @@ final class SessionResource {
 
   private ApiResponse beginForUser(ApiRequest call, Map<String, @Nullable Object> body)
       throws ApiException {
-    if (call.sessionCookie("").isEmpty()) {
-      throw crossSiteError();
-    }
+    requireSameSite(call);
     UserSessions.Started started =
         PasskeysResource.isSignIn(body) ? passkeys.signIn(call, body) : accounts.signIn(call, body);
     endReplacedSession(call);
@@ -102,7 +98,7 @@ final class SessionResource {
    * Ends the session whose cookie a sign-in overwrites. If that cannot be saved, the sign-in goes
    * ahead, because a full disk must not lock out the admin who is about to look into it.
    */
-  private void endReplacedSession(ApiRequest call) {
+  void endReplacedSession(ApiRequest call) {
     try {
       sessions.end(call.session());
     } catch (UserSessions.NotEndedException e) {
@@ -131,6 +127,12 @@ final class SessionResource {
     }
     faults.throwIfAny();
     return proof;
+  }
+
+  static void requireSameSite(ApiRequest call) throws ApiException {
+    if (call.sessionCookie("").isEmpty()) {
+      throw crossSiteError();
+    }
   }
 
   private static ApiException crossSiteError() {

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class UserJson {
 
   /** A user in a response. Only the response that creates an invitation has its URL. */
-  record View(User user, @Nullable String invitationUrl) {
+  record View(User user, @Nullable String invitationUrl, boolean isSsoOnly) {
     View(User user) {
-      this(user, null);
+      this(user, null, false);
     }
   }
 
@@ -121,6 +121,13 @@ final class UserJson {
           .field("hasPassword", FLAG, User::hasPassword)
           .doc(
               "False until the user has accepted an invitation, after the password has been revoked, and for users of single sign-on.")
+          .optional("twoFactor", FLAG, user -> user.secondFactor().isPresent() ? true : null)
+          .doc("Present and true if the user has set up an authenticator app.")
+          .optional(
+              "recoveryCodesLeft",
+              JsonType.INTEGER,
+              user -> user.secondFactor().map(each -> each.recoveryCodes().size()).orElse(null))
+          .doc("The number of unused recovery codes, if the user has an authenticator app.")
           .field("createdAt", TIME, User::created)
           .field("lastSignInAt", TIME.asOptional(), User::lastSignIn)
           .field(
@@ -137,6 +144,9 @@ final class UserJson {
           .optional("invitationUrl", URL, View::invitationUrl)
           .doc(
               "The one-time link with which the user chooses a password. Only the response that creates the invitation has it.")
+          .optional("ssoOnly", FLAG, view -> view.isSsoOnly ? true : null)
+          .doc(
+              "Present and true if the link sets no password, and asks the user to use single sign-on instead.")
           .named("User");
 
   static final JsonObject<ApiTypes.Page<View>> PAGE =

@@ -41,7 +41,7 @@ final class UserProblems {
       case SINGLE_SIGN_ON_ONLY ->
           Problem.of(
               Problem.REFUSED,
-              "The user signs in through single sign-on and has no password. To let an admin in while the provider is down, use \"goto users recover\".");
+              "The user signs in through single sign-on and has no password. To let an admin in while the provider is down, use \"goto users recover\", or \"goto signin\" if passwords are turned off.");
       case NO_EMAIL ->
           Problem.of(
               Problem.REFUSED,
@@ -81,6 +81,34 @@ final class UserProblems {
           Problem.of(
               Problem.UNAUTHENTICATED,
               "The passkey was not accepted. Try again, or sign in with your password.");
+      case PASSWORDS_OFF ->
+          Problem.of(
+              Problem.SSO_ONLY,
+              "Passwords and passkeys are turned off on this server. Use single sign-on.");
+      case CODE_REQUIRED ->
+          Problem.of(
+              Problem.CODE_REQUIRED,
+              "Send the request again with a code from your authenticator app, or with a recovery code.");
+      case WRONG_CODE ->
+          Problem.of(Problem.WRONG_CODE, "The code is wrong or has already been used.");
+      case TOO_MANY_CODES ->
+          Problem.later(
+              Problem.TOO_MANY_ATTEMPTS,
+              "Too many wrong codes were entered. Try again later.",
+              failure.pause().toSeconds() + 1);
+      case PASSKEY_REQUIRED ->
+          Problem.of(
+              Problem.PASSKEY_REQUIRED,
+              "This server requires a second factor, so sign in with your passkey. If you have lost it, ask an administrator to remove it.");
+      case INVALID_SETUP ->
+          FieldError.value("setupToken", "has expired or was already used; start the setup again")
+              .response();
+      case NO_SECOND_FACTOR ->
+          Problem.of(Problem.NOT_FOUND, "The user has not set up two-factor authentication.");
+      case LAST_FACTOR ->
+          Problem.of(
+              Problem.LAST_FACTOR,
+              "This server requires an authenticator app or a passkey. Add another one first.");
       case BUSY ->
           Problem.later(
               Problem.BUSY, "Too many requests are in progress. Try again in a moment.", 1);
@@ -88,7 +116,22 @@ final class UserProblems {
     };
   }
 
-  static ApiResponse weakPassword(String field) {
+  /** Avoids status 401, which would tell the dashboard that the session has ended. */
+  static ApiResponse confirmationResponse(UserException failure) {
+    String code = AccountJson.CODE.name();
+    return switch (failure.reason()) {
+      case WRONG_PASSWORD ->
+          FieldError.value(AccountJson.CURRENT_PASSWORD.name(), "is wrong").response();
+      case WEAK_PASSWORD -> weakPassword(AccountJson.NEW_PASSWORD.name());
+      case CODE_REQUIRED ->
+          FieldError.value(code, "is required, because you use two-factor authentication")
+              .response();
+      case WRONG_CODE -> FieldError.value(code, "is wrong or has already been used").response();
+      default -> response(failure);
+    };
+  }
+
+  private static ApiResponse weakPassword(String field) {
     return FieldError.value(
             field,
             "is too easy to guess; avoid common passwords, sequences, your name and your email address")

@@ -4,6 +4,7 @@ import static gotourl.api.access.UserProblems.attempt;
 
 import gotourl.access.ExternalIdentity;
 import gotourl.access.PackedUser;
+import gotourl.access.PasswordPolicy;
 import gotourl.access.User;
 import gotourl.access.UserProfile;
 import gotourl.access.UserService;
@@ -171,7 +172,8 @@ record UsersResource(UserService users, BaseUrl base) {
   private ApiResponse invited(UserService.Invited invited) {
     String email = URLEncoder.encode(invited.user().profile().email(), StandardCharsets.UTF_8);
     String url = base.url() + "/-/#invitation=" + invited.token() + "&email=" + email;
-    return ApiResponse.json(201, UserJson.USER, new UserJson.View(invited.user(), url));
+    boolean isSsoOnly = users.policy() == PasswordPolicy.SSO_ONLY;
+    return ApiResponse.json(201, UserJson.USER, new UserJson.View(invited.user(), url, isSsoOnly));
   }
 
   ApiResponse show(String number) throws ApiException {
@@ -195,6 +197,13 @@ record UsersResource(UserService users, BaseUrl base) {
   ApiResponse delete(String number) throws ApiException {
     return attempt(() -> {
       users.delete(number(number));
+      return ApiResponse.empty(204).uncached();
+    });
+  }
+
+  ApiResponse resetTwoFactor(String number) throws ApiException {
+    return attempt(() -> {
+      users.resetSecondFactor(number(number));
       return ApiResponse.empty(204).uncached();
     });
   }

@@ -48,6 +48,7 @@ public final class ApiRoute<F> {
     USERS("Users"),
     ACCOUNT("Account"),
     PASSKEYS("Passkeys"),
+    TWO_FACTOR("Two-factor authentication"),
     SESSIONS("Sessions"),
     SERVER("Server");
 

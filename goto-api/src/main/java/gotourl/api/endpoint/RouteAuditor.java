@@ -3,6 +3,7 @@ package gotourl.api.endpoint;
 import gotourl.access.Ownership;
 import gotourl.access.UserTable;
 import gotourl.api.message.ApiResponse;
+import gotourl.api.message.Problem;
 import gotourl.audit.AuditChange;
 import gotourl.audit.AuditLog;
 import gotourl.audit.AuditLog.SignInMethod;
@@ -151,6 +152,9 @@ public final class RouteAuditor {
     if (!isRejected && !isSuccess(response)) {
       return response;
     }
+    if (isRejected && hasType(response, Problem.CODE_REQUIRED)) {
+      return response; // This is the first step of an ordinary sign-in with a second factor.
+    }
     Map<String, @Nullable Object> body = AuditedCall.object(call.request().body());
     SignInMethod method = declared.method().apply(body);
     String ip = call.request().clientIp();
@@ -194,7 +198,10 @@ public final class RouteAuditor {
   }
 
   private static boolean mayHaveChanged(ApiResponse response) {
-    return isSuccess(response)
-        || JsonTree.text(AuditedCall.object(response.body()), "type").endsWith("outcome-unknown");
+    return isSuccess(response) || hasType(response, Problem.OUTCOME_UNKNOWN);
+  }
+
+  private static boolean hasType(ApiResponse response, Problem problem) {
+    return JsonTree.text(AuditedCall.object(response.body()), "type").equals(problem.type());
   }
 }

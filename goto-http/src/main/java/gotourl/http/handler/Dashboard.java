@@ -2,6 +2,7 @@ package gotourl.http.handler;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import gotourl.access.PasswordPolicy;
 import gotourl.api.message.ApiRequest.Parameter;
 import gotourl.crypto.Sha256;
 import gotourl.http.handler.Assets.Asset;
@@ -72,12 +73,14 @@ final class Dashboard {
   private final Site site;
   private final String providerLabel;
   private final boolean signsOutAtProvider;
+  private final PasswordPolicy policy;
 
   /** The files by path, loaded on the first request. Guarded by this. */
   private @Nullable CompletableFuture<Assets> assets;
 
   /** Creates the dashboard. {@code signOn} is {@code null} without OpenID Connect. */
-  Dashboard(Site site, @Nullable SingleSignOn signOn) {
+  Dashboard(Site site, @Nullable SingleSignOn signOn, PasswordPolicy policy) {
+    this.policy = policy;
     this.providerLabel = signOn == null ? "" : signOn.label();
     this.signsOutAtProvider = signOn != null && signOn.logout().signsOutAtProvider();
     this.site = site;
@@ -188,6 +191,7 @@ final class Dashboard {
         .replace("{{web}}", root)
         .replace("{{base}}", site.basePath().text())
         .replace("{{provider-logout}}", Boolean.toString(signsOutAtProvider))
+        .replace("{{sso-only}}", Boolean.toString(policy == PasswordPolicy.SSO_ONLY))
         .replace("{{provider}}", Html.escape(providerLabel))
         .replace("{{logo}}", site.logoUrl())
         .replace("{{site}}", Html.escape(site.name()))

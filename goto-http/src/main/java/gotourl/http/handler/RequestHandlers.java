@@ -86,7 +86,7 @@ public record RequestHandlers(Router router, HealthProbes probes, Histogram addN
             robots,
             probes,
             api == null ? null : new ApiHandler(api, options.base(), options.apis()),
-            api == null ? null : new Dashboard(site, signOn),
+            api == null ? null : new Dashboard(site, signOn, api.userSessions().policy()),
             api == null || signOn == null
                 ? null
                 : new OidcPages(signOn, api.userSessions(), api.audit(), options.base(), site),

@@ -167,6 +167,7 @@ public final class ExportWriter {
     time(CREATED_AT, user.created());
     time(LAST_SIGN_IN_AT, user.lastSignIn().orElse(null));
     text(PASSWORD_HASH, user.passwordHash());
+    user.secondFactor().ifPresent(factor -> text(SECOND_FACTOR, factor.encode()));
     if (!user.keys().isEmpty()) {
       json.writeArrayPropertyStart(KEYS);
       user.keys().forEach(this::personalKey);

@@ -9,6 +9,7 @@ import gotourl.access.NewCredential;
 import gotourl.access.Passkey;
 import gotourl.access.Role;
 import gotourl.access.Scope;
+import gotourl.access.SecondFactor;
 import gotourl.access.User;
 import gotourl.access.User.PersonalKey;
 import gotourl.access.UserPasswords;
@@ -57,6 +58,7 @@ final class JsonUser {
     Optional<Instant> created = Optional.empty();
     Optional<Instant> lastSignIn = Optional.empty();
     String passwordHash = "";
+    Optional<SecondFactor> secondFactor = Optional.empty();
     List<String> groups = List.of();
     String issuer = "";
     String subject = "";
@@ -74,6 +76,7 @@ final class JsonUser {
         case CREATED_AT -> created = Optional.of(values.time(member));
         case LAST_SIGN_IN_AT -> lastSignIn = Optional.of(values.time(member));
         case PASSWORD_HASH -> passwordHash = values.text(member);
+        case SECOND_FACTOR -> secondFactor = Optional.of(secondFactor(values.text(member)));
         case USER_ID -> id = values.text(member);
         case GROUPS -> groups = values.texts(member);
         case ISSUER -> issuer = values.text(member);
@@ -103,11 +106,20 @@ final class JsonUser {
         created.orElseThrow(() -> new InvalidRowException("createdAt is missing")),
         lastSignIn,
         passwordHash,
+        secondFactor,
         Optional.empty(),
         newSessionKey(),
         List.of(),
         keys,
         passkeys);
+  }
+
+  private static SecondFactor secondFactor(String text) throws InvalidRowException {
+    try {
+      return SecondFactor.decode(text);
+    } catch (IllegalArgumentException e) {
+      throw new InvalidRowException(SECOND_FACTOR + " is not a value that Goto has exported");
+    }
   }
 
   private static Optional<ExternalIdentity> identity(String issuer, String subject)

@@ -53,6 +53,7 @@ public final class ExportNames {
   public static final String GROUPS = "groups";
   public static final String ISSUER = "issuer";
   public static final String SUBJECT = "subject";
+  public static final String SECOND_FACTOR = "secondFactor";
   public static final String PASSKEYS = "passkeys";
   public static final String PASSKEY_ID = "id";
   public static final String PUBLIC_KEY = "publicKey";

@@ -1,0 +1,154 @@
+// Two-factor authentication and -sso-only. In the cluster profile, two servers take turns at every request.
+
+import assert from 'node:assert/strict';
+import { createHmac } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { describe } from 'node:test';
+import { faults } from './support/axe.js';
+import { browserTests } from './support/browser.js';
+import { IS_CLUSTER } from './support/cluster.js';
+
+/**
+ * @typedef {import('./support/browser.js').Page} Page
+ * @typedef {import('./support/server.js').Goto} Goto
+ */
+
+const EMAIL = 'ada@example.org';
+const PASSWORD = 'correct horse battery';
+
+const servers = IS_CLUSTER ? 2 : 1;
+
+const button = (/** @type {Page} */ page, /** @type {string} */ name) => page.getByRole('button', { name, exact: true });
+
+/** Computes a code as an app does. The server also accepts the next step, so a test has two codes without waiting. */
+function codeOf(/** @type {string} */ key, stepsAhead = 0) {
+  const bits = [...key.replaceAll(' ', '')].map((letter) => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.indexOf(letter).toString(2).padStart(5, '0'));
+  const secret = Buffer.from((bits.join('').match(/.{8}/g) ?? []).map((byte) => parseInt(byte, 2)));
+  const step = Buffer.alloc(8);
+  step.writeBigInt64BE(BigInt(Math.floor(Date.now() / 30_000) + stepsAhead));
+  const mac = createHmac('sha1', secret).update(step).digest();
+  return String((mac.readUInt32BE(mac.readUInt8(19) & 15) & 0x7fffffff) % 1_000_000).padStart(6, '0');
+}
+
+async function openInvitation(/** @type {Page} */ page, /** @type {Goto} */ server) {
+  const user = await server.ask('POST', 'users', { name: 'Ada', email: EMAIL, role: 'admin' });
+  await page.goto(`/-/${new URL(user.invitationUrl).hash}`);
+  return user;
+}
+
+async function choosePassword(/** @type {Page} */ page) {
+  await page.getByLabel('New password').fill(PASSWORD);
+  await button(page, 'Set password').click();
+}
+
+async function enterPassword(/** @type {Page} */ page) {
+  await page.context().clearCookies();
+  await page.reload();
+  await page.getByLabel('Email').fill(EMAIL);
+  await page.getByLabel('Password', { exact: true }).fill(PASSWORD);
+  await button(page, 'Continue with email').click();
+}
+
+async function enterCode(/** @type {Page} */ page, /** @type {string} */ code, label = 'Authentication code') {
+  await page.getByLabel(label, { exact: true }).fill(code);
+  await button(page, 'Verify').click();
+}
+
+/** Finishes the setup in the open dialog, and returns the setup key and the recovery codes. */
+async function finishSetup(/** @type {Page} */ page) {
+  await page.getByAltText('QR code for your authenticator app').evaluate((image) => /** @type {HTMLImageElement} */ (image).decode());
+  const key = await page.locator('.setup-key').innerText();
+  await enterCode(page, '000');
+  await page.getByText('Is wrong or has already been used').waitFor();
+  assert.deepEqual(await faults(page), []);
+  await enterCode(page, codeOf(key));
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download').click()]);
+  const codes = await page.getByRole('list', { name: 'Recovery codes' }).getByRole('listitem').allInnerTexts();
+  assert.equal(codes.length, 10);
+  assert.equal(await readFile(await download.path(), 'utf8'), `${codes.join('\n')}\n`);
+  await button(page, 'Done').click();
+  return { key, codes };
+}
+
+describe('optional two-factor authentication', () => {
+  browserTests({ servers })(
+    'a user sets it up, signs in with both kinds of code, and turns it off',
+    async ({ page, server }) => {
+      const user = await openInvitation(page, server);
+      await Promise.all([page.waitForEvent('load'), choosePassword(page)]);
+      await page.goto('/-/#/settings');
+      await button(page, 'Set up').click();
+      await page.getByLabel('Current password').fill(PASSWORD);
+      await button(page, 'Continue').click();
+      const { key, codes } = await finishSetup(page);
+      await page.getByText('10 of 10 left').waitFor();
+
+      const code = codeOf(key, 1);
+      await enterPassword(page);
+      await enterCode(page, code);
+      await button(page, 'Account: Ada').waitFor();
+
+      await enterPassword(page);
+      await enterCode(page, code);
+      await page.getByText('The code is wrong or has already been used.').waitFor();
+      assert.deepEqual(await faults(page), []);
+      await button(page, 'Use a recovery code').click();
+      await enterCode(page, String(codes[0]), 'Recovery code');
+      await page.getByText('9 of 10 left').waitFor();
+
+      const { invitationUrl } = await server.ask('POST', `users/${user.number}/invitation`);
+      await page.goto(`/-/${new URL(invitationUrl).hash}`);
+      await choosePassword(page);
+      await Promise.all([page.waitForEvent('load'), enterCode(page, String(codes[1]))]);
+
+      await page.goto('/-/#/settings');
+      await button(page, 'Turn off').click();
+      await page.getByLabel('Current password').fill(PASSWORD);
+      await page.getByLabel('Authentication code').fill(String(codes[2]));
+      await page.getByRole('dialog').getByRole('button', { name: 'Turn off' }).click();
+      await button(page, 'Set up').waitFor();
+    },
+    { signedIn: false },
+  );
+});
+
+describe('required two-factor authentication', () => {
+  browserTests({ servers, flags: ['-require-2fa'] })(
+    'an invitation leads to the setup, and so does a sign-in after a reset',
+    async ({ page, server }) => {
+      await openInvitation(page, server);
+      await choosePassword(page);
+      await page.getByText('This server requires two-factor authentication. Scan').waitFor();
+      assert.deepEqual(await page.context().cookies(), []);
+      await finishSetup(page);
+      await button(page, 'Account: Ada').waitFor();
+
+      await page.goto('/-/#/settings?part=users');
+      await page.getByText('2FA', { exact: true }).waitFor();
+      await button(page, 'Actions for Ada').click();
+      await page.getByRole('menuitem', { name: 'Reset 2FA' }).click();
+      await Promise.all([page.waitForResponse(/two-factor$/), button(page, 'Reset 2FA').click()]);
+
+      await enterPassword(page);
+      await finishSetup(page);
+      await button(page, 'Account: Ada').waitFor();
+    },
+    { signedIn: false },
+  );
+});
+
+describe('single sign-on only', () => {
+  browserTests({ servers, flags: ['-sso-only', '-trust-proxy', '127.0.0.1', '-trust-user-header', 'Remote-User'] })(
+    'neither the sign-in page nor an invitation asks for a password',
+    async ({ page, server }) => {
+      await openInvitation(page, server);
+      await page.getByText(`Use single sign-on with the account for ${EMAIL}.`).waitFor();
+      assert.equal(await page.getByLabel('New password').count(), 0);
+
+      await button(page, 'Sign in').click();
+      await page.getByLabel('API key').waitFor();
+      assert.equal(await page.getByRole('button', { name: /email|passkey/ }).count(), 0);
+    },
+    { signedIn: false },
+  );
+});
