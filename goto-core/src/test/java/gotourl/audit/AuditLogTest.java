@@ -84,6 +84,6 @@ class AuditLogTest {
     assertThat(all()).allMatch(AuditEvent::fits);
     assertThat(all().stream().flatMap(event -> event.changes().stream()))
         .hasSize(100)
-        .allMatch(change -> ("a" + "😀".repeat(249) + "…").equals(change.to()));
+        .allMatch(change -> ("a" + "😀".repeat(499) + "…").equals(change.to()));
   }
 }
