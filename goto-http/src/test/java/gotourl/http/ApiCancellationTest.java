@@ -138,6 +138,8 @@ class ApiCancellationTest {
       clients.add(client);
       streams.add(asked);
     }
+    assertThat(statusOfSession(secret)).isEqualTo(503);
+    assertThat(statusOfSession(secrets.of(Scope.ADMIN))).as("an admin").isEqualTo(200);
     Thread searcher =
         Thread.ofVirtual()
             .start(() -> {
@@ -160,6 +162,13 @@ class ApiCancellationTest {
     searcher.interrupt();
     assertThat(statuses.subList(ApiHandler.MAX_CALLS, statuses.size())).containsOnly(503);
     assertThat(statuses.subList(0, ApiHandler.MAX_CALLS)).containsOnly(200);
+  }
+
+  private int statusOfSession(String key) throws Exception {
+    try (RawClient client = server.connect()) {
+      client.send(TestServer.request("GET", "/-/api/v1/session", "Authorization: Bearer " + key));
+      return client.read().status();
+    }
   }
 
   /** Redirects and other answers go on: no event loop waits. */

@@ -3,7 +3,7 @@ package gotourl.api.message;
 import gotourl.access.Credential;
 import gotourl.access.Scope;
 
-/** Ranks callers, so that none can use up the capacity that a more privileged one needs. */
+/** Ranks callers, lowest first, so that none can use up what a more privileged one needs. */
 public enum Privilege {
   READER(2),
   WRITER(1),

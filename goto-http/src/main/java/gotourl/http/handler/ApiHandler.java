@@ -28,10 +28,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,21 +82,16 @@ public final class ApiHandler {
   /** The calls and live streams that each {@link Privilege} has in addition to the one below. */
   private static final int EXTRA_SLOTS = 16;
 
-  /** The part of {@link #MAX_REQUESTS_BYTES} that is reserved for each higher privilege. */
-  private static final int RESERVED_BYTES = 128 << 10;
+  /** The same for the memory of requests. It is enough for one of the maximum size. */
+  private static final int EXTRA_BYTES = 128 << 10;
 
   private static final Logger LOG = System.getLogger(ApiHandler.class.getName());
 
-  private final Semaphore streamPermits = new Semaphore(MAX_STREAMED);
-
-  /** The streamed calls whose callers were admitted. Those that will be refused must not count. */
-  private final AtomicInteger admittedStreams = new AtomicInteger();
-
-  private final Semaphore livePermits =
-      new Semaphore(MAX_LIVE + Privilege.READER.reserve(EXTRA_SLOTS));
-  private final Semaphore permits =
-      new Semaphore(MAX_CALLS + Privilege.READER.reserve(EXTRA_SLOTS));
-  private final Semaphore requestBytes = new Semaphore(Footprint.scaled(MAX_REQUESTS_BYTES));
+  private final Capacity streams = new Capacity(MAX_STREAMED - Privilege.READER.reserve(1), 1);
+  private final Capacity liveStreams = new Capacity(MAX_LIVE, EXTRA_SLOTS);
+  private final Capacity calls = new Capacity(MAX_CALLS, EXTRA_SLOTS);
+  private final Capacity requestBytes =
+      new Capacity(Footprint.scaled(MAX_REQUESTS_BYTES), EXTRA_BYTES);
   private final MemoryBudget parsed = new MemoryBudget(Footprint.scaled(MAX_PARSED_BYTES));
   private final BlockingTasks signingOut =
       new BlockingTasks("goto-sign-out", MAX_CALLS, StandardResponses.BUSY);
@@ -160,30 +151,33 @@ public final class ApiHandler {
   }
 
   HandlerResult answer(Request request) {
+    Capacity.Part slot = calls.tryTake(1).orElse(null);
+    if (slot == null) {
+      return busy(request);
+    }
+    Capacity.Part bytes = requestBytes.tryTake(request.footprint()).orElse(null);
+    if (bytes == null) {
+      slot.release();
+      return busy(request);
+    }
     ApiCall call =
         new ApiCall(
-            request,
-            endpoint(request),
-            caller ->
-                permits.availablePermits() >= caller.reserve(EXTRA_SLOTS)
-                    && requestBytes.availablePermits() >= caller.reserve(RESERVED_BYTES));
-    if (!permits.tryAcquire()) {
-      return call.fail(Failures.BUSY);
-    }
-    if (!requestBytes.tryAcquire(request.footprint())) {
-      permits.release();
-      return call.fail(Failures.BUSY);
-    }
+            request, endpoint(request), caller -> slot.isOpenTo(caller) && bytes.isOpenTo(caller));
     CompletableFuture<HandlerResult.Now> response = new CompletableFuture<>();
     call.whenAccessLost(() -> response.complete(call.fail(Api.accessLost())));
     return new HandlerResult.Later<HandlerResult.Now>(
-        response.completeAsync(() -> answer(request, call), VIRTUAL_THREADS),
+        response.completeAsync(() -> answer(request, call, slot, bytes), VIRTUAL_THREADS),
         answer -> answer,
         call::cancel,
         Failures.UNCONVERTED);
   }
 
-  private HandlerResult.Now answer(Request request, ApiCall call) {
+  private HandlerResult.Now busy(Request request) {
+    return new ApiCall(request, endpoint(request)).fail(Failures.BUSY);
+  }
+
+  private HandlerResult.Now answer(
+      Request request, ApiCall call, Capacity.Part slot, Capacity.Part bytes) {
     int parsedBytes = JsonBody.footprint(request.body());
     parsed.reserve(parsedBytes);
     try {
@@ -193,8 +187,8 @@ public final class ApiHandler {
       return call.fail(Failures.FAILED);
     } finally {
       call.stopWatch();
-      permits.release();
-      requestBytes.release(request.footprint());
+      slot.release();
+      bytes.release();
       parsed.release(parsedBytes);
     }
   }
@@ -207,22 +201,12 @@ public final class ApiHandler {
   void stream(Request request, StreamingExchange exchange) {
     ApiEndpoint endpoint = endpoint(request);
     boolean isLive = endpoint.isLive(new ApiCall(request, endpoint));
-    Semaphore slots = isLive ? livePermits : streamPermits;
-    AtomicBoolean isAdmitted = new AtomicBoolean();
-    Predicate<Privilege> hasRoom =
-        isLive
-            ? caller -> livePermits.availablePermits() >= caller.reserve(EXTRA_SLOTS)
-            : caller -> {
-              int limit = MAX_STREAMED - caller.reserve(1);
-              isAdmitted.set(
-                  admittedStreams.getAndUpdate(count -> count < limit ? count + 1 : count) < limit);
-              return isAdmitted.get();
-            };
-    StreamedApiCall call = new StreamedApiCall(request, endpoint, exchange, hasRoom);
-    if (!slots.tryAcquire()) {
-      exchange.answer(call.fail(Failures.BUSY));
+    Capacity.Part slot = (isLive ? liveStreams : streams).tryTake(1).orElse(null);
+    if (slot == null) {
+      exchange.answer(busy(request));
       return;
     }
+    StreamedApiCall call = new StreamedApiCall(request, endpoint, exchange, slot::isOpenTo);
     exchange.onEnd(call::cancel);
     (isLive ? VIRTUAL_THREADS : PLATFORM_THREADS)
         .execute(() -> {
@@ -230,10 +214,7 @@ public final class ApiHandler {
             stream(endpoint, call, exchange);
           } finally {
             call.stopWatch();
-            if (isAdmitted.get()) {
-              admittedStreams.decrementAndGet();
-            }
-            slots.release();
+            slot.release();
           }
         });
   }
