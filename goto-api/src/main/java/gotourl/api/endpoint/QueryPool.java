@@ -34,7 +34,7 @@ public final class QueryPool {
    */
   private static final int MAX_WAITING = 64;
 
-  /** The places in the queue that are reserved for each {@link Privilege} above the lowest. */
+  /** The places in the queue that each {@link Privilege} has in addition to the one below. */
   private static final int RESERVED_WAITING = 4;
 
   private static final int RETRY_SECONDS = 1;
@@ -56,7 +56,7 @@ public final class QueryPool {
           memory.queries(),
           IDLE_SECONDS,
           TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MAX_WAITING),
+          new ArrayBlockingQueue<>(MAX_WAITING + Privilege.READER.reserve(RESERVED_WAITING)),
           this::thread);
 
   /** A query that stays within a memory budget. */
@@ -159,7 +159,7 @@ public final class QueryPool {
    * skipped and a running task is canceled.
    */
   private <T> T await(ApiRequest call, Callable<T> work, Runnable cancel) throws ApiException {
-    if (threads.getQueue().remainingCapacity() < call.privilege().reserve(RESERVED_WAITING)) {
+    if (threads.getQueue().remainingCapacity() <= call.privilege().reserve(RESERVED_WAITING)) {
       throw busy();
     }
     FutureTask<T> task = new FutureTask<>(work);

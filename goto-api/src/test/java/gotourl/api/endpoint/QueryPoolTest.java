@@ -2,12 +2,16 @@ package gotourl.api.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.PasswordAttempts;
 import gotourl.api.message.Privilege;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -44,6 +48,47 @@ class QueryPoolTest {
         finish.release(permits);
       }
     }
+  }
+
+  @Test
+  void eachPrivilegeHasMorePlacesInTheQueue() throws Exception {
+    QueryPool pool = new QueryPool();
+    int threads = QueryMemory.ofThisProcess().queries();
+    Semaphore started = new Semaphore(0);
+    CountDownLatch finish = new CountDownLatch(1);
+    Callable<Boolean> task =
+        () -> {
+          started.release();
+          finish.await();
+          return true;
+        };
+    try {
+      for (int i = 0; i < threads; i++) {
+        assertThat(isAccepted(pool, Privilege.READER, task)).isTrue();
+      }
+      started.acquire(threads);
+
+      List<Integer> places = new ArrayList<>();
+      for (Privilege privilege : List.of(Privilege.READER, Privilege.WRITER, Privilege.ADMIN)) {
+        int count = 0;
+        while (isAccepted(pool, privilege, task)) {
+          count++;
+        }
+        places.add(count);
+      }
+      assertThat(places).containsExactly(64, 4, 4);
+    } finally {
+      finish.countDown();
+    }
+  }
+
+  /** Submits a task without waiting for it: an interrupt ends the wait, but not the task. */
+  private static boolean isAccepted(QueryPool pool, Privilege privilege, Callable<Boolean> task) {
+    Thread.currentThread().interrupt();
+    Throwable thrown = catchThrowable(() -> pool.run(new Call(privilege, false), task));
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(thrown).isInstanceOfAny(ApiException.class, IllegalStateException.class);
+    return thrown instanceof IllegalStateException;
   }
 
   private record Call(Privilege privilege, boolean isGivenUp) implements ApiRequest {
