@@ -157,7 +157,11 @@ class ApiSharesTest {
     assertThat(admin.delete(API + "links/manual?purge=true").status()).isEqualTo(204);
     create("docs", "shop", 1);
     assertThat(statistics(share, "").status()).isEqualTo(404);
-    assertThat(admin.get(SHARES).list("shares")).isEmpty();
+    assertThat(admin.get(SHARES + "?code=docs").list("shares")).isEmpty();
+    assertThat(admin.get(SHARES).list("shares"))
+        .singleElement()
+        .satisfies(each ->
+            assertThat(each).containsEntry("active", false).containsEntry("shortUrl", null));
   }
 
   @Test

@@ -178,6 +178,23 @@ class ReferencesTest {
   }
 
   @Test
+  void aShareIsListedWhileAnotherLinkHasItsCode() throws Exception {
+    TestTeam team = new TestTeam(accounts, "member");
+    team.create("a", ADA);
+    Object id = team.ada.post("shares", "{'shortCode': 'a'}").field("id");
+    team.create("b", ADA);
+    admin.delete("links/a?release=true");
+    assertThat(admin.patch("links/b", "{'shortCode': 'a'}").status()).isEqualTo(200);
+
+    assertThat(onlyShare(admin))
+        .containsEntry("id", id)
+        .containsEntry("active", false)
+        .containsEntry("shortUrl", null);
+    assertThat(admin.get("shares?code=a").list("shares")).isEmpty();
+    assertThat(team.ada.get("shares").list("shares")).isEmpty();
+  }
+
+  @Test
   void aMemberCannotUseUpTheSharesOfALink() throws Exception {
     TestTeam team = new TestTeam(accounts, "member");
     team.create("a", ADA);

@@ -165,8 +165,7 @@ final class SharesResource {
     Share share =
         shares
             .withId(call.variable("id"))
-            .filter(
-                found -> call.access().changesAllLinks() || view(call.access(), found).isPresent())
+            .filter(found -> view(call.access(), found).isPresent())
             .orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such share."));
     StoreFailures.requireDone(shares.revoke(share));
     return ApiResponse.empty(204).uncached();
@@ -229,10 +228,7 @@ final class SharesResource {
       case Share.OfLink shared -> {
         Optional<Link> link =
             access.changesAllLinks() ? shares.linkOfAnyOwner(shared) : shares.link(shared);
-        boolean isListed =
-            link.map(access.links()::mayChange)
-                .orElseGet(() -> access.changesAllLinks() && shares.isRestorable(shared));
-        if (!isListed) {
+        if (!link.map(access.links()::mayChange).orElseGet(access::changesAllLinks)) {
           yield Optional.empty();
         }
         LinkKey key = link.map(Link::key).orElse(null);

@@ -57,11 +57,6 @@ public record Shares(LinkService links) {
     return shared.owner().isNone() || shared.owner().equals(link.owner());
   }
 
-  /** Returns whether the shared link is gone but its code is free, so that it could be restored. */
-  public boolean isRestorable(Share.OfLink shared) {
-    return holder(shared).isEmpty();
-  }
-
   /** Returns the link that now has the shared code. */
   private Optional<Link> holder(Share.OfLink shared) {
     return links.domains().current().all().stream()
