@@ -3,6 +3,7 @@ package gotourl.access;
 import gotourl.access.ApiKey.SecretHash;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -25,6 +26,18 @@ public record Passkey(
 
   /** The limit on the ID and on the key: 1,023 bytes, the longest ID that WebAuthn allows. */
   public static final int MAX_ENCODED_LENGTH = 1364;
+
+  /**
+   * The limit on the IDs and keys of all of a user's passkeys. It keeps any user below {@link
+   * PackedUser#MAX_BYTES}, so that no sign-in can fail for lack of room.
+   */
+  public static final int MAX_TOTAL_LENGTH = 26_000;
+
+  /** Returns whether the passkeys of one user are within {@link #MAX_TOTAL_LENGTH}. */
+  public static boolean fit(List<Passkey> passkeys) {
+    return passkeys.stream().mapToInt(each -> each.id.length() + each.publicKey.length()).sum()
+        <= MAX_TOTAL_LENGTH;
+  }
 
   /** Returns the ID in the API. A credential ID can be too long for URLs and tables. */
   public String shortId() {

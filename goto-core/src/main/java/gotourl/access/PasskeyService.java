@@ -91,6 +91,9 @@ public final class PasskeyService {
           }
           requireRoom(next.passkeys);
           next.passkeys.add(passkey);
+          if (!Passkey.fit(next.passkeys)) {
+            throw new UserException(Reason.TOO_MANY_PASSKEYS);
+          }
         });
     return passkey;
   }

@@ -69,9 +69,10 @@ class PackedUserTest {
 
   private static User largest() {
     String name = "😀".repeat(NewCredential.MAX_NAME_LENGTH);
-    String email = "語".repeat(UserProfile.MAX_EMAIL_LENGTH - 2) + "@語";
+    String email = "😀".repeat(UserProfile.MAX_EMAIL_LENGTH - 2) + "@😀";
     assertThat(UserProfile.isName(name) && UserProfile.isEmail(email)).isTrue();
-    Instant last = NewCredential.MAX_EXPIRES;
+    Instant last = Instant.ofEpochMilli(Long.MAX_VALUE); // An import can have any time.
+    int passkeyPart = Passkey.MAX_TOTAL_LENGTH / User.MAX_PASSKEYS / 2;
     SecretHash hash = SecretHash.ofText("any");
     String passwordHash = "$argon2id$v=19$m=19456,t=2,p=1$" + "A".repeat(22) + "$" + "A".repeat(43);
     return new User(
@@ -95,10 +96,9 @@ class PackedUserTest {
         Optional.of(TestUsers.SECOND_FACTOR),
         Optional.of(new Invitation(hash, last)),
         hash,
-        // Browser names come from a fixed set of short words.
         Collections.nCopies(
             User.MAX_SESSIONS,
-            new RememberedSession(hash, "b".repeat(16), "s".repeat(64), last, last)),
+            new RememberedSession(hash, "b".repeat(64), "s".repeat(64), last, last)),
         Collections.nCopies(
             User.MAX_KEYS,
             new PersonalKey(
@@ -106,9 +106,9 @@ class PackedUserTest {
         Collections.nCopies(
             User.MAX_PASSKEYS,
             new Passkey(
-                "i".repeat(Passkey.MAX_ENCODED_LENGTH),
+                "i".repeat(passkeyPart),
                 name,
-                "k".repeat(Passkey.MAX_ENCODED_LENGTH),
+                "k".repeat(passkeyPart),
                 0xFFFF_FFFFL,
                 true,
                 last,

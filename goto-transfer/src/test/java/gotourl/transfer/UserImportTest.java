@@ -11,6 +11,7 @@ import gotourl.access.CredentialLimits;
 import gotourl.access.ExternalIdentity;
 import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
+import gotourl.access.Passkey;
 import gotourl.access.RemoteUser;
 import gotourl.access.Scope;
 import gotourl.access.User;
@@ -25,6 +26,7 @@ import gotourl.transfer.model.RowReport.Outcome;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -190,6 +192,23 @@ class UserImportTest {
         .singleElement()
         .asString()
         .contains(message);
+  }
+
+  @Test
+  void passkeysThatLeaveNoRoomForTheRestOfTheUserAreReported() throws IOException {
+    User.Builder cleo = TestUsers.external(5, CLEO).next();
+    cleo.passkeys.clear();
+    String tail = "A".repeat(Passkey.MAX_ENCODED_LENGTH - 1);
+    for (int i = 0; i < User.MAX_PASSKEYS; i++) {
+      cleo.passkeys.add(
+          new Passkey(i + tail, "phone", i + tail, 0, true, Instant.EPOCH, Optional.empty()));
+    }
+    source.add(cleo.buildUnsaved());
+
+    assertThat(target.run(source.export(true)))
+        .singleElement()
+        .asString()
+        .contains("the IDs and public keys of the passkeys");
   }
 
   @Test

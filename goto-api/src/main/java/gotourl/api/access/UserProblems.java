@@ -73,7 +73,7 @@ final class UserProblems {
               Problem.TOO_MANY_PASSKEYS,
               "A user can have at most "
                   + User.MAX_PASSKEYS
-                  + " passkeys. Remove a passkey first.");
+                  + " passkeys, or fewer if they are unusually large. Remove a passkey first.");
       case INVALID_CHALLENGE ->
           FieldError.value("credential", "has a challenge that has expired or was already used")
               .response();

@@ -216,6 +216,10 @@ final class JsonUser {
       passkeys.add(passkey());
       require(ids.add(passkeys.getLast().id()), "two passkeys have the same id");
     }
+    require(
+        Passkey.fit(passkeys),
+        "the IDs and public keys of the passkeys can have up to %d characters in total"
+            .formatted(Passkey.MAX_TOTAL_LENGTH));
     return passkeys;
   }
 
