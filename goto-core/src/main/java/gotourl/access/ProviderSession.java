@@ -38,6 +38,12 @@ public record ProviderSession(String tag, Instant issued) {
     return SUFFIX.matcher(system).find();
   }
 
+  /** Returns the {@link #tag} in the stored operating system of a session, or an empty string. */
+  static String tagOf(String system) {
+    Matcher origin = SUFFIX.matcher(system);
+    return origin.find() ? origin.group(2) : "";
+  }
+
   static UserAgent unmark(UserAgent stored) {
     return withSystem(stored, SUFFIX.matcher(stored.system()).replaceFirst(""));
   }

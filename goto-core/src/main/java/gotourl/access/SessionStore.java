@@ -78,6 +78,11 @@ public interface SessionStore {
 
   void end(String token);
 
+  /** Ends a session at its user's request, and any others that the same browser has started. */
+  default void signOut(String token) {
+    end(token);
+  }
+
   /** Generates a session or sign-in token from a cryptographically secure random source. */
   static String randomToken(RandomGenerator random) {
     return randomHex(random, TOKEN_BYTES);

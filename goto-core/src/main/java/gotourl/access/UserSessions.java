@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -208,22 +209,64 @@ public final class UserSessions implements SessionStore {
   public void endForProvider(
       Optional<ExternalIdentity> identity, ProviderSession logout, Consumer<Credential> onEnded)
       throws UserException {
-    UserTable table = store.latest();
-    Optional<User> named = identity.flatMap(table::withIdentity);
-    boolean isNamed = named.isPresent();
-    if (identity.isPresent() && !isNamed) {
+    Optional<User> named = identity.flatMap(store.latest()::withIdentity);
+    if (identity.isEmpty() || named.isPresent()) {
+      endAll(named, (system, started) -> logout.ends(system, started, named.isPresent()), onEnded);
+    }
+  }
+
+  /**
+   * Also ends the sessions that came from the same provider session. Tabs that sign in at once each
+   * start one, and a visit pass keeps working after another tab has replaced the cookie.
+   *
+   * @throws NotEndedException if the store cannot save the change
+   */
+  @Override
+  public void signOut(String token) {
+    Optional<User> user =
+        find(token)
+            .flatMap(credential -> store.latest().find(credential.number()))
+            .filter(found -> found.identity().isPresent());
+    String tag =
+        user.flatMap(found -> systemOf(found, token)).map(ProviderSession::tagOf).orElse("");
+    if (tag.isEmpty()) {
+      end(token);
       return;
     }
+    try {
+      endAll(user, (system, _) -> tag.equals(ProviderSession.tagOf(system)), _ -> {});
+    } catch (UserException e) {
+      throw new NotEndedException(e);
+    }
+  }
+
+  private Optional<String> systemOf(User user, String token) {
+    return isRemembered(token)
+        ? user.session(SecretHash.ofText(token)).map(RememberedSession::system)
+        : ordinary.list(token).stream()
+            .filter(SessionInfo::isCurrent)
+            .map(session -> session.browser().system())
+            .findAny();
+  }
+
+  /**
+   * Ends sessions of both kinds, of one user or else of all users.
+   *
+   * @param ends tests the stored operating system and the start of a session
+   */
+  private void endAll(
+      Optional<User> named, BiPredicate<String, Instant> ends, Consumer<Credential> onEnded)
+      throws UserException {
     for (SessionInfo session : ordinary.list("")) {
-      if ((!isNamed || named.get().number() == session.credential().number())
-          && logout.ends(session.browser().system(), session.started(), isNamed)) {
+      if ((named.isEmpty() || named.get().number() == session.credential().number())
+          && ends.test(session.browser().system(), session.started())) {
         ordinary.endById(session.id());
         onEnded.accept(session.credential());
       }
     }
-    Predicate<RememberedSession> isOver =
-        session -> logout.ends(session.system(), session.started(), isNamed);
-    Stream<User> candidates = isNamed ? named.stream() : table.after(0).map(PackedUser::unpack);
+    Predicate<RememberedSession> isOver = session -> ends.test(session.system(), session.started());
+    Stream<User> candidates =
+        named.isPresent() ? named.stream() : store.latest().after(0).map(PackedUser::unpack);
     for (User user :
         candidates.filter(each -> each.sessions().stream().anyMatch(isOver)).toList()) {
       writer.update(user.number(), next -> next.sessions.removeIf(isOver));

@@ -100,6 +100,22 @@ class BackChannelLogoutTest {
         .containsExactly("{source=oidc}", "{source=oidc}");
   }
 
+  /** Each tab's sign-in replaces the browser's cookie, but visit passes outlive that. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void signingOutAlsoEndsTheSessionsOfOtherTabs(boolean remember) throws Exception {
+    Caller withoutId = sso.browser(sso.finish(sso.begin(user("ada"))));
+    Caller ordinary = signIn("ada", "laptop", false);
+    Caller remembered = signIn("ada", "laptop", true);
+    Caller last = signIn("ada", "laptop", remember);
+    Caller phone = signIn("ada", "phone", remember);
+
+    assertThat(last.delete("session").status()).isEqualTo(204);
+
+    assertThat(signedIn(ordinary, remembered, last, phone, withoutId))
+        .containsExactly(false, false, false, true, true);
+  }
+
   @Test
   void aSubjectAloneEndsAllSessionsOfThatUser() throws Exception {
     Caller password = sso.accounts.join(ADA, "viewer");

@@ -146,7 +146,7 @@ final class SessionResource {
 
   ApiResponse end(ApiRequest call) throws ApiException {
     ApiResponse.Field cookie = call.sessionCookie("").orElseThrow(SessionResource::crossSiteError);
-    sessions.end(call.session());
+    sessions.signOut(call.session());
     return ApiResponse.empty(204).uncached().with(cookie.name(), cookie.value());
   }
 

@@ -165,7 +165,7 @@ final class SessionCookies {
       return NOT_FROM_HERE;
     }
     try {
-      sessions.end(cookie(request));
+      sessions.signOut(cookie(request));
     } catch (UserSessions.NotEndedException e) {
       return NOT_SIGNED_OUT;
     }
