@@ -195,6 +195,23 @@ class UserImportTest {
   }
 
   @Test
+  void aSecondFactorSurvivesAnExportByThePreviousRelease() throws IOException {
+    User.Builder cleo = TestUsers.external(5, CLEO).next();
+    cleo.passwordHash = "$totp$" + TestUsers.SECOND_FACTOR.encode() + "$" + TestUsers.PASSWORD_HASH;
+    source.add(cleo.buildUnsaved());
+    String export = source.export(true);
+    String older =
+        export.replace(
+            TestUsers.PASSWORD_HASH + "\",\"secondFactor\":\"" + TestUsers.SECOND_FACTOR.encode(),
+            cleo.passwordHash);
+    assertThat(older).contains("$totp$");
+
+    assertThat(target.run(older)).isEmpty();
+
+    assertThat(target.export(true)).isEqualTo(export);
+  }
+
+  @Test
   void passkeysThatLeaveNoRoomForTheRestOfTheUserAreReported() throws IOException {
     User.Builder cleo = TestUsers.external(5, CLEO).next();
     cleo.passkeys.clear();

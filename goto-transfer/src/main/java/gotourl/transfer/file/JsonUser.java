@@ -27,6 +27,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -38,6 +40,11 @@ final class JsonUser {
 
   /** WebAuthn counts signatures with 32 bits. */
   private static final long MAX_SIGN_COUNT = 0xffff_ffffL;
+
+  /**
+   * Version 0.3.0 exports the stored password field, in which a second factor precedes the hash.
+   */
+  private static final Pattern FACTOR_AND_HASH = Pattern.compile("\\$totp\\$([^$]*)\\$(.*)");
 
   private final JsonParser in;
   private final JsonValues values;
@@ -87,6 +94,11 @@ final class JsonUser {
       }
     }
     require(number > 0, "the user's number is missing or invalid");
+    Matcher combined = FACTOR_AND_HASH.matcher(passwordHash);
+    if (combined.matches()) {
+      secondFactor = Optional.of(secondFactor(combined.group(1)));
+      passwordHash = combined.group(2);
+    }
     require(
         passwordHash.isEmpty() || UserPasswords.isHash(passwordHash),
         "passwordHash is not an Argon2id hash that this version of Goto can verify");
