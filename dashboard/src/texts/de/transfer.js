@@ -205,7 +205,7 @@ export const transfer = {
     exporting: 'Die Datei wird geschrieben',
     differences: 'In diesem Format lässt sich nicht alles abbilden. Der Bericht nennt die Abweichungen.',
     noDifferences: 'Der Export wurde ohne Warnungen abgeschlossen.',
-    sensitive: 'Hashes von API-Schlüsseln und Passwörtern sowie Freigabe-URLs einschließen',
+    sensitive: 'Hashes von API-Schlüsseln und Passwörtern sowie Zwei-Faktor-Schlüssel und Freigabe-URLs einschließen',
     sensitiveOn: 'Bewahren Sie diese Datei so sicher wie ein Passwort auf.',
     sensitiveOff: 'Ohne sie lassen sich passwortgeschützte Links nicht wieder importieren.',
   },

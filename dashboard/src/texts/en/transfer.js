@@ -206,7 +206,7 @@ export const transfer = {
     exporting: 'Writing the file',
     differences: 'This format could not represent everything. The report lists the differences.',
     noDifferences: 'The export finished without warnings.',
-    sensitive: 'Include API key and password hashes, and share URLs',
+    sensitive: 'Include API key and password hashes, two-factor secrets and share URLs',
     sensitiveOn: 'Store this file as securely as a password.',
     sensitiveOff: 'Without them, password-protected links cannot be imported again.',
   },

@@ -108,6 +108,6 @@ record TwoFactorResource(
           Problem.FORBIDDEN,
           "Your account uses single sign-on. Manage two-factor authentication at your identity provider instead.");
     }
-    return attempt(() -> account.confirm(call, caller, body));
+    return account.confirm(call, caller, body);
   }
 }

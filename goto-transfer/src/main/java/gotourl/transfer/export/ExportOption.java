@@ -26,7 +26,7 @@ public final class ExportOption {
                   + "of the code generator. Requires the admin scope.")
           .withFlag(
               "sensitive",
-              "include sensitive data: API key hashes, password hashes, share URLs and the code generator's key");
+              "include sensitive data: API key hashes, password hashes, two-factor secrets, share URLs and the code generator's key");
 
   public static final List<OptionSpec> ALL = List.of(FORM, SENSITIVE);
 
