@@ -173,6 +173,16 @@ class PasskeyServiceTest {
   }
 
   @Test
+  void aPasskeyOverTheTotalLengthIsRefused() {
+    String part = "A".repeat(Passkey.MAX_TOTAL_LENGTH / 2);
+    concurrent.add(next ->
+        next.passkeys.set(
+            0, new Passkey(part, "large", part, 0, true, ada.created(), ada.lastSignIn())));
+
+    assertThatThrownBy(() -> register(newPasskey())).hasMessage("TOO_MANY_PASSKEYS");
+  }
+
+  @Test
   void aRemovalDuringVerificationWins() {
     concurrent.add(next -> next.passkeys.clear());
 
