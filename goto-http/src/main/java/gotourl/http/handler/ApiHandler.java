@@ -162,7 +162,7 @@ public final class ApiHandler {
     }
     ApiCall call =
         new ApiCall(
-            request, endpoint(request), caller -> slot.isOpenTo(caller) && bytes.isOpenTo(caller));
+            request, endpoint(request), caller -> slot.keepFor(caller) && bytes.keepFor(caller));
     CompletableFuture<HandlerResult.Now> response = new CompletableFuture<>();
     call.whenAccessLost(() -> response.complete(call.fail(Api.accessLost())));
     return new HandlerResult.Later<HandlerResult.Now>(
@@ -206,7 +206,7 @@ public final class ApiHandler {
       exchange.answer(busy(request));
       return;
     }
-    StreamedApiCall call = new StreamedApiCall(request, endpoint, exchange, slot::isOpenTo);
+    StreamedApiCall call = new StreamedApiCall(request, endpoint, exchange, slot::keepFor);
     exchange.onEnd(call::cancel);
     (isLive ? VIRTUAL_THREADS : PLATFORM_THREADS)
         .execute(() -> {

@@ -4,6 +4,7 @@ import gotourl.api.message.Privilege;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A limit that all callers share, plus a reserve for each {@link Privilege} above the lowest. A
@@ -34,24 +35,31 @@ final class Capacity {
     return Optional.empty();
   }
 
-  /** What one request has taken. It must be released exactly once. */
+  /** What one request has taken. Releasing it again has no effect. */
   static final class Part {
 
     private final Pool pool;
-    private final int amount;
+    private final AtomicInteger amount;
 
     private Part(Pool pool, int amount) {
       this.pool = pool;
-      this.amount = amount;
+      this.amount = new AtomicInteger(amount);
     }
 
-    /** Returns false if this part is from the reserve of more privileged callers. */
-    boolean isOpenTo(Privilege caller) {
-      return caller.compareTo(pool.required) >= 0;
+    /**
+     * Returns false if this part is from the reserve of more privileged callers. It is then free at
+     * once, rather than after the refusal has been sent to a client that may be slow.
+     */
+    boolean keepFor(Privilege caller) {
+      boolean isOpen = caller.compareTo(pool.required) >= 0;
+      if (!isOpen) {
+        release();
+      }
+      return isOpen;
     }
 
     void release() {
-      pool.free.release(amount);
+      pool.free.release(amount.getAndSet(0));
     }
   }
 }

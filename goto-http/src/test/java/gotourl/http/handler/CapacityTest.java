@@ -3,30 +3,32 @@ package gotourl.http.handler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.api.message.Privilege;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CapacityTest {
 
   private final Capacity capacity = new Capacity(5, 2);
 
-  private static List<Privilege> callers(Capacity.Part part) {
-    return Stream.of(Privilege.values()).filter(part::isOpenTo).toList();
-  }
+  private final Capacity.Part shared = capacity.tryTake(4).orElseThrow();
+  private final Capacity.Part forWriters = capacity.tryTake(2).orElseThrow();
+  private final Capacity.Part forAdmins = capacity.tryTake(2).orElseThrow();
 
   @Test
   void laterRequestsUseTheReservesWithoutAffectingEarlierOnes() {
-    Capacity.Part first = capacity.tryTake(4).orElseThrow();
-    Capacity.Part second = capacity.tryTake(2).orElseThrow();
-    Capacity.Part third = capacity.tryTake(2).orElseThrow();
-
+    assertThat(shared.keepFor(Privilege.READER)).isTrue();
+    assertThat(forWriters.keepFor(Privilege.WRITER)).isTrue();
+    assertThat(forWriters.keepFor(Privilege.ADMIN)).isTrue();
+    assertThat(forAdmins.keepFor(Privilege.ADMIN)).isTrue();
     assertThat(capacity.tryTake(2)).isEmpty();
-    assertThat(callers(first)).containsExactly(Privilege.values());
-    assertThat(callers(second)).containsExactly(Privilege.WRITER, Privilege.ADMIN);
-    assertThat(callers(third)).containsExactly(Privilege.ADMIN);
+  }
 
-    third.release();
-    assertThat(callers(capacity.tryTake(2).orElseThrow())).containsExactly(Privilege.ADMIN);
+  @Test
+  void aRefusedCallerFreesTheReserveAtOnceAndOnlyOnce() {
+    assertThat(forAdmins.keepFor(Privilege.WRITER)).isFalse();
+    assertThat(capacity.tryTake(2)).isPresent();
+    forAdmins.release();
+    assertThat(capacity.tryTake(2)).isEmpty();
+
+    assertThat(forWriters.keepFor(Privilege.READER)).isFalse();
   }
 }
