@@ -4,6 +4,8 @@ import static gotourl.http.TestAccounts.ADA;
 import static gotourl.http.TestAccounts.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.Role;
+import gotourl.access.SignUpRules;
 import gotourl.access.VisitPasses;
 import gotourl.http.ApiClient.Reply;
 import gotourl.http.TestAccounts.Caller;
@@ -66,6 +68,14 @@ class ApiNullFieldsTest {
     String secret = String.valueOf(admin.post("secrets", "{" + key + "}").field("secret"));
     check("SignIn", accounts.anonymous(), "POST", "session", "'secret': '" + secret + "'");
     check("LinkRow", admin, "POST", "changes", "'shortCode': 'a', 'remove': 'bin'");
+    String confirmation = "'currentPassword': '" + PASSWORD + "'";
+    check("PasswordConfirmation", member, "POST", "account/two-factor-setup", confirmation);
+    checkTwoFactorConfirmation(member.post("account/two-factor-setup", "{" + confirmation + "}"));
+    try (TestSignOn sso = new TestSignOn()) {
+      sso.serve(new SignUpRules(Set.of(), Set.of(), Map.of(), Role.MEMBER));
+      Caller ada = sso.accounts.join(ADA, "member");
+      check("IdentityRequest", ada, "POST", "account/identity", confirmation);
+    }
 
     assertThat(
             admin.get("audit-log?action=session.started").list("events").stream()
@@ -74,6 +84,13 @@ class ApiNullFieldsTest {
         .filteredOn(details -> details.contains("invitation"))
         .hasSize(1);
     assertThat(checked).containsAll(requestsWithOptionalFields());
+  }
+
+  /** This request works only once, so it cannot be compared with a repetition. */
+  private void checkTwoFactorConfirmation(Reply setup) throws IOException {
+    checked.add("TwoFactorConfirmation");
+    String body = TestTwoFactor.finish(accounts, setup).replace("false", "null");
+    assertThat(accounts.anonymous().post("session/two-factor", body).status()).isLessThan(300);
   }
 
   private List<String> requestsWithOptionalFields() {
