@@ -13,17 +13,14 @@ import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.json.JsonTree;
 import gotourl.json.Timestamp;
+import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
 import gotourl.link.url.BasePath;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.LinkReference;
 import gotourl.link.url.UrlPolicy;
-import gotourl.server.DataDirectory;
 import gotourl.server.ServerAssembly;
 import gotourl.server.WebhookSetup;
-import gotourl.store.audit.AuditFiles;
-import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.webhook.WebhookFiles;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.ImportTask;
@@ -137,24 +134,22 @@ final class BackupRestore {
   }
 
   private void intoDirectory(Path tempDirectory) throws CommandException {
-    try (EmbeddedStore store = DataDirectory.open(configuration);
-        AuditFiles audit = AuditFiles.in(configuration.store().directory());
-        Webhooks webhooks =
-            WebhookSetup.of(
-                configuration, store, () -> WebhookFiles.in(configuration.store().directory()))) {
+    try (OfflineData data = OfflineData.openDirectory(configuration, isDryRun);
+        Webhooks webhooks = WebhookSetup.of(configuration, data.store(), data.webhookStore())) {
+      LinkStore store = data.store();
       Path links = tempDirectory.resolve("links.ndjson");
       selection.write(
           links,
           configuration.base(),
           tempDirectory.resolve("backup"),
-          secrets(store.credentials().all()));
+          secrets(data.credentials().all()));
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       policy.serve(host -> store.domains().current().hasHost(host));
       var _ = ServerAssembly.hostLists(configuration, policy);
       ImportOptions replacing = ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE);
       ImportTask importing =
-          new Transfer(store, store.credentials(), policy, configuration.base())
-              .withAudit(OfflineData.trail(configuration, audit))
+          new Transfer(store, data.credentials(), policy, configuration.base())
+              .withAudit(data.audit())
               .importing(
                   backup.toString(),
                   isDryRun ? replacing.dry() : replacing,

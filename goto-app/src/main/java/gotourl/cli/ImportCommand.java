@@ -101,7 +101,7 @@ final class ImportCommand implements Command {
             : Optional.empty();
     try (InputStream in =
             foreign.isPresent() ? InputStream.nullInputStream() : open(name, terminal);
-        OfflineData data = OfflineData.open(configuration);
+        OfflineData data = OfflineData.open(configuration, options.dryRun());
         Webhooks webhooks = WebhookSetup.of(configuration, data.store(), data.webhookStore())) {
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       policy.serve(host -> data.store().domains().current().hasHost(host));

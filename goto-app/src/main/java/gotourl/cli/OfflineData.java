@@ -15,8 +15,10 @@ import gotourl.store.audit.AuditFiles;
 import gotourl.store.cassandra.webhook.CassandraWebhooks;
 import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.embedded.EmbeddedStore;
+import gotourl.store.embedded.OpenException;
 import gotourl.store.webhook.WebhookFiles;
 import gotourl.webhook.WebhookStore;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
@@ -36,19 +38,43 @@ record OfflineData(
     Closeable resources)
     implements AutoCloseable {
 
-  interface Closeable {
+  interface Closeable extends AutoCloseable {
+    @Override
     void close() throws CommandException;
   }
 
-  static OfflineData open(Configuration configuration) throws CommandException {
+  /** Opens the data for an import. A missing data directory is created, except by a dry run. */
+  static OfflineData open(Configuration configuration, boolean isDryRun) throws CommandException {
     if (configuration.cluster().isPresent()) {
       return inCluster(configuration, configuration.cluster().get());
     }
-    EmbeddedStore store = DataDirectory.open(configuration);
+    return openDirectory(configuration, isDryRun);
+  }
+
+  /** Like {@link #open}, but fails if the links are stored in a cluster. */
+  static OfflineData openDirectory(Configuration configuration, boolean isDryRun)
+      throws CommandException {
+    Path directory = configuration.store().directory();
+    if (!isDryRun || !Files.notExists(directory) || configuration.cluster().isPresent()) {
+      return forImport(configuration, DataDirectory.open(configuration), directory, () -> {});
+    }
+    TemporaryDirectory empty = TemporaryDirectory.create("goto-dry-run");
     try {
-      EmbeddedClicks clicks = OfflineClicks.open(configuration.store().directory());
+      EmbeddedStore store = EmbeddedStore.open(configuration.store().in(empty.path()));
+      return forImport(configuration, store, empty.path(), empty::close);
+    } catch (OpenException | CommandException e) {
+      empty.close();
+      throw new CommandException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static OfflineData forImport(
+      Configuration configuration, EmbeddedStore store, Path directory, Closeable cleanup)
+      throws CommandException {
+    try {
+      EmbeddedClicks clicks = OfflineClicks.open(directory);
       store.skipNumbersBefore(clicks.linksEnd());
-      return inDirectory(configuration, store, clicks);
+      return inDirectory(configuration, store, clicks, directory, cleanup);
     } catch (CommandException | RuntimeException e) {
       store.close();
       throw e;
@@ -62,8 +88,9 @@ record OfflineData(
     }
     EmbeddedStore store = DataDirectory.openExisting(configuration);
     try {
+      Path directory = configuration.store().directory();
       return inDirectory(
-          configuration, store, OfflineClicks.openForReading(configuration.store().directory()));
+          configuration, store, OfflineClicks.openForReading(directory), directory, () -> {});
     } catch (CommandException | RuntimeException e) {
       store.close();
       throw e;
@@ -71,8 +98,11 @@ record OfflineData(
   }
 
   private static OfflineData inDirectory(
-      Configuration configuration, EmbeddedStore store, EmbeddedClicks clicks) {
-    Path directory = configuration.store().directory();
+      Configuration configuration,
+      EmbeddedStore store,
+      EmbeddedClicks clicks,
+      Path directory,
+      Closeable cleanup) {
     AuditFiles files = AuditFiles.in(directory);
     return new OfflineData(
         store,
@@ -80,9 +110,10 @@ record OfflineData(
         clicks,
         trail(configuration, files),
         () -> WebhookFiles.in(directory),
-        DataDirectory.locationSuffix(directory),
+        DataDirectory.locationSuffix(configuration.store().directory()),
         () -> {
-          try (store;
+          try (cleanup;
+              store;
               files) {
             clicks.close();
           }

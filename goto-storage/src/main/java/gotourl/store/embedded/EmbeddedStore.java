@@ -72,6 +72,11 @@ public final class EmbeddedStore implements LinkStore {
     public Options(Path directory, SyncPolicy sync, int maxSaveQueue, boolean foldsCase) {
       this(directory, sync, maxSaveQueue, foldsCase, false, Retention.DEFAULT, false);
     }
+
+    /** Returns the same options for another directory. */
+    public Options in(Path other) {
+      return new Options(other, sync, maxSaveQueue, foldsCase, acceptLoss, retention, reuseIndex);
+    }
   }
 
   private final StoreTables tables;
