@@ -12,7 +12,7 @@ services:
     ports:
       - "3000:3000"
     environment:
-      # The public URL that short links start with. To list all settings: docker compose exec goto goto help serve
+      # The public URL that short links start with. To list all settings: docker compose exec goto goto help serve -all
       GOTO_HOST: http://localhost:3000
     volumes:
       - data:/data

@@ -60,7 +60,7 @@ final class ApiKeysCommand implements Command {
   @Override
   public CommandInfo info() {
     return CommandInfo.of(
-        "secrets [NAME]",
+        "secrets|keys [NAME]",
         Setting.Use.SECRETS,
         "Manages API keys and resets the admin secret.",
         RemoteCommand.EXIT_CODES);

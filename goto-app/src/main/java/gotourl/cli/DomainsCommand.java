@@ -48,7 +48,7 @@ final class DomainsCommand extends RemoteCommandGroup {
     return clientInfo(
         "domains [NAME]",
         "Lists, adds, edits and removes domains.",
-        "An empty value removes a setting, and =false turns a switch off. HOSTS is a comma-separated list, or none.");
+        "An empty value removes a setting, and \"-private off\" turns a switch off. HOSTS is a comma-separated list, or none.");
   }
 
   @Override

@@ -107,7 +107,7 @@ final class ListCommand extends RemoteCommand {
             "state",
             "LIST",
             "only links in these comma-separated states: active, disabled, scheduled, "
-                + "expired, used-up, moved or binned"),
+                + "expired, used-up, moved or trash"),
         new CommandOption(
             "domain", "HOST", "only links on this domain; use DEFAULT for the default domain"),
         new CommandOption("tag", "TAG", "only links with this tag. Can be repeated"),
@@ -154,6 +154,9 @@ final class ListCommand extends RemoteCommand {
   static Map<String, List<String>> parameters(ApiClient api, CommandInput input, Terminal terminal)
       throws CommandException {
     Map<String, List<String>> parameters = input.query(filters());
+    parameters.computeIfPresent(
+        "state",
+        (_, lists) -> lists.stream().map(list -> list.replace("trash", "binned")).toList());
     for (CommandOption time : List.of(CREATED_AFTER, CREATED_BEFORE)) {
       TimeParser.read(input, time, TimeParser.Meaning.PAST, terminal)
           .ifPresent(value -> parameters.put(time.apiName(), List.of(value)));

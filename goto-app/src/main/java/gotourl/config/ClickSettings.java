@@ -17,7 +17,7 @@ public record ClickSettings(boolean isRecorded, int fullDays, boolean recordsCit
   static final int MAX_EXCLUDED = 100;
 
   static ClickSettings of(SettingValues values) {
-    boolean cities = values.read(Setting.GEOIP_CITIES, SettingParsers::trueOrFalse);
+    boolean cities = values.read(Setting.GEOIP_CITIES, SettingParsers::onOrOff);
     if (cities && !values.isGiven(Setting.GEOIP) && !values.isGiven(Setting.GEOIP_URL)) {
       values.addError(Setting.GEOIP_CITIES, "requires -geoip or -geoip-url with a city database");
     }

@@ -138,18 +138,17 @@ public record Configuration(
             directory,
             values.read(Setting.SYNC, SettingParsers::sync),
             saveQueue,
-            values.read(Setting.CASE_INSENSITIVE, SettingParsers::trueOrFalse),
-            values.read(Setting.ACCEPT_LOSS, SettingParsers::trueOrFalse),
+            values.read(Setting.CASE_INSENSITIVE, SettingParsers::onOrOff),
+            values.read(Setting.ACCEPT_LOSS, SettingParsers::onOrOff),
             new Retention(
                 Duration.ofDays(values.read(Setting.HISTORY_DAYS, SettingParsers::days)),
                 values.read(Setting.HISTORY_VERSIONS, SettingParsers::historyVersions)),
-            values.read(Setting.REUSE_INDEX, SettingParsers::trueOrFalse)
-                || apis.hasCompatibleApi());
+            values.read(Setting.REUSE_INDEX, SettingParsers::onOrOff) || apis.hasCompatibleApi());
     Optional<ClusterSettings> cluster = ClusterSettings.of(values);
     Shortener.Options shortener =
         new Shortener.Options(
             values.read(Setting.KEY_LENGTH, SettingParsers::keyLength),
-            values.read(Setting.SEQUENTIAL, SettingParsers::trueOrFalse),
+            values.read(Setting.SEQUENTIAL, SettingParsers::onOrOff),
             values.read(Setting.CODE_ALPHABET, SettingParsers::codeAlphabet),
             saveQueue);
     UrlPolicy.Options policy =
@@ -181,7 +180,7 @@ public record Configuration(
         ClickSettings.of(values),
         AuditSettings.of(values),
         MonitoringSettings.of(values),
-        values.read(Setting.FOLLOW, SettingParsers::trueOrFalse),
+        values.read(Setting.FOLLOW, SettingParsers::onOrOff),
         values.read(Setting.BACKUP_DIR, SettingParsers::optionalPath).orElse(null),
         values.read(Setting.REPAIR, SettingParsers::optionalPath).orElse(null),
         values.read(Setting.IMPORT_KEY, String::strip),
@@ -190,8 +189,8 @@ public record Configuration(
   }
 
   private static PasswordPolicy passwordPolicy(SettingValues values) {
-    boolean requiresTwoFactor = values.read(Setting.REQUIRE_2FA, SettingParsers::trueOrFalse);
-    if (!values.read(Setting.SSO_ONLY, SettingParsers::trueOrFalse)) {
+    boolean requiresTwoFactor = values.read(Setting.REQUIRE_2FA, SettingParsers::onOrOff);
+    if (!values.read(Setting.SSO_ONLY, SettingParsers::onOrOff)) {
       return requiresTwoFactor ? PasswordPolicy.TWO_FACTOR : PasswordPolicy.ALLOWED;
     }
     if (!values.isGiven(Setting.OIDC_ISSUER) && !values.isGiven(Setting.TRUST_USER_HEADER)) {
@@ -226,7 +225,7 @@ public record Configuration(
         values.read(Setting.FREE_PREVIEWS, SettingParsers::onOrOff),
         values.read(Setting.PREVIEW_ROBOTS, SettingParsers::onOrOff),
         ClickSettings.excludedClients(values),
-        values.read(Setting.REDIRECT_ONLY, SettingParsers::trueOrFalse),
+        values.read(Setting.REDIRECT_ONLY, SettingParsers::onOrOff),
         apis);
   }
 

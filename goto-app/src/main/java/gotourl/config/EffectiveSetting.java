@@ -47,6 +47,7 @@ public record EffectiveSetting(Setting setting, String value, boolean isDefault)
   }
 
   private static EffectiveSetting of(Setting setting, String value) {
-    return new EffectiveSetting(setting, value, value.equals(setting.defaultValue()));
+    String usual = setting.isSwitch() ? value.replace("true", "on").replace("false", "off") : value;
+    return new EffectiveSetting(setting, value, usual.equals(setting.defaultValue()));
   }
 }

@@ -48,9 +48,9 @@ final class OidcSettings {
             claim.equals(NO_GROUPS) ? Optional.empty() : Optional.of(claim),
             values.read(Setting.OIDC_LABEL, SettingParsers::siteName),
             rules(values),
-            values.read(Setting.OIDC_TRUST_EMAIL, SettingParsers::trueOrFalse),
+            values.read(Setting.OIDC_TRUST_EMAIL, SettingParsers::onOrOff),
             values.read(Setting.OIDC_USERINFO, SettingParsers::onOrOff),
-            values.read(Setting.OIDC_LOGOUT, SettingParsers::trueOrFalse)));
+            values.read(Setting.OIDC_LOGOUT, SettingParsers::onOrOff)));
   }
 
   private static boolean isChanged(SettingValues values, Setting setting) {

@@ -25,7 +25,7 @@ public record OutboundSettings(
     if (values.isGiven(Setting.GEOIP_URL) && values.isGiven(Setting.GEOIP)) {
       values.addError(Setting.GEOIP_URL, "cannot be combined with -geoip; remove one of them");
     }
-    if (values.read(Setting.OUTBOUND, SettingParsers::trueOrFalse)) {
+    if (values.read(Setting.OUTBOUND, SettingParsers::onOrOff)) {
       return Optional.of(
           new OutboundSettings(fetchesTitles, checksLinks, exemptHosts, geoipSource));
     }

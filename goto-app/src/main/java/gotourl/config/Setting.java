@@ -150,15 +150,9 @@ public enum Setting {
       "turn off passwords and passkeys for users. Requires -oidc-issuer or -trust-user-header. API keys and goto signin keep working",
       SERVE),
   SHLINK_API(
-      "WORD",
-      "off",
-      "on or off: serve the REST API of Shlink at /rest, for its apps and clients. This turns on -reuse-index",
+      "serve the REST API of Shlink at /rest, for its apps and clients. This turns on -reuse-index",
       SERVE),
-  YOURLS_API(
-      "WORD",
-      "off",
-      "on or off: serve the API of YOURLS at /yourls-api.php. This turns on -reuse-index",
-      SERVE),
+  YOURLS_API("serve the API of YOURLS at /yourls-api.php. This turns on -reuse-index", SERVE),
   CORS(
       "ORIGINS",
       "",
@@ -229,9 +223,9 @@ public enum Setting {
           + "groups in Goto",
       SERVE),
   OIDC_USERINFO(
-      "WORD",
+      "",
       "on",
-      "on or off: read claims from the provider's UserInfo endpoint as well as from the ID token",
+      "read claims from the provider's UserInfo endpoint as well as from the ID token",
       SERVE),
   OIDC_TRUST_EMAIL(
       "treat every email address from the provider as verified. Safe only if users cannot "
@@ -300,9 +294,8 @@ public enum Setting {
       "private addresses that webhooks and -outbound may connect to: comma-separated IP addresses or ranges "
           + "such as 10.1.0.0/16. Can be repeated. By default only public addresses are allowed",
       SERVE),
-  FETCH_TITLES("WORD", "on", "on or off: with -outbound, fetch page titles and site icons", SERVE),
-  CHECK_LINKS(
-      "WORD", "on", "on or off: with -outbound, check targets and mark broken links", SERVE),
+  FETCH_TITLES("", "on", "with -outbound, fetch page titles and site icons", SERVE),
+  CHECK_LINKS("", "on", "with -outbound, check targets and mark broken links", SERVE),
   CHECK_EXEMPT(
       "FILE",
       "",
@@ -334,15 +327,15 @@ public enum Setting {
           + "javascript and data, are never allowed",
       EnumSet.of(SERVE, IMPORT, EXPORT)),
   FREE_PREVIEWS(
-      "WORD",
+      "",
       "on",
-      "on or off: exclude known preview bots from maxVisits. HEAD requests"
+      "exclude known preview bots from maxVisits. HEAD requests"
           + " never count. Bots are detected by their user agent, which any client can fake",
       SERVE),
   PREVIEW_ROBOTS(
-      "WORD",
+      "",
       "on",
-      "on or off: allow known link preview bots to fetch all links in robots.txt. Search "
+      "allow known link preview bots to fetch all links in robots.txt. Search "
           + "engines remain disallowed",
       SERVE),
   SYNC(
@@ -386,7 +379,7 @@ public enum Setting {
       "365",
       "days that the audit log keeps an event, up to 36500. 0 means forever",
       EnumSet.of(SERVE, IMPORT, EXPORT, SECRETS)),
-  CLICKS("WORD", "on", "on or off: record clicks on links", SERVE),
+  CLICKS("", "on", "record clicks on links", SERVE),
   CLICK_EXCLUDE(
       "RANGES",
       "",
@@ -526,6 +519,7 @@ public enum Setting {
     }
   }
 
+  private static final String OFF = "off";
   private static final String ENVIRONMENT_PREFIX = "GOTO_";
   private static final String FILE_SUFFIX = "_FILE";
 
@@ -552,7 +546,7 @@ public enum Setting {
   }
 
   Setting(String description, Set<Use> uses) {
-    this("", "false", description, uses);
+    this("", OFF, description, uses);
   }
 
   /** Returns the name used for the flag and in the settings file, such as {@code save-queue}. */
@@ -586,6 +580,11 @@ public enum Setting {
     return defaultValue;
   }
 
+  /** Returns whether the help names the default. It goes without saying that a switch is off. */
+  public boolean hasNotableDefault() {
+    return !defaultValue.isEmpty() && !(isSwitch() && defaultValue.equals(OFF));
+  }
+
   /** Returns the help text, which has no final period. */
   public String description() {
     return description;
@@ -616,7 +615,7 @@ public enum Setting {
     return isSecret() || this == GEOIP_URL;
   }
 
-  /** Returns whether this is a boolean flag that needs no value. */
+  /** Returns whether the setting is on or off. As a flag without a value, it means on. */
   public boolean isSwitch() {
     return label.isEmpty();
   }

@@ -94,18 +94,10 @@ final class SettingParsers {
     };
   }
 
-  static boolean trueOrFalse(String text) throws InvalidSettingException {
-    return switch (text) {
-      case "true" -> true;
-      case "false" -> false;
-      default -> throw new InvalidSettingException("must be true or false");
-    };
-  }
-
   static boolean onOrOff(String text) throws InvalidSettingException {
     return switch (text) {
-      case "on" -> true;
-      case "off" -> false;
+      case "on", "true" -> true;
+      case "off", "false" -> false;
       default -> throw new InvalidSettingException("must be on or off");
     };
   }

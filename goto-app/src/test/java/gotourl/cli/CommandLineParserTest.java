@@ -3,6 +3,7 @@ package gotourl.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.cli.command.Command;
+import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandLineParser;
 import gotourl.cli.command.CommandOption;
 import gotourl.config.Setting;
@@ -55,6 +56,50 @@ class CommandLineParserTest {
     CommandLineParser.Run importing = run("import", "-case-insensitive", "store.gob");
     assertThat(importing.input().at(0)).isEqualTo("store.gob");
     assertThat(importing.flags()).containsEntry(Setting.CASE_INSENSITIVE, "true");
+  }
+
+  @Test
+  void aSwitchMayBeFollowedByOnOrOff() {
+    assertThat(run("-outbound", "on", "-shlink-api", "-clicks", "off", "serve").flags())
+        .isEqualTo(
+            Map.of(Setting.OUTBOUND, "on", Setting.SHLINK_API, "true", Setting.CLICKS, "off"));
+    for (String words :
+        List.of("edit a -private off", "edit -private off a", "edit a -private=off")) {
+      assertThat(run(words.split(" ")).input())
+          .isEqualTo(new CommandInput(List.of("a"), Map.of("private", List.of("false"))));
+    }
+    assertThat(run("tags", "list", "-json", "on").input())
+        .isEqualTo(new CommandInput(List.of("list"), Map.of("json", List.of("true"))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"get -json off", "stats -json off", "tags rm -json off"})
+  void aWordAfterASwitchIsAnArgumentIfItCanBeOne(String words) {
+    CommandInput input = run(words.split(" ")).input();
+    assertThat(input.arguments()).endsWith("off");
+    assertThat(input.all("json")).containsExactly("true");
+  }
+
+  @Test
+  void theHelpOfEveryCommandStartsWithAValidExample() {
+    for (Command command : Main.COMMANDS) {
+      String example = show("help", command.name()).split("\nExample:\n  goto ", 2)[1];
+      CommandLineParser.Run parsed = run(example.lines().findFirst().orElseThrow().split(" "));
+      assertThat(parsed.command()).isSameAs(command);
+      assertThat(command.fullInfo().syntax()).accepts(parsed.input().arguments());
+    }
+  }
+
+  @Test
+  void theHelpShowsTheCommonOptionsUnlessAllAreRequested() {
+    assertThat(show("help", "import"))
+        .contains("\n  -dry-run", "Run \"goto help import -all\" for ")
+        .doesNotContain("-save-queue");
+    assertThat(show("help", "serve").lines()).hasSizeLessThan(70);
+    assertThat(show("import", "-h", "--all"))
+        .isEqualTo(show("help", "import", "-all"))
+        .contains("-save-queue")
+        .doesNotContain("more options");
   }
 
   @Test
@@ -140,7 +185,7 @@ class CommandLineParserTest {
 
   @Test
   void theServerHelpListsSettingsUnderTheirGroups() {
-    assertThat(show("help", "serve"))
+    assertThat(show("help", "serve", "-all"))
         .containsSubsequence(
             "\nListening:", "\n  -http ", "\nHTTPS:", "\n  -acme ", "\nCluster:", "\n  -store ")
         .doesNotContain("\nCommands:");
@@ -174,6 +219,7 @@ class CommandLineParserTest {
   @Test
   void commandAliasesAreEquivalent() {
     assertThat(run("ls").command()).isInstanceOf(ListCommand.class);
+    assertThat(run("keys").command()).isInstanceOf(ApiKeysCommand.class);
     assertThat(run("delete", "x").command()).isInstanceOf(RemoveCommand.class);
     assertThat(run("ls", "-search", "x").input().all("search")).containsExactly("x");
   }
@@ -231,7 +277,7 @@ class CommandLineParserTest {
   @Test
   void theHelpOfACommandNamesItsOwnFlagsAndNoOthers() {
     for (Command command : Main.COMMANDS) {
-      String help = show("help", command.name());
+      String help = show("help", command.name(), "-all");
       assertThat(help.lines()).as(command.name()).allMatch(line -> line.length() <= 80);
       for (CommandOption option : command.options()) {
         assertThat(help).as(command.name()).contains("\n  -" + option.name());
@@ -266,7 +312,7 @@ class CommandLineParserTest {
   @Test
   void theHelpShowsNoFlagThatIsAlwaysRefused() {
     for (Command command : Main.COMMANDS) {
-      assertThat(show("help", command.name()))
+      assertThat(show("help", command.name(), "-all"))
           .doesNotContain("  -secret", "  -admin-secret", "  -import-key");
     }
     assertThat(show("help", "list")).contains("  GOTO_SECRET_FILE ");

@@ -287,6 +287,7 @@ class RemoteCommandTest {
     assertThat(link("a/b")).containsEntry("state", "binned");
     assertThat(server.run("list").out()).isEmpty();
     assertThat(server.run("list", "-state=binned").out()).hasSize(1);
+    assertThat(server.run("list", "-state=expired,trash").out()).hasSize(1);
     assertThat(server.run("restore", "a/b").code()).isZero();
     assertThat(link("a/b")).containsEntry("state", "active");
     assertThat(server.run("rm", "a/b", "-release").line()).isEqualTo("released a/b" + at());

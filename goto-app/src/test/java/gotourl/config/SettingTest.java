@@ -29,7 +29,7 @@ class SettingTest {
 
   /** The script must know them, because the word after a switch may be a command. */
   @Test
-  void theLaunchScriptKnowsEverySettingWithoutAValue() throws IOException {
+  void theLaunchScriptKnowsEverySwitch() throws IOException {
     String script = Files.readString(Path.of("goto"));
     assertThat(Stream.of(Setting.values()).filter(Setting::isSwitch))
         .isNotEmpty()

@@ -109,7 +109,7 @@ class GeneratedPagesTest {
   private static String row(Setting setting) {
     return cells(
         code("-" + setting.key() + " " + setting.label()),
-        setting.isSwitch() ? "" : code(setting.defaultValue()),
+        setting.hasNotableDefault() ? code(setting.defaultValue()) : "",
         setting.description());
   }
 

@@ -70,7 +70,7 @@ public record CommandInput(List<String> arguments, Map<String, List<String>> opt
       case "false" -> false;
       default ->
           throw CommandException.usageError(
-              "-" + option.name() + ": \"" + value + "\" must be true or false");
+              "-" + option.name() + ": \"" + value + "\" must be on or off");
     };
   }
 

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * Parses a command line and collects all errors.
  *
  * <p>Flags work as in Go: they start with one dash or two, the value follows a space or an equals
- * sign, and the last value wins. A switch takes a value only after an equals sign, so it never
- * consumes an argument. Flags may follow arguments, and settings may also precede the command.
- * Everything after {@code --} is an argument. Values stay text, because {@code config} parses
- * flags, environment variables and the settings file in the same way.
+ * sign, and the last value wins. A switch alone means "on". It may be followed by "on" or "off",
+ * unless that word could be an argument. Flags may follow arguments, and settings may also precede
+ * the command. Everything after {@code --} is an argument. Values stay text, because {@code config}
+ * parses flags, environment variables and the settings file in the same way.
  */
 public final class CommandLineParser {
 
@@ -30,6 +30,9 @@ public final class CommandLineParser {
   private static final String END_OF_FLAGS = "--";
   private static final Set<String> HELP_FLAGS = Set.of("-h", "-help", "--help");
   private static final Set<String> VERSION_FLAGS = Set.of("-v", "-version", "--version");
+  private static final Set<String> ALL_FLAGS = Set.of("-all", "--all");
+  private static final Map<String, String> SWITCH_VALUES =
+      Map.of("on", "true", "true", "true", "off", "false", "false", "false");
 
   public sealed interface Parsed {}
 
@@ -50,6 +53,10 @@ public final class CommandLineParser {
 
   private final List<Command> commands;
   private final Deque<String> words;
+
+  /** Whether a switch takes the next word as its value, if that is one of its values. */
+  private final boolean switchesTakeValues;
+
   private final Map<Setting, String> flags = new EnumMap<>(Setting.class);
   private final Map<String, List<String>> options = new HashMap<>();
   private final List<String> arguments = new ArrayList<>();
@@ -60,6 +67,7 @@ public final class CommandLineParser {
 
   private Command command;
   private boolean wantsHelp;
+  private boolean wantsAllOptions;
   private boolean wantsVersion;
 
   /**
@@ -70,15 +78,26 @@ public final class CommandLineParser {
 
   private boolean isCommandUnknown;
 
-  private CommandLineParser(List<Command> commands, String... args) {
+  private CommandLineParser(List<Command> commands, boolean switchesTakeValues, String... args) {
     this.commands = commands;
+    this.switchesTakeValues = switchesTakeValues;
     this.command = commands.getFirst();
     this.words = new ArrayDeque<>(List.of(args));
   }
 
   /** Parses a command line. The first of the commands is the default. */
   public static Parsed parse(List<Command> commands, String... args) {
-    return new CommandLineParser(commands, args).parse();
+    // A short code can be "on", so such a word is the value of a switch only if it is no argument.
+    CommandLineParser parser = new CommandLineParser(commands, false, args);
+    Parsed parsed = parser.parse();
+    boolean isAmbiguous = Stream.of(args).anyMatch(SWITCH_VALUES::containsKey);
+    return isAmbiguous && !parser.argumentsFit()
+        ? new CommandLineParser(commands, true, args).parse()
+        : parsed;
+  }
+
+  private boolean argumentsFit() {
+    return !sawUnknownWord && command.fullInfo().syntax().test(arguments);
   }
 
   /** Returns the names of all commands, including the built-in ones but no aliases. */
@@ -135,7 +154,7 @@ public final class CommandLineParser {
   private Show help(String topic) {
     return new Show(
         findCommand(topic)
-            .map(HelpFormatter::command)
+            .map(found -> HelpFormatter.command(found, wantsAllOptions))
             .orElseGet(() -> HelpFormatter.program(commands)));
   }
 
@@ -171,6 +190,10 @@ public final class CommandLineParser {
     String[] parts = word.split("=", 2);
     String flag = parts[0];
     Optional<CommandOption> option = findFlag(flag);
+    wantsAllOptions |= ALL_FLAGS.contains(flag);
+    if (name.equals(HELP) && ALL_FLAGS.contains(flag)) {
+      return;
+    }
     if (HELP_FLAGS.contains(flag)) {
       wantsHelp = true;
     } else if (VERSION_FLAGS.contains(flag)) {
@@ -180,7 +203,9 @@ public final class CommandLineParser {
     } else if (parts.length == 2) {
       set(option.get(), parts[1]);
     } else if (option.get().isSwitch()) {
-      set(option.get(), "true");
+      boolean hasValue =
+          switchesTakeValues && !words.isEmpty() && SWITCH_VALUES.containsKey(words.element());
+      set(option.get(), hasValue ? words.remove() : "true");
     } else if (!words.isEmpty() && isValue(words.element())) {
       set(option.get(), words.remove());
     } else {
@@ -200,7 +225,9 @@ public final class CommandLineParser {
 
   private void set(CommandOption option, String value) {
     if (findOption(option.name()).isPresent()) {
-      options.computeIfAbsent(option.name(), _ -> new ArrayList<>()).add(value);
+      options
+          .computeIfAbsent(option.name(), _ -> new ArrayList<>())
+          .add(option.isSwitch() ? SWITCH_VALUES.getOrDefault(value, value) : value);
     } else {
       Setting setting = Setting.ofKey(option.name()).orElseThrow();
       flags.merge(setting, value, (old, next) -> setting.isList() ? old + "," + next : next);

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public record CommandOption(String name, String label, String description) {
 
-  /** Creates a switch. It is true if present, unless it is written as {@code -name=false}. */
+  /** Creates a switch. It is on if present, unless its value is {@code off} or {@code false}. */
   public static CommandOption flag(String name, String description) {
     return new CommandOption(name, "", description);
   }

@@ -1,9 +1,11 @@
 package gotourl.cli.command;
 
 import gotourl.config.Setting;
+import gotourl.text.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Formats the general help, which fits on one screen, and the help for each command. */
@@ -47,17 +49,19 @@ final class HelpFormatter {
             .forEach(command -> help.entry(name, command.info().summary(), SUMMARY_COLUMN));
       }
     }
+    // The launch script implements this command.
+    help.entry("prepare", "Creates the caches that make Goto start faster.", SUMMARY_COLUMN);
     help.entry(
         CommandLineParser.HELP,
         "Shows help for a command, as in \"goto help add\".",
         SUMMARY_COLUMN);
     help.entry(CommandLineParser.VERSION, "Prints the version.", SUMMARY_COLUMN);
-    help.paragraph(
-        "Run \"goto help serve\" for the server settings. See also docs/use/command-line.md.");
+    help.paragraph("Options take one dash or two. The manual is in docs/README.md.");
     return String.join(System.lineSeparator(), help.lines);
   }
 
-  static String command(Command command) {
+  /** Formats the help of a command, with either its common options or all of them. */
+  static String command(Command command, boolean showsAll) {
     HelpFormatter help = new HelpFormatter();
     CommandInfo info = command.fullInfo();
     String synopsis = (info.name() + " " + String.join(" ", info.arguments())).strip();
@@ -66,29 +70,44 @@ final class HelpFormatter {
     if (info.names().size() > 1) {
       help.wrap("Aliases: " + String.join(", ", info.names().subList(1, info.names().size())), 0);
     }
+    help.heading("Example");
+    help.wrap("goto " + HelpTopics.example(command), 2);
+    Predicate<String> isShown = flag -> showsAll || HelpTopics.isCommon(command, flag);
+    long hidden = command.flags().stream().filter(flag -> !isShown.test(flag.name())).count();
+    help.heading(hidden == 0 ? "Options" : "Common options");
+    help.options(
+        command.options().stream().filter(option -> isShown.test(option.name())).toList(),
+        info.settings().stream().filter(setting -> isShown.test(setting.key())).toList(),
+        // Only the server has enough settings to need a heading for each group.
+        showsAll && info.use() == Setting.Use.SERVE);
     info.details().forEach(help::paragraph);
-    help.heading("Options (with one dash or two)");
-    command.options().forEach(option -> help.option(option, ""));
-    List<Setting> settings = info.settings().stream().filter(each -> !each.isSecret()).toList();
-    // Only the server has enough settings to need a heading for each group.
-    boolean isGrouped = info.use() == Setting.Use.SERVE;
-    if (!isGrouped) {
-      settings.forEach(help::setting);
+    if (hidden > 0) {
+      help.paragraph(
+          "Run \"goto help %s -all\" for %s."
+              .formatted(info.name(), Plural.of(hidden, "more option")));
     }
-    help.entry("-h, -help", "print this help", DESCRIPTION_COLUMN);
-    for (Setting.Group group : Setting.Group.values()) {
-      List<Setting> members = settings.stream().filter(each -> each.group() == group).toList();
-      if (isGrouped && !members.isEmpty()) {
-        help.heading(group.title());
-        members.forEach(help::setting);
-      }
-    }
-    help.secrets(info.settings().stream().filter(Setting::isSecret).toList());
     return String.join(System.lineSeparator(), help.lines);
   }
 
+  private void options(List<CommandOption> options, List<Setting> settings, boolean isGrouped) {
+    options.forEach(option -> option(option, ""));
+    List<Setting> flags = settings.stream().filter(each -> !each.isSecret()).toList();
+    if (!isGrouped) {
+      flags.forEach(this::setting);
+    }
+    entry("-h, -help", "print this help", DESCRIPTION_COLUMN);
+    for (Setting.Group group : Setting.Group.values()) {
+      List<Setting> members = flags.stream().filter(each -> each.group() == group).toList();
+      if (isGrouped && !members.isEmpty()) {
+        heading(group.title());
+        members.forEach(this::setting);
+      }
+    }
+    secrets(settings.stream().filter(Setting::isSecret).toList());
+  }
+
   private void setting(Setting setting) {
-    boolean hasDefault = !setting.isSwitch() && !setting.defaultValue().isEmpty();
+    boolean hasDefault = setting.hasNotableDefault();
     option(
         CommandOption.of(setting), hasDefault ? " (default: " + setting.defaultValue() + ")" : "");
   }

@@ -94,7 +94,14 @@ public final class Subcommands<H> {
         Stream.concat(first, info.arguments().stream()).toList(),
         info.use(),
         info.summary(),
-        Stream.concat(help.stream(), info.details().stream()).toList());
+        Stream.concat(help.stream(), info.details().stream()).toList(),
+        this::accepts);
+  }
+
+  private boolean accepts(List<String> words) {
+    return words.isEmpty()
+        || rows.stream()
+            .anyMatch(row -> row.names.contains(words.getFirst()) && row.accepts(words.size() - 1));
   }
 
   /** Returns the handler for a command line, after checking its arguments and options. */
