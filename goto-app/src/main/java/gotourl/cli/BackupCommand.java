@@ -21,6 +21,7 @@ import gotourl.store.clicks.ClickCopy;
 import gotourl.store.embedded.OpenException;
 import gotourl.store.embedded.StoreBackup;
 import gotourl.store.embedded.StoreStandby;
+import gotourl.text.Plural;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -108,8 +109,12 @@ final class BackupCommand implements Command {
     results.print(
         result,
         String.format(
-            "%s: backup of %s as of %s; %d new segments, %d bytes copied",
-            target, source, Timestamp.of(made.time()), made.segments(), made.bytes()));
+            "%s: backup of %s as of %s; %s, %d bytes copied",
+            target,
+            source,
+            Timestamp.of(made.time()),
+            Plural.of(made.segments(), "new segment"),
+            made.bytes()));
     return ExitCode.DONE;
   }
 

@@ -8,7 +8,7 @@ import gotourl.console.ExitCode;
 import gotourl.console.JsonInput;
 import gotourl.json.JsonReader.Numeral;
 import gotourl.json.JsonTree;
-import gotourl.transfer.model.Report;
+import gotourl.text.Plural;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -102,7 +102,7 @@ final class BulkEdit {
     writeEmptyLines(number);
     if (refused > 0) {
       throw new CommandException(
-          "%s %s, %d failed".formatted(Report.links(done), work.done(), refused));
+          "%s %s, %d failed".formatted(Plural.of(done, "link"), work.done(), refused));
     }
   }
 
@@ -145,7 +145,7 @@ final class BulkEdit {
     if (parsedResults.size() < lines.size()) {
       throw CommandException.temporary(
           "the server returned no result from line %d onward; %s %s before that"
-              .formatted(lines.get(parsedResults.size()), Report.links(done), work.done()));
+              .formatted(lines.get(parsedResults.size()), Plural.of(done, "link"), work.done()));
     }
     rows.setLength(0);
     lines.clear();
@@ -202,7 +202,7 @@ final class BulkEdit {
 
   private String unknown() {
     return "the result is unknown from line %d onward; %s %s before that"
-        .formatted(lines.getFirst(), Report.links(done), work.done());
+        .formatted(lines.getFirst(), Plural.of(done, "link"), work.done());
   }
 
   private void print(Map<String, @Nullable Object> row, int line) {

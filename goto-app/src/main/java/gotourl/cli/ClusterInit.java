@@ -13,6 +13,7 @@ import gotourl.store.cassandra.Durability;
 import gotourl.store.cassandra.Schema;
 import gotourl.store.cassandra.Schema.InitResult;
 import gotourl.store.cassandra.session.ClusterException;
+import gotourl.text.Plural;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -68,14 +69,11 @@ final class ClusterInit {
     return switch (upgrade) {
       case NotNeeded _ -> describe(tables);
       case Completed(long links) ->
-          changed
-              + "completed the upgrade and indexed "
-              + links
-              + (links == 1 ? " link" : " links");
+          changed + "completed the upgrade and indexed " + Plural.of(links, "link");
       case Postponed(int servers) ->
           ("%sthe upgrade is incomplete, because %s of an earlier version ran within the last "
                   + "minute; run \"goto cluster init\" again when all servers have this version")
-              .formatted(changed, servers == 1 ? "1 server" : servers + " servers");
+              .formatted(changed, Plural.of(servers, "server"));
     };
   }
 

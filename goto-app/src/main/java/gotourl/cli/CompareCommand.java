@@ -21,6 +21,7 @@ import gotourl.link.url.RequestUrl;
 import gotourl.outbound.AddressPolicy;
 import gotourl.outbound.OutboundClient;
 import gotourl.server.SystemTrustStore;
+import gotourl.text.Plural;
 import gotourl.transfer.ImportOption;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportTask;
@@ -153,8 +154,7 @@ final class CompareCommand implements Command {
       terminal.printError(
           "Comparing %s at up to %s requests per second. The old service may count them as visits."
               .formatted(
-                  count < 0 ? "URLs" : count + (count == 1 ? " URL" : " URLs"),
-                  input.last(RATE).orElse("4")));
+                  count < 0 ? "URLs" : Plural.of(count, "URL"), input.last(RATE).orElse("4")));
       return new CompareReport(ResultPrinter.of(terminal, input), input.last(FIXES))
           .run(comparison, rows, count);
     }

@@ -29,6 +29,7 @@ import gotourl.store.cassandra.migration.LinkCopy;
 import gotourl.store.cassandra.migration.LinkFingerprints;
 import gotourl.store.cassandra.migration.ServerStateCopy;
 import gotourl.store.embedded.EmbeddedStore;
+import gotourl.text.Plural;
 import gotourl.transfer.model.TransferException;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -351,13 +352,12 @@ final class DataDirectoryImport {
     result.put("complete", !isRunning);
     results.print(
         result,
-        ("%s: %d links and %d clicks added or updated, %d links deleted, %d skipped "
-                + "because of conflicts (in %s)%s")
+        "%s: %s and %s added or updated, %s deleted, %d skipped because of conflicts (in %s)%s"
             .formatted(
                 directory,
-                links.copied(),
-                clicks,
-                links.removed(),
+                Plural.of(links.copied(), "link"),
+                Plural.of(clicks, "click"),
+                Plural.of(links.removed(), "link"),
                 links.leftOut(),
                 settings.address(),
                 isRunning

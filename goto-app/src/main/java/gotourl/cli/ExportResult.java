@@ -2,8 +2,8 @@ package gotourl.cli;
 
 import gotourl.console.Terminal;
 import gotourl.json.JsonTree;
+import gotourl.text.Plural;
 import gotourl.transfer.export.ExportFormat;
-import gotourl.transfer.model.Report;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -43,9 +43,7 @@ final class ExportResult {
       String written =
           count.isEmpty()
               ? "written"
-              : form.containsClicks()
-                  ? count.getAsLong() + " clicks"
-                  : Report.links(count.getAsLong());
+              : Plural.of(count.getAsLong(), form.containsClicks() ? "click" : "link");
       String replaced = hasReplaced ? "; replaced the existing file" : "";
       terminal.printError(file + ": " + written + where + replaced);
       if (form == ExportFormat.GOTO && isCsv(file)) {

@@ -4,6 +4,7 @@ import gotourl.cli.client.ApiClient;
 import gotourl.cli.command.CommandInput;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
+import gotourl.text.Plural;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -31,18 +32,14 @@ final class HandoverAction {
             .terminal()
             .printError(
                 "handed over %s before the error; run the command again for the rest"
-                    .formatted(links(changed.get())));
+                    .formatted(Plural.of(changed.get(), "link")));
       }
       throw failure;
     }
     results.print(
         Map.of("changed", changed.get()),
         "handed over %s from %s to %s%s"
-            .formatted(links(changed.get()), from, to, api.locationSuffix()));
-  }
-
-  private static String links(long count) {
-    return count == 1 ? "1 link" : count + " links";
+            .formatted(Plural.of(changed.get(), "link"), from, to, api.locationSuffix()));
   }
 
   /** Resolves a user's number, which requires the admin scope. The server resolves all else. */

@@ -40,7 +40,9 @@ final class ImportResult {
     if (!report.redirectSummary().isEmpty()) {
       results.note(report.redirectSummary());
     }
-    results.print(members(source, report, isDryRun), source + ": " + report.summary() + more);
+    results.print(
+        members(source, report, isDryRun),
+        source + ": " + report.summary(results.links(report.added())) + more);
   }
 
   static Map<String, Object> members(String source, Report report, boolean isDryRun) {

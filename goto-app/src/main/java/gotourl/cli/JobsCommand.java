@@ -9,6 +9,7 @@ import gotourl.console.CommandException;
 import gotourl.console.JsonInput;
 import gotourl.console.Terminal;
 import gotourl.json.JsonTree;
+import gotourl.text.Plural;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.model.Report;
 import java.io.BufferedReader;
@@ -121,7 +122,7 @@ final class JobsCommand extends RemoteCommand {
           case "import" -> ImportResult.report(job).summary();
           case "replace" -> {
             Report links = ImportResult.report(job);
-            yield Report.links(links.replaced()) + " changed, " + links.refused() + " skipped";
+            yield Plural.of(links.replaced(), "link") + " changed, " + links.refused() + " skipped";
           }
           case "backup" -> done + " bytes copied";
           case "undo" -> JobUndo.undone(job).summary();

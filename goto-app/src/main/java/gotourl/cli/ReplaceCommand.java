@@ -7,6 +7,7 @@ import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
+import gotourl.text.Plural;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,8 +107,8 @@ final class ReplaceCommand extends RemoteCommand {
     String bound = Boolean.TRUE.equals(step.get("exact")) ? "" : "at least ";
     results.print(
         total,
-        "%s%d links would be changed, %d skipped; nothing was changed%s"
-            .formatted(bound, replaced, refused, api.locationSuffix()));
+        "%s%s would be changed, %d skipped; nothing was changed%s"
+            .formatted(bound, Plural.of(replaced, "link"), refused, api.locationSuffix()));
   }
 
   private static List<String> lines(Map<String, @Nullable Object> example) {

@@ -2,6 +2,7 @@ package gotourl.cli;
 
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
+import gotourl.text.Plural;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Report;
 import gotourl.transfer.model.RowReport.Outcome;
@@ -68,7 +69,7 @@ final class RestoreReport {
         "%s: %s recreated, %d reverted, %d unchanged%s%s%s"
             .formatted(
                 backup,
-                Report.links(report.added()),
+                Plural.of(report.added(), "link"),
                 report.replaced(),
                 report.same(),
                 left == 0 ? "" : ", " + left + " rejected",

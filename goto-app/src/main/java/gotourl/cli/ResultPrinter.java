@@ -6,6 +6,7 @@ import gotourl.cli.command.CommandOption;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.json.JsonTree;
+import gotourl.text.Plural;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -41,6 +42,14 @@ record ResultPrinter(Terminal terminal, boolean json) {
    */
   void print(Map<String, ? extends @Nullable Object> result, String text) {
     terminal.println(json ? JsonTree.write(result) : text);
+  }
+
+  /**
+   * Formats the number of links in the last line of an import or a verification. Scripts match "N
+   * links" there, so only a terminal gets the singular.
+   */
+  String links(long count) {
+    return terminal.isInteractive().getAsBoolean() ? Plural.of(count, "link") : count + " links";
   }
 
   /** Prints a remark on standard error, except in JSON mode. */

@@ -145,7 +145,7 @@ record StatsReport(
     for (Total total : totals) {
       columns.add(
           right(grouped(total.now), widest),
-          total.name,
+          total.now == 1 ? total.name.replaceFirst("s\\b", "") : total.name,
           right(total.change(), widestChange),
           right(last.apply(total), widestLast));
     }

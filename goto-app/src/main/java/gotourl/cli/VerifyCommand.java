@@ -19,7 +19,7 @@ import gotourl.store.embedded.OpenException;
 import gotourl.store.embedded.Repair;
 import gotourl.store.embedded.StoreBackup;
 import gotourl.store.embedded.Verification;
-import gotourl.transfer.model.Report;
+import gotourl.text.Plural;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -104,15 +104,14 @@ final class VerifyCommand implements Command {
       results.print(
           result,
           String.format(
-              "%s: a clean copy of %s with %s; %d errors, %s cannot be read%s, %d links "
-                  + "left out",
+              "%s: a clean copy of %s with %s; %s, %s cannot be read%s, %s left out",
               clean,
               directory,
-              Report.links(done.links()),
-              done.damages(),
-              Report.links(done.unreadable()),
+              Plural.of(done.links(), "link"),
+              Plural.of(done.damages(), "error"),
+              Plural.of(done.unreadable(), "link"),
               done.disabled() == 0 ? "" : " (%d in the copy, disabled)".formatted(done.disabled()),
-              done.skipped()));
+              Plural.of(done.skipped(), "link")));
       return ExitCode.DONE;
     } catch (OpenException e) {
       throw new CommandException(String.valueOf(e.getMessage()), e);
@@ -184,26 +183,29 @@ final class VerifyCommand implements Command {
       }
       result.put("findings", findings);
       if (clicks.clicks() > 0 && !results.json()) {
-        results.terminal().println("%s: %d clicks".formatted(directory, clicks.clicks()));
+        results.terminal().println(directory + ": " + Plural.of(clicks.clicks(), "click"));
       }
       results.print(
           result,
           String.format(
-              "%s: %s%s; %s in %d frames, %d bytes%s",
+              "%s: %s%s; %s in %s, %d bytes%s",
               directory,
-              (damages == 0 ? "sound" : damages + (damages == 1 ? " error" : " errors"))
+              (damages == 0 ? "sound" : Plural.of(damages, "error"))
                   + (found.unreadable() == 0
                       ? ""
-                      : ", " + Report.links(found.unreadable()) + " cannot be read")
+                      : ", " + Plural.of(found.unreadable(), "link") + " cannot be read")
                   + (found.newerFrames() == 0
                       ? ""
-                      : ", " + found.newerFrames() + " frames from a newer version of Goto"),
+                      : ", "
+                          + Plural.of(found.newerFrames(), "frame")
+                          + " from a newer version of Goto"),
               compared == null
                   ? ""
                   : "; compared with %s: %s lost, %d with a different target"
-                      .formatted(copy.get(), Report.links(compared.lost()), compared.differing()),
-              Report.links(found.links()),
-              found.frames(),
+                      .formatted(
+                          copy.get(), Plural.of(compared.lost(), "link"), compared.differing()),
+              results.links(found.links()),
+              Plural.of(found.frames(), "frame"),
               found.bytes(),
               copied.isEmpty() ? "" : "; backup as of " + copied));
       return damages == 0 ? ExitCode.DONE : ExitCode.FAILED;

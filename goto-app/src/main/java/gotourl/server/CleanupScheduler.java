@@ -6,6 +6,7 @@ import gotourl.concurrent.StopSignal;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkWrites;
 import gotourl.link.TrashCleanup;
+import gotourl.text.Plural;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -113,10 +114,9 @@ final class CleanupScheduler implements AutoCloseable {
       if (round.purged() + round.trashed() > 0) {
         LOG.log(
             Level.INFO,
-            "cleanup: permanently deleted {0} links from the trash, and moved {1} expired"
-                + " links to the trash",
-            round.purged(),
-            round.trashed());
+            "cleanup: permanently deleted {0} from the trash, and moved {1} to the trash",
+            Plural.of(round.purged(), "link"),
+            Plural.of(round.trashed(), "expired link"));
       }
       if (!round.complete() && !closing.isStopped()) {
         LOG.log(Level.INFO, "the cleanup did not finish; it will run again in an hour");

@@ -21,6 +21,7 @@ import gotourl.store.clicks.ServerClicks;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.EmbeddedStore.StoreStatus;
 import gotourl.store.webhook.WebhookFiles;
+import gotourl.text.Plural;
 import gotourl.visitor.ShareSalt;
 import gotourl.visitor.VisitorFactory;
 import gotourl.webhook.WebhookStore;
@@ -161,9 +162,10 @@ record EmbeddedEngine(EmbeddedStore links, Path directory, AuditFiles auditFiles
    */
   private static Check newer(StoreStatus status) {
     String message =
-        ("%d frames were written by a newer version of Goto, so %d links are unavailable; "
-                + "run the newer version again")
-            .formatted(status.newerFrames(), status.newerLinks());
+        "%s written by a newer version of Goto, so %s unavailable; run the newer version again"
+            .formatted(
+                Plural.of(status.newerFrames(), "frame was", "frames were"),
+                Plural.of(status.newerLinks(), "link is", "links are"));
     return new Check(
         NEWER, Verdict.WARN, message, new Observed(status.newerFrames(), "frames"), Instant.now());
   }

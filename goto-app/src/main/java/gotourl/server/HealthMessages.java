@@ -4,6 +4,7 @@ import gotourl.api.server.ServerReport.Finding;
 import gotourl.api.server.ServerReport.State;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Observed;
+import gotourl.text.Plural;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -147,17 +148,13 @@ final class HealthMessages {
       return "less than a minute ago";
     }
     if (age.toHours() == 0) {
-      return count(age.toMinutes(), "minute") + " ago";
+      return Plural.of(age.toMinutes(), "minute") + " ago";
     }
-    return (age.toDays() < 2 ? count(age.toHours(), "hour") : days(age.toDays())) + " ago";
+    return (age.toDays() < 2 ? Plural.of(age.toHours(), "hour") : days(age.toDays())) + " ago";
   }
 
   private static String days(long days) {
-    return count(days, "day");
-  }
-
-  private static String count(long count, String unit) {
-    return count + " " + unit + (count == 1 ? "" : "s");
+    return Plural.of(days, "day");
   }
 
   static String sentence(String text) {

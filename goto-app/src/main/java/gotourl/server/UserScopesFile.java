@@ -6,6 +6,7 @@ import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.http.proxy.TrustedProxies;
 import gotourl.server.WatchedFile.InvalidLineException;
+import gotourl.text.Plural;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -62,7 +63,7 @@ record UserScopesFile(Optional<WatchedFile> file) implements AutoCloseable {
         warn(path, warnings);
         users.permit(scopes);
         audit.compareScopes(scopes.describe());
-        yield scopes.size() + " scope entries for proxy users";
+        yield Plural.of(scopes.size(), "scope entry", "scope entries") + " for proxy users";
       }
       case UserScopes.Faulty(int line, String reason) ->
           throw new InvalidLineException(line, reason);

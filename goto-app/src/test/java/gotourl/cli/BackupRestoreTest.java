@@ -218,7 +218,7 @@ class BackupRestoreTest {
           .endsWith(
               "and 5 more",
               copy
-                  + ": 1 links recreated, 24 reverted, 1 unchanged; nothing was changed"
+                  + ": 1 link recreated, 24 reverted, 1 unchanged; nothing was changed"
                   + at(server));
       assertThat(server.run("get", "c0").code()).isEqualTo(1);
       assertThat(server.run("restore", "-all", "-dry-run", "-json", "-from", copy).out())
@@ -267,7 +267,7 @@ class BackupRestoreTest {
     assertThat(said.out())
         .containsExactly(
             "created: code \"a\" redirects to \"https://example.org/a\"",
-            copy + ": 1 links recreated, 0 reverted, 0 unchanged");
+            copy + ": 1 link recreated, 0 reverted, 0 unchanged");
     String fresh = dir.resolve("new").toString();
     assertThat(command("restore", "-all", "-from", copy, "-file", fresh).code()).isZero();
     String export = dir.resolve("x").toString();

@@ -150,7 +150,7 @@ class CommandsWithRunningServerTest {
           .as("not in the server")
           .isEqualTo(ExitCode.FAILED);
       assertThat(server.run("export", export, "-file", copy).err())
-          .containsExactly(export + ": 1 links (in " + copy + ")");
+          .containsExactly(export + ": 1 link (in " + copy + ")");
       assertThat(Files.readString(Path.of(export))).contains("\"new\"").doesNotContain("live");
       assertThat(server.run("rm", "live", "-file", copy).code())
           .isEqualTo(ExitCode.TEMPORARY_FAILURE);
@@ -249,7 +249,7 @@ class CommandsWithRunningServerTest {
       server.run("add", "https://example.org/", "-code=docs");
       String reader = server.run("secrets", "new", "r", "-scopes=read").out().getFirst();
       assertThat(server.runAs(reader, "export", dir.resolve("x").toString()).err())
-          .containsExactly(dir.resolve("x") + ": 1 links (at " + server.url() + ")");
+          .containsExactly(dir.resolve("x") + ": 1 link (at " + server.url() + ")");
     }
   }
 

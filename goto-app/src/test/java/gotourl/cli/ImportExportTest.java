@@ -66,6 +66,17 @@ class ImportExportTest {
   }
 
   @Test
+  void onATerminalASingleLinkIsCountedInTheSingular() throws IOException {
+    ByteArrayOutputStream screen = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(screen, true, StandardCharsets.UTF_8);
+    Terminal terminal = new Terminal(out, out, () -> true);
+    Main.run(terminal, Map.of(), "import", rows().toString(), "-file", data("d"));
+    Main.run(terminal, Map.of(), "verify", "-file", data("d"));
+    assertThat(screen.toString(StandardCharsets.UTF_8))
+        .contains(": 1 link added, ", "sound; 1 link in ");
+  }
+
+  @Test
   void skippedRowsAreReportedAndTheRestCounted() throws IOException {
     assertThat(run("import", rows().toString(), "-file", data("d"))).isEqualTo(ExitCode.DONE);
     assertThat(said())
@@ -92,6 +103,10 @@ class ImportExportTest {
                 + " nothing was changed (in "
                 + data("d")
                 + ")");
+    assertThat(dir.resolve("d")).doesNotExist();
+
+    open("d").close();
+    run("import", "-dry-run", rows().toString(), "-file", data("d"));
     try (EmbeddedStore store = open("d")) {
       assertThat(store.size()).isZero();
     }
@@ -101,7 +116,7 @@ class ImportExportTest {
   @Test
   void aFileNamedCsvGetsTheDefaultFormatAndAHint() throws Exception {
     run("import", rows().toString(), "-file", data("d"));
-    String links = ": 1 links (in " + data("d") + ")";
+    String links = ": 1 link (in " + data("d") + ")";
     String hint = "The file is in the goto format, not CSV. For a spreadsheet, use -to csv.";
     assertThat(run("export", data("x.csv"), "-file", data("d"))).isEqualTo(ExitCode.DONE);
     assertThat(complained()).containsExactly(data("x.csv") + links, hint);

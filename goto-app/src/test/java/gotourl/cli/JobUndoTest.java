@@ -86,7 +86,7 @@ class JobUndoTest {
         .containsExactly(
             "replaced: code \"docs\" redirects to \"https://example.org/a\" again",
             "replaced: code \"new\" is moved to the trash",
-            "job 1: 1 links moved to the trash, 1 restored, 0 already undone, 1 skipped;"
+            "job 1: 1 link moved to the trash, 1 restored, 0 already undone, 1 skipped;"
                 + " nothing was changed");
     assertThat(follow("new")).isEqualTo(302);
 
@@ -95,7 +95,7 @@ class JobUndoTest {
     assertThat(undone.err()).containsExactly("code \"mine\" was changed after job 1");
     assertThat(undone.out())
         .containsExactly(
-            "job 1: 1 links moved to the trash, 1 restored, 0 already undone, 1 skipped");
+            "job 1: 1 link moved to the trash, 1 restored, 0 already undone, 1 skipped");
     Map<String, @Nullable Object> after = link("DOCS");
     for (String field : new String[] {"longUrl", "title", "tags", "maxVisits", "visitsCounted"}) {
       assertThat(after).containsEntry(field, before.get(field));
@@ -103,7 +103,7 @@ class JobUndoTest {
     assertThat(follow("new")).isEqualTo(404);
     assertThat(server.run("jobs", "3").line())
         .startsWith("3  undo job 1, done, started ")
-        .endsWith(": 1 links moved to the trash, 1 restored, 0 already undone, 1 skipped");
+        .endsWith(": 1 link moved to the trash, 1 restored, 0 already undone, 1 skipped");
     assertThat(server.run("jobs", "1", "-undo", "-json").out().getFirst())
         .contains("\"undone\":{\"binned\":0,\"restored\":0,\"unchanged\":2,\"left\":1}");
   }

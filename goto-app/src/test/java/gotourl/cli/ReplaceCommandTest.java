@@ -35,11 +35,11 @@ class ReplaceCommandTest {
   void previewsReplacesAndUndoes() {
     Output preview = server.run("replace", "host", "old.test", "new.test", "-tag=site", "-dry-run");
     assertThat(preview.out()).contains("  - https://old.test/a", "  + https://new.test/a");
-    assertThat(preview.out().getLast()).startsWith("1 links would be changed, 0 skipped");
+    assertThat(preview.out().getLast()).startsWith("1 link would be changed, 0 skipped");
 
     Output replaced = server.run("replace", "host", "old.test", "new.test", "-tag=site", "-rows");
     assertThat(replaced.out().getFirst()).contains("https://new.test/a");
-    assertThat(replaced.out().getLast()).startsWith("job 1: 1 links changed, 0 skipped");
+    assertThat(replaced.out().getLast()).startsWith("job 1: 1 link changed, 0 skipped");
     assertThat(server.run("jobs").line())
         .startsWith("1  replace \"old.test\" → \"new.test\", done");
 

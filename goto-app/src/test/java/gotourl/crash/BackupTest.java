@@ -177,7 +177,7 @@ class BackupTest {
     try (GotoProcess repair = GotoProcess.start(dir, "verify", "--repair", "clean")) {
       assertThat(repair.exitCode()).isZero();
       assertThat(repair.out().all().getFirst()).startsWith("0000000000000001.seg: offset ");
-      assertThat(repair.out().all().getLast()).contains("1 errors");
+      assertThat(repair.out().all().getLast()).contains("1 error,");
     }
     assertSame(files(dir.resolve("goto-data")), damaged);
     assertThat(ended("verify", "-file", "clean")).isZero();

@@ -1,5 +1,6 @@
 package gotourl.webhook;
 
+import gotourl.text.Plural;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -77,8 +78,8 @@ record EventRetention(Duration maxAge, long maxBytes, long maxDeliveredBytes, in
       if (lost > 0) {
         LOG.log(
             Level.WARNING,
-            "webhook %s: dropped %d events that could not be delivered in time"
-                .formatted(queue.getKey(), lost));
+            "webhook %s: dropped %s that could not be delivered in time"
+                .formatted(queue.getKey(), Plural.of(lost, "event")));
       }
     }
     store.deleteSegment(segment.id());

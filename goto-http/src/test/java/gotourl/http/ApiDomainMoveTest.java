@@ -62,7 +62,8 @@ class ApiDomainMoveTest {
   @Test
   void invalidMovesAreRefused() throws IOException {
     assertThat(admin.patch("links/menu", "{'newDomain': 'none.example'}").errors())
-        .containsExactly("newDomain: is not a domain of this server");
+        .containsExactly(
+            "newDomain: \"none.example\" is not a domain of this server; an admin can add it");
     assertThat(admin.post("links", "{'longUrl': 'http://a/', 'newDomain': 'DEFAULT'}").errors())
         .containsExactly("newDomain: can only be used when a link is edited");
   }
@@ -72,7 +73,8 @@ class ApiDomainMoveTest {
     ApiClient old = new ApiClient(server, key("DEFAULT"));
     ApiClient shop = new ApiClient(server, key("shop.example"));
     assertThat(old.patch(LINKS + "/menu", TO_SHOP.replace('\'', '"')).errors())
-        .containsExactly("newDomain: is not a domain of this server");
+        .containsExactly(
+            "newDomain: \"shop.example\" is not a domain of this server; an admin can add it");
 
     admin.patch("links/menu", TO_SHOP);
     assertThat(old.get(LINKS + "/menu").status()).isEqualTo(404);

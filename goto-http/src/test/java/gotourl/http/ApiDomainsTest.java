@@ -248,7 +248,9 @@ class ApiDomainsTest {
   void aLinkNeedsAnExistingDomainAndCannotChangeIt() throws IOException {
     Reply told = link(admin, "abc", "none.example");
     assertThat(told.status()).isEqualTo(422);
-    assertThat(told.errors()).containsExactly("domain: is not a domain of this server");
+    assertThat(told.errors())
+        .containsExactly(
+            "domain: \"none.example\" is not a domain of this server; an admin can add it");
     link(admin, "abc", "null");
     assertThat(admin.patch(LINKS + "/abc", "{\"domain\": \"d.example\"}").errors())
         .containsExactly("domain: can only be set when the link is created");

@@ -9,6 +9,7 @@ import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
+import gotourl.text.Plural;
 import gotourl.transfer.ClickRecord.Name;
 import gotourl.transfer.model.BlockingReads;
 import gotourl.transfer.model.Diagnostic;
@@ -189,8 +190,8 @@ final class ClickImporter implements ChangeListener, Closeable {
     if (visitsKeptAsTotal > 0) {
       pipeline.warn(
           new RowPosition(unit, 0),
-          visitsKeptAsTotal
-              + " visits are imported only as totals, not as clicks, because the source has"
+          Plural.of(visitsKeptAsTotal, "visit is", "visits are")
+              + " imported only as totals, not as clicks, because the source has"
               + " more than "
               + VisitCounts.MAX_LINKS
               + " links with clicks",
@@ -275,7 +276,7 @@ final class ClickImporter implements ChangeListener, Closeable {
   }
 
   private static String reason(Name name, long link, long count) {
-    String left = ", so its " + count + " clicks were skipped";
+    String left = ", so its " + Plural.of(count, "click was", "clicks were") + " skipped";
     if (name.isOrphan()) {
       return "the domain does not exist on this server" + left;
     }

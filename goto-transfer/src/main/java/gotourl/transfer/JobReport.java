@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.json.JsonWriter;
+import gotourl.text.Plural;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.RowReport;
 import gotourl.transfer.model.RowReport.Outcome;
@@ -91,7 +92,8 @@ final class JobReport implements Closeable {
             new JobReportLine(
                 "",
                 null,
-                omitted + " more rows are omitted because the report reached its size limit"));
+                Plural.of(omitted, "more row is", "more rows are")
+                    + " omitted because the report reached its size limit"));
       }
       json.flush();
     } catch (JacksonException e) {

@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.owner.Owner;
+import gotourl.text.Plural;
 import gotourl.transfer.model.Report;
 import java.time.Instant;
 import java.util.OptionalLong;
@@ -146,7 +147,7 @@ public record JobSummary(
     }
 
     public String summary() {
-      return Report.links(binned)
+      return Plural.of(binned, "link")
           + " moved to the trash, "
           + restored
           + " restored, "

@@ -412,7 +412,7 @@ class ClickFilesTest {
     assertThat(server.reports)
         .containsExactlyInAnyOrder(
             "line 3: code \"gone\" does not exist on this server, so its 2 clicks were skipped",
-            "line 4: code \"a\" does not exist on this server, so its 1 clicks were skipped");
+            "line 4: code \"a\" does not exist on this server, so its 1 click was skipped");
     assertThat(server.links.domains().current().named("x.example")).isEmpty();
   }
 
@@ -488,7 +488,7 @@ class ClickFilesTest {
     assertThat(server.clicks.count(Orphan.UNKNOWN.number(other.number())).total()).isEqualTo(1);
     assertThat(server.reports)
         .containsExactly(
-            "line 3: the domain does not exist on this server, so its 1 clicks were skipped");
+            "line 3: the domain does not exist on this server, so its 1 click was skipped");
   }
 
   @Test
@@ -513,7 +513,7 @@ class ClickFilesTest {
     assertThat(restarted.find(job.id())).hasValue(job);
     assertThat(restarted.report(job.id()).readAllBytes())
         .asString(UTF_8)
-        .contains("\"outcome\":\"refused\"", "its 1 clicks were skipped");
+        .contains("\"outcome\":\"refused\"", "its 1 click was skipped");
   }
 
   @Test

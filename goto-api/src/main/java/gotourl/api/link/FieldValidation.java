@@ -39,7 +39,9 @@ record FieldValidation(CallerAccess access, Passwords passwords, @Nullable LinkK
     return access
         .findDomain(name)
         .map(NamedDomain::domain)
-        .orElseThrow(() -> InvalidValueException.value("is not a domain of this server"));
+        .orElseThrow(() ->
+            InvalidValueException.value(
+                "\"%s\" is not a domain of this server; an admin can add it".formatted(name)));
   }
 
   /** The retry delay: about as long as {@link Passwords} takes to drain a full hashing queue. */

@@ -47,6 +47,7 @@ import gotourl.link.ranking.LinkClicks;
 import gotourl.link.ranking.LinkRanking;
 import gotourl.link.ranking.RankCursor;
 import gotourl.owner.OwnerDirectory;
+import gotourl.text.Plural;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
@@ -333,8 +334,8 @@ final class ResultMapper {
     return Problem.later(
         Problem.QUOTA_USED_UP,
         "The API key has reached its limit of "
-            + access.creationsPerHour()
-            + " new links per hour.",
+            + Plural.of(access.creationsPerHour(), "new link")
+            + " per hour.",
         wait.plus(Duration.ofSeconds(1)).minusNanos(1).toSeconds());
   }
 

@@ -251,7 +251,7 @@ class ErrorMapperTest {
       assertThat(said.out()).containsExactly("http://g/x");
       assertThat(said.err())
           .containsExactly(
-              "goto: the server returned no result from line 3 onward; 1 links added before that");
+              "goto: the server returned no result from line 3 onward; 1 link added before that");
     }
     try (Stub server = new Stub("")) {
       Output said = CliTestServer.ask(server.url(), SECRET, lines, "add", "-");

@@ -10,6 +10,7 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.Shortener.CodeRefused;
 import gotourl.link.Shortener.NoFreeCode;
 import gotourl.link.Shortener.Shortened;
+import gotourl.text.Plural;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -202,7 +203,9 @@ public final class StandardResponses {
   public static Notice quotaUsedUp(int creationsPerHour, Duration wait) {
     return new Notice(
         Status.TOO_MANY_REQUESTS,
-        "This API key has reached its limit of " + creationsPerHour + " new links per hour.",
+        "This API key has reached its limit of "
+            + Plural.of(creationsPerHour, "new link")
+            + " per hour.",
         Math.clamp(wait.plusSeconds(1).minusNanos(1).toSeconds(), 1, Integer.MAX_VALUE));
   }
 

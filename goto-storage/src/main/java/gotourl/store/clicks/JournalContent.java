@@ -3,6 +3,7 @@ package gotourl.store.clicks;
 import gotourl.click.Click;
 import gotourl.click.RecordedClick;
 import gotourl.journal.Disk;
+import gotourl.text.Plural;
 import java.io.Closeable;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -81,8 +82,11 @@ public final class JournalContent implements Closeable {
       long[] next = {ClickJournal.position(file.name)};
       if (next[0] > position[0] && position[0] > sealed) {
         losses.add(
-            "%d clicks were lost because they had not been synced to disk"
-                .formatted(next[0] - position[0]));
+            Plural.of(
+                    next[0] - position[0],
+                    "click was lost because it",
+                    "clicks were lost because they")
+                + " had not been synced to disk");
       }
       try {
         ByteBuffer bytes = bytes(file.reader, ClickFrames.VERSION);

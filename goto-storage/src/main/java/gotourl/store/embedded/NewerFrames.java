@@ -1,6 +1,7 @@
 package gotourl.store.embedded;
 
 import gotourl.store.embedded.index.NumberSet;
+import gotourl.text.Plural;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
@@ -62,8 +63,9 @@ final class NewerFrames {
 
   @Override
   public String toString() {
-    return ("%d frames are undamaged but require a newer version of Goto; %d links that depend on"
-            + " them are not served")
-        .formatted(frames(), links());
+    return "%s a newer version of Goto, so %s not served"
+        .formatted(
+            Plural.of(frames(), "undamaged frame requires", "undamaged frames require"),
+            Plural.of(links(), "link is", "links are"));
   }
 }

@@ -8,6 +8,7 @@ import gotourl.journal.IncompleteMarker;
 import gotourl.journal.Journal;
 import gotourl.journal.Segments;
 import gotourl.link.Link;
+import gotourl.text.Plural;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -79,9 +80,8 @@ public record Repair(long links, int skipped, int damages, long unreadable, int 
     Journal.replay(damaged, RecordCodec.CONTENT, segments, recovery);
     if (!tables.links().newer().isEmpty()) {
       throw new OpenException(
-          ("%d frames were written by a newer version of Goto and would be lost; run the "
-                  + "repair with that version")
-              .formatted(tables.links().newer().frames()));
+          Plural.of(tables.links().newer().frames(), "frame was", "frames were")
+              + " written by a newer version of Goto and would be lost; run the repair with that version");
     }
     if (recovery.losses() > 0) {
       throw new OpenException(

@@ -163,8 +163,7 @@ class NewerVersionTest {
     assertThat(found.links()).isEqualTo(1);
     assertThat(findings)
         .containsExactly(
-            "2 frames are undamaged but require a newer version of Goto; 1 links that depend on"
-                + " them are not served");
+            "2 undamaged frames require a newer version of Goto, so 1 link is not served");
 
     StoreStatus condition = SimStore.open(disk).status();
     assertThat(condition.damagesAtStart()).isZero();
@@ -179,7 +178,7 @@ class NewerVersionTest {
     SimDisk clean = new SimDisk(2);
     assertThatThrownBy(() -> Repair.repair(disk, clean, line -> {}, new Random(3)))
         .isInstanceOf(OpenException.class)
-        .hasMessageStartingWith("1 frames were written by a newer version of Goto");
+        .hasMessageStartingWith("1 frame was written by a newer version of Goto");
     assertThat(clean.list()).isEmpty();
   }
 

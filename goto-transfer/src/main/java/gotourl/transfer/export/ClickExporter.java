@@ -11,6 +11,7 @@ import gotourl.click.Periods;
 import gotourl.click.StatisticsQuery;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
+import gotourl.text.Plural;
 import gotourl.transfer.click.ClickWriter;
 import gotourl.transfer.model.LinkWriter;
 import gotourl.transfer.model.LinkWriter.ExportedLinks;
@@ -88,7 +89,7 @@ final class ClickExporter implements LinkWriter {
     long omitted = stored - (count - newer);
     if (includesOrphans && omitted > 0) {
       omissions.accept(
-          (omitted == 1 ? "1 click is" : omitted + " clicks are")
+          Plural.of(omitted, "click is", "clicks are")
               + " not exported because the link or domain no longer exists"
               + (clicks.hasGroups() ? ", or because the link's clicks were deleted" : ""));
     }

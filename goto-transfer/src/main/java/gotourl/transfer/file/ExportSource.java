@@ -1,5 +1,6 @@
 package gotourl.transfer.file;
 
+import gotourl.text.Plural;
 import gotourl.transfer.model.ExportNames;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.JsonFault;
@@ -147,8 +148,8 @@ final class ExportSource implements Source {
     if (!isDamaged && declared >= 0 && declared != links) {
       throw new InvalidRowException(
           "the export should have "
-              + declared
-              + " links but has "
+              + Plural.of(declared, "link")
+              + " but has "
               + links
               + "; some are missing or duplicated");
     }

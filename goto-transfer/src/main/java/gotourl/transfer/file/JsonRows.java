@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import gotourl.json.JsonInteger;
 import gotourl.json.JsonReader;
+import gotourl.text.Plural;
 import gotourl.transfer.file.JsonShape.Node;
 import gotourl.transfer.file.Table.TableRow;
 import gotourl.transfer.model.Diagnostic;
@@ -128,8 +129,8 @@ final class JsonRows {
     return new Row.Warning(
         firstDroppedKey,
         "used the code inside each link instead of its key, which differs for "
-            + droppedKeyCount
-            + (droppedKeyCount == 1 ? " link: " : " links: ")
+            + Plural.of(droppedKeyCount, "link")
+            + ": "
             + quoted(keys)
             + (shape.hasMaps() && codeColumn != keyColumn
                 ? "; to use the keys as codes, pass -columns code=" + JsonMaps.KEY

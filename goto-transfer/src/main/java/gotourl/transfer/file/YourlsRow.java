@@ -1,5 +1,6 @@
 package gotourl.transfer.file;
 
+import gotourl.text.Plural;
 import gotourl.transfer.click.PastVisits;
 import gotourl.transfer.file.SqlRows.SqlRow;
 import gotourl.transfer.file.SqlRows.SqlTable;
@@ -52,7 +53,9 @@ final class YourlsRow {
   }
 
   static String countMismatch(int values, int columns) {
-    return values + " values in this row, but the table has " + columns + " columns";
+    return Plural.of(values, "value")
+        + " in this row, but the table has "
+        + Plural.of(columns, "column");
   }
 
   private String value(YourlsColumn column) {

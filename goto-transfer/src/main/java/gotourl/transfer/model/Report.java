@@ -1,5 +1,6 @@
 package gotourl.transfer.model;
 
+import gotourl.text.Plural;
 import gotourl.transfer.model.RowReport.Outcome;
 import java.util.function.ToLongFunction;
 
@@ -88,14 +89,19 @@ public record Report(
 
   /** Formats the counts for a message, omitting the uncommon outcomes if their count is zero. */
   public String summary() {
-    if (clicks.rows() == 0) {
-      return linkSummary();
-    }
-    return links() == 0 ? clicks.summary() : linkSummary() + "; " + clicks.summary();
+    return summary(Plural.of(added, "link"));
   }
 
-  private String linkSummary() {
-    return links(added)
+  /** Formats the counts, with the given text for the number of added links. */
+  public String summary(String addedLinks) {
+    if (clicks.rows() == 0) {
+      return linkSummary(addedLinks);
+    }
+    return links() == 0 ? clicks.summary() : linkSummary(addedLinks) + "; " + clicks.summary();
+  }
+
+  private String linkSummary(String addedLinks) {
+    return addedLinks
         + " added, "
         + same
         + " already there, "
@@ -109,13 +115,6 @@ public record Report(
   /** Formats the counts for an import that stopped early. */
   public String soFar() {
     return "so far " + summary() + "; it is safe to run the import again";
-  }
-
-  /**
-   * Formats a link count. Always uses the plural, even "1 links", because scripts match this text.
-   */
-  public static String links(long count) {
-    return count + " links";
   }
 
   private static String unlessZero(long count, String summary) {
@@ -143,9 +142,14 @@ public record Report(
       return added + same + refused;
     }
 
-    /** Formats the counts like {@link Report#summary}. */
+    /** Formats the counts like {@link Report#summary()}. */
     String summary() {
-      return added + " clicks added, " + same + " already there, " + refused + " refused";
+      return Plural.of(added, "click")
+          + " added, "
+          + same
+          + " already there, "
+          + refused
+          + " refused";
     }
   }
 }

@@ -2,6 +2,7 @@ package gotourl.transfer.remote;
 
 import gotourl.click.Orphan;
 import gotourl.link.LinkSettings;
+import gotourl.text.Plural;
 import gotourl.transfer.click.PastVisits;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.JsonMembers;
@@ -136,8 +137,8 @@ final class ShlinkSource implements Source {
         : new Row.Unreadable(
             new RowPosition(RowPosition.Unit.LINK, links + 1),
             "Shlink reports "
-                + missing
-                + " more links than it returned; run the import again, or create the missing "
+                + Plural.of(missing, "more link")
+                + " than it returned; run the import again, or create the missing "
                 + "links manually");
   }
 

@@ -371,7 +371,7 @@ class PastVisitsImportTest {
         .containsExactly(
             "line 8: code \"abc\": the click has no timestamp",
             "line 11: the source redirected with status 301, but these links use the server's default of 302; to keep it, start the server with -redirect 301",
-            "line 9: code \"deleted\" does not exist on this server, so its 1 clicks were skipped");
+            "line 9: code \"deleted\" does not exist on this server, so its 1 click was skipped");
     List<Click> all = new ArrayList<>();
     clicks.forEach(ClickFilter.ALL, all::add);
     assertThat(all)
