@@ -13,6 +13,7 @@ minutes() {
 stage() {
   local name=$1 output=$logs/${1// /-}.log began=$SECONDS result=passed status
   shift
+  [[ $name =~ ${STAGES:-.} ]] || return 0
   echo "started: $name"
   # Bash would ignore "set -e" inside the command if this were a condition.
   set +e
