@@ -53,7 +53,7 @@ export const links = {
     },
     clearSelection: 'Auswahl aufheben',
     clicks: ['Klick', 'Klicks'],
-    clicksOf: (all, days) => `${all} Klicks insgesamt, ${days} in den letzten 30 Tagen`,
+    clicksOf: (all, days) => `Klicks: ${all} insgesamt, ${days} in den letzten 30 Tagen`,
     codeTaken: 'Dieser Kurzcode ist bereits vergeben. Wählen Sie einen anderen.',
     compare: 'Vergleichen',
     copiedAll: 'Die Kurzlinks wurden kopiert, einer pro Zeile.',

@@ -49,7 +49,7 @@ export const settings = {
     limits: {
       onlyDomains: (domains) => `Nur Links auf ${domains}`,
       onlyTags: (tags) => `Nur Links mit dem Tag ${tags}`,
-      quota: (count) => `Höchstens ${count} neue Links pro Stunde`,
+      quota: (count) => `Neue Links pro Stunde: höchstens ${count}`,
       until: (day) => `Gültig bis ${day}`,
       expired: (day) => `Abgelaufen am ${day}`,
     },

@@ -52,7 +52,7 @@ export const links = {
     },
     clearSelection: 'Clear selection',
     clicks: ['click', 'clicks'],
-    clicksOf: (/** @type {string} */ all, /** @type {string} */ days) => `${all} clicks in total, ${days} in the last 30 days`,
+    clicksOf: (/** @type {string} */ all, /** @type {string} */ days) => `Clicks: ${all} in total, ${days} in the last 30 days`,
     codeTaken: 'This short code is already in use. Choose another one.',
     compare: 'Compare',
     copiedAll: 'The short links were copied, one per line.',

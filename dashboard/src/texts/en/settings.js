@@ -46,7 +46,7 @@ export const settings = {
     limits: {
       onlyDomains: (/** @type {string} */ domains) => `Only links on ${domains}`,
       onlyTags: (/** @type {string} */ tags) => `Only links tagged ${tags}`,
-      quota: (/** @type {string} */ count) => `Up to ${count} new links per hour`,
+      quota: (/** @type {string} */ count) => `New links per hour: up to ${count}`,
       until: (/** @type {string} */ day) => `Valid until ${day}`,
       expired: (/** @type {string} */ day) => `Expired on ${day}`,
     },

@@ -203,7 +203,9 @@ class QrCodeResourceTest {
         .isEqualTo("http://own.example/x");
     for (String domain : List.of("other.example", "unknown.example", "DEFAULT")) {
       assertThat(errors(preview(limited, "code", "x", "domain", domain)))
-          .containsExactly("domain is not a domain of this server");
+          .singleElement()
+          .asString()
+          .contains("is not one of your domains");
     }
     assertThat(errors(preview(limited, "code", "x")))
         .containsExactly("domain must be a domain that this API key can access");

@@ -67,6 +67,11 @@ final class ApiKeysCommand implements Command {
   }
 
   @Override
+  public boolean accepts(CommandInput input) {
+    return subcommands().accepts(input);
+  }
+
+  @Override
   public CommandInfo fullInfo() {
     return subcommands().addTo(info());
   }

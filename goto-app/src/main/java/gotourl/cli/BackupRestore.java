@@ -13,14 +13,17 @@ import gotourl.console.CommandException;
 import gotourl.console.Terminal;
 import gotourl.json.JsonTree;
 import gotourl.json.Timestamp;
-import gotourl.link.LinkStore;
 import gotourl.link.code.DomainKey;
 import gotourl.link.url.BasePath;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.LinkReference;
 import gotourl.link.url.UrlPolicy;
+import gotourl.server.DataDirectory;
 import gotourl.server.ServerAssembly;
 import gotourl.server.WebhookSetup;
+import gotourl.store.audit.AuditFiles;
+import gotourl.store.embedded.EmbeddedStore;
+import gotourl.store.webhook.WebhookFiles;
 import gotourl.transfer.ImportOptions;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.ImportTask;
@@ -134,22 +137,27 @@ final class BackupRestore {
   }
 
   private void intoDirectory(Path tempDirectory) throws CommandException {
-    try (OfflineData data = OfflineData.openDirectory(configuration, isDryRun);
-        Webhooks webhooks = WebhookSetup.of(configuration, data.store(), data.webhookStore())) {
-      LinkStore store = data.store();
+    boolean needsStandIn = isDryRun && DataDirectory.isUnused(configuration);
+    Path data = needsStandIn ? tempDirectory.resolve("data") : configuration.store().directory();
+    try (EmbeddedStore store =
+            needsStandIn
+                ? DataDirectory.openStandIn(configuration, data)
+                : DataDirectory.open(configuration);
+        AuditFiles audit = AuditFiles.in(data);
+        Webhooks webhooks = WebhookSetup.of(configuration, store, () -> WebhookFiles.in(data))) {
       Path links = tempDirectory.resolve("links.ndjson");
       selection.write(
           links,
           configuration.base(),
           tempDirectory.resolve("backup"),
-          secrets(data.credentials().all()));
+          secrets(store.credentials().all()));
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       policy.serve(host -> store.domains().current().hasHost(host));
       var _ = ServerAssembly.hostLists(configuration, policy);
       ImportOptions replacing = ImportOptions.DEFAULT.onConflict(OnConflict.REPLACE);
       ImportTask importing =
-          new Transfer(store, data.credentials(), policy, configuration.base())
-              .withAudit(data.audit())
+          new Transfer(store, store.credentials(), policy, configuration.base())
+              .withAudit(OfflineData.trail(configuration, audit))
               .importing(
                   backup.toString(),
                   isDryRun ? replacing.dry() : replacing,

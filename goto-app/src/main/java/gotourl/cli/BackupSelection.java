@@ -49,7 +49,7 @@ final class BackupSelection {
       new CommandOption(
           "tag", "TAG", "with -from: restore all links that had this tag. Can be repeated");
 
-  private static final CommandOption ALL =
+  static final CommandOption ALL =
       CommandOption.flag("all", "with -from: restore all links in the backup");
 
   /** Options that require {@link #FROM}. */

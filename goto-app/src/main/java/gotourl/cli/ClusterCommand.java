@@ -36,6 +36,11 @@ final class ClusterCommand implements Command {
   }
 
   @Override
+  public boolean accepts(CommandInput input) {
+    return subcommands().accepts(input);
+  }
+
+  @Override
   public CommandInfo fullInfo() {
     return subcommands().addTo(info());
   }

@@ -103,6 +103,9 @@ final class DataDirectoryImport {
 
   static DataDirectoryImport of(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
+    if (input.isOn(ImportCommandOptions.DRY_RUN)) {
+      throw CommandException.usageError("-dry-run cannot be combined with -from-data");
+    }
     ClusterSettings cluster =
         configuration
             .cluster()

@@ -43,6 +43,11 @@ final class ImportCommand implements Command {
   private static final String STANDARD_INPUT = "-";
 
   @Override
+  public boolean accepts(CommandInput input) {
+    return input.isEmpty() || !input.has(DataDirectoryImport.FROM);
+  }
+
+  @Override
   public CommandInfo info() {
     return CommandInfo.of(
         "import [FILE]",

@@ -42,6 +42,11 @@ final class JobsCommand extends RemoteCommand {
           "rows", "print the job's report with one line per row, or per link with -undo");
 
   @Override
+  public boolean accepts(CommandInput input) {
+    return input.at(0).matches("[0-9]*");
+  }
+
+  @Override
   public CommandInfo info() {
     return clientInfo(
         "jobs [ID]",
@@ -126,7 +131,7 @@ final class JobsCommand extends RemoteCommand {
           }
           case "backup" -> done + " bytes copied";
           case "undo" -> JobUndo.undone(job).summary();
-          default -> done + (isOfClicks(job) ? " clicks" : " links");
+          default -> Plural.of(JsonTree.count(job, "done"), isOfClicks(job) ? "click" : "link");
         };
     return job.get("message") == null ? counts : counts + "; " + JsonTree.text(job, "message");
   }

@@ -15,10 +15,8 @@ import gotourl.store.audit.AuditFiles;
 import gotourl.store.cassandra.webhook.CassandraWebhooks;
 import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.embedded.EmbeddedStore;
-import gotourl.store.embedded.OpenException;
 import gotourl.store.webhook.WebhookFiles;
 import gotourl.webhook.WebhookStore;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
@@ -48,23 +46,17 @@ record OfflineData(
     if (configuration.cluster().isPresent()) {
       return inCluster(configuration, configuration.cluster().get());
     }
-    return openDirectory(configuration, isDryRun);
-  }
-
-  /** Like {@link #open}, but fails if the links are stored in a cluster. */
-  static OfflineData openDirectory(Configuration configuration, boolean isDryRun)
-      throws CommandException {
-    Path directory = configuration.store().directory();
-    if (!isDryRun || !Files.notExists(directory) || configuration.cluster().isPresent()) {
+    if (!isDryRun || !DataDirectory.isUnused(configuration)) {
+      Path directory = configuration.store().directory();
       return forImport(configuration, DataDirectory.open(configuration), directory, () -> {});
     }
     TemporaryDirectory empty = TemporaryDirectory.create("goto-dry-run");
     try {
-      EmbeddedStore store = EmbeddedStore.open(configuration.store().in(empty.path()));
+      EmbeddedStore store = DataDirectory.openStandIn(configuration, empty.path());
       return forImport(configuration, store, empty.path(), empty::close);
-    } catch (OpenException | CommandException e) {
+    } catch (CommandException | RuntimeException e) {
       empty.close();
-      throw new CommandException(String.valueOf(e.getMessage()), e);
+      throw e;
     }
   }
 

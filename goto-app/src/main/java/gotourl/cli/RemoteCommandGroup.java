@@ -13,6 +13,11 @@ abstract class RemoteCommandGroup extends RemoteCommand {
   abstract Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table);
 
   @Override
+  public boolean accepts(CommandInput input) {
+    return subcommands().accepts(input);
+  }
+
+  @Override
   public final CommandInfo fullInfo() {
     return subcommands().addTo(info());
   }

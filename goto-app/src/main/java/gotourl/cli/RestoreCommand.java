@@ -20,6 +20,11 @@ import java.util.stream.Stream;
 final class RestoreCommand extends RemoteCommand {
 
   @Override
+  public boolean accepts(CommandInput input) {
+    return input.at(1).matches("[0-9]*") && (input.isEmpty() || !input.has(BackupSelection.ALL));
+  }
+
+  @Override
   public CommandInfo info() {
     // Restoring a backup without a server needs the same settings as an import.
     return CommandInfo.of(

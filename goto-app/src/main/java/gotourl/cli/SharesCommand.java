@@ -48,6 +48,12 @@ final class SharesCommand extends RemoteCommandGroup {
       CommandOption.flag("creators", "add a column with the creator, as in a terminal");
 
   @Override
+  public boolean accepts(CommandInput input) {
+    return super.accepts(input)
+        && (input.at(1).isEmpty() || !(input.has(TAG) || input.has(CAMPAIGN)));
+  }
+
+  @Override
   public CommandInfo info() {
     return clientInfo("shares [LINK|ID]", "Lists, creates and revokes read-only statistics pages.");
   }

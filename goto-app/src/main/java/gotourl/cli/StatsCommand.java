@@ -72,6 +72,11 @@ final class StatsCommand extends RemoteCommand {
   private static final String BY_ORIGIN_OF_ORPHANS = BY_ORIGIN + ",path";
 
   @Override
+  public boolean accepts(CommandInput input) {
+    return input.isEmpty() || !(input.has(ORPHANS) || input.has(TAG));
+  }
+
+  @Override
   public CommandInfo info() {
     return clientInfo(
         "stats [LINK]",

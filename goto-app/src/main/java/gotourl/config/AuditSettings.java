@@ -24,7 +24,7 @@ public record AuditSettings(Duration retention, SortedMap<String, String> values
     SortedMap<String, String> given = new TreeMap<>();
     for (Setting setting : Setting.values()) {
       String shown = values.shown(setting);
-      if (setting.appliesTo(Setting.Use.SERVE) && !shown.equals(setting.defaultValue())) {
+      if (setting.appliesTo(Setting.Use.SERVE) && !setting.isDefault(shown)) {
         String text = values.read(setting, each -> each);
         boolean isHidden = !shown.equals(text) || ConfiguredValue.hasPassword(text);
         given.put(setting.key(), isHidden ? fingerprint(text) : text);

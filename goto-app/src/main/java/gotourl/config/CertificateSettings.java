@@ -81,7 +81,7 @@ public record CertificateSettings(
   }
 
   private static void requireAcme(SettingValues values, Setting setting) {
-    if (!values.read(setting, text -> text).equals(setting.defaultValue())) {
+    if (!setting.isDefault(values.read(setting, text -> text))) {
       values.addError(setting, "requires -acme");
     }
   }

@@ -67,7 +67,7 @@ public record ClusterSettings(
 
   private static void refuse(SettingValues values, Set<Setting> settings, String why) {
     for (Setting setting : settings) {
-      if (!values.read(setting, text -> text).equals(setting.defaultValue())) {
+      if (!setting.isDefault(values.read(setting, text -> text))) {
         values.addError(setting, why);
       }
     }

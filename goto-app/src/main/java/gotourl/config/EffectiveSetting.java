@@ -47,7 +47,6 @@ public record EffectiveSetting(Setting setting, String value, boolean isDefault)
   }
 
   private static EffectiveSetting of(Setting setting, String value) {
-    String usual = setting.isSwitch() ? value.replace("true", "on").replace("false", "off") : value;
-    return new EffectiveSetting(setting, value, usual.equals(setting.defaultValue()));
+    return new EffectiveSetting(setting, value, setting.isDefault(value));
   }
 }

@@ -54,8 +54,7 @@ final class OidcSettings {
   }
 
   private static boolean isChanged(SettingValues values, Setting setting) {
-    return values.isGiven(setting)
-        && !values.read(setting, text -> text).equals(setting.defaultValue());
+    return values.isGiven(setting) && !setting.isDefault(values.read(setting, text -> text));
   }
 
   private static String required(SettingValues values, Setting setting, String how) {

@@ -150,9 +150,12 @@ public enum Setting {
       "turn off passwords and passkeys for users. Requires -oidc-issuer or -trust-user-header. API keys and goto signin keep working",
       SERVE),
   SHLINK_API(
+      "",
+      "off",
       "serve the REST API of Shlink at /rest, for its apps and clients. This turns on -reuse-index",
       SERVE),
-  YOURLS_API("serve the API of YOURLS at /yourls-api.php. This turns on -reuse-index", SERVE),
+  YOURLS_API(
+      "", "off", "serve the API of YOURLS at /yourls-api.php. This turns on -reuse-index", SERVE),
   CORS(
       "ORIGINS",
       "",
@@ -519,7 +522,6 @@ public enum Setting {
     }
   }
 
-  private static final String OFF = "off";
   private static final String ENVIRONMENT_PREFIX = "GOTO_";
   private static final String FILE_SUFFIX = "_FILE";
 
@@ -546,7 +548,7 @@ public enum Setting {
   }
 
   Setting(String description, Set<Use> uses) {
-    this("", OFF, description, uses);
+    this("", "false", description, uses);
   }
 
   /** Returns the name used for the flag and in the settings file, such as {@code save-queue}. */
@@ -582,7 +584,16 @@ public enum Setting {
 
   /** Returns whether the help names the default. It goes without saying that a switch is off. */
   public boolean hasNotableDefault() {
-    return !defaultValue.isEmpty() && !(isSwitch() && defaultValue.equals(OFF));
+    return !defaultValue.isEmpty() && !(isSwitch() && isDefault("off"));
+  }
+
+  /** Returns whether a text means the default. Each value of a switch has two spellings. */
+  public boolean isDefault(String text) {
+    return isSwitch() ? asWord(text).equals(asWord(defaultValue)) : text.equals(defaultValue);
+  }
+
+  private static String asWord(String value) {
+    return value.equals("true") ? "on" : value.equals("false") ? "off" : value;
   }
 
   /** Returns the help text, which has no final period. */

@@ -69,8 +69,12 @@ final class ClusterChecks {
         down == 0 ? Verdict.PASS : Verdict.WARN,
         down == 0
             ? ""
-            : "%d of %d nodes are not responding: %s"
-                .formatted(down, status.nodes(), String.join(", ", status.down())),
+            : "%d of %d nodes %s not responding: %s"
+                .formatted(
+                    down,
+                    status.nodes(),
+                    down == 1 ? "is" : "are",
+                    String.join(", ", status.down())),
         new Observed(status.nodes() - down, "nodes"),
         Instant.now());
   }

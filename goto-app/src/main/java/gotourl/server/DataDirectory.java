@@ -47,6 +47,24 @@ public final class DataDirectory {
     }
   }
 
+  /** Returns whether opening the data directory would create a store, as a dry run must not. */
+  public static boolean isUnused(Configuration configuration) {
+    Path directory = configuration.store().directory();
+    String[] files = directory.toFile().list((_, name) -> !name.equals("lost+found"));
+    return configuration.cluster().isEmpty()
+        && (files == null ? Files.notExists(directory) : files.length == 0);
+  }
+
+  /** Opens an empty store in a temporary directory, in place of an unused data directory. */
+  public static EmbeddedStore openStandIn(Configuration configuration, Path temporary)
+      throws CommandException {
+    try {
+      return EmbeddedStore.open(configuration.store().in(temporary));
+    } catch (OpenException e) {
+      throw refusal(temporary, e);
+    }
+  }
+
   /** Returns the data directory, and fails if the links are stored in a cluster. */
   public static Path requireLinks(Configuration configuration) throws CommandException {
     Path directory = configuration.store().directory();

@@ -5,6 +5,7 @@ import gotourl.link.url.HostListReader;
 import gotourl.link.url.HostSet;
 import gotourl.link.url.UrlPolicy;
 import gotourl.server.WatchedFile.InvalidLineException;
+import gotourl.text.Plural;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ public final class HostLists implements AutoCloseable {
         in -> {
           HostSet hosts = read(in);
           checks.accept(hosts);
-          return "links to " + hosts.size() + " hosts are not checked";
+          return "links to " + Plural.of(hosts.size(), "host") + " are not checked";
         });
   }
 
@@ -63,7 +64,7 @@ public final class HostLists implements AutoCloseable {
 
   private static String block(HostSet hosts, UrlPolicy policy) {
     policy.block(hosts);
-    return "links to " + hosts.size() + " hosts are blocked";
+    return "links to " + Plural.of(hosts.size(), "host") + " are blocked";
   }
 
   private static String allow(HostSet hosts, UrlPolicy policy) throws InvalidLineException {

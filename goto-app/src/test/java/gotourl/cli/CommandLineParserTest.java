@@ -68,8 +68,21 @@ class CommandLineParserTest {
       assertThat(run(words.split(" ")).input())
           .isEqualTo(new CommandInput(List.of("a"), Map.of("private", List.of("false"))));
     }
-    assertThat(run("tags", "list", "-json", "on").input())
-        .isEqualTo(new CommandInput(List.of("list"), Map.of("json", List.of("true"))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "tags list",
+        "jobs",
+        "import -from-data d",
+        "stats -orphans",
+        "shares add -tag t",
+        "restore -from d -all",
+        "restore a -from d"
+      })
+  void aWordAfterASwitchIsItsValueIfTheCommandHasNoUseForIt(String words) {
+    assertThat(run((words + " -json off").split(" ")).input().all("json")).containsExactly("false");
   }
 
   @ParameterizedTest
@@ -86,7 +99,7 @@ class CommandLineParserTest {
       String example = show("help", command.name()).split("\nExample:\n  goto ", 2)[1];
       CommandLineParser.Run parsed = run(example.lines().findFirst().orElseThrow().split(" "));
       assertThat(parsed.command()).isSameAs(command);
-      assertThat(command.fullInfo().syntax()).accepts(parsed.input().arguments());
+      assertThat(command.accepts(parsed.input())).as(command.name()).isTrue();
     }
   }
 
@@ -220,6 +233,7 @@ class CommandLineParserTest {
   void commandAliasesAreEquivalent() {
     assertThat(run("ls").command()).isInstanceOf(ListCommand.class);
     assertThat(run("keys").command()).isInstanceOf(ApiKeysCommand.class);
+    assertThat(run("-file", "keys").flags()).containsEntry(Setting.FILE, "keys");
     assertThat(run("delete", "x").command()).isInstanceOf(RemoveCommand.class);
     assertThat(run("ls", "-search", "x").input().all("search")).containsExactly("x");
   }

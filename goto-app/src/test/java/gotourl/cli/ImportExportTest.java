@@ -105,11 +105,21 @@ class ImportExportTest {
                 + ")");
     assertThat(dir.resolve("d")).doesNotExist();
 
+    Files.createDirectory(dir.resolve("d"));
+    run("import", "-dry-run", rows().toString(), "-file", data("d"));
+    assertThat(dir.resolve("d")).isEmptyDirectory();
+
     open("d").close();
     run("import", "-dry-run", rows().toString(), "-file", data("d"));
     try (EmbeddedStore store = open("d")) {
       assertThat(store.size()).isZero();
     }
+  }
+
+  @Test
+  void aMigrationIntoAClusterHasNoDryRun() {
+    assertThat(run("import", "-from-data", data("d"), "-dry-run")).isEqualTo(ExitCode.USAGE_ERROR);
+    assertThat(complained()).contains("goto: -dry-run cannot be combined with -from-data");
   }
 
   /** As every release did it: a nightly export to a file of this name can be restored. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,20 @@ class SettingTest {
     assertThat(Stream.of(Setting.values()).filter(Setting::isSwitch))
         .isNotEmpty()
         .allSatisfy(setting -> assertThat(script).contains("| -*" + setting.key()));
+  }
+
+  @Test
+  void bothSpellingsOfTheDefaultOfASwitchChangeNothing() {
+    for (Setting setting : Stream.of(Setting.values()).filter(Setting::isSwitch).toList()) {
+      boolean isOn = setting.defaultValue().equals("on");
+      for (String value : isOn ? List.of("on", "true") : List.of("off", "false")) {
+        assertThat(loaded(Map.of(setting, value)))
+            .as("-%s %s", setting.key(), value)
+            .usingRecursiveComparison()
+            .ignoringFields("settings.value")
+            .isEqualTo(loaded(Map.of()));
+      }
+    }
   }
 
   @ParameterizedTest

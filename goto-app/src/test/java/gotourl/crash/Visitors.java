@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /** Clients that follow one link without a pause, and note when each redirect arrived. */
 final class Visitors {
 
-  private static final Pattern CLICKS = Pattern.compile(": ([0-9]+) clicks$");
+  private static final Pattern CLICKS = Pattern.compile(": ([0-9]+) clicks?$");
 
   /** In {@link System#nanoTime}. */
   final Queue<Long> answers = new ConcurrentLinkedQueue<>();

@@ -28,7 +28,7 @@ class ClusterChecksTest {
     assertThat(checks(new ClusterStatus(3, List.of("10.0.0.3:9042"), MOMENT, List.of(), 0, 0)))
         .extracting(Check::verdict, Check::message)
         .containsExactly(
-            tuple(Verdict.WARN, "1 of 3 nodes are not responding: 10.0.0.3:9042"),
+            tuple(Verdict.WARN, "1 of 3 nodes is not responding: 10.0.0.3:9042"),
             tuple(Verdict.PASS, ""));
   }
 

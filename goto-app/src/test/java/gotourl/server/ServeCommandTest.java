@@ -224,7 +224,7 @@ class ServeCommandTest {
       String code = linkOn(server);
       assertThat(status(server, code)).isEqualTo(302);
       Files.writeString(dir.resolve("blocked"), "Example.COM\n");
-      server.err().await(line -> line.contains("links to 1 hosts are blocked"));
+      server.err().await(line -> line.contains("links to 1 host are blocked"));
       assertThat(status(server, code)).isEqualTo(404);
       try (GotoProcess client =
           GotoProcess.start(dir, "add", "http://www.example.com/", "-host", server.address())) {

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import gotourl.accesslog.RequestRing.Entry;
+import gotourl.text.Plural;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -244,8 +245,8 @@ public final class AccessLog implements AutoCloseable {
     if (dropped > droppedLogged) {
       LOG.log(
           Level.WARNING,
-          "the access log cannot keep up: {0} lines were dropped since the last warning",
-          Long.toString(dropped - droppedLogged));
+          "the access log cannot keep up: {0} dropped since the last warning",
+          Plural.of(dropped - droppedLogged, "line was", "lines were"));
       droppedLogged = dropped;
     }
   }

@@ -154,7 +154,7 @@ class AccessLogTest {
     }
     try (LogLines said = LogLines.of(AccessLog.class)) {
       log.logDropped();
-      assertThat(said.lines()).singleElement().asString().contains("1 lines were dropped");
+      assertThat(said.lines()).singleElement().asString().contains("1 line was dropped");
       log.close();
       assertThat(said.lines().getLast()).contains("is blocked");
     }

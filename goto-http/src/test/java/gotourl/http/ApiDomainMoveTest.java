@@ -63,7 +63,7 @@ class ApiDomainMoveTest {
   void invalidMovesAreRefused() throws IOException {
     assertThat(admin.patch("links/menu", "{'newDomain': 'none.example'}").errors())
         .containsExactly(
-            "newDomain: \"none.example\" is not a domain of this server; an admin can add it");
+            "newDomain: \"none.example\" is not one of your domains; ask an admin to add it or to grant access");
     assertThat(admin.post("links", "{'longUrl': 'http://a/', 'newDomain': 'DEFAULT'}").errors())
         .containsExactly("newDomain: can only be used when a link is edited");
   }
@@ -74,7 +74,7 @@ class ApiDomainMoveTest {
     ApiClient shop = new ApiClient(server, key("shop.example"));
     assertThat(old.patch(LINKS + "/menu", TO_SHOP.replace('\'', '"')).errors())
         .containsExactly(
-            "newDomain: \"shop.example\" is not a domain of this server; an admin can add it");
+            "newDomain: \"shop.example\" is not one of your domains; ask an admin to add it or to grant access");
 
     admin.patch("links/menu", TO_SHOP);
     assertThat(old.get(LINKS + "/menu").status()).isEqualTo(404);

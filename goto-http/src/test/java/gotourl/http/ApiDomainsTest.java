@@ -250,7 +250,7 @@ class ApiDomainsTest {
     assertThat(told.status()).isEqualTo(422);
     assertThat(told.errors())
         .containsExactly(
-            "domain: \"none.example\" is not a domain of this server; an admin can add it");
+            "domain: \"none.example\" is not one of your domains; ask an admin to add it or to grant access");
     link(admin, "abc", "null");
     assertThat(admin.patch(LINKS + "/abc", "{\"domain\": \"d.example\"}").errors())
         .containsExactly("domain: can only be set when the link is created");

@@ -41,7 +41,8 @@ record FieldValidation(CallerAccess access, Passwords passwords, @Nullable LinkK
         .map(NamedDomain::domain)
         .orElseThrow(() ->
             InvalidValueException.value(
-                "\"%s\" is not a domain of this server; an admin can add it".formatted(name)));
+                "\"%s\" is not one of your domains; ask an admin to add it or to grant access"
+                    .formatted(name)));
   }
 
   /** The retry delay: about as long as {@link Passwords} takes to drain a full hashing queue. */

@@ -48,6 +48,14 @@ public interface Command {
     return Optional.empty();
   }
 
+  /**
+   * Returns false if the arguments cannot be meant as such, although their count is valid. The
+   * parser then takes "on" or "off" as the value of the switch before it.
+   */
+  default boolean accepts(CommandInput input) {
+    return true;
+  }
+
   int run(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException;
 }

@@ -2,7 +2,6 @@ package gotourl.cli.command;
 
 import gotourl.config.Setting;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -13,23 +12,20 @@ import java.util.stream.Stream;
  * @param use selects the settings that apply to the command
  * @param summary one short sentence for the list of commands
  * @param details the paragraphs of the command's help
- * @param syntax tests arguments beyond their count, as a command with subcommands does
  */
 public record CommandInfo(
     List<String> names,
     List<String> arguments,
     Setting.Use use,
     String summary,
-    List<String> details,
-    Predicate<List<String>> syntax) {
+    List<String> details) {
 
   /** Creates the info from a synopsis such as {@code rm|delete LINK} or {@code stats [LINK]}. */
   public static CommandInfo of(
       String synopsis, Setting.Use use, String summary, String... details) {
     List<String> words = List.of(synopsis.split(" "));
     List<String> names = List.of(words.getFirst().split("\\|"));
-    return new CommandInfo(
-        names, words.subList(1, words.size()), use, summary, List.of(details), _ -> true);
+    return new CommandInfo(names, words.subList(1, words.size()), use, summary, List.of(details));
   }
 
   public String name() {

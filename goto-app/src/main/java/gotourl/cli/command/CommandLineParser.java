@@ -97,7 +97,7 @@ public final class CommandLineParser {
   }
 
   private boolean argumentsFit() {
-    return !sawUnknownWord && command.fullInfo().syntax().test(arguments);
+    return !sawUnknownWord && command.accepts(new CommandInput(arguments, options));
   }
 
   /** Returns the names of all commands, including the built-in ones but no aliases. */
@@ -240,7 +240,8 @@ public final class CommandLineParser {
    */
   private boolean isValue(String word) {
     if (!isFlag(word)) {
-      return !name.isEmpty() || !isCommand(word);
+      // Released command lines can have the later alias "keys" as a value.
+      return !name.isEmpty() || !isCommand(word) || word.equals("keys");
     }
     String flag = word.split("=", 2)[0];
     return !word.equals(END_OF_FLAGS)

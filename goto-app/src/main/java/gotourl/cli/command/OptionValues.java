@@ -31,7 +31,11 @@ public final class OptionValues {
           Map.entry("access-log-format", List.of("combined", "json")),
           Map.entry("log", List.of("text", "json")),
           Map.entry("log-level", List.of("error", "warning", "info", "debug")),
-          Map.entry("state", Stream.of(LinkState.values()).map(LinkState::label).toList()),
+          Map.entry(
+              "state",
+              Stream.of(LinkState.values())
+                  .map(state -> state.label().replace("binned", "trash"))
+                  .toList()),
           Map.entry("order", List.of("newest", "oldest", "created", "clicks", "visits")),
           Map.entry("by", TagClicks.BREAKDOWNS),
           Map.entry("interval", Stream.of(Interval.values()).map(Interval::apiName).toList()),

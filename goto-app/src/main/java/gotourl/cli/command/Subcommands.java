@@ -94,14 +94,14 @@ public final class Subcommands<H> {
         Stream.concat(first, info.arguments().stream()).toList(),
         info.use(),
         info.summary(),
-        Stream.concat(help.stream(), info.details().stream()).toList(),
-        this::accepts);
+        Stream.concat(help.stream(), info.details().stream()).toList());
   }
 
-  private boolean accepts(List<String> words) {
-    return words.isEmpty()
-        || rows.stream()
-            .anyMatch(row -> row.names.contains(words.getFirst()) && row.accepts(words.size() - 1));
+  /** Returns whether the arguments fit one of the subcommands. */
+  public boolean accepts(CommandInput input) {
+    int count = input.arguments().size() - 1;
+    return input.isEmpty()
+        || rows.stream().anyMatch(row -> row.names.contains(input.first()) && row.accepts(count));
   }
 
   /** Returns the handler for a command line, after checking its arguments and options. */

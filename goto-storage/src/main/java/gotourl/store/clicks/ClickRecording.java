@@ -1,6 +1,7 @@
 package gotourl.store.clicks;
 
 import gotourl.concurrent.BackgroundLoop;
+import gotourl.text.Plural;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
@@ -84,8 +85,9 @@ public final class ClickRecording {
     if (intake.unsaved() > 0) {
       log.log(
           Level.ERROR,
-          "{0} clicks were lost because they could not be written to disk",
-          intake.unsaved());
+          "{0} could not be written to disk",
+          Plural.of(
+              intake.unsaved(), "click was lost because it", "clicks were lost because they"));
     }
     journal.close();
   }
