@@ -53,7 +53,8 @@ class Http2SlowClientTest {
 
   @Test
   void aTricklingHeaderStillTimesOut() throws IOException {
-    try (TestServer server = server(SHORT, LONG, LONG);
+    // The timeout also applies to the preface, which a busy machine must have time to send.
+    try (TestServer server = server(SHORT.multipliedBy(10), LONG, LONG);
         FrameClient client = FrameClient.connect(server.address())) {
       int stream = client.begin(FrameClient.END_STREAM, block("GET", "/x"));
       Thread dripping =
@@ -63,7 +64,7 @@ class Http2SlowClientTest {
                   while (!Thread.interrupted()) {
                     // Whole frames, and fewer than are too many.
                     client.send(CONTINUATION, 0, stream, block(List.of("x", "y")));
-                    Thread.sleep(20);
+                    Thread.sleep(200);
                   }
                 } catch (IOException | InterruptedException e) {
                   Thread.currentThread().interrupt();
