@@ -71,6 +71,7 @@ final class LinkRouteChecks {
     for (Kind kind : KINDS) {
       create(kind);
     }
+    team.accounts.server().outbound().markAsBroken(team.stored(Kind.OWN.code));
     team.click(Orphan.ofDomains(0).get(0), 32);
   }
 
@@ -136,7 +137,7 @@ final class LinkRouteChecks {
       case "DELETE /links/{shortCode}" -> each(this::deletes);
       case "POST /links/{shortCode}/restore" -> each(this::restores);
       case "POST /links/{shortCode}/history/{version}/restore" -> each(this::reverts);
-      // Only the first link has a mark to dismiss.
+      // Only the own link has a mark to dismiss.
       case "POST /links/{shortCode}/broken/dismissal" ->
           each(kind ->
               dismisses(
