@@ -171,15 +171,36 @@ final class SqlRows {
   }
 
   private void statement() throws IOException {
+    if (tokens.isWord("SET")) {
+      set();
+      return;
+    }
+    skipUnknown();
     if (tokens.isWord("CREATE")) {
       createTable();
-    } else if (tokens.isWord("INSERT") || tokens.isWord("REPLACE") || tokens.isWord("COPY")) {
+    } else if (isInsert()) {
       beginRows();
-    } else if (tokens.isWord("SET")) {
-      set();
-    } else {
-      skipStatement();
     }
+  }
+
+  private boolean isInsert() {
+    return tokens.isWord("INSERT") || tokens.isWord("REPLACE") || tokens.isWord("COPY");
+  }
+
+  /**
+   * Skips an unknown statement. A stray line, such as a warning of the dump tool, has no semicolon,
+   * so the statement also ends before a line that creates or fills a table.
+   */
+  private void skipUnknown() throws IOException {
+    boolean startsLine = true;
+    while (!tokens.is(';')
+        && tokens.kind() != Kind.END
+        && !(startsLine && (tokens.isWord("CREATE") || isInsert()))) {
+      long line = tokens.line();
+      tokens.advance();
+      startsLine = tokens.line() > line;
+    }
+    isCutOff |= tokens.kind() == Kind.END;
   }
 
   private void skipStatement() throws IOException {

@@ -61,6 +61,21 @@ class YourlsDumpTest {
   }
 
   @Test
+  void aStrayLineDoesNotHideTheStatementAfterIt() throws IOException {
+    assertThat(
+            rows(
+                """
+                SET NAMES utf8;
+                Warning: Using a password on the command line interface can be insecure.
+                CREATE TABLE x_url (url text, keyword varchar(9));
+                \\connect links
+                INSERT INTO x_url VALUES ('u','a');
+                GRANT INSERT ON x_url TO app;
+                """))
+        .containsExactly("line 5 a -> u");
+  }
+
+  @Test
   void ipAddressesAreNeverReported() throws IOException {
     assertThat(file("mysqldump.sql").toString() + file("phpmyadmin.sql"))
         .doesNotContain("192.0.2.7", "2001:db8");
