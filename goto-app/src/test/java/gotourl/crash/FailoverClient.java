@@ -1,5 +1,6 @@
 package gotourl.crash;
 
+import gotourl.access.ApiKey;
 import gotourl.support.Eventually;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -10,6 +11,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +64,9 @@ final class FailoverClient implements AutoCloseable {
      * mode, where it cannot check API keys and responds with 503.
      */
     void awaitJoined() throws Exception {
-      try (FailoverClient client = new FailoverClient(List.of(this), 0, "unknown")) {
+      // A malformed key would be rejected without a lookup, even in degraded mode.
+      String key = ApiKey.random(new Random(1)).reveal();
+      try (FailoverClient client = new FailoverClient(List.of(this), 0, key)) {
         var _ =
             Eventually.await(
                 () -> client.send("GET", "/-/api/v1/domains", "").status(),
