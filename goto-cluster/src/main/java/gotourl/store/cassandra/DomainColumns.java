@@ -30,13 +30,13 @@ final class DomainColumns {
           new Column(DomainOption.APPLE_APP_SITE_ASSOCIATION, "with_apple_file", "apple_file"),
           new Column(DomainOption.ASSET_LINKS, "with_android_file", "android_file"),
           new Column(DomainOption.PRIVATE, "with_private", "is_private"),
-          new Column(DomainOption.USE_DEFAULT_LINKS, "with_use_default_links"),
-          new Column(DomainOption.BRAND_NAME, "with_brand_name"),
-          new Column(DomainOption.BRAND_LOGO, "with_brand_logo"),
-          new Column(DomainOption.BRAND_COLOR, "with_brand_color"),
-          new Column(DomainOption.BRAND_TEXT, "with_brand_text"),
-          new Column(DomainOption.PREVIEW_OUTSIDE, "with_preview_outside"),
-          new Column(DomainOption.DEFAULT_EXTRA_PATH, "with_default_extra_path"));
+          new Column(DomainOption.USE_DEFAULT_LINKS, "x_use_default_links"),
+          new Column(DomainOption.BRAND_NAME, "x_brand_name"),
+          new Column(DomainOption.BRAND_LOGO, "x_brand_logo"),
+          new Column(DomainOption.BRAND_COLOR, "x_brand_color"),
+          new Column(DomainOption.BRAND_TEXT, "x_brand_text"),
+          new Column(DomainOption.PREVIEW_OUTSIDE, "x_preview_outside"),
+          new Column(DomainOption.DEFAULT_EXTRA_PATH, "x_default_extra_path"));
 
   static final String INSERT =
       "INSERT INTO domains (scope, id, name, folds_case, closed, %s) VALUES (0, :id, :name, :folds_case, :closed, :%s)"
