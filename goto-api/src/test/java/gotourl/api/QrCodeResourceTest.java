@@ -203,9 +203,9 @@ class QrCodeResourceTest {
         .isEqualTo("http://own.example/x");
     for (String domain : List.of("other.example", "unknown.example", "DEFAULT")) {
       assertThat(errors(preview(limited, "code", "x", "domain", domain)))
-          .singleElement()
-          .asString()
-          .contains("is not one of your domains");
+          .containsExactly(
+              "domain \"%s\" is not one of your domains; ask an admin to add it or to grant access"
+                  .formatted(domain));
     }
     assertThat(errors(preview(limited, "code", "x")))
         .containsExactly("domain must be a domain that this API key can access");
