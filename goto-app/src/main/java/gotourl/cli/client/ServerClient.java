@@ -16,7 +16,9 @@ import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -166,8 +168,9 @@ public final class ServerClient implements AutoCloseable {
   }
 
   private CommandException explained(IOException e, HttpRequest request) {
-    return switch (e) {
-      case ConnectException unknown when isNameUnknown(unknown) ->
+    // Java's HTTP client may report a failed TLS handshake as the cause of a read error.
+    return switch (causeOf(e, SSLException.class).map(IOException.class::cast).orElse(e)) {
+      case ConnectException _ when causeOf(e, UnresolvedAddressException.class).isPresent() ->
           CommandException.temporary(
               "cannot resolve the host name of " + root + "; " + SERVER_HINT, e);
       case ConnectException _ -> noServer(e);
@@ -177,15 +180,15 @@ public final class ServerClient implements AutoCloseable {
               "no response from %s within %d seconds"
                   .formatted(root, request.timeout().orElse(RESPONSE_TIMEOUT).toSeconds()),
               e);
-      case SSLHandshakeException _
+      case SSLHandshakeException tls
           when access.endpoint() instanceof ServerEndpoint.Local(var _, String name) ->
           CommandException.temporary(
               "the server at %s has no certificate for %s yet; check its log (%s)"
-                  .formatted(root, name, e.getMessage()),
+                  .formatted(root, name, tls.getMessage()),
               e);
-      case SSLException _ ->
+      case SSLException tls ->
           new CommandException(
-              "cannot establish a trusted TLS connection to " + root + ": " + e.getMessage(), e);
+              "cannot establish a trusted TLS connection to " + root + ": " + tls.getMessage(), e);
       default ->
           CommandException.temporary(
               "no valid response from "
@@ -196,13 +199,12 @@ public final class ServerClient implements AutoCloseable {
     };
   }
 
-  private static boolean isNameUnknown(ConnectException e) {
-    for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
-      if (cause instanceof UnresolvedAddressException) {
-        return true;
-      }
-    }
-    return false;
+  /** Returns the exception or the first of its causes that has this type. */
+  private static <T extends Throwable> Optional<T> causeOf(Throwable e, Class<T> type) {
+    return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst();
   }
 
   private CommandException noServer(IOException e) {

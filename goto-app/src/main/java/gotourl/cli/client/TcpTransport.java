@@ -26,7 +26,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /** An HTTP transport over TCP, with or without TLS, based on Java's HTTP client. */
 final class TcpTransport implements HttpTransport {
 
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  /** The timeout includes the TLS handshake, whose code a busy machine needs seconds to load. */
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
 
   private final HttpClient http;
 

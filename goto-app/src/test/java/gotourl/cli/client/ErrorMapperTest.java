@@ -38,7 +38,7 @@ class ErrorMapperTest {
 
     Stub(String... answers) throws IOException {
       socket = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
-      Thread.ofVirtual().start(() -> Arrays.stream(answers).forEach(this::answer));
+      Thread.ofPlatform().daemon().start(() -> Arrays.stream(answers).forEach(this::answer));
     }
 
     private void answer(String text) {
@@ -117,11 +117,11 @@ class ErrorMapperTest {
   void aServerThatDoesNotSpeakTlsOrHttpIsReported() throws IOException {
     try (Stub plain = new Stub("HTTP/1.1 400 Bad Request\n\n")) {
       Output said = run(plain.url().replace("http:", "https:"), "list");
-      assertThat(said.code()).isEqualTo(ExitCode.FAILED);
       assertThat(said.err())
           .singleElement()
           .asString()
           .startsWith("goto: cannot establish a trusted TLS connection");
+      assertThat(said.code()).isEqualTo(ExitCode.FAILED);
     }
     try (Stub strange = new Stub("220 mail.example ESMTP\n")) {
       Output said = run(strange.url(), "list");

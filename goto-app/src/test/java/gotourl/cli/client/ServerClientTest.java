@@ -15,6 +15,7 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +67,19 @@ class ServerClientTest {
               "the server at https://127.0.0.1:8443 has no certificate for go.example yet")
           .satisfies(
               failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.TEMPORARY_FAILURE));
+    }
+  }
+
+  @Test
+  void aTlsFailureIsRecognizedWhenItIsTheCauseOfAnotherError() throws Exception {
+    HttpTransport wrapped =
+        failing(new IOException("received no bytes", new SSLException("plaintext connection?")));
+    try (ServerClient server = new ServerClient(access(new ServerEndpoint.Named(URL)), wrapped)) {
+      assertThatExceptionOfType(CommandException.class)
+          .isThrownBy(() -> server.exchange(server.request("/").build()))
+          .withMessage(
+              "cannot establish a trusted TLS connection to https://go.example: plaintext"
+                  + " connection?");
     }
   }
 
