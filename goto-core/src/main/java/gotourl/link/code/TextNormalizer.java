@@ -36,11 +36,7 @@ public final class TextNormalizer {
 
   /** Converts text of any length to case-folded NFC for searching. The operation is idempotent. */
   public static String searchable(String text) {
-    int i = 0;
-    while (i < text.length() && text.charAt(i) < 0x80) {
-      i++;
-    }
-    if (i == text.length()) {
+    if (isAscii(text)) {
       return text.toLowerCase(Locale.ROOT);
     }
     String composed = compose(withFewMarks(text));
@@ -82,16 +78,18 @@ public final class TextNormalizer {
 
   /** Returns the code case-folded and without emoji selectors, for lenient matching. */
   static String similar(String code) {
-    for (int i = 0; i < code.length(); i++) {
-      char c = code.charAt(i);
-      if (c >= 0x80) {
-        return fold(code.replaceAll(EMOJI_SELECTORS, ""));
-      }
-      if (c >= 'A' && c <= 'Z') {
-        return fold(code);
+    return isAscii(code)
+        ? code.toLowerCase(Locale.ROOT)
+        : fold(code.replaceAll(EMOJI_SELECTORS, ""));
+  }
+
+  private static boolean isAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) >= 0x80) {
+        return false;
       }
     }
-    return code;
+    return true;
   }
 
   /**

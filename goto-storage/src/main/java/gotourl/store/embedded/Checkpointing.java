@@ -32,10 +32,10 @@ final class Checkpointing implements Maintenance.Task {
   private static final int AT_STOP_DIVISOR = 16;
 
   /**
-   * A new checkpoint is written when the journal has grown by an eighth. Replaying that much takes
-   * a few seconds, even with 100 million links.
+   * A new checkpoint is written when the journal has grown by a twentieth. Replaying that much
+   * takes about as long as writing a checkpoint, or two seconds with 100 million links.
    */
-  private static final int GROWTH_DIVISOR = 8;
+  private static final int GROWTH_DIVISOR = 20;
 
   private final Disk disk;
   private final Journal journal;

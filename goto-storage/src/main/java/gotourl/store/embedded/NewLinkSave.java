@@ -77,6 +77,12 @@ abstract class NewLinkSave extends StoreSave<Added> {
   }
 
   @Override
+  protected final void prepareToPublish() {
+    super.prepareToPublish();
+    tables().similar().touch(similar);
+  }
+
+  @Override
   protected void publish() {
     super.publish(); // Publish tag names before the links that use them.
     if (position != NOT_ADDED) {

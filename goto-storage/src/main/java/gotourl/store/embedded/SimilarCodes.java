@@ -84,6 +84,13 @@ final class SimilarCodes {
     return known.codes.isGenerated(key.code());
   }
 
+  /** Prefetches the memory that adding this entry will read. */
+  void touch(@Nullable Entry entry) {
+    if (entry != null && entry.letterCase != LetterCase.NONE) {
+      usual.touch(entry.hash);
+    }
+  }
+
   /** Adds a link's entry, unless it is null or already present. */
   void add(@Nullable Entry entry, long number) {
     if (entry == null) {

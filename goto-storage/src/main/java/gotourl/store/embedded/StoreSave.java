@@ -153,7 +153,7 @@ abstract class StoreSave<O> extends Save {
   }
 
   @Override
-  protected final void prepareToPublish() {
+  protected void prepareToPublish() {
     touchKey();
   }
 

@@ -40,26 +40,26 @@ public final class LetterCase {
     int last = -1;
     for (int i = 0; i < code.length(); i++) {
       char c = folded.charAt(i);
-      if (!isLetter(c)) {
-        continue;
-      }
       if (code.charAt(i) != c) {
+        if (!isLetter(c) || code.charAt(i) != capital(c)) {
+          return NONE;
+        }
         bits |= letters < LETTERS ? 1 << letters : 0;
         first = first < 0 ? letters : first;
         last = letters;
         capitals++;
       }
-      letters++;
+      letters += isLetter(c) ? 1 : 0;
     }
-    int encoded = NONE;
     if (last < LETTERS) {
-      encoded = bits;
-    } else if (first <= MAX_FIRST && letters - first == capitals) {
-      encoded = PAIR | first << LAST_BITS | ALL;
-    } else if (first <= MAX_FIRST && capitals <= 2 && last < ALL) {
-      encoded = PAIR | first << LAST_BITS | last;
+      return bits;
     }
-    return encoded != NONE && apply(encoded, folded).equals(code) ? encoded : NONE;
+    if (first <= MAX_FIRST && letters - first == capitals) {
+      return PAIR | first << LAST_BITS | ALL;
+    }
+    return first <= MAX_FIRST && capitals <= 2 && last < ALL
+        ? PAIR | first << LAST_BITS | last
+        : NONE;
   }
 
   public static String apply(int letterCase, String folded) {
@@ -68,7 +68,7 @@ public final class LetterCase {
     for (int i = 0; i < code.length; i++) {
       if (isLetter(code[i])) {
         if (isCapital(letterCase, letter)) {
-          code[i] = (char) (code[i] - ('a' - 'A'));
+          code[i] = capital(code[i]);
         }
         letter++;
       }
@@ -83,6 +83,10 @@ public final class LetterCase {
     int first = (letterCase & ~PAIR) >> LAST_BITS;
     int last = letterCase & ALL;
     return letter == first || (last == ALL ? letter > first : letter == last);
+  }
+
+  private static char capital(char letter) {
+    return (char) (letter - ('a' - 'A'));
   }
 
   private static boolean isLetter(char c) {

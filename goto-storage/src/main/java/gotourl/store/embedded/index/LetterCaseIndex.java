@@ -2,6 +2,7 @@ package gotourl.store.embedded.index;
 
 import java.lang.invoke.VarHandle;
 import java.lang.ref.Reference;
+import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntConsumer;
 
@@ -33,6 +34,10 @@ public final class LetterCaseIndex {
   private final SlabAllocator slabs = new SlabAllocator(this, SystemMemory.ofThisSystem());
   private final SlotPages pages = new SlotPages(slabs);
   private final AtomicReferenceArray<Shard> shards = new AtomicReferenceArray<>(SHARDS);
+
+  /** A write-only field that prevents the JIT from optimizing away {@link #touch}. */
+  @SuppressWarnings("UnusedVariable")
+  private int touched;
 
   public LetterCaseIndex() {
     Shard none = new Shard(new long[0]);
@@ -75,14 +80,31 @@ public final class LetterCaseIndex {
     return shards.getAcquire(at) == shard;
   }
 
+  /** Prefetches the slots that an {@link #add} of this hash will read. */
+  public void touch(long hash) {
+    try {
+      Shard shard = shards.getAcquire(shardOf(hash));
+      if (shard.capacity > 0) {
+        int home = shard.home(tag(hash));
+        // Most probes of a nearly full table continue in the next cache line.
+        int later = Math.min(home + Shard.LINE_SLOTS, shard.capacity - 1);
+        touched ^= OffHeap.intAt(shard.address(home)) ^ OffHeap.intAt(shard.address(later));
+      }
+    } finally {
+      Reference.reachabilityFence(this);
+    }
+  }
+
   /** Adds an entry unless it already exists. Only the writer may call this. */
   public void add(long hash, int letterCase) {
     int at = shardOf(hash);
     int entry = tag(hash) << LetterCase.BITS | letterCase;
     try {
       Shard shard = shards.getPlain(at);
-      if (shard.slotOf(entry) < 0) {
-        (shard.used == shard.maxUsed ? rebuild(at) : shard).add(entry);
+      if (shard.used < shard.maxUsed) {
+        shard.add(entry);
+      } else if (shard.slotOf(entry) < 0) {
+        rebuild(at).add(entry);
       }
     } finally {
       Reference.reachabilityFence(this);
@@ -132,6 +154,7 @@ public final class LetterCaseIndex {
   private static final class Shard {
 
     static final int PAGE_SLOTS = SlotPages.PAGE_BYTES / Integer.BYTES;
+    static final int LINE_SLOTS = 64 / Integer.BYTES;
 
     private final long[] pages;
     private final int capacity;
@@ -182,25 +205,51 @@ public final class LetterCaseIndex {
       return -1;
     }
 
+    /** Adds an entry unless it exists. The shard must have an empty slot. */
     void add(int entry) {
-      int slot = home(entry >>> LetterCase.BITS);
-      int existing = get(slot);
-      while (existing != EMPTY && existing != REMOVED) {
-        slot = next(slot);
-        existing = get(slot);
+      int home = home(entry >>> LetterCase.BITS);
+      long reusable = 0;
+      int page = home / PAGE_SLOTS;
+      long address = address(home);
+      while (true) {
+        for (long end = pages[page] + SlotPages.PAGE_BYTES;
+            address < end;
+            address += Integer.BYTES) {
+          int existing = OffHeap.intAt(address);
+          if (existing == entry) {
+            return;
+          }
+          if (existing == EMPTY) {
+            OffHeap.setIntRelease(reusable == 0 ? address : reusable, entry);
+            live++;
+            used += reusable == 0 ? 1 : 0;
+            return;
+          }
+          if (existing == REMOVED && reusable == 0) {
+            reusable = address;
+          }
+        }
+        page = page + 1 == pages.length ? 0 : page + 1;
+        address = pages[page];
       }
-      set(slot, entry);
-      live++;
-      used += existing == EMPTY ? 1 : 0;
     }
 
-    void addAll(Shard other) {
-      for (int slot = 0; slot < other.capacity; slot++) {
-        int entry = other.get(slot);
-        if (entry != EMPTY && entry != REMOVED) {
-          add(entry);
+    /** Fills a new, unpublished shard with all entries of another one. */
+    void addAll(Shard old) {
+      BitSet filled = new BitSet(capacity); // It finds a free slot without probing.
+      for (long page : old.pages) {
+        for (int i = 0; i < SlotPages.PAGE_BYTES; i += Integer.BYTES) {
+          int entry = OffHeap.intAt(page + i);
+          if (entry != EMPTY && entry != REMOVED) {
+            int slot = filled.nextClearBit(home(entry >>> LetterCase.BITS));
+            slot = slot < capacity ? slot : filled.nextClearBit(0);
+            filled.set(slot);
+            set(slot, entry);
+          }
         }
       }
+      live = old.live;
+      used = old.live;
     }
   }
 }

@@ -57,6 +57,10 @@ final class OffHeap {
     WORD.setRelease(EVERYTHING, address, word);
   }
 
+  static int intAt(long address) {
+    return (int) INT.get(EVERYTHING, address);
+  }
+
   static int intAcquire(long address) {
     return (int) INT.getAcquire(EVERYTHING, address);
   }
