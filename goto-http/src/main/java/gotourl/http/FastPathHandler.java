@@ -23,9 +23,8 @@ import org.jspecify.annotations.Nullable;
  * the decoder unchanged. {@link Http1Connection} writes fast path responses like all others, which
  * preserves ordering, limits and timeouts.
  *
- * <p>Without TLS, the bytes that start a request are handled in the event loop's {@link
- * RequestBatch}. A later event of the same connection first handles them, so the order of events is
- * unchanged.
+ * <p>The bytes that start a request are handled in the event loop's {@link RequestBatch}. A later
+ * event of the same connection first handles them, so the order of events is unchanged.
  */
 final class FastPathHandler extends ChannelInboundHandlerAdapter implements RequestBatch.Member {
 
@@ -39,7 +38,7 @@ final class FastPathHandler extends ChannelInboundHandlerAdapter implements Requ
   private final LastHostCache host = new LastHostCache();
 
   private final RequestBatch batch;
-  private final boolean isBatched;
+  private final boolean isEncrypted;
   private @Nullable ChannelHandlerContext context;
 
   /** The bytes that wait for the batch. */
@@ -50,7 +49,7 @@ final class FastPathHandler extends ChannelInboundHandlerAdapter implements Requ
 
   FastPathHandler(Http1Connection connection, Router router, EventLoopContext loop) {
     this.batch = loop.batch();
-    this.isBatched = !connection.peer().secure();
+    this.isEncrypted = connection.peer().secure();
     this.connection = connection;
     this.router = router;
     this.request = loop.fastPathRequest();
@@ -70,7 +69,7 @@ final class FastPathHandler extends ChannelInboundHandlerAdapter implements Requ
     answer();
     stats.beginRead();
     deferred = (ByteBuf) message;
-    if (!isBatched || !connection.isBetweenRequests()) {
+    if (!connection.isBetweenRequests()) {
       answer();
     }
   }
@@ -129,7 +128,7 @@ final class FastPathHandler extends ChannelInboundHandlerAdapter implements Requ
 
   @Override
   public void send() {
-    if (isDecoding) {
+    if (isDecoding || isEncrypted) {
       completeRead();
       return;
     }
@@ -137,6 +136,14 @@ final class FastPathHandler extends ChannelInboundHandlerAdapter implements Requ
       connection.sendFastPath();
     } catch (IOException | RuntimeException | Error e) {
       context().fireExceptionCaught(e);
+    }
+  }
+
+  /** Responds to the bytes that wait for the batch now, because the connection may be closing. */
+  void respondEarly() {
+    if (deferred != null) {
+      answer();
+      send();
     }
   }
 

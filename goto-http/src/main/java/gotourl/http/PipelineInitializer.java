@@ -134,8 +134,7 @@ final class PipelineInitializer {
         closer.forwardAll();
         var _ = http2InTls.install(channel.pipeline(), loop, closer, peer);
       }
-      case HTTP_1_1 ->
-          closer.holdAlertsWhile(serveInTls(channel, loop, closer, peer)::hasPendingRequests);
+      case HTTP_1_1 -> serveInTls(channel, loop, closer, peer);
     }
   }
 
@@ -159,13 +158,13 @@ final class PipelineInitializer {
     return connection;
   }
 
-  private Http1Connection serveInTls(
-      Channel channel, EventLoopContext loop, ConnectionCloser closer, Peer peer) {
+  private void serveInTls(
+      Channel channel, EventLoopContext loop, TlsConnectionCloser closer, Peer peer) {
     Http1Connection connection =
         new Http1Connection(router, tlsEncoder, loop, limits, closer, peer, loop.stats());
     FastPathHandler fastPath = new FastPathHandler(connection, router, loop);
     channel.pipeline().addLast(fastPath, connection.decoder(), connection);
-    return connection;
+    closer.holdAlertsWhile(connection::hasPendingRequests, fastPath::respondEarly);
   }
 
   private Http1Connection serveDecoded(

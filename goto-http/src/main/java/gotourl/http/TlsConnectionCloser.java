@@ -51,6 +51,8 @@ final class TlsConnectionCloser extends ChannelInboundHandlerAdapter implements 
   /** Reports whether a request is waiting for its response. */
   private BooleanSupplier hasPendingRequests = () -> false;
 
+  private Runnable beforeAlert = () -> {};
+
   /** The delayed input, which starts with a possible TLS alert and is at most one socket read. */
   private @Nullable ByteBuf held;
 
@@ -65,9 +67,14 @@ final class TlsConnectionCloser extends ChannelInboundHandlerAdapter implements 
     this.tls = tls;
   }
 
-  /** Delays the client's TLS alerts while a response is pending, as needed for HTTP/1.1. */
-  void holdAlertsWhile(BooleanSupplier pending) {
+  /**
+   * Delays the client's TLS alerts while a response is pending, as needed for HTTP/1.1.
+   *
+   * @param respond handles the requests that are decrypted but still wait for their batch
+   */
+  void holdAlertsWhile(BooleanSupplier pending, Runnable respond) {
     hasPendingRequests = pending;
+    beforeAlert = respond;
   }
 
   /** Stops delaying possible TLS alerts, because short HTTP/2 frames look like alerts. */
@@ -153,8 +160,12 @@ final class TlsConnectionCloser extends ChannelInboundHandlerAdapter implements 
     while (recordLeft == 0 && end - at >= HEADER_BYTES) {
       int length = bytes.getUnsignedShort(at + 3);
       if (bytes.getByte(at) == ALERT || length <= MAX_ALERT_BYTES) {
-        if (at > start || hasPendingRequests.getAsBoolean()) {
+        if (at > start) {
           break;
+        }
+        beforeAlert.run();
+        if (held == null || hasPendingRequests.getAsBoolean()) {
+          break; // A response can close the connection, which discards the held bytes.
         }
       }
       int next = Math.min(end, at + HEADER_BYTES + length);
