@@ -5,9 +5,9 @@ import java.time.Duration;
 /**
  * Keeps the heap close to its live data. The serial collector resizes the heap only in a full
  * collection, and prefers growing up to the limit to running one. This class therefore starts one
- * when the server is idle again after the heap has grown, and when a busy server's heap has grown a
- * lot. The latter also enlarges the young generation, which makes young collections rarer. A
- * collection frees the off-heap memory of unreachable buffers too. Not thread-safe.
+ * when the server is idle again after the heap has grown. It never does so on a busy server, whose
+ * requests would wait for 30 ms or more. A collection frees the off-heap memory of unreachable
+ * buffers too. Not thread-safe.
  */
 final class HeapTrimmer {
 
@@ -19,12 +19,6 @@ final class HeapTrimmer {
 
   /** The smallest growth of the heap that is worth the pause of a full collection. */
   static final long MIN_GROWTH_BYTES = 4L << 20;
-
-  /** The growth at which the heap is collected even though the server is busy. */
-  static final long BUSY_GROWTH_BYTES = 20L << 20;
-
-  /** The number of checks between collections of a busy server. Each pauses it for about 30 ms. */
-  static final int BUSY_CHECKS = 30;
 
   /**
    * The largest heap that is collected. A request that arrives during the collection has to wait,
@@ -46,17 +40,12 @@ final class HeapTrimmer {
   /** The smallest size of the heap since the last collection. */
   private long collectedBytes;
 
-  /** The smallest size of the heap since the last collection of an idle server. */
-  private long idleBytes;
-
   private Duration lastCpuTime = Duration.ZERO;
   private int quietChecks;
-  private int checksSinceCollection = BUSY_CHECKS;
 
   HeapTrimmer(Jvm jvm) {
     this.jvm = jvm;
     this.collectedBytes = jvm.committedHeapBytes();
-    this.idleBytes = collectedBytes;
   }
 
   static HeapTrimmer ofProcess() {
@@ -65,26 +54,19 @@ final class HeapTrimmer {
 
   /** Collects garbage if that is due. Call this once per second. */
   void check() {
-    checksSinceCollection = Math.min(checksSinceCollection + 1, BUSY_CHECKS);
     long heapBytes = jvm.committedHeapBytes();
     collectedBytes = Math.min(collectedBytes, heapBytes);
-    idleBytes = Math.min(idleBytes, heapBytes);
-    if (heapBytes - idleBytes < MIN_GROWTH_BYTES || heapBytes > MAX_HEAP_BYTES) {
+    if (heapBytes - collectedBytes < MIN_GROWTH_BYTES || heapBytes > MAX_HEAP_BYTES) {
       return;
     }
     Duration cpuTime = jvm.cpuTime();
     boolean isQuiet = cpuTime.minus(lastCpuTime).compareTo(QUIET_CPU_TIME) <= 0;
     lastCpuTime = cpuTime;
     quietChecks = isQuiet ? quietChecks + 1 : 0;
-    boolean hasGrownALot = heapBytes - collectedBytes >= BUSY_GROWTH_BYTES;
-    if (quietChecks == QUIET_CHECKS || (hasGrownALot && checksSinceCollection == BUSY_CHECKS)) {
+    if (quietChecks == QUIET_CHECKS) {
       jvm.collectGarbage();
       collectedBytes = jvm.committedHeapBytes();
-      if (quietChecks == QUIET_CHECKS) {
-        idleBytes = collectedBytes;
-      }
       quietChecks = 0;
-      checksSinceCollection = 0;
     }
   }
 

@@ -443,7 +443,7 @@ class LaunchScriptTest {
           assertThat(launch.out().all().getFirst())
               .containsSubsequence(
                   each == plain
-                      ? List.of("-Xmx128m", words.startsWith("-") ? "-Xms12m" : "-Xms128m", "-Dx=y")
+                      ? List.of("-Xmx128m", words.startsWith("-") ? "-Xms22m" : "-Xms128m", "-Dx=y")
                       : List.of("-Xmx128m", "-Xmx77m"));
         }
       }

@@ -37,7 +37,7 @@ final class SmallHeapServer implements AutoCloseable {
   /** The same for a server, whose heap starts small. */
   private static final List<String> SERVER_HEAP =
       withHeap(
-          "-Xms12m -XX:NewSize=6m -XX:MaxNewSize=32m -XX:NewRatio=1 -XX:MinHeapFreeRatio=10"
+          "-Xms22m -XX:NewSize=16m -XX:MaxNewSize=32m -XX:NewRatio=1 -XX:MinHeapFreeRatio=10"
               + " -XX:MaxHeapFreeRatio=10 -XX:-ShrinkHeapInSteps");
 
   private static final int MAX_REPORT_BYTES = 4_000;

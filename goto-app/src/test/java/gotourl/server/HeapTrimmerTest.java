@@ -1,7 +1,5 @@
 package gotourl.server;
 
-import static gotourl.server.HeapTrimmer.BUSY_CHECKS;
-import static gotourl.server.HeapTrimmer.BUSY_GROWTH_BYTES;
 import static gotourl.server.HeapTrimmer.MAX_HEAP_BYTES;
 import static gotourl.server.HeapTrimmer.MIN_GROWTH_BYTES;
 import static gotourl.server.HeapTrimmer.QUIET_CHECKS;
@@ -41,34 +39,10 @@ class HeapTrimmerTest {
   }
 
   @Test
-  void aBusyServerIsCollectedOnlyAfterMuchGrowthAndNotOften() {
-    jvm.heapBytes += BUSY_GROWTH_BYTES - 1;
-    check(100, BUSY);
+  void aBusyServerIsNeverCollected() {
+    jvm.heapBytes = MAX_HEAP_BYTES;
+    check(1_000, BUSY);
     assertThat(jvm.collections).isZero();
-
-    jvm.heapBytes++;
-    check(1, BUSY);
-    assertThat(jvm.collections).isOne();
-
-    jvm.heapBytes += BUSY_GROWTH_BYTES;
-    check(BUSY_CHECKS - 1, BUSY);
-    assertThat(jvm.collections).isOne();
-    check(1, BUSY);
-    assertThat(jvm.collections).isEqualTo(2);
-  }
-
-  @Test
-  void aHeapThatWasCollectedUnderLoadShrinksAgainAfterwards() {
-    long idle = jvm.liveBytes;
-    jvm.heapBytes += BUSY_GROWTH_BYTES;
-    jvm.liveBytes = jvm.heapBytes;
-    check(1, BUSY);
-
-    jvm.liveBytes = idle;
-    check(100, Duration.ZERO);
-
-    assertThat(jvm.collections).isEqualTo(2);
-    assertThat(jvm.heapBytes).isEqualTo(idle);
   }
 
   @Test

@@ -316,14 +316,11 @@ public final class ClickIntake implements ClickRings.Reader {
     }
   }
 
-  /**
-   * Creates the next block. Large arrays are only reused while clicks arrive fast enough to fill
-   * them.
-   */
+  /** Creates the next block, which reuses the arrays of the spare one. */
   private RecentClicks newBlock(long position) {
     RecentClicks old = spare;
     spare = null;
-    return old != null && recent.isFull() ? old.recycle(position) : new RecentClicks(position);
+    return old != null ? old.recycle(position) : new RecentClicks(position);
   }
 
   /** Moves some clicks from {@link OverflowCounts} into a block, leaving space for live clicks. */
@@ -387,8 +384,7 @@ public final class ClickIntake implements ClickRings.Reader {
 
   /** Releases the oldest full block after a file has replaced it for all new queries. */
   synchronized void sealed() {
-    RecentClicks flushed = waiting.remove();
-    spare = flushed.size() == RecentClicks.MAX_ROWS ? flushed : null;
+    spare = waiting.remove();
   }
 
   /** Releases all full blocks before this position, which the caller has made durable. */
