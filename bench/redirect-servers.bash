@@ -175,7 +175,7 @@ http {
 END
   taskset -c "$load_core" nginx -e "$data/receiver.out" -c "$data/receiver.conf" &
   # shellcheck disable=SC2034 # It keeps running, and stop_all stops it with the servers.
-  paused[receiver]=$!
+  paused[receiver-$receiver]=$!
   request -f -o "$work/body" -H "Authorization: Bearer $(<"$data/links/admin-secret")" -H 'Content-Type: application/json' \
     -d "{\"url\": \"http://127.0.0.1:$receiver/\", \"events\":
       [\"link.created\", \"link.updated\", \"link.deleted\", \"link.broken\", \"link.clicked\", \"import.finished\"]}" \

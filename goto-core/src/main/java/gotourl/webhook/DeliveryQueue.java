@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -290,19 +292,30 @@ final class DeliveryQueue {
       return Optional.empty();
     }
     endGroupIfDue(now);
-    boolean mayRetry = !now.isBefore(retriesPausedUntil);
-    // The receiver may only be rejecting certain events, so those must not go before the others.
-    Optional<Pending> next =
-        pending.stream()
-            .filter(event ->
-                (mayRetry || event.failures == 0) && !now.isBefore(event.due) && !conflicts(event))
-            .min(Comparator.comparingInt(event -> event.failures));
+    Optional<Pending> next = nextDue(now);
     next.ifPresent(event -> {
       inFlight.add(event);
       event.started = now;
       throttle.start(now, isChat ? CHAT_INTERVAL : Duration.ZERO);
     });
     return next;
+  }
+
+  /**
+   * Returns the first of the due events that have failed least often. The receiver may only be
+   * rejecting certain events, so those must not go before the others.
+   */
+  private Optional<Pending> nextDue(Instant now) {
+    boolean mayRetry = !now.isBefore(retriesPausedUntil);
+    Supplier<Stream<Pending>> due =
+        () -> pending.stream().filter(event -> !now.isBefore(event.due) && !conflicts(event));
+    return due.get()
+        .filter(event -> event.failures == 0)
+        .findFirst()
+        .or(() ->
+            mayRetry
+                ? due.get().min(Comparator.comparingInt(event -> event.failures))
+                : Optional.empty());
   }
 
   private boolean conflicts(Pending event) {
@@ -420,6 +433,11 @@ final class DeliveryQueue {
   /** Forgets the positions in all segments except these. */
   void retain(Set<String> segments) {
     isChanged |= offsets.keySet().retainAll(segments);
+  }
+
+  /** Returns the number of requests that have failed in a row. */
+  int failures() {
+    return failures;
   }
 
   WebhookStatus status() {

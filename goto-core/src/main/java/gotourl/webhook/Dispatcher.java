@@ -64,6 +64,7 @@ final class Dispatcher {
 
   private volatile Map<String, WebhookStatus> statuses = Map.of();
   private @Nullable Instant leadingSince;
+  private boolean isLogSmall;
   private Instant saved = Instant.EPOCH;
   private Instant cleaned = Instant.EPOCH;
   private Set<String> complete = Set.of();
@@ -96,6 +97,11 @@ final class Dispatcher {
     return statuses.getOrDefault(webhook, WebhookStatus.NEW);
   }
 
+  /** Returns whether, as of the last step, deliveries can fall behind without losing events. */
+  boolean canFallBehind() {
+    return isLogSmall;
+  }
+
   void step() throws IOException {
     applyResults();
     Instant now = clock.instant();
@@ -108,6 +114,7 @@ final class Dispatcher {
     leadingSince = since;
     updateQueues(webhooks);
     List<WebhookStore.Segment> segments = store.segments();
+    isLogSmall = retention.isFarFromLimit(segments);
     Map<String, WebhookStatus> current = new HashMap<>();
     IOException unreadable = null;
     for (Webhook webhook : webhooks) {
@@ -236,7 +243,7 @@ final class Dispatcher {
       DeliverySender.Attempt attempt) {
     queue.finish(pending, attempt, steadyTime());
     Delivery delivery = attempt.delivery();
-    if (queue.status().failures() == DeliveryBackoff.FAILURES_UNTIL_PROBING) {
+    if (queue.failures() == DeliveryBackoff.FAILURES_UNTIL_PROBING) {
       LOG.log(
           Level.WARNING,
           "webhook %s: deliveries to %s keep failing: %s"

@@ -23,6 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -59,6 +61,9 @@ final class EventLog implements AutoCloseable {
    */
   private static final int MAX_SAVING_BYTES = 1 << 20;
 
+  /** The number of changes in progress at which they compete with deliveries for the CPU. */
+  static final int BUSY_CHANGES = 16;
+
   private static final int MIN_FOOTPRINT = 8 * Footprint.OBJECT;
   private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -94,6 +99,8 @@ final class EventLog implements AutoCloseable {
   private final AtomicLong savingBytes = new AtomicLong();
   private final Queue<Unfinished> unfinished = new ConcurrentLinkedQueue<>();
   private final Semaphore room = new Semaphore(MAX_OPEN_BYTES);
+  private final AtomicInteger inProgress = new AtomicInteger();
+  private final AtomicBoolean wasBusy = new AtomicBoolean();
   private final AtomicLong numbers = new AtomicLong(EventRecord.NO_INTENT);
   private final BackgroundLoop loop = new BackgroundLoop();
   private volatile boolean isClosing;
@@ -123,12 +130,15 @@ final class EventLog implements AutoCloseable {
     if (!room.tryAcquire(footprint)) {
       return CompletableFuture.failedFuture(new FullException());
     }
+    if (inProgress.incrementAndGet() == BUSY_CHANGES) {
+      wasBusy.set(true);
+    }
     long number = numbers.incrementAndGet();
     return append(intents, () -> new EventRecord.Begun(number, intent.get()), true)
         .whenComplete((_, failed) -> {
           if (failed != null) {
             stopSaving(number);
-            room.release(footprint);
+            release(footprint);
           }
         })
         .thenApply(record -> new Ticket(number, ((EventRecord.Begun) record).intent(), footprint));
@@ -143,11 +153,21 @@ final class EventLog implements AutoCloseable {
         .<@Nullable Throwable>handle((_, failed) -> failed)
         .thenAccept(failed -> {
           if (failed == null) {
-            room.release(ticket.footprint);
+            release(ticket.footprint);
           } else {
             finishLater(ticket, outcome);
           }
         });
+  }
+
+  private void release(int footprint) {
+    inProgress.decrementAndGet();
+    room.release(footprint);
+  }
+
+  /** Returns whether many changes have been in progress at once since the previous call. */
+  boolean pollBusy() {
+    return wasBusy.getAndSet(inProgress.get() >= BUSY_CHANGES);
   }
 
   /** Leaves a change to {@link #finishRemaining}. Its outcome may block. */

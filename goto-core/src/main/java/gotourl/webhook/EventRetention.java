@@ -29,6 +29,14 @@ record EventRetention(Duration maxAge, long maxBytes, long maxDeliveredBytes, in
   /** The time that a server has to deliver old events after it was down. */
   static final Duration GRACE = Duration.ofHours(1);
 
+  boolean isFarFromLimit(List<WebhookStore.Segment> segments) {
+    return bytes(segments) < maxBytes / 4;
+  }
+
+  private static long bytes(List<WebhookStore.Segment> segments) {
+    return segments.stream().mapToLong(WebhookStore.Segment::end).sum();
+  }
+
   /**
    * Deletes segments, oldest first, and counts the events that webhooks lose.
    *
@@ -47,7 +55,7 @@ record EventRetention(Duration maxAge, long maxBytes, long maxDeliveredBytes, in
     List<WebhookStore.Segment> segments = store.segments();
     Set<String> ids = segments.stream().map(WebhookStore.Segment::id).collect(Collectors.toSet());
     queues.values().forEach(queue -> queue.retain(ids));
-    long bytes = segments.stream().mapToLong(WebhookStore.Segment::end).sum();
+    long bytes = bytes(segments);
     int count = segments.size();
     for (WebhookStore.Segment segment : segments) {
       if (!candidates.contains(segment.id())) {

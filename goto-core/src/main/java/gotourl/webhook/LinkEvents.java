@@ -41,7 +41,7 @@ final class LinkEvents {
   Optional<WebhookEvent> created(Link saved) {
     LinkSnapshot link = snapshot(saved);
     return event(
-        WebhookEventType.LINK_CREATED, link.identity(), link.changed(), link, link, Map.of());
+        WebhookEventType.LINK_CREATED, link.identity(), saved.changed(), link, link, Map.of());
   }
 
   /** Returns the event for a new version. Moving a link to the trash counts as deleting it. */
@@ -53,14 +53,14 @@ final class LinkEvents {
         ? event(
             WebhookEventType.LINK_DELETED,
             after.identity(),
-            after.changed(),
+            saved.changed(),
             before,
             after,
             Map.of("permanent", false))
         : event(
             WebhookEventType.LINK_UPDATED,
             after.identity(),
-            after.changed(),
+            saved.changed(),
             before,
             after,
             Map.of("previous", before.changedBy(after)),

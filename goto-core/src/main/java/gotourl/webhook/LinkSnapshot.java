@@ -2,7 +2,6 @@ package gotourl.webhook;
 
 import gotourl.json.JsonField;
 import gotourl.json.JsonTree;
-import gotourl.json.JsonType;
 import gotourl.json.Timestamp;
 import gotourl.link.Link;
 import gotourl.link.LinkState;
@@ -39,8 +38,6 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
           .map(LinkField::label)
           .collect(Collectors.toUnmodifiableSet());
 
-  private static final JsonField<Instant> CHANGED_AT =
-      JsonField.of(LinkField.CHANGED_AT.label(), JsonType.TIME);
   private static final JsonField<List<String>> TAGS = StoredFields.texts(LinkField.TAGS.label());
 
   static LinkSnapshot of(Link link, LinkValues values) {
@@ -56,10 +53,6 @@ record LinkSnapshot(long number, Map<String, @Nullable Object> fields) {
 
   long version() {
     return Long.parseLong(text(LinkField.VERSION));
-  }
-
-  Instant changed() {
-    return CHANGED_AT.in(fields);
   }
 
   String code() {

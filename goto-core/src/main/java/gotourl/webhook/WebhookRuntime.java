@@ -22,6 +22,12 @@ final class WebhookRuntime implements Dispatcher.Environment, AutoCloseable {
   /** How often the dispatcher looks for retries that are due, and for other servers' events. */
   static final Duration POLL = Duration.ofMillis(250);
 
+  /**
+   * The dispatcher's pause after each step during a burst of changes. A delivery takes several
+   * times the CPU time of a save, and can wait. A receiver that takes this long sets the same pace.
+   */
+  private static final Duration BURST_PAUSE = Duration.ofMillis(50);
+
   private static final Duration CLICK_INTERVAL = Duration.ofSeconds(1);
 
   private static final String DELIVER = "deliver webhook events";
@@ -114,6 +120,18 @@ final class WebhookRuntime implements Dispatcher.Environment, AutoCloseable {
                       webhook, installation, dispatcher.status(webhook.id())))
               .toList();
     }
+    if (log.pollBusy() && dispatcher.canFallBehind()) {
+      pause();
+    }
+  }
+
+  /** Sleeps for {@link #BURST_PAUSE}, even if new events arrive. */
+  private void pause() {
+    long end = System.nanoTime() + BURST_PAUSE.toNanos();
+    while (!isClosing && end - System.nanoTime() > 0) {
+      LockSupport.parkNanos(end - System.nanoTime());
+    }
+    dispatching.wake();
   }
 
   Webhooks.Report report() {

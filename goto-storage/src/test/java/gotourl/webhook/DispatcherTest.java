@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import gotourl.webhook.FakeReceiver.Request;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,6 +36,37 @@ class DispatcherTest {
                 .add(key("k" + bench.now().getEpochSecond() + "-" + i), "https://example.org/"))
         .toList()
         .forEach(WebhookBench::join);
+  }
+
+  private void changeAtOnce(EventLog log, int count) {
+    IntStream.range(0, count)
+        .mapToObj(_ -> log.begin(() -> new Intent.Creation(key("a"), bench.now()), 0))
+        .toList()
+        .forEach(begun -> WebhookBench.join(log.finish(WebhookBench.join(begun), Optional::empty)));
+  }
+
+  @Test
+  void aBurstOfChangesIsNoticedEvenIfItHasJustEnded() {
+    EventLog log = bench.parts().log();
+    changeAtOnce(log, EventLog.BUSY_CHANGES - 1);
+    assertThat(log.pollBusy()).isFalse();
+
+    changeAtOnce(log, EventLog.BUSY_CHANGES);
+    assertThat(log.pollBusy()).isTrue();
+    assertThat(log.pollBusy()).isFalse();
+  }
+
+  @Test
+  void deliveriesMayFallBehindOnlyWhileTheLogIsFarFromItsLimit() throws IOException {
+    bench.restart(same -> same, new EventRetention(Duration.ofDays(1), 40_000, 40_000, 100));
+    bench.subscribe(settings("/"));
+    bench.add("a");
+    bench.deliver();
+    assertThat(bench.parts().dispatcher().canFallBehind()).isTrue();
+
+    addLinks(20);
+    bench.deliver();
+    assertThat(bench.parts().dispatcher().canFallBehind()).isFalse();
   }
 
   @Test
