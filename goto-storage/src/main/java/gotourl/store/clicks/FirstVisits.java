@@ -140,7 +140,7 @@ public final class FirstVisits {
     }
   }
 
-  /** Counts the visitors of this pass, and returns whether another pass is needed. */
+  /** Counts the visitors of this pass, and returns whether another pass is needed. If not, the counter can be used for other days. */
   public boolean endPass() {
     for (long entry : entries) {
       int period = (int) (entry & ((1 << PERIOD_BITS) - 1)) - 1;
@@ -150,8 +150,9 @@ public final class FirstVisits {
     }
     Arrays.fill(entries, 0);
     size = 0;
-    from = until;
+    boolean isComplete = until == Long.MAX_VALUE;
+    from = isComplete ? 0 : until;
     until = Long.MAX_VALUE;
-    return from != Long.MAX_VALUE;
+    return !isComplete;
   }
 }

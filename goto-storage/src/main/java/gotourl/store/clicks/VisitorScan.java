@@ -83,10 +83,7 @@ final class VisitorScan {
       PeriodCounts counts,
       QueryBudget budget) {
     VisitorScan scan = new VisitorScan(filter, periods, snapshot, plan, counts, budget);
-    List<ClickBlock> blocks = plan.blocks();
-    for (YearMonth month : scan.months(blocks)) {
-      scan.count(month, blocks);
-    }
+    scan.countMonths(plan.blocks());
     new ReturningVisitors(filter, periods, plan, scan.mark, counts, budget).count();
     return scan;
   }
@@ -144,7 +141,13 @@ final class VisitorScan {
     return one.isBefore(other) ? one : other;
   }
 
-  private void count(YearMonth month, List<ClickBlock> blocks) {
+  private void countMonths(List<ClickBlock> blocks) {
+    // The months share a table, because growing it is a third of the work of filling it.
+    FirstVisits first = new FirstVisits(periods, visitors, StatisticsScan.tableBytes(budget));
+    months(blocks).forEach(month -> count(month, blocks, first));
+  }
+
+  private void count(YearMonth month, List<ClickBlock> blocks, FirstVisits first) {
     Periods days = days(month);
     BitSet deduplicatedDays = deduplicatedDays(days, blocks);
     MonthSummary summary = plan.summaryAt(days.from());
@@ -157,7 +160,6 @@ final class VisitorScan {
       blocks.stream().filter(block -> isMarked(block) && isIn(month, block)).forEach(deferred::add);
       return;
     }
-    FirstVisits first = new FirstVisits(periods, visitors, StatisticsScan.tableBytes(budget));
     boolean isFirstPass = true;
     do {
       if (summary != null && deduplicatesLastDay) {
