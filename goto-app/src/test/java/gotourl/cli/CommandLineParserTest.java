@@ -302,6 +302,7 @@ class CommandLineParserTest {
         }
       }
     }
+    assertThat(show("help", "prepare")).contains("prepare", "Creates the caches");
     assertThat(show("help", "verify")).contains("-file").doesNotContain("-http");
     assertThat(show("verify", "--help")).isEqualTo(show("help", "verify"));
     assertThat(show("help", "ls")).isEqualTo(show("help", "list")).contains("used-up", "title");

@@ -127,7 +127,7 @@ public final class CommandLineParser {
     }
     if (name.equals(HELP)) {
       String topic = arguments.isEmpty() ? HELP : arguments.getFirst();
-      if (!isCommand(topic) && !topic.equals("goto")) {
+      if (!isCommand(topic) && !topic.equals("goto") && !topic.equals(HelpFormatter.PREPARE)) {
         rejectCommand(topic);
       }
       return errors.isEmpty() ? help(topic) : new Invalid(errors, flags, "");

@@ -34,6 +34,9 @@ final class HelpFormatter {
 
   private final List<String> lines = new ArrayList<>();
 
+  /** The command that the launch script implements. */
+  static final String PREPARE = "prepare";
+
   private HelpFormatter() {}
 
   static String program(List<Command> commands) {
@@ -49,8 +52,7 @@ final class HelpFormatter {
             .forEach(command -> help.entry(name, command.info().summary(), SUMMARY_COLUMN));
       }
     }
-    // The launch script implements this command.
-    help.entry("prepare", "Creates the caches that make Goto start faster.", SUMMARY_COLUMN);
+    help.entry(PREPARE, "Creates the caches that make Goto start faster.", SUMMARY_COLUMN);
     help.entry(
         CommandLineParser.HELP,
         "Shows help for a command, as in \"goto help add\".",
