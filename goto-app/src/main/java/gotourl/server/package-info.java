@@ -8,7 +8,7 @@
  *
  * <ul>
  *   <li>{@code goto-loop-N}, one per core, handle connections, redirects and pages, and queue new
- *       links.
+ *       links. They have short time slices, so that they interrupt background work.
  *   <li>{@code goto-api}, virtual and up to 1,024, handle one API request each.
  *   <li>{@code goto-add}, {@code goto-visit}, {@code goto-suggest}, {@code goto-oidc}, {@code
  *       goto-oidc-logout} and {@code goto-sign-out}, virtual, handle the other requests that may

@@ -1,6 +1,7 @@
 package gotourl.http;
 
 import gotourl.concurrent.CriticalThread;
+import gotourl.concurrent.LinuxThread;
 import gotourl.http.message.ConnectionMemory;
 import gotourl.link.code.CodeBatch;
 import gotourl.link.url.BasePath;
@@ -27,6 +28,9 @@ final class EventLoops implements AutoCloseable {
 
   /** How long to wait for the event loops to stop after all connections are closed. */
   private static final Duration END = Duration.ofSeconds(5);
+
+  /** By then, a background thread has linked the system call, which would block an event loop. */
+  private static final Duration AFTER_STARTUP = Duration.ofSeconds(2);
 
   private final EventLoopGroup group;
   private final IdentityHashMap<EventExecutor, EventLoopContext> contexts = new IdentityHashMap<>();
@@ -64,6 +68,9 @@ final class EventLoops implements AutoCloseable {
                   tick.toNanos(),
                   TimeUnit.NANOSECONDS)
               .addListener(this::reportUnlessClosing);
+      var _ =
+          executor.schedule(
+              LinuxThread::useShortSlices, AFTER_STARTUP.toNanos(), TimeUnit.NANOSECONDS);
       var _ = executor.terminationFuture().addListener(this::reportUnlessClosing);
     }
   }

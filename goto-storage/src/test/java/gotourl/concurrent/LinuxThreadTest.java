@@ -1,6 +1,7 @@
 package gotourl.concurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import gotourl.journal.SyncPolicy;
 import gotourl.store.clicks.ClickDisks;
@@ -12,8 +13,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -54,11 +59,47 @@ class LinuxThreadTest {
         nice = niceness();
       }
       int usual = nice.getOrDefault("VM Thread", 0);
-      assertThat(nice).containsEntry("goto-save", usual).containsEntry("goto-clicks", usual);
+      assertThat(nice).containsEntry("goto-save", usual);
+      if (Runtime.getRuntime().availableProcessors() > 1) {
+        assertThat(nice).containsEntry("goto-clicks", usual);
+      }
       for (String name : PATIENT) {
         assertThat(nice).containsEntry(name, LinuxThread.NICE);
       }
     }
+  }
+
+  @Test
+  void shortSlicesApplyOnlyToTheThreadThatAsksForThem() throws Exception {
+    OptionalLong usual = slice();
+    Runtime.Version kernel =
+        Runtime.Version.parse(
+            System.getProperty("os.version").replaceFirst("^(\\d+\\.\\d+).*", "$1.1"));
+    assumeTrue(usual.isPresent() && kernel.compareTo(Runtime.Version.parse("6.14")) > 0);
+
+    List<OptionalLong> slices =
+        onNewThread(() -> {
+          LinuxThread.useShortSlices();
+          return List.of(slice(), onNewThread(LinuxThreadTest::slice));
+        });
+
+    assertThat(slices).containsExactly(OptionalLong.of(LinuxThread.SHORT_SLICE_NANOS), usual);
+  }
+
+  private static <T> T onNewThread(Callable<T> task) throws Exception {
+    FutureTask<T> result = new FutureTask<>(task);
+    new Thread(result).start();
+    return result.get();
+  }
+
+  /** Returns the time slice of the calling thread, if the kernel shows it. */
+  private static OptionalLong slice() throws IOException {
+    Path file = Path.of("/proc/thread-self/sched");
+    return (Files.exists(file) ? Files.readAllLines(file) : List.<String>of())
+        .stream()
+            .filter(line -> line.startsWith("se.slice"))
+            .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+            .findFirst();
   }
 
   /** Each thread sets its own name and priority, some time after it has been started. */

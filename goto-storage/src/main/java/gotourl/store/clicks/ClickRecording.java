@@ -1,6 +1,7 @@
 package gotourl.store.clicks;
 
 import gotourl.concurrent.BackgroundLoop;
+import gotourl.concurrent.LinuxThread;
 import gotourl.text.Plural;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -18,6 +19,12 @@ public final class ClickRecording {
 
   /** How often the journal is synced. A power failure can lose the clicks of the last interval. */
   private static final long SYNC_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /**
+   * On a single core, this priority lets the event loop interrupt the recording, which still gets
+   * twice the CPU time that it needs. With more cores, it must keep up with several event loops.
+   */
+  private static final int ONE_CORE_NICE = 5;
 
   private final ClickIntake intake;
   private final ClickJournal journal;
@@ -45,6 +52,9 @@ public final class ClickRecording {
   }
 
   private void record() {
+    if (Runtime.getRuntime().availableProcessors() == 1) {
+      LinuxThread.beNice(ONE_CORE_NICE);
+    }
     while (!closing) {
       intake.recordOnce();
       LockSupport.parkNanos(PAUSE_NANOS);

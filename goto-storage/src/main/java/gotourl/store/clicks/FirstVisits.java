@@ -140,7 +140,10 @@ public final class FirstVisits {
     }
   }
 
-  /** Counts the visitors of this pass, and returns whether another pass is needed. If not, the counter can be used for other days. */
+  /**
+   * Counts the visitors of this pass, and returns whether another pass is needed. If not, the
+   * counter can be used for other days.
+   */
   public boolean endPass() {
     for (long entry : entries) {
       int period = (int) (entry & ((1 << PERIOD_BITS) - 1)) - 1;
