@@ -152,6 +152,9 @@ public final class ServerClient implements AutoCloseable {
   private HttpTransport.Response open(HttpRequest request) throws IOException, CommandException {
     try {
       return http.send(request);
+    } catch (IOException e) {
+      // Java's HTTP client may report a failed TLS handshake as the cause of a read error.
+      throw causeOf(e, SSLException.class).map(IOException.class::cast).orElse(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandException("interrupted", e);
@@ -168,8 +171,7 @@ public final class ServerClient implements AutoCloseable {
   }
 
   private CommandException explained(IOException e, HttpRequest request) {
-    // Java's HTTP client may report a failed TLS handshake as the cause of a read error.
-    return switch (causeOf(e, SSLException.class).map(IOException.class::cast).orElse(e)) {
+    return switch (e) {
       case ConnectException _ when causeOf(e, UnresolvedAddressException.class).isPresent() ->
           CommandException.temporary(
               "cannot resolve the host name of " + root + "; " + SERVER_HINT, e);
@@ -180,15 +182,15 @@ public final class ServerClient implements AutoCloseable {
               "no response from %s within %d seconds"
                   .formatted(root, request.timeout().orElse(RESPONSE_TIMEOUT).toSeconds()),
               e);
-      case SSLHandshakeException tls
+      case SSLHandshakeException _
           when access.endpoint() instanceof ServerEndpoint.Local(var _, String name) ->
           CommandException.temporary(
               "the server at %s has no certificate for %s yet; check its log (%s)"
-                  .formatted(root, name, tls.getMessage()),
+                  .formatted(root, name, e.getMessage()),
               e);
-      case SSLException tls ->
+      case SSLException _ ->
           new CommandException(
-              "cannot establish a trusted TLS connection to " + root + ": " + tls.getMessage(), e);
+              "cannot establish a trusted TLS connection to " + root + ": " + e.getMessage(), e);
       default ->
           CommandException.temporary(
               "no valid response from "

@@ -32,10 +32,10 @@ final class HelpFormatter {
   private static final Pattern LONG_CHOICE =
       Pattern.compile("(?=\\[\\S{" + WIDTH + "})(\\S{1,60}\\|)");
 
-  private final List<String> lines = new ArrayList<>();
-
   /** The command that the launch script implements. */
   static final String PREPARE = "prepare";
+
+  private final List<String> lines = new ArrayList<>();
 
   private HelpFormatter() {}
 
