@@ -14,7 +14,8 @@ import java.util.function.Consumer;
 
 /**
  * Changes how Linux schedules the calling thread, because the JVM ignores Java's thread priorities.
- * No privileges are needed. The methods do nothing on other systems.
+ * No privileges are needed. The methods do nothing on other systems, or on processors other than
+ * x86-64 and ARM64.
  */
 public final class LinuxThread {
 
@@ -65,8 +66,12 @@ public final class LinuxThread {
    */
   public static void useShortSlices() {
     change(attributes -> {
-      attributes.set(JAVA_LONG, SLICE_AT, SHORT_SLICE_NANOS);
-      attributes.set(JAVA_LONG, FLAGS_AT, RESET_ON_FORK); // New threads must not inherit this.
+      // New threads must not inherit the slice, but the flag would also take a raised priority from
+      // them.
+      if (attributes.get(JAVA_INT, NICE_AT) >= 0) {
+        attributes.set(JAVA_LONG, SLICE_AT, SHORT_SLICE_NANOS);
+        attributes.set(JAVA_LONG, FLAGS_AT, RESET_ON_FORK);
+      }
     });
   }
 

@@ -128,12 +128,12 @@ final class FastPathHandler extends ChannelInboundHandlerAdapter implements Requ
 
   @Override
   public void send() {
-    if (isDecoding || isEncrypted) {
+    if (isDecoding) {
       completeRead();
       return;
     }
     try {
-      connection.sendFastPath();
+      connection.sendFastPath(isEncrypted);
     } catch (IOException | RuntimeException | Error e) {
       context().fireExceptionCaught(e);
     }

@@ -236,10 +236,12 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
     write(context(), answer, headOnly);
   }
 
-  /** Ends a read of an unencrypted connection that had only fast path requests. */
-  void sendFastPath() throws IOException {
+  /** Ends a read that had only fast path requests. */
+  void sendFastPath(boolean isEncrypted) throws IOException {
     ChannelHandlerContext ctx = context();
-    output.sendDirectly(ctx.channel());
+    if (!isEncrypted) {
+      output.sendDirectly(ctx.channel());
+    }
     output.flush(ctx);
     limitMemory(ctx);
   }

@@ -106,8 +106,8 @@ final class TlsConnectionCloser extends ChannelInboundHandlerAdapter implements 
   }
 
   /**
-   * While alerts are held back, {@link #forward} signals the end of each read itself, so that
-   * responses are written before the alert is decrypted.
+   * While alerts are held back, {@link #forward} signals the end of each read itself, so that the
+   * requests before an alert are handled separately from it.
    */
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) {
