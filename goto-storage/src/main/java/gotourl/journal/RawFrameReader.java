@@ -65,12 +65,13 @@ public final class RawFrameReader implements Closeable {
     }
     int from = Position.offset(first);
     int lastAt = Position.offset(last);
-    int fileEnd = now.mappedEnd();
-    if (lastAt >= fileEnd) {
-      return null; // The frame has not been written or mapped yet.
-    }
     try {
       Disk.Reader reader = open(now);
+      // The active segment is written before it is mapped.
+      int fileEnd = now.isSealed() ? now.mappedEnd() : Math.toIntExact(reader.size());
+      if (lastAt >= fileEnd) {
+        return null;
+      }
       begin = from;
       fill(reader, Math.min(lastAt + LAST_BYTES, fileEnd));
       int lastBytes = Frame.claimedBytes(buffer, lastAt - from);

@@ -30,6 +30,15 @@ class RawFrameReaderTest {
     }
   }
 
+  @Test
+  void readsTheNewestFramesOfTheActiveSegment() throws Exception {
+    TextJournal journal = TextJournal.open(disk);
+    try (RawFrameReader stretch = new RawFrameReader(journal.segments, disk)) {
+      assertThat(texts(stretch, journal.append("one"))).containsExactly("one");
+      assertThat(texts(stretch, journal.append("two", "three"))).containsExactly("two", "three");
+    }
+  }
+
   /** To open a file costs as much as to read from it. */
   @Test
   void keepsOnlyTheCurrentFileOpen() throws Exception {

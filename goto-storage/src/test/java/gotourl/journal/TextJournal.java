@@ -62,13 +62,15 @@ final class TextJournal implements Journal.Owner {
   }
 
   /** One batch. */
-  void append(String... batch) throws IOException {
+  List<Long> append(String... batch) throws IOException {
     Batch open = journal.begin();
+    List<Long> appended = new ArrayList<>();
     for (String text : batch) {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-      open.append(KIND, bytes, bytes.length);
+      appended.add(open.append(KIND, bytes, bytes.length));
     }
     journal.commit();
+    return appended;
   }
 
   @Override
