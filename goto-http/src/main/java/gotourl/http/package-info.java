@@ -16,8 +16,12 @@
  * <p>HTTP/2 responses are written past Netty's codec, so this package updates Netty's stream state
  * itself. <b>Run {@code H2specTest} and {@code Http2FloodTest} after every Netty upgrade.</b>
  *
- * <p>The server uses epoll, or Java's sockets where epoll cannot be loaded. io_uring spends as much
- * extra time in Java as it saves in system calls, and holds a buffer for each idle connection.
+ * <p>The server uses epoll, or Java's sockets where epoll cannot be loaded. Netty's io_uring
+ * transport, with multishot receive, took 1.4 times the CPU time per redirect, with or without
+ * direct sends.
+ *
+ * <p>A redirect with its click allocates about 500 bytes, so that the fast path can share its
+ * lookup and its rules with the decoder's. Collecting them takes under 1 % of the CPU time.
  */
 @NullMarked
 package gotourl.http;

@@ -31,6 +31,9 @@
  * all time zone offsets are multiples of it. docs/internals/clicks-and-webhooks.md specifies the
  * files, and calls a delta file a piece.
  *
+ * <p><b>A click is written three times.</b> Under full load, the journal and the delta files each
+ * take 2 % of the server's CPU time, so removing either pass would gain little.
+ *
  * <p><b>Summaries have two exceptions.</b> A month is scanned instead if a period starts between
  * two 15-minute marks, or if an import has added clicks that are not merged yet. {@code
  * ClickSummaryTest} checks that both paths agree.
