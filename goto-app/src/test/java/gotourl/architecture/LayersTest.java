@@ -21,6 +21,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import gotourl.access.Credential;
 import gotourl.api.endpoint.CallerAccess;
+import gotourl.concurrent.LinuxThread;
 import gotourl.link.LinkChangeService;
 import gotourl.link.LinkService;
 import gotourl.link.Shortener;
@@ -94,7 +95,7 @@ class LayersTest {
         .resideOutsideOfPackages(
             "gotourl.journal..", "gotourl.store..", "gotourl.parquet..", "gotourl.memory..")
         .and()
-        .doNotHaveSimpleName("LinuxThread")
+        .doNotBelongToAnyOf(LinuxThread.class)
         .and()
         .doNotHaveSimpleName("UnixDatagram")
         .should()
