@@ -52,12 +52,7 @@ public final class LinuxThread {
 
   /** Lowers the priority to that of a background thread. */
   public static void beNice() {
-    beNice(NICE);
-  }
-
-  /** Lowers the priority to this nice value. */
-  public static void beNice(int nice) {
-    change(attributes -> attributes.set(JAVA_INT, NICE_AT, nice));
+    change(attributes -> attributes.set(JAVA_INT, NICE_AT, NICE));
   }
 
   /**

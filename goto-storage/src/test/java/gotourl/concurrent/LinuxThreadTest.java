@@ -59,10 +59,7 @@ class LinuxThreadTest {
         nice = niceness();
       }
       int usual = nice.getOrDefault("VM Thread", 0);
-      assertThat(nice).containsEntry("goto-save", usual);
-      if (Runtime.getRuntime().availableProcessors() > 1) {
-        assertThat(nice).containsEntry("goto-clicks", usual);
-      }
+      assertThat(nice).containsEntry("goto-save", usual).containsEntry("goto-clicks", usual);
       for (String name : PATIENT) {
         assertThat(nice).containsEntry(name, LinuxThread.NICE);
       }

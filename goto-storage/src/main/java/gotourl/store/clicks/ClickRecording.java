@@ -1,7 +1,6 @@
 package gotourl.store.clicks;
 
 import gotourl.concurrent.BackgroundLoop;
-import gotourl.concurrent.LinuxThread;
 import gotourl.text.Plural;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -19,12 +18,6 @@ public final class ClickRecording {
 
   /** How often the journal is synced. A power failure can lose the clicks of the last interval. */
   private static final long SYNC_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-  /**
-   * On a single core, this priority lets the event loop interrupt the recording, which still gets
-   * twice the CPU time that it needs. With more cores, it must keep up with several event loops.
-   */
-  private static final int ONE_CORE_NICE = 5;
 
   private final ClickIntake intake;
   private final ClickJournal journal;
@@ -51,10 +44,11 @@ public final class ClickRecording {
     return Thread.ofPlatform().name(name).daemon().unstarted(task);
   }
 
+  /**
+   * Runs at normal priority. A lower one shortened the p99 latency on a single core, but the ring
+   * buffers then overflowed while a new server was under full load.
+   */
   private void record() {
-    if (Runtime.getRuntime().availableProcessors() == 1) {
-      LinuxThread.beNice(ONE_CORE_NICE);
-    }
     while (!closing) {
       intake.recordOnce();
       LockSupport.parkNanos(PAUSE_NANOS);
