@@ -33,7 +33,7 @@ final class Checkpointing implements Maintenance.Task {
 
   /**
    * A new checkpoint is written when the journal has grown by a twentieth. Replaying that much
-   * takes about as long as writing a checkpoint, or two seconds with 100 million links.
+   * takes about as long as writing a checkpoint: seconds, even with 100 million links.
    */
   private static final int GROWTH_DIVISOR = 20;
 
