@@ -4,6 +4,7 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.code.TextNormalizer;
 import gotourl.link.url.ReadableUrl;
 import gotourl.link.url.UrlTemplate;
+import gotourl.text.Ascii;
 import gotourl.text.Whitespace;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +84,7 @@ public final class SearchTerm {
     String trimmed = trim(given);
     String text = trimmed.isEmpty() ? given : trimmed; // Allow searching for a space.
     List<String> urlForms = new ArrayList<>();
-    if (isAscii(text)) {
+    if (Ascii.isAscii(text)) {
       urlForms.add(asciiLower(text));
     }
     Optional<String> url = ReadableUrl.serialise(text).map(SearchTerm::asciiLower);
@@ -229,12 +230,8 @@ public final class SearchTerm {
             && TextNormalizer.searchable(ReadableUrl.decode(target)).contains(decodedUrl));
   }
 
-  private static boolean isAscii(String text) {
-    return text.chars().allMatch(c -> c < 0x80);
-  }
-
   private static String asciiLower(String text) {
-    if (isAscii(text)) {
+    if (Ascii.isAscii(text)) {
       return text.toLowerCase(Locale.ROOT);
     }
     StringBuilder lower = new StringBuilder(text);

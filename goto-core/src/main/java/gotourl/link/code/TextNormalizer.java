@@ -1,5 +1,6 @@
 package gotourl.link.code;
 
+import gotourl.text.Ascii;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.Locale;
@@ -36,7 +37,7 @@ public final class TextNormalizer {
 
   /** Converts text of any length to case-folded NFC for searching. The operation is idempotent. */
   public static String searchable(String text) {
-    if (isAscii(text)) {
+    if (Ascii.isAscii(text)) {
       return text.toLowerCase(Locale.ROOT);
     }
     String composed = compose(withFewMarks(text));
@@ -78,18 +79,9 @@ public final class TextNormalizer {
 
   /** Returns the code case-folded and without emoji selectors, for lenient matching. */
   static String similar(String code) {
-    return isAscii(code)
+    return Ascii.isAscii(code)
         ? code.toLowerCase(Locale.ROOT)
         : fold(code.replaceAll(EMOJI_SELECTORS, ""));
-  }
-
-  private static boolean isAscii(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (text.charAt(i) >= 0x80) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /**

@@ -1,5 +1,7 @@
 package gotourl.link.url;
 
+import gotourl.text.Ascii;
+
 /**
  * Parses the host of an http or https URL into its normalized form. Source: url.spec.whatwg.org,
  * "Host parsing".
@@ -33,18 +35,9 @@ public final class HostParser {
     }
     // Do not validate "xn--" (Punycode) labels in ASCII names. Some real sites have invalid labels
     // that still resolve in DNS.
-    String name = isAscii(decoded) ? lowerCase(decoded) : IdnHost.toAscii(decoded);
+    String name = Ascii.isAscii(decoded) ? lowerCase(decoded) : IdnHost.toAscii(decoded);
     refuseForbidden(name);
     return Ipv4.endsInNumber(name) ? Ipv4.serialise(Ipv4.parse(name)) : name;
-  }
-
-  private static boolean isAscii(String name) {
-    for (int i = 0; i < name.length(); i++) {
-      if (name.charAt(i) >= 0x80) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private static String lowerCase(String ascii) {

@@ -6,6 +6,7 @@ import gotourl.link.SearchTerm;
 import gotourl.link.TargetHostFilter;
 import gotourl.link.TextFilter;
 import gotourl.owner.Owner;
+import gotourl.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
@@ -74,7 +75,7 @@ interface FrameCondition {
   }
 
   private static FrameCondition hasPrefix(String prefix) {
-    if (!isAscii(prefix)) {
+    if (!Ascii.isAscii(prefix)) {
       return (_, _) -> Match.MAYBE;
     }
     byte[] lower = bytes(prefix.toLowerCase(Locale.ROOT));
@@ -119,10 +120,6 @@ interface FrameCondition {
 
   private static int[] sorted(Collection<Integer> numbers) {
     return numbers.stream().mapToInt(Integer::intValue).sorted().toArray();
-  }
-
-  private static boolean isAscii(String text) {
-    return text.chars().allMatch(c -> c < 0x80);
   }
 
   private static byte[] bytes(String text) {

@@ -8,6 +8,7 @@ import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.LinkKey;
+import gotourl.text.Ascii;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -91,7 +92,7 @@ final class RecordCodec {
   static byte[] codeAndRest(LinkKey key, byte[] fields, String target) {
     String code = key.code();
     byte[] unusual =
-        isAscii(code) ? LinkFrameCodec.NO_BYTES : code.getBytes(StandardCharsets.UTF_8);
+        Ascii.isAscii(code) ? LinkFrameCodec.NO_BYTES : code.getBytes(StandardCharsets.UTF_8);
     int codeBytes = Math.max(code.length(), unusual.length);
     int targetAt = 1 + codeBytes + blockBytes(fields);
     byte[] bytes = new byte[targetAt + target.length()];
@@ -115,15 +116,6 @@ final class RecordCodec {
   private static void writeFields(ByteBuffer out, byte[] fields) {
     Varint.write(out, fields.length);
     out.put(fields);
-  }
-
-  private static boolean isAscii(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (text.charAt(i) >= 0x80) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /** Copies ASCII text with the deprecated getBytes method, which avoids a temporary array. */
