@@ -50,7 +50,7 @@ public final class LinuxThread {
 
   private LinuxThread() {}
 
-  /** Lowers the priority to that of a background thread. */
+  /** Gives the thread a low priority, for background work. */
   public static void beNice() {
     change(attributes -> attributes.set(JAVA_INT, NICE_AT, NICE));
   }
