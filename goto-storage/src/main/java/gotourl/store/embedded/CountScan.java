@@ -18,6 +18,12 @@ final class CountScan implements Search {
   /** The time after which the count so far is returned as a lower bound. */
   static final Duration TIME_LIMIT = Duration.ofSeconds(1);
 
+  /**
+   * The steps that a count takes regardless of the time, which is enough for four blocks. The
+   * scanning thread has a low priority, so on a busy machine a single step can exceed the limit.
+   */
+  private static final int MIN_STEPS = 8;
+
   private final LinkSource source;
   private final BlockSummaries.Walk walk;
   private final LinkFilter filter;
@@ -30,6 +36,7 @@ final class CountScan implements Search {
   private final Queue<Summary> unscanned = new ArrayDeque<>();
 
   private long count;
+  private int steps;
 
   /** The time spent counting, which excludes the turns of other searches. */
   private long spentNanos;
@@ -46,7 +53,7 @@ final class CountScan implements Search {
 
   @Override
   public boolean step() {
-    if (isComplete() || spentNanos > TIME_LIMIT.toNanos()) {
+    if (isComplete() || (steps >= MIN_STEPS && spentNanos > TIME_LIMIT.toNanos())) {
       return false;
     }
     long start = nanos.getAsLong();
@@ -56,6 +63,7 @@ final class CountScan implements Search {
       scan(unscanned.remove());
     }
     spentNanos += nanos.getAsLong() - start;
+    steps++;
     return !isComplete();
   }
 

@@ -8,6 +8,7 @@ import gotourl.link.Cursor;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
+import gotourl.link.LinkFilter.CreatedBetween;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Total;
@@ -97,21 +98,32 @@ class CountAndCreatedOrderTest {
   }
 
   @Test
-  void atTheTimeLimitACountIsALowerBoundAndAPageFailsUntilEnoughIsCached() {
+  void atTheTimeLimitACountIsALowerBound() {
     fill(times("ascending"));
-    Search count = store.searches().countSearch(UNTRASHED, ticking(600));
-    steps(count);
-    Total total = ((LinkStore.Page) count.page()).total().orElseThrow();
+    Total total = countWithSlowSteps(createdBefore(LINKS));
     assertThat(total.isExact()).isFalse();
-    assertThat(total.links()).isBetween(1L, 2L * BlockScan.NUMBERS);
+    assertThat(total.links()).isBetween(1L, LINKS - 1L);
+  }
 
-    Search first = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
-    steps(first);
-    assertThat(((Unlisted) first.page()).reason()).isEqualTo(Unlisted.Reason.TIMEOUT);
+  @Test
+  void aFewThousandLinksAreCountedExactlyHoweverBusyTheMachineIs() {
+    fill(times("ascending"));
+    assertThat(countWithSlowSteps(UNTRASHED).isExact()).isTrue();
+    assertThat(countWithSlowSteps(createdBefore(3_000))).isEqualTo(new Total(3_000, true));
+  }
 
-    Search retry = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
-    steps(retry);
-    assertThat(((LinkStore.Page) retry.page()).links()).hasSize(10);
+  @Test
+  void atTheTimeLimitAPageFailsUntilEnoughIsCached() {
+    fill(times("ascending"));
+    Search search = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
+    steps(search);
+    assertThat(((Unlisted) search.page()).reason()).isEqualTo(Unlisted.Reason.TIMEOUT);
+
+    for (int retry = 0; retry < BLOCKS && search.page() instanceof Unlisted; retry++) {
+      search = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
+      steps(search);
+    }
+    assertThat(((LinkStore.Page) search.page()).links()).hasSize(10);
   }
 
   @Test
@@ -137,6 +149,17 @@ class CountAndCreatedOrderTest {
     assertThat(SimStore.page(store, FIRST_PAGE).links())
         .extracting(link -> link.key().code())
         .containsExactly("near", "far");
+  }
+
+  /** Counts with a clock by which each step alone exceeds the time limit. */
+  private Total countWithSlowSteps(LinkFilter filter) {
+    Search count = store.searches().countSearch(filter, ticking(2_000));
+    steps(count);
+    return ((LinkStore.Page) count.page()).total().orElseThrow();
+  }
+
+  private static LinkFilter createdBefore(long millis) {
+    return LinkFilter.of(new CreatedBetween(Instant.EPOCH, Instant.ofEpochMilli(millis)));
   }
 
   private IntUnaryOperator times(String dates) {
