@@ -102,7 +102,7 @@ class CountAndCreatedOrderTest {
     fill(times("ascending"));
     Total total = countWithSlowSteps(createdBefore(LINKS));
     assertThat(total.isExact()).isFalse();
-    assertThat(total.links()).isBetween(1L, LINKS - 1L);
+    assertThat(total.links()).isBetween(1L, 4L * BlockScan.NUMBERS);
   }
 
   @Test
@@ -115,15 +115,15 @@ class CountAndCreatedOrderTest {
   @Test
   void atTheTimeLimitAPageFailsUntilEnoughIsCached() {
     fill(times("ascending"));
-    Search search = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
-    steps(search);
-    assertThat(((Unlisted) search.page()).reason()).isEqualTo(Unlisted.Reason.TIMEOUT);
-
-    for (int retry = 0; retry < BLOCKS && search.page() instanceof Unlisted; retry++) {
-      search = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
+    for (int attempt = 0; attempt < 2; attempt++) {
+      Search search = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
       steps(search);
+      assertThat(((Unlisted) search.page()).reason()).isEqualTo(Unlisted.Reason.TIMEOUT);
     }
-    assertThat(((LinkStore.Page) search.page()).links()).hasSize(10);
+
+    Search retry = store.searches().createdSearch(FIRST_PAGE, ticking(2_000));
+    steps(retry);
+    assertThat(((LinkStore.Page) retry.page()).links()).hasSize(10);
   }
 
   @Test
