@@ -17,7 +17,7 @@ import { progressOf } from './progress.js';
 /** @typedef {Api.Job} Job */
 
 /** The ways to handle an imported short code that already exists with a different target. */
-const POLICIES = /** @type {const} */ (['keep', 'rename', 'replace']);
+const POLICIES = /** @type {const} */ (['keep', 'update', 'rename', 'replace']);
 
 export function preview() {
   const { dryRun, error, step, upload } = state;

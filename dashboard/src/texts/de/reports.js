@@ -65,7 +65,9 @@ export const CODES = {
   'stays-private': (code) =>
     `${quoted(code)} bleibt privat, weil die Zeile nicht von der aktuellen Version stammt. Bearbeiten Sie den Link, um ihn zu veröffentlichen.`,
   'ends-earlier': ([code, ...limits]) =>
-    `„${code}“ endet früher als in der Datei (${restrictions(limits)}). Bearbeiten Sie den Link, um ihn zu verlängern.`,
+    `„${code}“ endet früher als in der Datei (${restrictions(limits)}). Bearbeiten Sie den Link, oder wählen Sie „Aktualisieren“.`,
+  'update-conflict': ([code, ...fields]) =>
+    `„${code}“ steht im Konflikt mit einer Änderung in Goto. Diese Felder behalten ihre Werte: ${fields.join(', ')}`,
   'domain-stays-public': (name) =>
     `Die Domain ${quoted(name)} ist in der Datei privat, bleibt hier aber öffentlich. Nur die Links, die der Import speichert, werden privat.`,
   'domain-added': ([host]) =>

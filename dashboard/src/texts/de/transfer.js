@@ -107,6 +107,7 @@ export const transfer = {
     noConflicts: 'Was soll mit bereits vergebenen Kurzcodes geschehen?',
     policies: {
       keep: 'Überspringen: Vorhandene Links bleiben unverändert',
+      update: 'Aktualisieren: Änderungen seit einem früheren Import werden übernommen, eigene bleiben erhalten',
       rename: 'Beide behalten: Importierte Links erhalten einen neuen Kurzcode, etwa docs-2',
       replace: 'Überschreiben: Vorhandene Links werden ersetzt, auch im Papierkorb, und ihr Verlauf bleibt erhalten',
     },

@@ -57,7 +57,9 @@ const CODES = {
   'stays-private': (code) =>
     `${quoted(code)} stays private because the row is not from its current version. Edit the link to make it public.`,
   'ends-earlier': ([code, ...limits]) =>
-    `“${code}” ends earlier than in the file (${restrictions(limits)}). Edit the link to extend it.`,
+    `“${code}” ends earlier than in the file (${restrictions(limits)}). Edit the link, or select “Update”.`,
+  'update-conflict': ([code, ...fields]) =>
+    `“${code}” conflicts with a change made here. These fields keep their values: ${fields.join(', ')}`,
   'domain-stays-public': (name) =>
     `The domain ${quoted(name)} is private in the file, but stays public here. Only the links that the import saves become private.`,
   'domain-added': ([host]) =>

@@ -97,6 +97,7 @@ export const transfer = {
     noConflicts: 'How should existing short codes be handled?',
     policies: {
       keep: 'Skip: keep the existing links',
+      update: 'Update: apply the changes since an earlier import, and keep edits made here',
       rename: 'Keep both: give imported links a new short code, such as docs-2',
       replace: 'Overwrite: replace existing links, even in the trash, and keep their history',
     },

@@ -543,6 +543,21 @@ class CompareCommandTest {
     assertThat(output.out().getFirst()).contains(SITE + "other", "\"fixable\":false");
   }
 
+  @Test
+  void anUpdateKeepsTheLinksThatTheFixesHaveCreated() throws IOException {
+    serve("status", "301 " + SITE + "status");
+    serve("target", "302 " + SITE + "other");
+    String file = file("status", "target");
+    String fixes = directory.resolve("fixes.ndjson").toString();
+    assertThat(compare(file, "-fixes", fixes).code()).isOne();
+    assertThat(server.run("import", fixes, "-on-conflict", "replace").code()).isZero();
+
+    assertThat(server.run("import", file, "-on-conflict", "update", "-json").out().getLast())
+        .contains("\"same\":1,\"replaced\":0,\"renamed\":0,\"taken\":1");
+
+    assertThat(compare(file).code()).isZero();
+  }
+
   @ParameterizedTest
   @CsvSource({"405", "501", "403", "404", "200", "302 https://example.org/preview"})
   void getDecidesIfHeadIsAnsweredDifferently(String head) {

@@ -53,75 +53,72 @@ class MigrationRehearsalTest {
 
   @Test
   void aWholeMigrationEndsWithoutDifferences() {
-    Stream.of("sale", "docs", "promo", "fixed", "spam", "later", "secret")
+    Stream.of("sale", "docs", "fixed", "spam", "later", "secret")
         .forEach(code -> kutt.add(FakeKutt.Link.of(code, SITE + code)));
     change("sale", "visit_count", "2");
     change("sale", "expire_in", "\"2090-01-01T00:00:00Z\"");
     change("secret", "password", "true");
     locations.put("fixed", SITE + "really");
 
-    assertThat(fromKutt("import").out().getLast()).contains("6 links added", "1 refused");
-    succeed("jobs", "1", "-undo");
-    assertThat(findings(compare())).hasSize(7).allMatch(each -> each.startsWith("missingHere"));
-    assertThat(fromKutt("import", "-json").out().getLast()).contains("\"new\":6", "\"refused\":1");
+    assertThat(fromKutt("import").out().getLast()).contains("5 links added", "1 refused");
+    assertThat(server.run("jobs", "1", "-undo").code()).isZero();
+    assertThat(findings(compare())).hasSize(6).allMatch(each -> each.startsWith("missingHere"));
+    assertThat(fromKutt("import", "-json").out().getLast()).contains("\"new\":5", "\"refused\":1");
 
     String fixes = directory.resolve("fixes.ndjson").toString();
     assertThat(findings(compare("-fixes", fixes)))
         .containsExactly("otherTarget fixed", "missingHere secret");
-    succeed("import", fixes, "-on-conflict", "replace");
+    assertThat(server.run("import", fixes, "-on-conflict", "replace").code()).isZero();
     withPassword("add", SITE + "secret", "-code", "secret");
+    assertThat(server.run("edit", "sale", "-title", "Sale", "-note", "ours").code()).isZero();
+    assertThat(server.run("edit", "docs", "-code", "manual").code()).isZero();
+    assertThat(server.run("edit", "manual", "-title", "Manual").code()).isZero();
 
-    // Both sides change until the old DNS records have expired.
-    succeed("edit", "sale", "-title", "Sale", "-note", "ours");
-    succeed("edit", "promo", "-title", "Promotion");
-    succeed("edit", "docs", "-code", "manual");
     change("sale", "visit_count", "53");
     change("sale", "expire_in", "\"2095-01-01T00:00:00Z\"");
     change("sale", "description", "\"theirs\"");
     change("docs", "target", "\"" + SITE + "v2\"");
-    change("promo", "target", "\"" + SITE + "summer\"");
+    change("fixed", "visit_count", "7");
     change("spam", "banned", "true");
     change("later", "password", "true");
     kutt.add(FakeKutt.Link.of("new", SITE + "new"));
-
-    Output again = fromKutt("import", "-json");
-    assertThat(again.out().getLast())
-        .contains("\"new\":1,\"same\":2,\"replaced\":0,\"renamed\":0,\"taken\":3,\"refused\":2");
-    assertThat(again.err())
-        .anyMatch(line -> line.matches(".*\"sale\" ends earlier.*validUntil"))
-        .anyMatch(line -> line.contains("\"promo\" already redirects to"))
-        .anyMatch(line -> line.matches(".*\"spam\" stays more public.*disabled"))
-        .anyMatch(line -> line.matches(".*\"later\" stays more public.*password"))
-        .noneMatch(line -> line.contains("\"secret\" stays"));
-
-    String lastFixes = directory.resolve("last-fixes.ndjson").toString();
-    assertThat(findings(compare("-fixes", lastFixes)))
+    assertThat(findings(compare()))
         .containsExactly(
             "otherStatus sale",
             "otherTarget docs",
-            "otherTarget promo",
             "missingThere spam",
             "otherStatus later",
-            "skipped secret");
-    succeed("import", lastFixes, "-on-conflict", "replace");
+            "skipped secret",
+            "missingHere new");
 
-    // The remaining differences have advice, but no fix.
-    succeed("edit", "manual", "-url", SITE + "v2");
-    withPassword("edit", "later");
+    Output predicted = fromKutt("import", "-on-conflict", "update", "-dry-run");
+    Output updated = fromKutt("import", "-on-conflict", "update", "-json");
 
-    Output last = compare();
-    assertThat(findings(last)).containsExactly("skipped later", "skipped secret");
-    assertThat(last.code()).isZero();
+    assertThat(updated.out().getLast())
+        .contains("\"new\":1,\"same\":0,\"replaced\":4,\"renamed\":0,\"taken\":0,\"refused\":2");
+    assertThat(updated.err())
+        .isSubsetOf(predicted.err())
+        .anyMatch(line -> line.matches(".*\"sale\" conflicts with a change.* note"))
+        .anyMatch(line -> line.matches(".*\"later\" stays more public.*password"))
+        .noneMatch(line -> line.contains("\"secret\" stays") || line.contains("\"fixed\""));
     assertThat(link("sale"))
-        .containsEntry("importedVisits", 2L)
+        .containsEntry("importedVisits", 53L)
         .containsEntry("validUntil", "2095-01-01T00:00:00.000Z")
         .containsEntry("title", "Sale")
         .containsEntry("note", "ours");
-    assertThat(link("promo"))
-        .containsEntry("longUrl", SITE + "summer")
-        .containsEntry("title", "Promotion");
-    assertThat(link("fixed")).containsEntry("longUrl", SITE + "really");
-    assertThat(link("spam")).containsEntry("enabled", false);
+    assertThat(link("manual"))
+        .containsEntry("longUrl", SITE + "v2")
+        .containsEntry("title", "Manual");
+    assertThat(link("fixed"))
+        .containsEntry("longUrl", SITE + "really")
+        .containsEntry("importedVisits", 7L);
+    assertThat(fromKutt("import", "-on-conflict", "update", "-json").out().getLast())
+        .contains("\"new\":0,\"same\":5,\"replaced\":0");
+
+    withPassword("edit", "later");
+    Output last = compare();
+    assertThat(findings(last)).containsExactly("skipped later", "skipped secret");
+    assertThat(last.code()).isZero();
   }
 
   /** Answers like Kutt, which redirects unknown, banned and protected links to its own pages. */
@@ -168,11 +165,6 @@ class MigrationRehearsalTest {
     String address = "127.0.0.1:" + redirects.getAddress().getPort();
     return fromKutt(
         "compare", concat(List.of("-connect-to", address, "-rate", "9999", "-json"), options));
-  }
-
-  private void succeed(String... words) {
-    Output output = server.run(words);
-    assertThat(output.code()).as("%s", output).isZero();
   }
 
   private void withPassword(String... words) {

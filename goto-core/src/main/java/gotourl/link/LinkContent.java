@@ -42,6 +42,7 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
     for (TagName tag : metadata.tags().names()) {
       bytes += Footprint.of(tag.text());
     }
+    bytes += metadata.baseline().isNone() ? 0 : Footprint.OBJECT + metadata.baseline().size();
     return bytes + Footprint.of(metadata.otherCodes());
   }
 
@@ -67,7 +68,8 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
 
   /**
    * Returns whether the contents are equal, ignoring the author, previous codes, whether the title
-   * was fetched, {@link LinkSettings#isUndone} and {@link LinkSettings#isWithheldForDomain}.
+   * was fetched, the import baseline, {@link LinkSettings#isUndone} and {@link
+   * LinkSettings#isWithheldForDomain}.
    */
   public boolean hasSameContentAs(LinkContent other) {
     return target.equals(other.target)
@@ -80,7 +82,12 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
   }
 
   private static LinkMetadata compared(LinkMetadata metadata) {
-    return metadata.with().previousCodes(List.of()).fetchedTitle(Optional.empty()).build();
+    return metadata
+        .with()
+        .previousCodes(List.of())
+        .fetchedTitle(Optional.empty())
+        .baseline(ImportBaseline.NONE)
+        .build();
   }
 
   /**

@@ -76,8 +76,8 @@ public record LinkEdit(
   }
 
   /**
-   * Returns an edit that replaces all content except the owner, the other codes and {@code
-   * movedTo}. A private link stays private.
+   * Returns an edit that replaces all content except the owner, the other codes, the import
+   * baseline and {@code movedTo}. A private link stays private.
    */
   static LinkEdit to(LinkContent content, int author) {
     return new LinkEdit(
@@ -91,7 +91,8 @@ public record LinkEdit(
             content
                 .metadata()
                 .withOtherCodes(old.otherCodes(), old.aliases())
-                .withOwner(old.owner()),
+                .withOwner(old.owner())
+                .withBaseline(old.baseline()),
         author);
   }
 

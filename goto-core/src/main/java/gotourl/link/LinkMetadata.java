@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  *     codes.
  * @param owner the user or group that the link belongs to
  * @param fetchedTitle present if the title was fetched. It is dropped when the title changes.
+ * @param baseline what the source of an import had, if the link was imported
  */
 @RecordBuilder
 public record LinkMetadata(
@@ -30,7 +31,8 @@ public record LinkMetadata(
     List<String> previousCodes,
     List<String> aliases,
     Owner owner,
-    Optional<FetchedTitle> fetchedTitle)
+    Optional<FetchedTitle> fetchedTitle,
+    ImportBaseline baseline)
     implements LinkMetadataBuilder.With {
 
   /**
@@ -72,7 +74,16 @@ public record LinkMetadata(
 
   public LinkMetadata(
       String title, String note, Tags tags, long importedVisits, List<String> previousCodes) {
-    this(title, note, tags, importedVisits, previousCodes, List.of(), Owner.NONE, Optional.empty());
+    this(
+        title,
+        note,
+        tags,
+        importedVisits,
+        previousCodes,
+        List.of(),
+        Owner.NONE,
+        Optional.empty(),
+        ImportBaseline.NONE);
   }
 
   public LinkMetadata(String title, String note, Tags tags, long importedVisits) {

@@ -18,6 +18,7 @@ import gotourl.support.Listings;
 import gotourl.support.MemoryStore;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -198,6 +199,20 @@ class LinkServiceTest {
     now(links.changes().edit(KEY, VersionMatch.ANY, to(B)));
     Saved binned = (Saved) now(links.changes().restore(KEY, VersionMatch.ANY, 2, 1));
     assertThat(binned.link().content().hasSameContentAs(LinkContent.to(A))).isTrue();
+  }
+
+  @Test
+  void restoringAVersionKeepsTheCurrentImportBaseline() {
+    ImportBaseline baseline = ImportBaseline.read(ByteBuffer.wrap(new byte[] {1, 2, 3, 4, 5, 7}));
+    now(store.add(KEY, A));
+    now(
+        store.replace(
+            KEY, 1, LinkContent.to(B).withMetadata(LinkMetadata.EMPTY.withBaseline(baseline))));
+
+    Saved restored = (Saved) now(links.changes().restore(KEY, VersionMatch.ANY, 1, 1));
+
+    assertThat(restored.link().target()).isEqualTo(A);
+    assertThat(restored.link().metadata().baseline()).isEqualTo(baseline);
   }
 
   @Test

@@ -10,6 +10,7 @@ import gotourl.link.AddOptions;
 import gotourl.link.DocumentStore;
 import gotourl.link.Domains;
 import gotourl.link.IdempotencyKey;
+import gotourl.link.ImportBaseline;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -64,6 +65,7 @@ import gotourl.link.rule.Condition;
 import gotourl.link.rule.Rule;
 import gotourl.link.rule.Rules;
 import gotourl.link.url.TargetHost;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -1226,6 +1228,16 @@ public abstract class LinkStoreContract {
               store.findLatest(key("a" + title)).toCompletableFuture().join().map(Link::metadata))
           .hasValue(fetched);
     }
+  }
+
+  @Test
+  void aLinkKeepsItsImportBaseline() {
+    ImportBaseline baseline = ImportBaseline.read(ByteBuffer.wrap(new byte[] {1, 2, 3, 4, 5, 7}));
+    LinkContent plain = LinkContent.to("https://example.com/");
+    LinkContent imported = plain.withMetadata(plain.metadata().withBaseline(baseline));
+    added(store.add(key("a"), imported));
+    assertThat(store.findLatest(key("a")).toCompletableFuture().join().map(Link::content))
+        .hasValue(imported);
   }
 
   @Test

@@ -271,10 +271,13 @@ final class Http2ServerConnection extends Http2ConnectionHandler implements Time
   }
 
   private void goAway(int lastStream) {
+    writeGoAway(lastStream);
+    flush(context());
+  }
+
+  private void writeGoAway(int lastStream) {
     ChannelHandlerContext ctx = context();
-    long code = NO_ERROR.code();
-    var _ = goAway(ctx, lastStream, code, Unpooled.EMPTY_BUFFER, ctx.newPromise());
-    flush(ctx);
+    var _ = goAway(ctx, lastStream, NO_ERROR.code(), Unpooled.EMPTY_BUFFER, ctx.newPromise());
   }
 
   private void closeIfDone() {
@@ -374,14 +377,12 @@ final class Http2ServerConnection extends Http2ConnectionHandler implements Time
     if (isBusy() || output.hasUnsent()) {
       return false;
     }
-    if (phase == Phase.OPEN && context().channel().isOpen()) {
-      loop.stats().closed(RequestStats.CloseReason.DISPLACED);
-    }
     if (phase == Phase.OPEN) {
+      if (context().channel().isOpen()) {
+        loop.stats().closed(RequestStats.CloseReason.DISPLACED);
+      }
       // This tells the client that it may repeat a request that is already in transit.
-      ChannelHandlerContext ctx = context();
-      int last = connection().remote().lastStreamCreated();
-      var _ = goAway(ctx, last, NO_ERROR.code(), Unpooled.EMPTY_BUFFER, ctx.newPromise());
+      writeGoAway(connection().remote().lastStreamCreated());
     }
     phase = Phase.CLOSED;
     requests.account().close();

@@ -57,7 +57,7 @@ final class IdleConnections {
   /** For this long, a new connection is closed only if no other one is idle. */
   static final Duration LATE_FIRST_REQUEST = Duration.ofSeconds(2);
 
-  /** With this few connections, closing those of a proxy would not free much memory. */
+  /** With this few connections, closing a proxy's connections would not free much memory. */
   private static final int FEW_CONNECTIONS = 1_024;
 
   /** The delay before the next attempt, if there is still too little room. */

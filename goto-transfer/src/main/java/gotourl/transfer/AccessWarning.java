@@ -1,6 +1,7 @@
 package gotourl.transfer;
 
 import gotourl.link.Restriction;
+import gotourl.link.field.LinkField;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
@@ -36,8 +37,30 @@ record AccessWarning(String message, Diagnostic diagnostic) {
     return of(
         Code.ENDS_EARLIER,
         code,
-        " ends earlier than in the source; edit the link to change: ",
+        " ends earlier than in the source; edit the link, or use -on-conflict update, to change: ",
         limits);
+  }
+
+  /** Warns that an update keeps conflicting fields. Returns no warning if there are none. */
+  static List<AccessWarning> notUpdated(String code, String target, Set<LinkField> fields) {
+    List<String> names = fields.stream().map(LinkField::label).toList();
+    return names.isEmpty()
+        ? List.of()
+        : List.of(
+            new AccessWarning(
+                QuotedText.code(code)
+                    + " conflicts with a change in Goto, and keeps Goto's value of: "
+                    + String.join(", ", names)
+                    + (fields.contains(LinkField.LONG_URL)
+                        ? "; the source redirects to " + QuotedText.of(target)
+                        : ""),
+                new Diagnostic(
+                    Code.UPDATE_CONFLICT,
+                    Stream.concat(Stream.of(code), names.stream()).toList())));
+  }
+
+  static List<AccessWarning> concat(List<AccessWarning> first, List<AccessWarning> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   private static List<AccessWarning> of(

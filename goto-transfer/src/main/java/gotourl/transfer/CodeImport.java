@@ -10,8 +10,8 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.LinkWriter;
 import gotourl.link.code.LinkKey;
-import gotourl.transfer.ConflictResolver.Settled.Done;
 import gotourl.transfer.LinkValidator.Valid;
+import gotourl.transfer.Settled.Done;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.RowReport.Outcome;
@@ -157,7 +157,7 @@ final class CodeImport implements AutoCloseable {
     LinkKey to = destination.key();
     boolean isLost = !to.equals(row.key()) && relocated.size() == MAX_RELOCATED;
     // In a replacing dry run, a link of an earlier row is not in the store.
-    boolean isEarlier = conflicts.replaces() && conflicts.isDryRun() && !destination.isWritten();
+    boolean isEarlier = conflicts.isDryRun() && destination.isRepeated();
     boolean isTaken =
         (destination.isTaken() && !isEarlier) || (isLost && destination.existing().isEmpty());
     if (!isTaken && !isLost && !to.equals(row.key()) && !decisions.contains(row.key())) {
@@ -265,7 +265,7 @@ final class CodeImport implements AutoCloseable {
       Optional<Link> link = find(to).map(CodeHolder::link);
       if (isPlanned(key)
           || (!isAdded && link.filter(it -> it.key().equals(key) || isUndone(it)).isPresent())) {
-        pipeline.add(row.place(), row.code(), ConflictResolver.SAME, row.link().details());
+        pipeline.add(row.place(), row.code(), Done.SAME, row.link().details());
       } else {
         LinkKey current = isAdded ? to : link.map(Link::key).orElse(to);
         LinkContent content = link.map(Link::content).orElse(row.link().content());

@@ -7,9 +7,7 @@ import gotourl.link.CodeHolder;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
-import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
-import gotourl.link.LinkState;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
@@ -18,11 +16,9 @@ import gotourl.link.Restriction;
 import gotourl.link.SeparatorRules;
 import gotourl.link.code.LinkKey;
 import gotourl.link.document.Share;
-import gotourl.link.domain.DomainList;
-import gotourl.link.domain.NamedDomain;
-import gotourl.transfer.ConflictResolver.Settled.Done;
-import gotourl.transfer.ConflictResolver.Settled.NotSaved;
 import gotourl.transfer.ImportOptions.OnConflict;
+import gotourl.transfer.Settled.Done;
+import gotourl.transfer.Settled.NotSaved;
 import gotourl.transfer.model.BlockingReads;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
@@ -44,8 +40,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Saves an imported link, and applies the {@link OnConflict} policy if its code is already taken.
@@ -57,15 +51,6 @@ final class ConflictResolver implements AutoCloseable {
 
   private static final Pattern SUFFIXED = Pattern.compile("(.+)-[1-9][0-9]?");
 
-  /**
-   * Stands for the outcome of a replacing row that names another code or spelling of a link. The
-   * row must be saved again under the key of {@link Done#link}, which the undo log has to record
-   * first.
-   */
-  private static final Done RETURNED = new Done(Outcome.WARNING, "");
-
-  private static final LinkContent NO_CONTENT = LinkContent.to("");
-
   private final LinkStore store;
   private final LinkWriter writer;
   private final OnConflict onConflict;
@@ -73,6 +58,7 @@ final class ConflictResolver implements AutoCloseable {
   private final int author;
   private final AccessComparison access;
   private final LinkStates states;
+  private final ReplacementPlanner planner;
 
   /**
    * Detects duplicate codes in the source when the store cannot. It has the code of every row that
@@ -101,6 +87,7 @@ final class ConflictResolver implements AutoCloseable {
     this.isDryRun = options.dryRun();
     this.author = author;
     this.access = new AccessComparison(store);
+    this.planner = new ReplacementPlanner(store, states, onConflict);
     for (Share share : Share.all(store.documents())) {
       if (share.subject() instanceof Share.OfLink shared) {
         shares.computeIfAbsent(shared.created(), _ -> new ArrayList<>()).add(share);
@@ -120,7 +107,7 @@ final class ConflictResolver implements AutoCloseable {
       Done intended,
       Function<CodeHolder, CompletionStage<Settled>> ifTaken) {
     return writer
-        .add(key, link.content(), AddOptions.from(link.origin()))
+        .add(key, link.newContent(), AddOptions.from(link.origin()))
         .thenCompose(added ->
             switch (added) {
               case LinkStore.Saved(Link saved) -> completedFuture(intended.saved(saved, states));
@@ -200,8 +187,9 @@ final class ConflictResolver implements AutoCloseable {
    * The link that a row is about to create, replace or match.
    *
    * @param isWritten whether the link gets the row's content
+   * @param isRepeated whether an earlier row of a replacing import has written the link
    */
-  record Destination(LinkKey key, Optional<Link> existing, boolean isWritten) {
+  record Destination(LinkKey key, Optional<Link> existing, boolean isWritten, boolean isRepeated) {
 
     boolean isTaken() {
       return existing.isEmpty() && !isWritten;
@@ -213,14 +201,16 @@ final class ConflictResolver implements AutoCloseable {
     Optional<CodeHolder> holder = holder(link.key(), link).join();
     if (replaces()) {
       LinkKey key = holder.map(each -> each.link().key()).orElse(link.key());
-      return new Destination(
-          key, holder.map(CodeHolder::link), !seen.contains(plannedKey(key, link)));
+      boolean isRepeated = seen.contains(plannedKey(key, link));
+      return isRepeated || holder.map(each -> mayReplace(link, each)).orElse(true)
+          ? new Destination(key, holder.map(CodeHolder::link), !isRepeated, isRepeated)
+          : new Destination(link.key(), Optional.empty(), false, false);
     }
     Done done = predictedWithoutReplacing(link, holder);
     LinkKey key = done.link() == null ? link.key() : done.link().key();
     return done.outcome() == Outcome.SAME
-        ? new Destination(key, find(key).map(CodeHolder::link), false)
-        : new Destination(key, Optional.empty(), done.outcome() != Outcome.TAKEN);
+        ? new Destination(key, find(key).map(CodeHolder::link), false, false)
+        : new Destination(key, Optional.empty(), done.outcome() != Outcome.TAKEN, false);
   }
 
   /** Tries to find out whether a failed write was applied. */
@@ -242,11 +232,12 @@ final class ConflictResolver implements AutoCloseable {
 
   private CompletionStage<Settled> resolve(LinkValidator.Valid link, CodeHolder holder) {
     if (mayReplace(link, holder)) {
-      return plan(link, holder)
+      return planner
+          .plan(link, holder)
           .thenCompose(plan ->
-              plan.done.outcome() == Outcome.REPLACED
-                  ? replace(holder, plan.content, plan.done)
-                  : completedFuture(plan.done));
+              plan.done().outcome() == Outcome.REPLACED
+                  ? replace(holder, plan.content(), plan.done())
+                  : completedFuture(plan.done()));
     }
     return keepingWarnings(link, holder)
         .thenCompose(warnings ->
@@ -258,13 +249,14 @@ final class ConflictResolver implements AutoCloseable {
     LinkSettings settings = link.content().settings();
     CompletableFuture<List<AccessWarning>> missing = access.ofKeeping(holder.record(), settings);
     return !holder.link().settings().equals(LinkSettings.NONE) && isSame(link, holder)
-        ? missing.thenCombine(access.ofEnding(holder.record(), settings), ConflictResolver::concat)
+        ? missing.thenCombine(access.ofEnding(holder.record(), settings), AccessWarning::concat)
         : missing;
   }
 
   /** The row of an alias or previous code replaces only that same code of that same link. */
   private boolean mayReplace(LinkValidator.Valid link, CodeHolder holder) {
-    return replaces() && (link.linkKey().isEmpty() || isSame(link, holder));
+    return replaces()
+        && (link.linkKey().isEmpty() ? planner.appliesTo(link, holder) : isSame(link, holder));
   }
 
   private boolean mayRename(LinkValidator.Valid link) {
@@ -299,8 +291,6 @@ final class ConflictResolver implements AutoCloseable {
     return QuotedText.code(key.code()) + " belongs to a link that is currently unreadable";
   }
 
-  static final Done SAME = new Done(Outcome.SAME, "already exists");
-
   /** Returns whether the existing code redirects every request that the imported one would. */
   private static boolean isSame(LinkValidator.Valid link, CodeHolder holder) {
     LinkSettings settings = link.content().settings();
@@ -315,7 +305,7 @@ final class ConflictResolver implements AutoCloseable {
   private Done same(CodeHolder holder) {
     Link record = holder.record();
     LinkSettings visited = holder.visitedSettings(store.domains().current());
-    return SAME.saved(record.withContent(record.content().withSettings(visited)), states);
+    return Done.SAME.saved(record.withContent(record.content().withSettings(visited)), states);
   }
 
   private static boolean hasSameLongUrl(LinkValidator.Valid link, Link existing) {
@@ -389,10 +379,10 @@ final class ConflictResolver implements AutoCloseable {
 
   private Done duplicate(LinkKey key, LinkValidator.Valid link) {
     if (seen.has(key, fingerprint(link, true))) {
-      return SAME.with(AccessWarning.staysPublic(link.key().code(), restrictions(link)));
+      return Done.SAME.with(AccessWarning.staysPublic(link.key().code(), restrictions(link)));
     }
     return seen.has(key, fingerprint(link, false))
-        ? SAME
+        ? Done.SAME
         : new Done(
             Outcome.TAKEN,
             QuotedText.code(link.key().code())
@@ -416,9 +406,9 @@ final class ConflictResolver implements AutoCloseable {
         .replace(existing, replacing(smaller))
         .thenCompose(replaced ->
             switch (replaced) {
-              case LinkStore.Saved(Link saved) -> completedFuture(SAME.saved(saved, states));
-              case Unsaved unsaved -> completedFuture(new NotSaved(unsaved, SAME));
-              case LinkStore.Stale _, LinkStore.Missing _ -> completedFuture(conflict(SAME));
+              case LinkStore.Saved(Link saved) -> completedFuture(Done.SAME.saved(saved, states));
+              case Unsaved unsaved -> completedFuture(new NotSaved(unsaved, Done.SAME));
+              case LinkStore.Stale _, LinkStore.Missing _ -> completedFuture(conflict(Done.SAME));
             });
   }
 
@@ -485,48 +475,6 @@ final class ConflictResolver implements AutoCloseable {
             .map(named -> link.key().referenceTo(LinkKey.ofStored(named.domain(), shared.code())));
   }
 
-  /** The outcome of a replacing row, and the content to save if that is {@code REPLACED}. */
-  private record Replacement(LinkContent content, Done done) {}
-
-  private CompletableFuture<Replacement> plan(LinkValidator.Valid link, CodeHolder holder) {
-    Link existing = holder.record();
-    if (link.linkKey().isEmpty() && !holder.link().key().equals(link.key())) {
-      return completedFuture(
-          new Replacement(link.content(), RETURNED.saved(holder.link(), states)));
-    }
-    LinkContent content =
-        link.linkKey().isPresent()
-            ? existing.content().withOwnValuesOf(link.content())
-            : replacement(link, existing);
-    boolean isUnchanged =
-        existing.content().hasSameContentAs(content)
-            && existing.metadata().otherCodes().equals(content.metadata().otherCodes());
-    Done done =
-        (isUnchanged ? SAME.saved(existing, states) : replaced(link, existing, content))
-            .with(privacyWarnings(link, content));
-    return access
-        .ofReplacing(existing, content.settings())
-        .thenApply(lost -> new Replacement(content, done.with(lost)));
-  }
-
-  /** Warns if a link does not get the privacy of its row, which may be in another domain. */
-  private List<AccessWarning> privacyWarnings(LinkValidator.Valid link, LinkContent content) {
-    String code = link.key().code();
-    if (content.settings().isPrivate()) {
-      boolean isOverruled = link.isExplicitlyPublic() && !link.content().settings().isPrivate();
-      return isOverruled ? List.of(AccessWarning.staysPrivate(code)) : List.of();
-    }
-    DomainList domains = store.domains().current();
-    return !domains.isPrivate(link.key().domain())
-            && domains.named(link.details().domain()).filter(NamedDomain::isPrivate).isPresent()
-        ? AccessWarning.staysPublic(code, Set.of(Restriction.PRIVATE))
-        : List.of();
-  }
-
-  private static List<AccessWarning> concat(List<AccessWarning> first, List<AccessWarning> second) {
-    return Stream.concat(first.stream(), second.stream()).toList();
-  }
-
   private CompletionStage<Settled> replace(CodeHolder holder, LinkContent content, Done intended) {
     return writer
         .replace(holder, replacing(content))
@@ -538,39 +486,6 @@ final class ConflictResolver implements AutoCloseable {
             });
   }
 
-  /**
-   * Returns the content that replaces an existing link. Most sources know neither owners nor
-   * private links, so the link keeps both properties unless the row states otherwise.
-   */
-  private static LinkContent replacement(LinkValidator.Valid link, Link existing) {
-    LinkContent content = link.content().keepingCodesOf(existing);
-    // A row that repeats the link's title does not make it a typed one.
-    LinkMetadata marked = content.metadata().withFetchedTitle(existing.metadata().fetchedTitle());
-    if (marked.fetchedTitle().isPresent()) {
-      content = content.withMetadata(marked);
-    }
-    if (content.metadata().owner().isNone()) {
-      content = content.withMetadata(content.metadata().withOwner(existing.owner()));
-    }
-    return existing.settings().isPrivate() && !publishes(link, existing)
-        ? content.withSettings(content.settings().withPrivate(true))
-        : content;
-  }
-
-  /**
-   * Returns whether a row asks to make a link public. Goto's CSV files and API responses have
-   * {@code false} for each link that was public at the time. That value is a request only if the
-   * row names no version or the current one, because someone must then have written it.
-   */
-  private static boolean publishes(LinkValidator.Valid link, Link existing) {
-    ImportOrigin origin = link.origin();
-    boolean namesVersion = origin.changed().isPresent() || origin.version() > 1;
-    boolean isCurrent =
-        origin.version() == existing.version()
-            && origin.changed().map(existing.changed()::equals).orElse(true);
-    return link.isExplicitlyPublic() && (!namesVersion || isCurrent);
-  }
-
   private LinkContent replacing(LinkContent content) {
     return author == LinkContent.NO_AUTHOR ? content : content.withAuthor(author);
   }
@@ -578,18 +493,6 @@ final class ConflictResolver implements AutoCloseable {
   /** Makes the import start over with a link that was changed or deleted concurrently. */
   private static Settled conflict(Done intended) {
     return new NotSaved(new Unsaved(Unsaved.Cause.CONFLICTS, Duration.ZERO), intended);
-  }
-
-  private static Done replaced(LinkValidator.Valid link, Link before, LinkContent content) {
-    return new Done(
-        Outcome.REPLACED,
-        before.target().equals(content.target())
-            ? QuotedText.code(link.key().code()) + " was updated; its target is unchanged"
-            : QuotedText.code(link.key().code())
-                + " was changed from "
-                + QuotedText.of(before.target())
-                + " to "
-                + QuotedText.of(link.content().target()));
   }
 
   private Optional<LinkKey> renamed(LinkValidator.Valid link, int suffix) {
@@ -631,7 +534,7 @@ final class ConflictResolver implements AutoCloseable {
   Done predicted(LinkValidator.Valid link, Optional<CodeHolder> stored) {
     Optional<CodeHolder> holder = stored.filter(each -> !isFreed(each.record().key()));
     if (holder.filter(each -> mayReplace(link, each)).isPresent()) {
-      Done done = plan(link, holder.get()).join().done;
+      Done done = planner.plan(link, holder.get()).join().done();
       return done.link() == null ? done.saved(holder.get().record(), states) : done;
     }
     if (replaces() && holder.isEmpty()) {
@@ -674,7 +577,7 @@ final class ConflictResolver implements AutoCloseable {
   }
 
   boolean replaces() {
-    return onConflict == OnConflict.REPLACE;
+    return onConflict.changesLinks();
   }
 
   boolean isDryRun() {
@@ -703,78 +606,5 @@ final class ConflictResolver implements AutoCloseable {
     seen.close();
     spellings.close();
     freed.close();
-  }
-
-  sealed interface Settled {
-
-    /** Returns a copy with additional warnings. */
-    Settled with(List<AccessWarning> more);
-
-    /**
-     * The final outcome of a row.
-     *
-     * @param message creates the message for the report
-     * @param link the saved link or the identical existing one, without its content; null if there
-     *     is neither
-     * @param state the state of that link, without regard to its visits; null if there is none
-     * @param warnings the warnings that follow the row in the report
-     */
-    record Done(
-        Outcome outcome,
-        Supplier<String> message,
-        Diagnostic diagnostic,
-        @Nullable Link link,
-        @Nullable LinkState state,
-        List<AccessWarning> warnings)
-        implements Settled {
-
-      Done(Outcome outcome, Supplier<String> message) {
-        this(outcome, message, Diagnostic.NONE, null, null, List.of());
-      }
-
-      Done(Outcome outcome, String message) {
-        this(outcome, message, Diagnostic.NONE);
-      }
-
-      Done(Outcome outcome, String message, Diagnostic diagnostic) {
-        this(outcome, () -> message, diagnostic, null, null, List.of());
-      }
-
-      /** Returns the key to save the row under instead, if this is not yet its outcome. */
-      Optional<LinkKey> returnedTo() {
-        return outcome == Outcome.WARNING && link != null
-            ? Optional.of(link.key())
-            : Optional.empty();
-      }
-
-      /**
-       * Returns a copy that refers to the saved link. The link's content is dropped to save memory,
-       * because thousands of outcomes may be queued.
-       */
-      Done saved(Link saved, LinkStates states) {
-        LinkState now = states.of(saved);
-        return new Done(outcome, message, diagnostic, saved.withContent(NO_CONTENT), now, warnings);
-      }
-
-      @Override
-      public Done with(List<AccessWarning> more) {
-        return more.isEmpty()
-            ? this
-            : new Done(outcome, message, diagnostic, link, state, concat(warnings, more));
-      }
-    }
-
-    /**
-     * The store did not confirm that it saved the link. The import may retry.
-     *
-     * @param intended the outcome of the row if the write turns out to have been applied
-     */
-    record NotSaved(Unsaved unsaved, Done intended) implements Settled {
-
-      @Override
-      public NotSaved with(List<AccessWarning> more) {
-        return new NotSaved(unsaved, intended.with(more));
-      }
-    }
   }
 }

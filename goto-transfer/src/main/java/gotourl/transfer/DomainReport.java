@@ -59,7 +59,7 @@ final class DomainReport {
     this.warnings = warnings;
     this.pipeline = pipeline;
     this.mode = options.hosts().mode();
-    this.replaces = options.onConflict() == ImportOptions.OnConflict.REPLACE;
+    this.replaces = options.onConflict().changesLinks();
   }
 
   /** Reports a domain that the import creates, or would create in a dry run. */

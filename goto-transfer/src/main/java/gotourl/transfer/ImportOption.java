@@ -30,12 +30,14 @@ public final class ImportOption {
   public static final OptionSpec ON_CONFLICT =
       OptionSpec.of(
               "onConflict",
-              new Text("keep", List.of("keep", "replace", "rename", "fail")),
-              "How to handle a row whose short code already has a different target.")
+              new Text("keep", List.of("keep", "replace", "rename", "fail", "update")),
+              "How to handle a row whose short code already has a different target. The value update "
+                  + "applies the source's changes since an earlier import, and keeps edits made in Goto.")
           .withFlag(
               "on-conflict WHAT",
               "what to do if a short code already has a different target: keep the existing"
-                  + " link (default), replace it, rename the imported code, or fail");
+                  + " link (default), replace it, rename the imported code, fail, or update it"
+                  + " with the source's changes while keeping edits made in Goto");
 
   public static final OptionSpec DOMAIN =
       OptionSpec.of(

@@ -75,6 +75,13 @@ public record ImportOptions(
     /** Create the link with a suffix on its code: {@code -2}, {@code -3} and so on. */
     RENAME,
     /** Stop the import at this row. */
-    FAIL
+    FAIL,
+    /** Take the fields that have changed only in the source. See {@link LinkMerge}. */
+    UPDATE;
+
+    /** Returns whether a row may change the existing link. */
+    boolean changesLinks() {
+      return this == REPLACE || this == UPDATE;
+    }
   }
 }

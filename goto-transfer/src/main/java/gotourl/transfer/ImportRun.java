@@ -13,7 +13,7 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
-import gotourl.transfer.ConflictResolver.Settled.Done;
+import gotourl.transfer.Settled.Done;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Report;
@@ -227,10 +227,11 @@ final class ImportRun implements CodeImport.Saver {
 
   /** Warns if a refused row has restrictions that the active link under its code lacks. */
   private void warnIfOpen(RowPosition place, SourceLink row) {
+    if (row.settings().equals(LinkSettings.NONE) || row.settings().movedTo().isPresent()) {
+      return;
+    }
     NamedDomain domain = domains.existing(row.domain());
-    if (!row.settings().equals(LinkSettings.NONE)
-        && row.settings().movedTo().isEmpty()
-        && domains.exists(domain)
+    if (domains.exists(domain)
         && LinkKey.parse(domain.domain(), row.code()) instanceof LinkKey.Valid(LinkKey key)) {
       codes
           .find(key)

@@ -2,6 +2,7 @@ package gotourl.transfer;
 
 import gotourl.link.Aliases;
 import gotourl.link.DomainMoveRules;
+import gotourl.link.ImportBaseline;
 import gotourl.link.ImportOrigin;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
@@ -61,6 +62,16 @@ final class LinkValidator {
 
     Valid by(int author) {
       return author == content.author() ? this : withContent(content.withAuthor(author));
+    }
+
+    /**
+     * Returns the content of a new link. A later version was edited in another Goto, so its values
+     * are no baseline.
+     */
+    LinkContent newContent() {
+      return origin.version() == 1
+          ? content
+          : content.withMetadata(content.metadata().withBaseline(ImportBaseline.NONE));
     }
 
     /** Returns the key of the link if this is the row of an alias or a previous code. */
@@ -202,7 +213,8 @@ final class LinkValidator {
             formerCodes(named, key, link),
             List.of(),
             link.metadata().owner(),
-            link.metadata().fetchedTitle());
+            link.metadata().fetchedTitle(),
+            ImportBaseline.NONE);
     LinkSettings settings = settings(link);
     if (isCopy) {
       String text = settings.movedTo().orElseThrow();
@@ -221,6 +233,10 @@ final class LinkValidator {
     LinkContent content = new LinkContent(target, settings, metadata, link.author());
     if (!link.metadata().aliases().isEmpty()) {
       content = withAliases(domain, link, content);
+    }
+    if (!isCopy) {
+      ImportBaseline baseline = FieldChecksums.baseline(key, link.origin(), content);
+      content = content.withMetadata(content.metadata().withBaseline(baseline));
     }
     RowLink details =
         new RowLink(

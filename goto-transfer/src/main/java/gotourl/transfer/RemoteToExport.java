@@ -60,10 +60,8 @@ public final class RemoteToExport {
               writer.refused(refused.reason(), refused.link());
           case Row.UnreadableClick refused when writesRefused ->
               writer.refusedVisit(refused.reason());
-          case Row.Unreadable refused ->
-              left.accept(new RowReport(row.position(), "", Outcome.REFUSED, refused::reason));
-          case Row.UnreadableClick refused ->
-              left.accept(new RowReport(row.position(), "", Outcome.REFUSED, refused::reason));
+          case Row.Unreadable refused -> left.accept(refusal(row, refused.reason()));
+          case Row.UnreadableClick refused -> left.accept(refusal(row, refused.reason()));
           case Row.Warning(RowPosition place, String words, Diagnostic _) ->
               left.accept(new RowReport(place, "", Outcome.WARNING, () -> words));
           case Row.OfStore _,
@@ -79,6 +77,10 @@ public final class RemoteToExport {
       }
     }
     writer.flush();
+  }
+
+  private static RowReport refusal(Row row, String reason) {
+    return new RowReport(row.position(), "", Outcome.REFUSED, () -> reason);
   }
 
   /** Returns the number of links written so far. Thread-safe. */

@@ -217,6 +217,8 @@ class ConflictResolverTest {
         ImportOptions.DEFAULT,
         "{\"shortCode\":\"a\",\"longUrl\":\"http://a/\",\"maxVisits\":3,\"enabled\":false}\n");
     assertThat(link("a").content())
+        .usingRecursiveComparison()
+        .ignoringFields("metadata.baseline")
         .isEqualTo(
             new LinkContent(
                 "http://a/",

@@ -7,6 +7,7 @@ import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import gotourl.link.ImportOrigin;
 import gotourl.link.LinkContent;
+import gotourl.link.LinkSettings;
 import gotourl.link.LinkState;
 import gotourl.link.code.DomainKey;
 import gotourl.link.rule.Rules;
@@ -151,6 +152,12 @@ public record Simulation(
    * Returns an empty string if such a link would be refused or inactive.
    */
   String creation(SourceLink row, Reply wanted) {
+    // An update takes version 1 for the source's earlier state, so it would revert such a fix.
+    boolean isEdit =
+        !row.settings().enabled()
+            || (row.rules().isEmpty() && !wanted.redirectsTo(row.target()))
+            || !List.of(LinkSettings.DEFAULT_STATUS, wanted.status())
+                .contains(row.settings().redirectStatus());
     SourceLink created =
         row.withCode(code)
             .withDomain(domain.equals(DomainKey.DEFAULT_NAME) ? "" : domain)
@@ -163,7 +170,11 @@ public record Simulation(
             .withMetadata(row.metadata().withOtherCodes(List.of(), List.of()))
             .withOrigin(
                 new ImportOrigin(
-                    ImportOrigin.NO_NUMBER, 1, row.origin().created(), Optional.empty(), 0))
+                    ImportOrigin.NO_NUMBER,
+                    isEdit ? 2 : 1,
+                    row.origin().created(),
+                    Optional.empty(),
+                    0))
             .withAuthor(LinkContent.NO_AUTHOR);
     if (LinkState.of(created.settings(), 0, Instant.now(), _ -> 0) != LinkState.ACTIVE
         || created.settings().isTooDeepForPaths(code)

@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.data.UdtValue;
 import com.datastax.oss.driver.api.core.type.ListType;
 import com.datastax.oss.driver.api.core.type.UserDefinedType;
 import gotourl.link.FetchedTitle;
+import gotourl.link.ImportBaseline;
 import gotourl.link.Lineage;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -99,6 +100,9 @@ record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
     metadata
         .fetchedTitle()
         .ifPresent(title -> row.setByteBuffer("x_fetched_title", ByteBuffer.wrap(title.toBytes())));
+    if (!metadata.baseline().isNone()) {
+      row.setByteBuffer("x_import_baseline", ByteBuffer.wrap(metadata.baseline().toBytes()));
+    }
     if (!metadata.tags().isEmpty()) {
       row.setSet("tags", NumberedTagSet.numbers(metadata.tags()), Integer.class);
     }
@@ -162,6 +166,10 @@ record LinkRowCodec(PreparedQuery insert, TagList.Source tags) {
         simple
             .withFetchedTitle(
                 Optional.ofNullable(row.getByteBuffer("x_fetched_title")).map(FetchedTitle::read))
+            .withBaseline(
+                Optional.ofNullable(row.getByteBuffer("x_import_baseline"))
+                    .map(ImportBaseline::read)
+                    .orElse(ImportBaseline.NONE))
             .withTags(NumberedTagSet.of(numbers, tags))
             .withOtherCodes(orEmpty(row.getList("former_codes", String.class)), simple.aliases());
     return numbers.isEmpty() && metadata.equals(LinkMetadata.EMPTY) ? LinkMetadata.EMPTY : metadata;

@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
 import gotourl.link.FetchedTitle;
+import gotourl.link.ImportBaseline;
 import gotourl.link.Lineage;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
@@ -123,6 +124,8 @@ record LinkFrameCodec(
   /** Marks a link that an undo has moved to the trash. Older versions may ignore it. */
   private static final int UNDONE = 65;
 
+  private static final int IMPORT_BASELINE = 66;
+
   private static final int APPENDS = 1;
   private static final int IGNORES = 2;
 
@@ -167,7 +170,8 @@ record LinkFrameCodec(
         || tag == ALIASES
         || tag == OWNER
         || tag == FETCHED_TITLE
-        || tag == LINEAGE;
+        || tag == LINEAGE
+        || tag == IMPORT_BASELINE;
   }
 
   /** Returns the metadata with the tag names resolved. */
@@ -186,6 +190,7 @@ record LinkFrameCodec(
         && metadata.importedVisits() == 0
         && metadata.otherCodes().isEmpty()
         && metadata.owner().isNone()
+        && metadata.baseline().isNone()
         && lineage.equals(Lineage.NONE);
   }
 
@@ -197,6 +202,7 @@ record LinkFrameCodec(
   private int maxBytesWithoutRules() {
     int bytes = MAX_NUMBERS_BYTES + (metadata.aliases().isEmpty() ? 0 : ALIASES_FIELD_BYTES);
     bytes += settings.isUndone() ? 3 : 0;
+    bytes += metadata.baseline().isNone() ? 0 : 3 + metadata.baseline().size();
     bytes += metadata.fetchedTitle().isEmpty() ? 0 : 2 + FetchedTitle.BYTES;
     bytes +=
         lineage.equals(Lineage.NONE)
@@ -295,6 +301,7 @@ record LinkFrameCodec(
     writeBytes(out, LINEAGE, lineage.toBytes());
     writeBytes(out, WITHHELD_RULES, withholdsRules ? rules : NO_BYTES);
     writeBytes(out, UNDONE, settings.isUndone() ? new byte[] {1} : NO_BYTES);
+    writeBytes(out, IMPORT_BASELINE, metadata.baseline().toBytes());
     out.put(unknown);
     byte[] block = new byte[out.position()];
     out.get(0, block);
@@ -456,6 +463,7 @@ record LinkFrameCodec(
     private Owner owner = Owner.NONE;
     private String title = "";
     private Optional<FetchedTitle> fetchedTitle = Optional.empty();
+    private ImportBaseline baseline = ImportBaseline.NONE;
     private String note = "";
     private int author = LinkContent.NO_AUTHOR;
     private int[] tags = NumberedTags.NO_NUMBERS;
@@ -505,7 +513,15 @@ record LinkFrameCodec(
         unknown.get(0, rest);
         LinkMetadata metadata =
             new LinkMetadata(
-                title, note, Tags.NONE, importedVisits, List.of(), List.of(), owner, fetchedTitle);
+                title,
+                note,
+                Tags.NONE,
+                importedVisits,
+                List.of(),
+                List.of(),
+                owner,
+                fetchedTitle,
+                baseline);
         // Links without settings share one object.
         return new LinkFrameCodec(
             read.equals(LinkSettings.NONE) ? LinkSettings.NONE : read,
@@ -558,6 +574,7 @@ record LinkFrameCodec(
         case TITLE -> title = text(value);
         case UNDONE -> isUndone = value.get() == 1;
         case FETCHED_TITLE -> fetchedTitle = Optional.of(FetchedTitle.read(value));
+        case IMPORT_BASELINE -> baseline = ImportBaseline.read(value);
         case LINEAGE -> lineage = Lineage.read(value);
         case NOTE -> note = text(value);
         case MAX_VISITS -> maxVisits = upTo(Integer.MAX_VALUE, Varint.read(value));

@@ -18,6 +18,7 @@ import gotourl.json.JsonWriter;
 import gotourl.json.Timestamp;
 import gotourl.link.CodeNames;
 import gotourl.link.DocumentStore;
+import gotourl.link.ImportBaseline;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -380,7 +381,7 @@ public final class ExportWriter {
   private void fields(
       LinkSettings settings, LinkMetadata metadata, int visits, List<RuleText> rules) {
     if (settings.equals(LinkSettings.NONE)
-        && metadata.equals(LinkMetadata.EMPTY)
+        && metadata.withBaseline(ImportBaseline.NONE).equals(LinkMetadata.EMPTY)
         && rules.isEmpty()) {
       return;
     }

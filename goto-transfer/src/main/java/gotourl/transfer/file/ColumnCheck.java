@@ -49,7 +49,8 @@ final class ColumnCheck {
     long links = count(row -> !row.url(link).isEmpty());
     long matching = count(row -> endsWithCode(row.url(link), row.url(code)));
     boolean arePaths = all(row -> row.url(code).startsWith("/"));
-    // In a list of pages, the path is that of the target. Below a base path, the code column would
+    // In a list of pages, the path repeats the target's path. Below a base path, the code column
+    // would
     // shorten the code that a link gives.
     boolean isCode =
         matching == 0

@@ -55,7 +55,7 @@ final class JsonShape {
 
   static final int NO_COLUMN = -1;
 
-  /** The {@link TableHeader#generation} of fields that are not those of a link. */
+  /** The {@link TableHeader#generation} of fields that do not describe a link. */
   private static final int NO_LINK = Integer.MAX_VALUE;
 
   private final Node root = new Node();

@@ -22,8 +22,8 @@ import java.util.Set;
  * case. {@link TableHeader} resolves ambiguous names.
  *
  * <p>Only append names, so that files keep their meaning. For the code and the target, a new name
- * instead gets one more {@code +} than those of the last release, and can have any rank. It counts
- * only if the names with fewer do not give both columns.
+ * instead gets one more {@code +} than the names in the last release, and can have any rank. It
+ * counts only if the names with fewer do not give both columns.
  *
  * <p>Sources of the names, all read in 2026:
  *

@@ -130,9 +130,6 @@ final class TableLink {
 
   private boolean isArchived;
 
-  /** Whether the table is from BL.INK, where an archived link does not redirect. */
-  boolean stopsArchived;
-
   private List<Warning> warnings = List.of();
 
   TableLink(ZoneId zone, Optional<DateOrder> dates, TableHeader header) {
@@ -148,6 +145,11 @@ final class TableLink {
     return isOurs || ColumnName.normalize(name).contains("passwor")
         ? ""
         : "; to ignore this column, pass -columns " + QuotedText.of("ignore=" + name);
+  }
+
+  /** Returns whether the table is from BL.INK, where an archived link does not redirect. */
+  private boolean stopsArchived() {
+    return header.indexes().containsKey(TableColumn.ARCHIVE_ON);
   }
 
   boolean isOurs() {
@@ -318,7 +320,7 @@ final class TableLink {
     ShortUrlText address = ShortUrlText.of(customUrls.isEmpty() ? shortUrl : customUrls.getFirst());
     String name = domain.isEmpty() && !isOurs ? host(given, address) : domain;
     code = withSecretKey(code(given.code(), address.code()));
-    if (isArchived && inactive.isEmpty() && (stopsArchived || choice != Inactive.AUTO)) {
+    if (isArchived && inactive.isEmpty() && (stopsArchived() || choice != Inactive.AUTO)) {
       inactive = "archived";
     }
     if (!inactive.isEmpty()) {

@@ -141,8 +141,7 @@ final class TableSource implements Source {
       sample = body;
       finder.skipped(header).forEach(pending::add);
       if (!options.table().mapsCodes()) {
-        RowPosition place = first.get(Math.max(0, header.rows() - 1)).place();
-        header = new ColumnCheck(header, body).resolveLink(place, pending::add);
+        header = new ColumnCheck(header, body).resolveLink(placeOf(header, first), pending::add);
       }
       applyHeader(header, first);
     } else if (numbered.isPresent() && !first.isEmpty()) {
@@ -196,6 +195,10 @@ final class TableSource implements Source {
         .anyMatch(column -> !Utf16.isWellFormed(row.url(column.getValue())));
   }
 
+  private static RowPosition placeOf(TableHeader header, List<TableRow> first) {
+    return first.get(Math.max(0, header.rows() - 1)).place();
+  }
+
   private void applyHeader(TableHeader found, List<TableRow> first) {
     for (int i = 0; i < found.rows(); i++) {
       ahead.remove();
@@ -203,7 +206,7 @@ final class TableSource implements Source {
     if (dates.isEmpty()) {
       dates = found.dates();
     }
-    RowPosition place = first.get(Math.max(0, found.rows() - 1)).place();
+    RowPosition place = placeOf(found, first);
     headerPlace = place;
     List<String> unread = found.ignoredColumns();
     if (!unread.isEmpty()) {
@@ -382,7 +385,6 @@ final class TableSource implements Source {
       return;
     }
     TableLink link = new TableLink(options.zone(), dates, head);
-    link.stopsArchived = head.indexes().containsKey(TableColumn.ARCHIVE_ON);
     try {
       rejectExtraCells(row, head);
       requireNumberedTarget(row);
@@ -435,7 +437,6 @@ final class TableSource implements Source {
   /** Adds the link to a refused row, by reading the row again and passing over its faults. */
   private Row withLink(Row.Unreadable refused, TableRow row, TableHeader head) {
     TableLink link = new TableLink(options.zone(), dates, head);
-    link.stopsArchived = head.indexes().containsKey(TableColumn.ARCHIVE_ON);
     for (Map.Entry<TableColumn, Integer> column : columns) {
       try {
         if (column.getValue() < row.cells().size()) {

@@ -161,6 +161,9 @@ public record Diagnostic(Code code, List<String> values) {
     IGNORED_HOSTS,
     /** The value is the source of a rule whose requests another rule answered first. */
     OVERRIDDEN_RULE,
+    /** The values are the short code and the fields that have changed in the source and here. */
+    UPDATE_CONFLICT,
+
     /** The values are the short code and the restrictions that end its link before the row's. */
     ENDS_EARLIER,
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.AddOptions;
+import gotourl.link.ImportBaseline;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -85,7 +86,11 @@ class TextFilesImportTest {
 
     assertThat(runImport(csv(file), new DomainChoice.Own()).added()).isEqualTo(3);
     assertThat(left).isEmpty();
-    assertThat(links(store)).isEqualTo(links(before));
+    assertThat(links(store))
+        .map(link ->
+            link.withContent(
+                link.content().withMetadata(link.metadata().withBaseline(ImportBaseline.NONE))))
+        .isEqualTo(links(before));
     assertThat(export(store)).asString(UTF_8).isEqualTo(new String(file, UTF_8));
     assertThat(runImport(csv(file), new DomainChoice.Own()).same()).isEqualTo(3);
   }

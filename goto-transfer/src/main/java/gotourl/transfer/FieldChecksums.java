@@ -1,0 +1,168 @@
+package gotourl.transfer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import gotourl.link.ImportBaseline;
+import gotourl.link.ImportOrigin;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkSettings;
+import gotourl.link.PasswordHash;
+import gotourl.link.TagName;
+import gotourl.link.code.LinkKey;
+import gotourl.link.field.LinkField;
+import gotourl.link.rule.Condition.ConditionText;
+import gotourl.link.rule.Rule.RuleText;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
+
+/**
+ * Computes, encodes and decodes the checksums in an {@link ImportBaseline}. The format is field 66
+ * in docs/internals/records.md. An array of checksums is in the order of {@link #FIELDS}.
+ */
+final class FieldChecksums {
+
+  /**
+   * The fields that an update merges. Their positions are stored, so only append to this list.
+   * {@code STATE} stands for whether the link is in the trash.
+   */
+  static final List<LinkField> FIELDS =
+      List.of(
+          LinkField.LONG_URL,
+          LinkField.TITLE,
+          LinkField.NOTE,
+          LinkField.TAGS,
+          LinkField.OWNER,
+          LinkField.STATE,
+          LinkField.ENABLED,
+          LinkField.VALID_SINCE,
+          LinkField.VALID_UNTIL,
+          LinkField.FORWARD_QUERY,
+          LinkField.REDIRECT_STATUS,
+          LinkField.CACHE_SECONDS,
+          LinkField.CRAWLABLE,
+          LinkField.MAX_VISITS,
+          LinkField.RULES,
+          LinkField.PASSWORD,
+          LinkField.OG_TITLE,
+          LinkField.OG_DESCRIPTION,
+          LinkField.OG_IMAGE,
+          LinkField.EXTRA_PATH,
+          LinkField.TEMPLATE,
+          LinkField.PRIVATE);
+
+  /** The checksum of a field with its default value. All other values have odd checksums. */
+  static final int DEFAULT = 0;
+
+  /** A checksum that matches no value. */
+  static final int UNKNOWN = 2;
+
+  private static final int ROW_BYTES = Short.BYTES;
+  private static final int FIELD_BYTES = 1 + Integer.BYTES;
+
+  private FieldChecksums() {}
+
+  /** Returns the baseline of a row, which it identifies by its code and creation time. */
+  static ImportBaseline baseline(LinkKey key, ImportOrigin origin, LinkContent content) {
+    String row =
+        origin.created().map(at -> key.code() + " " + at.toEpochMilli()).orElse(key.code());
+    return encode((short) (checksum(row) >> 1), of(content));
+  }
+
+  /** Returns the baseline of the same row as {@code row}, but with other checksums. */
+  static ImportBaseline baseline(ImportBaseline row, int[] checksums) {
+    return encode(row(row), checksums);
+  }
+
+  static boolean isSameRow(ImportBaseline one, ImportBaseline other) {
+    return !one.isNone() && !other.isNone() && row(one) == row(other);
+  }
+
+  private static short row(ImportBaseline baseline) {
+    return ByteBuffer.wrap(baseline.toBytes()).getShort();
+  }
+
+  private static ImportBaseline encode(short row, int[] checksums) {
+    ByteBuffer out = ByteBuffer.allocate(ROW_BYTES + FIELD_BYTES * checksums.length);
+    out.putShort(row).putInt(checksums[0]);
+    for (int i = 1; i < checksums.length; i++) {
+      if (checksums[i] != DEFAULT) {
+        out.put((byte) i).putInt(checksums[i]);
+      }
+    }
+    return ImportBaseline.read(out.flip());
+  }
+
+  /** Decodes a baseline. Skips the fields that a newer version has added. */
+  static int[] of(ImportBaseline baseline) {
+    ByteBuffer in = ByteBuffer.wrap(baseline.toBytes()).position(ROW_BYTES);
+    int[] checksums = new int[FIELDS.size()];
+    checksums[0] = in.getInt();
+    while (in.hasRemaining()) {
+      int field = Byte.toUnsignedInt(in.get());
+      int checksum = in.getInt();
+      if (field < checksums.length) {
+        checksums[field] = checksum;
+      }
+    }
+    return checksums;
+  }
+
+  static int[] of(LinkContent content) {
+    int[] checksums = new int[FIELDS.size()];
+    checksums[0] = checksum(content.target());
+    // Most rows have only a target, and an import computes this for each of them.
+    if (!content.settings().equals(LinkSettings.NONE)
+        || !content.metadata().equals(LinkMetadata.EMPTY)) {
+      for (int i = 1; i < checksums.length; i++) {
+        checksums[i] = checksum(text(FIELDS.get(i), content.settings(), content.metadata()));
+      }
+    }
+    return checksums;
+  }
+
+  /** Returns the value as a text that is empty for the default. A fetched title is no edit. */
+  private static String text(LinkField field, LinkSettings settings, LinkMetadata metadata) {
+    return switch (field) {
+      case TITLE -> metadata.fetchedTitle().isEmpty() ? metadata.title() : "";
+      case TAGS ->
+          metadata.tags().names().stream()
+              .map(TagName::folded)
+              .sorted()
+              .collect(Collectors.joining(","));
+      case STATE -> settings.trashed() ? "true" : "";
+      case RULES -> text(settings.rules().texts());
+      case PASSWORD -> settings.password().map(PasswordHash::text).orElse("");
+      default ->
+          switch (field.getUnlessDefault(settings, metadata)) {
+            case null -> "";
+            case Instant time -> Long.toString(time.toEpochMilli());
+            case Object value -> value.toString();
+          };
+    };
+  }
+
+  private static String text(List<RuleText> rules) {
+    StringBuilder text = new StringBuilder();
+    for (RuleText rule : rules) {
+      text.append(rule.target());
+      for (ConditionText each : rule.conditions()) {
+        text.append(' ').append(String.join(" ", each.type(), each.name(), each.value()));
+      }
+      text.append('\n');
+    }
+    return text.toString();
+  }
+
+  private static int checksum(String text) {
+    if (text.isEmpty()) {
+      return DEFAULT;
+    }
+    CRC32C checksum = new CRC32C();
+    checksum.update(text.getBytes(UTF_8));
+    return (int) checksum.getValue() | 1;
+  }
+}

@@ -1,0 +1,144 @@
+package gotourl.transfer;
+
+import static gotourl.transfer.FieldChecksums.FIELDS;
+import static java.time.temporal.ChronoUnit.MILLIS;
+
+import gotourl.link.ImportBaseline;
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkMetadata;
+import gotourl.link.LinkSettings;
+import gotourl.link.field.LinkField;
+import gotourl.transfer.LinkValidator.Valid;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The three-way merge of a row into a link, for {@link ImportOptions.OnConflict#UPDATE}. A field
+ * takes the row's value if the link still has the value of its {@link ImportBaseline}.
+ *
+ * @param conflicts the fields that differ on both sides from the baseline, and keep the link's
+ *     value
+ */
+record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
+
+  private static final List<LinkField> DATES =
+      List.of(LinkField.VALID_SINCE, LinkField.VALID_UNTIL);
+
+  /** Returns whether the link is the one that the row describes, rather than just has its code. */
+  static boolean isRelated(Valid row, Link link) {
+    return FieldChecksums.isSameRow(baseline(row), link.metadata().baseline())
+        || link.target().equals(row.content().target())
+        || (link.metadata().baseline().isNone() && hasSameCreationTime(row, link));
+  }
+
+  /** Merges {@code source}, which is the content that the row would replace the link with. */
+  static LinkMerge of(Valid row, Link link, LinkContent source) {
+    int[] base = base(row, link);
+    int[] ours = FieldChecksums.of(link.content());
+    int[] theirs = FieldChecksums.of(source);
+    LinkContent merged = link.content();
+    Set<LinkField> taken = EnumSet.noneOf(LinkField.class);
+    Set<LinkField> conflicts = EnumSet.noneOf(LinkField.class);
+    for (int i = 0; i < base.length; i++) {
+      if (theirs[i] != ours[i] && theirs[i] != base[i]) {
+        (ours[i] == base[i] ? taken : conflicts).add(FIELDS.get(i));
+      }
+    }
+    if (copy(taken, source, merged).settings().endsBeforeItBegins()) {
+      taken.removeAll(DATES);
+      conflicts.addAll(DATES);
+    }
+    merged = copy(taken, source, merged);
+    if (merged.settings().trashed() && !source.settings().trashed() && !taken.isEmpty()) {
+      if (taken.contains(LinkField.VALID_UNTIL) && wasTrashedForExpiry(link)) {
+        merged = copy(LinkField.STATE, source, merged);
+      } else {
+        conflicts.add(LinkField.STATE);
+      }
+    }
+    // A total only shrinks when some of its visits are imported as clicks.
+    long known = row.hasVisitsAsClicks() ? 0 : link.metadata().importedVisits();
+    LinkMetadata metadata =
+        merged
+            .metadata()
+            .withImportedVisits(Math.max(known, source.metadata().importedVisits()))
+            .withOtherCodes(source.metadata().otherCodes(), source.metadata().aliases())
+            .withBaseline(nextBaseline(row, link, base, conflicts));
+    return new LinkMerge(merged.withMetadata(metadata).withAuthor(source.author()), conflicts);
+  }
+
+  private static int[] base(Valid row, Link link) {
+    ImportBaseline stored = link.metadata().baseline();
+    if (FieldChecksums.isSameRow(baseline(row), stored)) {
+      return FieldChecksums.of(stored);
+    }
+    // Releases up to 0.4.0 stored no baseline, but an unedited link is its own.
+    if (stored.isNone() && link.editedVersion() == 1 && hasSameCreationTime(row, link)) {
+      return FieldChecksums.of(link.content());
+    }
+    // Nothing is taken, and each value that the row states is a conflict if the link has another.
+    return Arrays.stream(FieldChecksums.of(baseline(row)))
+        .map(each -> each == FieldChecksums.DEFAULT ? each : FieldChecksums.UNKNOWN)
+        .toArray();
+  }
+
+  /**
+   * A conflicting field keeps its old checksum, so that each update reports it until it is fixed.
+   */
+  private static ImportBaseline nextBaseline(
+      Valid row, Link link, int[] base, Set<LinkField> conflicts) {
+    ImportBaseline stored = link.metadata().baseline();
+    if (!stored.isNone() && !FieldChecksums.isSameRow(baseline(row), stored)) {
+      return stored;
+    }
+    int[] next = FieldChecksums.of(baseline(row));
+    conflicts.stream().map(FIELDS::indexOf).forEach(i -> next[i] = base[i]);
+    return FieldChecksums.baseline(baseline(row), next);
+  }
+
+  private static ImportBaseline baseline(Valid row) {
+    return row.content().metadata().baseline();
+  }
+
+  private static boolean hasSameCreationTime(Valid row, Link link) {
+    return row.origin()
+        .created()
+        .filter(at -> at.truncatedTo(MILLIS).equals(link.created()))
+        .isPresent();
+  }
+
+  /** The cleanup of expired links is the only change in a running server that has no author. */
+  private static boolean wasTrashedForExpiry(Link link) {
+    return link.author() == LinkContent.NO_AUTHOR
+        && link.settings().validUntil().filter(end -> !end.isAfter(link.changed())).isPresent();
+  }
+
+  private static LinkContent copy(Set<LinkField> fields, LinkContent from, LinkContent to) {
+    LinkContent result = to;
+    for (LinkField field : fields) {
+      result = copy(field, from, result);
+    }
+    return result;
+  }
+
+  private static LinkContent copy(LinkField field, LinkContent from, LinkContent to) {
+    LinkSettings settings = to.settings();
+    return switch (field) {
+      case LONG_URL -> to.withTarget(from.target());
+      case TAGS -> to.withMetadata(to.metadata().withTags(from.metadata().tags()));
+      case RULES -> to.withSettings(settings.withRules(from.settings().rules()));
+      case PASSWORD -> to.withSettings(settings.withPassword(from.settings().password()));
+      case STATE -> to.withSettings(settings.withTrashed(from.settings().trashed()));
+      default -> {
+        Object value = field.get(from.settings(), from.metadata());
+        yield value != null
+            ? field.restore(to, value)
+            : to.withSettings(field.set(settings, null))
+                .withMetadata(field.set(to.metadata(), null));
+      }
+    };
+  }
+}

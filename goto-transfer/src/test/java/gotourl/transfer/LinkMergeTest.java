@@ -1,0 +1,326 @@
+package gotourl.transfer;
+
+import static gotourl.transfer.ImportOptions.OnConflict.KEEP;
+import static gotourl.transfer.ImportOptions.OnConflict.UPDATE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.link.AddOptions;
+import gotourl.link.ImportOrigin;
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkWriter;
+import gotourl.link.code.LinkKey;
+import gotourl.link.field.LinkField;
+import gotourl.link.url.BaseUrl;
+import gotourl.link.url.UrlPolicy;
+import gotourl.support.JsonTree;
+import gotourl.support.MemoryCredentials;
+import gotourl.support.MemoryStore;
+import gotourl.transfer.ImportOptions.OnConflict;
+import java.io.ByteArrayInputStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how a later import treats the links of an earlier one. */
+class LinkMergeTest {
+  private static final BaseUrl BASE = new BaseUrl("http", "localhost:3000");
+  private static final int ADMIN = 7;
+
+  private final AtomicLong millis = new AtomicLong(1_700_000_000_000L);
+  private final InstantSource clock = () -> Instant.ofEpochMilli(millis.incrementAndGet());
+  private final MemoryStore store = new MemoryStore(false, clock);
+  private final Transfer transfer =
+      new Transfer(
+          store,
+          new MemoryCredentials(),
+          new UrlPolicy(new UrlPolicy.Options(BASE, Set.of())),
+          BASE);
+  private final Jobs jobs;
+  private long lastJob;
+
+  LinkMergeTest(@TempDir Path directory) {
+    jobs = new Jobs(directory, clock);
+  }
+
+  @Test
+  void eachFieldFollowsTheSideThatChangedIt() throws Exception {
+    load(KEEP, "code,url,title,note,clicks\na,http://a/,One,One,2\n");
+    edit("a", link -> link.withMetadata(link.metadata().withTitle("Ours").withNote("Ours")));
+    String file = "code,url,title,note,clicks\na,http://b/,One,Theirs,53\n";
+
+    assertThat(load(UPDATE, file)).containsExactly("replaced", "update-conflict [a, note]");
+
+    assertThat(link("a").target()).isEqualTo("http://b/");
+    assertThat(link("a").metadata().title()).isEqualTo("Ours");
+    assertThat(link("a").metadata().note()).isEqualTo("Ours");
+    assertThat(link("a").metadata().importedVisits()).isEqualTo(53);
+    assertThat(load(UPDATE, file)).containsExactly("same", "update-conflict [a, note]");
+  }
+
+  @Test
+  void theSourceCanChangeAFieldManyTimes() throws Exception {
+    load(KEEP, row("a", "http://t1/"));
+    for (String target :
+        List.of("http://t2/", "http://t3/", "http://t1/", "http://t4/", "http://t5/")) {
+      assertThat(load(UPDATE, row("a", target))).containsExactly("replaced");
+      assertThat(link("a").target()).isEqualTo(target);
+    }
+    edit("a", link -> link.withTarget("http://ours/"));
+    assertThat(load(UPDATE, row("a", "http://t5/"))).containsExactly("same");
+    assertThat(link("a").target()).isEqualTo("http://ours/");
+  }
+
+  @Test
+  void anUpdateCanBeUndoneAndRepeated() throws Exception {
+    load(KEEP, row("a", "http://t1/"));
+    load(UPDATE, row("a", "http://t2/"));
+
+    JobSummary update = jobs.find(lastJob).orElseThrow();
+    TestImports.awaitEnd(
+        jobs, jobs.startUndo(transfer, update, new UndoOptions(false, false), ADMIN).id());
+
+    assertThat(link("a").target()).isEqualTo("http://t1/");
+    assertThat(load(UPDATE, row("a", "http://t2/"))).containsExactly("replaced");
+  }
+
+  @Test
+  void aLinkThatWasCreatedInGotoIsNotOverwritten() throws Exception {
+    load(KEEP, row("earlier", "http://a/"));
+    for (String code : List.of("a", "b")) {
+      store.add(key(code), LinkContent.to("http://ours/").withAuthor(ADMIN), AddOptions.DEFAULT);
+    }
+
+    assertThat(load(UPDATE, "code,url,title,aliases\na,http://theirs/,,\nb,http://ours/,New,\n"))
+        .containsExactly("taken code-taken [http://ours/]", "same", "update-conflict [b, title]");
+    assertThat(load(UPDATE, "{'shortCode':'a','longUrl':'http://theirs/','aliases':['x']}"))
+        .first()
+        .isEqualTo("taken code-taken [http://ours/]");
+
+    assertThat(link("a").version()).isOne();
+    assertThat(link("b").version()).isOne();
+  }
+
+  @Test
+  void aLinkWithAnotherCreationTimeIsNotOverwritten() throws Exception {
+    load(KEEP, "code,url,created\na,http://t1/,2020-01-01\n");
+    assertThat(load(UPDATE, "code,url,created\na,http://t2/,2021-01-01\n"))
+        .containsExactly("taken code-taken [http://t1/]");
+    assertThat(load(UPDATE, "code,url,created\na,http://t2/,2020-01-01\n"))
+        .containsExactly("replaced");
+  }
+
+  @Test
+  void anUpdateFollowsARenameAndKeepsTheEditsBeforeIt() throws Exception {
+    load(KEEP, "code,url,title\na,http://t1/,One\n");
+    edit("a", link -> link.withMetadata(link.metadata().withTitle("Ours")));
+    store.move(key("a"), 2, key("b"), link("a").content(), true).toCompletableFuture().join();
+
+    assertThat(load(UPDATE, "code,url,title\na,http://t2/,One\n")).containsExactly("replaced");
+
+    assertThat(link("a").key()).isEqualTo(key("b"));
+    assertThat(link("a").target()).isEqualTo("http://t2/");
+    assertThat(link("a").metadata().title()).isEqualTo("Ours");
+  }
+
+  @Test
+  void anUpdateAddsAliasesAndKeepsThoseThatWereDisabled() throws Exception {
+    load(KEEP, "code,url,aliases\na,http://t1/,x\n");
+    edit("x", link -> link.withSettings(link.settings().withEnabled(false)));
+
+    load(UPDATE, "code,url,aliases\na,http://t2/,x y\n");
+
+    assertThat(link("y").target()).isEqualTo("http://t2/");
+    assertThat(link("x").settings().enabled()).isFalse();
+  }
+
+  @Test
+  void aFetchedTitleIsNotAnEdit() throws Exception {
+    load(KEEP, row("a", "http://t1/"));
+    edit("a", link -> link.withMetadata(link.metadata().withTitleFrom("http://t1/", "Page", 2)));
+
+    assertThat(load(UPDATE, row("a", "http://t1/"))).containsExactly("same");
+    assertThat(load(UPDATE, "code,url,title\na,http://t1/,Theirs\n")).containsExactly("replaced");
+  }
+
+  @Test
+  void datesThatDoNotFitTogetherAreAConflict() throws Exception {
+    load(KEEP, row("a", "http://t1/"));
+    Optional<Instant> start = Optional.of(Instant.parse("2095-01-01T00:00:00Z"));
+    edit("a", link -> link.withSettings(link.settings().withValidSince(start)));
+
+    assertThat(load(UPDATE, "code,url,expires\na,http://t1/,2090-01-01T00:00:00Z\n"))
+        .containsExactly(
+            "same", "update-conflict [a, validSince, validUntil]", "stays-public [a, validUntil]");
+  }
+
+  @Test
+  void aLongerLifeIsTakenWithAWarning() throws Exception {
+    String file = "code,url,expires\na,http://t1/,2090-01-01T00:00:00Z\n";
+    load(KEEP, file);
+    String later = file.replace("2090", "2095");
+
+    assertThat(load(UPDATE, later)).containsExactly("replaced", "more-public [a, validUntil]");
+  }
+
+  @Test
+  void visitsThatTheSourceCountedAgainstALimitAreReported() throws Exception {
+    String file = "{'shortCode':'a','longUrl':'http://t1/','maxVisits':5,'visitsCounted':1}";
+    load(KEEP, file);
+
+    assertThat(load(UPDATE, file)).containsExactly("same");
+    assertThat(load(UPDATE, file.replace(":1}", ":5}")))
+        .containsExactly("same", "stays-public [a, maxVisits]");
+  }
+
+  @Test
+  void anEditThatTakesBackAnUpdateIsKept() throws Exception {
+    load(KEEP, row("a", "http://t1/"));
+    load(UPDATE, row("a", "http://t2/"));
+    edit("a", link -> link.withTarget("http://t1/"));
+
+    assertThat(load(UPDATE, row("a", "http://t2/"))).containsExactly("same");
+  }
+
+  @Test
+  void aReplacingImportCountsAsAnEdit() throws Exception {
+    load(KEEP, row("a", "http://t1/"));
+    load(OnConflict.REPLACE, row("a", "http://fixed/"));
+
+    assertThat(load(UPDATE, row("a", "http://t1/"))).containsExactly("same");
+    assertThat(load(UPDATE, row("a", "http://t2/")))
+        .containsExactly("same", "update-conflict [a, longUrl]");
+    assertThat(link("a").target()).isEqualTo("http://fixed/");
+  }
+
+  @Test
+  void anUpdateHasTheAuthorThatRanIt() throws Exception {
+    var in = new ByteArrayInputStream(row("a", "http://t1/").getBytes(UTF_8));
+    transfer.importing("rows", ImportOptions.DEFAULT, _ -> {}).run(in);
+
+    load(UPDATE, row("a", "http://t2/"));
+
+    assertThat(link("a").author()).isEqualTo(ADMIN);
+  }
+
+  @Test
+  void aNewRowDoesNotRetargetTheLinkThatHasItsCodeAsAnAlias() throws Exception {
+    load(KEEP, "code,url,aliases\na,http://t1/,b\n");
+
+    assertThat(load(UPDATE, row("b", "http://t2/")))
+        .containsExactly("taken code-taken [http://t1/]");
+  }
+
+  @Test
+  void aLinkThatAnEarlierReleaseImportedIsUpdatedUnlessItWasEdited() throws Exception {
+    ImportOrigin origin = ImportOrigin.at(Instant.parse("2020-01-01T00:00:00Z"));
+    for (String code : List.of("a", "b")) {
+      store.add(key(code), LinkContent.to("http://t1/"), AddOptions.from(origin));
+    }
+    edit("b", link -> link.withMetadata(link.metadata().withTitle("Ours")));
+
+    assertThat(
+            load(
+                UPDATE,
+                "code,url,created,clicks\na,http://t2/,2020-01-01,5\nb,http://t2/,2020-01-01,5\n"))
+        .containsExactly("replaced", "replaced", "update-conflict [b, longUrl]");
+
+    assertThat(link("a").target()).isEqualTo("http://t2/");
+    assertThat(link("b").target()).isEqualTo("http://t1/");
+    assertThat(link("b").metadata().importedVisits()).isEqualTo(5);
+  }
+
+  @Test
+  void anEditFromAnotherGotoIsNoBaseline() throws Exception {
+    load(
+        KEEP,
+        "{'shortCode':'a','longUrl':'http://ours/','version':2,'createdAt':'2020-01-01T00:00:00Z'}");
+
+    assertThat(load(UPDATE, "code,url,created\na,http://t1/,2020-01-01\n"))
+        .containsExactly("same", "update-conflict [a, longUrl]");
+  }
+
+  @Test
+  void aLongerLifeRestoresOnlyALinkThatTheCleanupHasTrashed() throws Exception {
+    String file =
+        "code,url,expires\na,http://t1/,2021-01-01T00:00:00Z\nb,http://t1/,2021-01-01T00:00:00Z\n";
+    load(KEEP, file);
+    UnaryOperator<LinkContent> trash = link -> link.withSettings(link.settings().withTrashed(true));
+    store.replace(key("a"), 1, trash.apply(link("a").content()).withoutAuthor());
+    edit("b", trash);
+
+    assertThat(load(UPDATE, file.replace("2021", "2095"))).contains("update-conflict [b, state]");
+
+    assertThat(link("a").settings().trashed()).isFalse();
+    assertThat(link("b").settings().trashed()).isTrue();
+  }
+
+  @Test
+  void everyFieldThatAnImportCanSetIsMerged() {
+    assertThat(LinkField.SIMPLE)
+        .filteredOn(field -> !FieldChecksums.FIELDS.contains(field))
+        .containsExactlyInAnyOrder(LinkField.IMPORTED_VISITS, LinkField.ALIASES);
+  }
+
+  @Test
+  void theStoredFormOfABaselineIsStable() throws Exception {
+    load(
+        KEEP,
+        "code,url,tags,created,expires,private\na,http://t1/,\"b,A\",2020-01-01,2090-01-01T00:00:00Z,true\n");
+
+    assertThat(link("a").metadata().baseline())
+        .hasToString("64712af71beb03cfece83b0850ceffa71509087e7d");
+  }
+
+  private static String row(String code, String target) {
+    return "code,url\n" + code + "," + target + "\n";
+  }
+
+  /** Imports a file, and returns the lines of the report, which a dry run must have predicted. */
+  private List<String> load(OnConflict policy, String file) throws Exception {
+    ImportOptions options = ImportOptions.DEFAULT.onConflict(policy);
+    String predicted = report(options.dry(), file);
+    String report = report(options, file);
+    assertThat(predicted).as("the dry run").isEqualTo(report);
+    return report
+        .lines()
+        .map(JsonTree::object)
+        .map(line ->
+            (line.getOrDefault("outcome", "")
+                    + (line.containsKey("code")
+                        ? " " + line.get("code") + " " + line.get("values")
+                        : ""))
+                .strip())
+        .toList();
+  }
+
+  private String report(ImportOptions options, String file) throws Exception {
+    var in = new ByteArrayInputStream(file.replace('\'', '"').getBytes(UTF_8));
+    JobSummary job = jobs.runImport(transfer, "rows", options, true, ADMIN, in, _ -> {});
+    assertThat(job.state()).as(job.message()).isEqualTo(JobSummary.State.DONE);
+    lastJob = job.id();
+    return TestImports.report(jobs, lastJob);
+  }
+
+  private void edit(String code, UnaryOperator<LinkContent> change) {
+    Link link = store.find(key(code)).toCompletableFuture().join().orElseThrow();
+    new LinkWriter(store, store).replace(link, change.apply(link.content()).withAuthor(ADMIN));
+  }
+
+  private LinkKey key(String code) {
+    return LinkKey.ofStored(store.domain(), code);
+  }
+
+  /** Returns the link that visitors of this code reach. */
+  private Link link(String code) {
+    return store.findCurrent(key(code)).toCompletableFuture().join().orElseThrow();
+  }
+}
