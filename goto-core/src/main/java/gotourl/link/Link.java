@@ -75,8 +75,10 @@ public record Link(
   }
 
   public Link withLineage(Lineage other) {
-    return new Link(
-        number, version, key, target, settings, metadata, author, created, changed, other);
+    return other.equals(lineage)
+        ? this
+        : new Link(
+            number, version, key, target, settings, metadata, author, created, changed, other);
   }
 
   /** Returns the next version of this record. An alias or previous code has no lineage. */

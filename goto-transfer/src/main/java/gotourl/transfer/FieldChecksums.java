@@ -15,6 +15,7 @@ import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
@@ -69,7 +70,13 @@ final class FieldChecksums {
   static ImportBaseline baseline(LinkKey key, ImportOrigin origin, LinkContent content) {
     String row =
         origin.created().map(at -> key.code() + " " + at.toEpochMilli()).orElse(key.code());
-    return encode((short) (checksum(row) >> 1), of(content));
+    // Most rows have only a target, and an import computes this for each of them.
+    boolean isBare =
+        content.settings().equals(LinkSettings.NONE)
+            && content.metadata().equals(LinkMetadata.EMPTY);
+    return encode(
+        (short) (checksum(row) >> 1),
+        isBare ? new int[] {checksum(content.target())} : of(content));
   }
 
   /** Returns the baseline of the same row as {@code row}, but with other checksums. */
@@ -113,20 +120,16 @@ final class FieldChecksums {
 
   static int[] of(LinkContent content) {
     int[] checksums = new int[FIELDS.size()];
-    checksums[0] = checksum(content.target());
-    // Most rows have only a target, and an import computes this for each of them.
-    if (!content.settings().equals(LinkSettings.NONE)
-        || !content.metadata().equals(LinkMetadata.EMPTY)) {
-      for (int i = 1; i < checksums.length; i++) {
-        checksums[i] = checksum(text(FIELDS.get(i), content.settings(), content.metadata()));
-      }
-    }
+    Arrays.setAll(checksums, i -> checksum(text(FIELDS.get(i), content)));
     return checksums;
   }
 
   /** Returns the value as a text that is empty for the default. A fetched title is no edit. */
-  private static String text(LinkField field, LinkSettings settings, LinkMetadata metadata) {
+  private static String text(LinkField field, LinkContent content) {
+    LinkSettings settings = content.settings();
+    LinkMetadata metadata = content.metadata();
     return switch (field) {
+      case LONG_URL -> content.target();
       case TITLE -> metadata.fetchedTitle().isEmpty() ? metadata.title() : "";
       case TAGS ->
           metadata.tags().names().stream()

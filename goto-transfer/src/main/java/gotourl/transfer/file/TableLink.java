@@ -342,7 +342,7 @@ final class TableLink {
         tags,
         settings,
         List.of(),
-        isOurs ? metadata : metadata.withAliases(List.of()),
+        isOurs || metadata.aliases().isEmpty() ? metadata : metadata.withAliases(List.of()),
         origin(),
         LinkContent.NO_AUTHOR,
         otherNames(given, customUrls, host(given, address), linkDomain),

@@ -98,6 +98,7 @@ final class TableSource implements Source {
   private boolean hasBegun;
   private boolean hasSettled;
   private boolean isKutt;
+  private boolean hasCodes;
   private boolean hasRows;
 
   /** Whether a row was a complete link, even one that is refused for its values. */
@@ -240,6 +241,7 @@ final class TableSource implements Source {
       hasSettled = true;
       columns = head.get().cells();
       isKutt = head.get().isKutt();
+      hasCodes = head.get().hasCodes();
       checkColumns(head.get());
       for (TableRow row : List.copyOf(ahead)) {
         detectDateOrder(row, head.get()); // Fail early, before any link is saved.
@@ -406,7 +408,7 @@ final class TableSource implements Source {
           link.shortUrl.isEmpty() && link.customUrl.isEmpty() && link.secretKey.isEmpty()
               ? link.code
               : "";
-      if (link.code.isEmpty() && !(head.hasCodes() && head.hasHeader())) {
+      if (link.code.isEmpty() && !(hasCodes && head.hasHeader())) {
         link.code = TargetCode.of(link.target);
       }
       SourceLink built = link.redirect.withStatus(link.build(options.table().inactive()));
@@ -418,7 +420,7 @@ final class TableSource implements Source {
       addWarnings(row, link);
       if (rule.isPresent()) {
         pending.add(row.place(), rule.get(), built);
-      } else if (head.hasCodes() && !head.isOurs()) {
+      } else if (hasCodes && !head.isOurs()) {
         pending.add(row.place(), built);
       } else {
         pending.add(new Row.Read(row.place(), built));

@@ -57,7 +57,12 @@ public final class RedirectRows {
   private final Precedence precedence;
   private final Deque<Held> queue = new ArrayDeque<>();
   private final Map<SourceName, Shared> open = new HashMap<>();
+
+  /** The rows from the first plain link on, until a rule is added. Most tables have no rule. */
+  private final Deque<Row> unrouted = new ArrayDeque<>();
+
   private @Nullable Row warning;
+  private boolean hasRules;
   private int bytes;
   private boolean hasEnded;
   private boolean hasWarnedOfSlash;
@@ -69,7 +74,11 @@ public final class RedirectRows {
 
   /** Adds a row that needs no conversion, such as a warning. */
   public void add(Row row) {
-    hold(row, null);
+    if (unrouted.isEmpty()) {
+      hold(row, null);
+    } else {
+      holdUnrouted(row);
+    }
   }
 
   /** Adds a rule, or its refusal if no link can stand for it. */
@@ -84,6 +93,7 @@ public final class RedirectRows {
 
   /** Adds a rule from a part of the file that has its own precedence. */
   void add(RowPosition position, Redirect rule, SourceLink details, Precedence order) {
+    beginRules();
     RouteBuilder builder =
         new RouteBuilder(
             site,
@@ -104,8 +114,44 @@ public final class RedirectRows {
 
   /** Adds a plain link, which a pattern for the same code may extend. */
   public void add(RowPosition position, SourceLink link) {
-    LinkRoute route = new LinkRoute(link, Origin.STATED, null, null);
-    hold(new Row.Read(position, link), share(position, link.code(), route));
+    Row.Read row = new Row.Read(position, link);
+    if (hasRules) {
+      holdPlain(row);
+    } else {
+      holdUnrouted(row);
+    }
+  }
+
+  private void holdPlain(Row.Read row) {
+    LinkRoute route = new LinkRoute(row.link(), Origin.STATED, null, null);
+    hold(row, share(row.position(), row.link().code(), route));
+  }
+
+  private void holdUnrouted(Row row) {
+    unrouted.add(row);
+    bytes += routedFootprint(row);
+  }
+
+  private Row takeUnrouted() {
+    Row row = unrouted.remove();
+    bytes -= routedFootprint(row);
+    return row;
+  }
+
+  /** A link counts twice, because its route also has templates and an entry in the map. */
+  private static int routedFootprint(Row row) {
+    return row.footprint() * (row instanceof Row.Read ? 2 : 1);
+  }
+
+  /** Gives the waiting plain links their routes, so that a rule can extend them. */
+  private void beginRules() {
+    hasRules = true;
+    while (!unrouted.isEmpty()) {
+      switch (takeUnrouted()) {
+        case Row.Read link -> holdPlain(link);
+        case Row other -> hold(other, null);
+      }
+    }
   }
 
   /** Adds a rule again for a host alias, without repeating its warnings or its refusal. */
@@ -139,7 +185,11 @@ public final class RedirectRows {
     if (row != null) {
       return row;
     }
-    if (queue.isEmpty() || (!open.isEmpty() && !hasEnded && bytes <= MAX_HELD_BYTES)) {
+    boolean mayWait = !hasEnded && bytes <= MAX_HELD_BYTES;
+    if (queue.isEmpty()) {
+      return mayWait || unrouted.isEmpty() ? null : takeUnrouted();
+    }
+    if (mayWait && !open.isEmpty()) {
       return null;
     }
     Held held = queue.remove();
@@ -148,8 +198,7 @@ public final class RedirectRows {
   }
 
   private void hold(Row row, @Nullable Shared shared) {
-    // A rule counts twice, because its route also has templates and an entry in the map.
-    int footprint = open.isEmpty() ? 0 : row.footprint() * (shared == null ? 1 : 2);
+    int footprint = open.isEmpty() ? 0 : routedFootprint(row);
     queue.add(new Held(row, shared, footprint));
     bytes += footprint;
   }
