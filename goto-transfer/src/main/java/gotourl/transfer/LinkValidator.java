@@ -204,17 +204,7 @@ final class LinkValidator {
                   named(link) + " with target " + QuotedText.of(link.target()) + ": " + reason,
                   Code.INVALID_URL.of(link.target()));
         };
-    LinkMetadata metadata =
-        new LinkMetadata(
-            link.title(),
-            link.note(),
-            tags(link),
-            link.visits(),
-            formerCodes(named, key, link),
-            List.of(),
-            link.metadata().owner(),
-            link.metadata().fetchedTitle(),
-            ImportBaseline.NONE);
+    LinkMetadata metadata = metadata(named, key, link);
     LinkSettings settings = settings(link);
     if (isCopy) {
       String text = settings.movedTo().orElseThrow();
@@ -251,6 +241,28 @@ final class LinkValidator {
             content.settings().movedTo().orElse(""));
     return new Valid(
         key, content, link.origin(), false, link.access().isExplicitlyPublic(), details);
+  }
+
+  private LinkMetadata metadata(NamedDomain domain, LinkKey key, SourceLink link)
+      throws InvalidRowException {
+    boolean isBare =
+        link.title().isEmpty()
+            && link.note().isEmpty()
+            && link.tags().isEmpty()
+            && link.origin().previousCodes().isEmpty()
+            && link.metadata().equals(LinkMetadata.EMPTY);
+    return isBare
+        ? LinkMetadata.EMPTY
+        : new LinkMetadata(
+            link.title(),
+            link.note(),
+            tags(link),
+            link.visits(),
+            formerCodes(domain, key, link),
+            List.of(),
+            link.metadata().owner(),
+            link.metadata().fetchedTitle(),
+            ImportBaseline.NONE);
   }
 
   private static void refusePartial(SourceLink link) throws InvalidRowException {

@@ -180,6 +180,10 @@ record LinkFrameCodec(
   }
 
   boolean isEmpty() {
+    return metadata.baseline().isNone() && hasAtMostBaseline();
+  }
+
+  private boolean hasAtMostBaseline() {
     return unknown.length == 0
         && author == LinkContent.NO_AUTHOR
         && tags.length == 0
@@ -190,7 +194,6 @@ record LinkFrameCodec(
         && metadata.importedVisits() == 0
         && metadata.otherCodes().isEmpty()
         && metadata.owner().isNone()
-        && metadata.baseline().isNone()
         && lineage.equals(Lineage.NONE);
   }
 
@@ -248,8 +251,8 @@ record LinkFrameCodec(
   }
 
   byte[] write() {
-    if (isEmpty()) {
-      return NO_BYTES;
+    if (hasAtMostBaseline()) {
+      return writeBaseline();
     }
 
     byte[] rules = rules();
@@ -306,6 +309,16 @@ record LinkFrameCodec(
     byte[] block = new byte[out.position()];
     out.get(0, block);
     return block;
+  }
+
+  /** The fast path for plain links, imported or not. */
+  private byte[] writeBaseline() {
+    if (metadata.baseline().isNone()) {
+      return NO_BYTES;
+    }
+    ByteBuffer out = ByteBuffer.allocate(3 + metadata.baseline().size());
+    writeBytes(out, IMPORT_BASELINE, metadata.baseline().toBytes());
+    return Arrays.copyOf(out.array(), out.position());
   }
 
   /** Encodes the fields of a tombstone, except for the domain. */
