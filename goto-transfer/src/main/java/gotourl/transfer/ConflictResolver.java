@@ -235,8 +235,8 @@ final class ConflictResolver implements AutoCloseable {
       return planner
           .plan(link, holder)
           .thenCompose(plan ->
-              plan.done().outcome() == Outcome.REPLACED
-                  ? replace(holder, plan.content(), plan.done())
+              plan.content().isPresent()
+                  ? replace(holder, plan.content().get(), plan.done())
                   : completedFuture(plan.done()));
     }
     return keepingWarnings(link, holder)

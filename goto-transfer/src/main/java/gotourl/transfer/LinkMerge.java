@@ -10,7 +10,6 @@ import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
 import gotourl.link.field.LinkField;
 import gotourl.transfer.LinkValidator.Valid;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +25,11 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
 
   private static final List<LinkField> DATES =
       List.of(LinkField.VALID_SINCE, LinkField.VALID_UNTIL);
+
+  /** The fields that stop a link from redirecting, so that it matters if a row lacks them. */
+  private static final List<LinkField> STOPS =
+      List.of(
+          LinkField.ENABLED, LinkField.VALID_SINCE, LinkField.VALID_UNTIL, LinkField.MAX_VISITS);
 
   /** Returns whether the link is the one that the row describes, rather than just has its code. */
   static boolean isRelated(Valid row, Link link) {
@@ -47,6 +51,11 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
         (ours[i] == base[i] ? taken : conflicts).add(FIELDS.get(i));
       }
     }
+    // Few sources state a status, so a row without one says nothing about it.
+    if (source.settings().redirectStatus() == LinkSettings.DEFAULT_STATUS) {
+      taken.remove(LinkField.REDIRECT_STATUS);
+      conflicts.remove(LinkField.REDIRECT_STATUS);
+    }
     if (copy(taken, source, merged).settings().endsBeforeItBegins()) {
       taken.removeAll(DATES);
       conflicts.addAll(DATES);
@@ -67,22 +76,29 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
             .withImportedVisits(Math.max(known, source.metadata().importedVisits()))
             .withOtherCodes(source.metadata().otherCodes(), source.metadata().aliases())
             .withBaseline(nextBaseline(row, link, base, conflicts));
-    return new LinkMerge(merged.withMetadata(metadata).withAuthor(source.author()), conflicts);
+    int author = merged.settings().trashed() ? link.author() : source.author();
+    return new LinkMerge(merged.withMetadata(metadata).withAuthor(author), conflicts);
   }
 
+  /** Returns the checksums of the source's earlier state. An unknown field can only conflict. */
   private static int[] base(Valid row, Link link) {
     ImportBaseline stored = link.metadata().baseline();
     if (FieldChecksums.isSameRow(baseline(row), stored)) {
       return FieldChecksums.of(stored);
     }
-    // Releases up to 0.4.0 stored no baseline, but an unedited link is its own.
-    if (stored.isNone() && link.editedVersion() == 1 && hasSameCreationTime(row, link)) {
-      return FieldChecksums.of(link.content());
+    // Releases up to 0.4.0 stored no baseline, but an unedited link is its own, except that
+    // renaming a tag creates no version.
+    boolean isUnedited =
+        stored.isNone() && link.editedVersion() == 1 && hasSameCreationTime(row, link);
+    int[] base = FieldChecksums.of(link.content());
+    int[] stated = FieldChecksums.of(baseline(row));
+    for (int i = 0; i < base.length; i++) {
+      if (!isUnedited || FIELDS.get(i) == LinkField.TAGS) {
+        boolean matters = stated[i] != FieldChecksums.DEFAULT || STOPS.contains(FIELDS.get(i));
+        base[i] = matters ? FieldChecksums.UNKNOWN : FieldChecksums.DEFAULT;
+      }
     }
-    // Nothing is taken, and each value that the row states is a conflict if the link has another.
-    return Arrays.stream(FieldChecksums.of(baseline(row)))
-        .map(each -> each == FieldChecksums.DEFAULT ? each : FieldChecksums.UNKNOWN)
-        .toArray();
+    return base;
   }
 
   /**
@@ -91,7 +107,9 @@ record LinkMerge(LinkContent content, Set<LinkField> conflicts) {
   private static ImportBaseline nextBaseline(
       Valid row, Link link, int[] base, Set<LinkField> conflicts) {
     ImportBaseline stored = link.metadata().baseline();
-    if (!stored.isNone() && !FieldChecksums.isSameRow(baseline(row), stored)) {
+    if (stored.isNone()
+        ? !hasSameCreationTime(row, link)
+        : !FieldChecksums.isSameRow(baseline(row), stored)) {
       return stored;
     }
     int[] next = FieldChecksums.of(baseline(row));

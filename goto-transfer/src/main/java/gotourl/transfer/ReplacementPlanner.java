@@ -3,6 +3,7 @@ package gotourl.transfer;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.link.CodeHolder;
+import gotourl.link.ImportBaseline;
 import gotourl.link.ImportOrigin;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -18,14 +19,15 @@ import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.RowReport.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Works out what a replacing or updating row changes in an existing link, without saving it. */
 final class ReplacementPlanner {
 
-  /** The outcome of a row, and the content to save if that is {@code REPLACED}. */
-  record Plan(LinkContent content, Done done) {}
+  /** The outcome of a row, and the content that must be saved for it, if any. */
+  record Plan(Optional<LinkContent> content, Done done) {}
 
   /**
    * Stands for the outcome of a replacing row that names another code or spelling of a link. The
@@ -55,10 +57,12 @@ final class ReplacementPlanner {
     Link existing = holder.record();
     if (link.linkKey().isPresent()) {
       LinkContent own = existing.content();
-      return plan(link, existing, merges ? own : own.withOwnValuesOf(link.content()));
+      return merges
+          ? planKeeping(link, existing, own, List.of())
+          : plan(link, existing, own.withOwnValuesOf(link.content()));
     }
     if (!holder.link().key().equals(link.key())) {
-      return completedFuture(new Plan(link.content(), RETURNED.saved(holder.link(), states)));
+      return completedFuture(new Plan(Optional.empty(), RETURNED.saved(holder.link(), states)));
     }
     LinkContent content = replacement(link, existing);
     return merges ? planUpdate(link, existing, content) : plan(link, existing, content);
@@ -80,10 +84,16 @@ final class ReplacementPlanner {
     if (link.origin().visits() > 0 && link.origin().visits() > store.visits(existing.number())) {
       warnings.addAll(AccessWarning.staysPublic(code, Set.of(Restriction.MAX_VISITS)));
     }
+    return planKeeping(link, existing, merge.content(), warnings);
+  }
+
+  /** Plans to save content that may lack restrictions of the row, and warns of those. */
+  private CompletableFuture<Plan> planKeeping(
+      LinkValidator.Valid link, Link existing, LinkContent content, List<AccessWarning> warnings) {
     return access
-        .ofKeeping(existing.withContent(merge.content()), link.content().settings())
-        .thenCompose(missing ->
-            plan(link, existing, merge.content(), AccessWarning.concat(warnings, missing)));
+        .ofKeeping(existing.withContent(content), link.content().settings())
+        .thenCompose(
+            missing -> plan(link, existing, content, AccessWarning.concat(warnings, missing)));
   }
 
   private CompletableFuture<Plan> plan(
@@ -94,9 +104,13 @@ final class ReplacementPlanner {
     Done done =
         (isUnchanged ? Done.SAME.saved(existing, states) : replaced(link, existing, content))
             .with(warnings);
+    // If both sides have made the same change, only the baseline has to follow.
+    ImportBaseline baseline = existing.metadata().baseline();
+    boolean saves =
+        !isUnchanged || (!baseline.isNone() && !baseline.equals(content.metadata().baseline()));
     return access
         .ofReplacing(existing, content.settings())
-        .thenApply(lost -> new Plan(content, done.with(lost)));
+        .thenApply(lost -> new Plan(Optional.of(content).filter(_ -> saves), done.with(lost)));
   }
 
   /** Warns if a link does not get the privacy of its row, which may be in another domain. */

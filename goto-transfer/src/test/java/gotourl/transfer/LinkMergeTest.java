@@ -264,6 +264,46 @@ class LinkMergeTest {
   }
 
   @Test
+  void anUpdateRemembersAChangeThatBothSidesHaveMade() throws Exception {
+    load(KEEP, row("a", "http://t1/"));
+    edit("a", link -> link.withTarget("http://t2/"));
+    assertThat(load(UPDATE, row("a", "http://t2/"))).containsExactly("same");
+
+    assertThat(load(UPDATE, row("a", "http://t3/"))).containsExactly("replaced");
+  }
+
+  @Test
+  void aRowWithoutAStatusKeepsTheStatusOfItsLink() throws Exception {
+    load(KEEP, "code,url,redirectStatus\na,http://t1/,301\n");
+
+    assertThat(load(UPDATE, row("a", "http://t1/"))).containsExactly("same");
+  }
+
+  @Test
+  void aLinkFromGotoGetsTheVisitsButIsNotAdopted() throws Exception {
+    Optional<Instant> end = Optional.of(Instant.parse("2090-01-01T00:00:00Z"));
+    LinkContent ours = LinkContent.to("http://t1/");
+    store.add(key("a"), ours.withSettings(ours.settings().withValidUntil(end)), AddOptions.DEFAULT);
+
+    assertThat(load(UPDATE, "code,url,clicks\na,http://t1/,5\n"))
+        .containsExactly("replaced", "update-conflict [a, validUntil]");
+    assertThat(load(UPDATE, row("a", "http://t2/")))
+        .containsExactly("taken code-taken [http://t1/]");
+  }
+
+  @Test
+  void anAliasThatIsDisabledOnlyInTheSourceIsReported() throws Exception {
+    String file =
+        """
+        {'shortCode':'a','longUrl':'http://t1/','aliases':['x']}
+        {'shortCode':'x','longUrl':'http://t1/','movedTo':'a','enabled':true}
+        """;
+    load(KEEP, file);
+
+    assertThat(load(UPDATE, file.replace("true", "false"))).endsWith("stays-public [x, disabled]");
+  }
+
+  @Test
   void everyFieldThatAnImportCanSetIsMerged() {
     assertThat(LinkField.SIMPLE)
         .filteredOn(field -> !FieldChecksums.FIELDS.contains(field))

@@ -50,8 +50,7 @@ final class ColumnCheck {
     long matching = count(row -> endsWithCode(row.url(link), row.url(code)));
     boolean arePaths = all(row -> row.url(code).startsWith("/"));
     // In a list of pages, the path repeats the target's path. Below a base path, the code column
-    // would
-    // shorten the code that a link gives.
+    // would shorten the code that a link gives.
     boolean isCode =
         matching == 0
             ? (links == 0 || arePaths) && !all(row -> endsWithCode(row.url(target), row.url(code)))
