@@ -21,6 +21,7 @@
     <module>goto-common</module>
     <module>goto-core</module>
     <module>goto-storage</module>
+    <module>goto-replica</module>
     <module>goto-outbound</module>
     <module>goto-transfer</module>
     <module>goto-cluster</module>
@@ -58,6 +59,8 @@
     <nimbus-oidc.version>11.39</nimbus-oidc.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <jagged.version>1.0.0</jagged.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -72,7 +75,7 @@
 
     <!-- The tags of tests that a plain build skips: "long" (not in the quick part of .ci/run), "package" (builds the package),
          "root" (mounts a file system), and tests that need another program, which .ci/run installs. -->
-    <tests.excluded>long,package,root,go,strace,nginx,proxies,h2,acme,debian,monitoring</tests.excluded>
+    <tests.excluded>long,package,root,go,strace,nginx,proxies,h2,acme,debian,monitoring,s3</tests.excluded>
     <!-- Tests that take more than a few seconds. The profile "slow" adds them. -->
     <tests.slow>slow</tests.slow>
     <!-- Tests that need Cassandra. The profile "cluster" runs them. -->

@@ -30,6 +30,11 @@
     </dependency>
     <dependency>
       <groupId>io.gotourl</groupId>
+      <artifactId>goto-replica</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.gotourl</groupId>
       <artifactId>goto-outbound</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -83,6 +88,13 @@
     <dependency>
       <groupId>io.gotourl</groupId>
       <artifactId>goto-storage</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gotourl</groupId>
+      <artifactId>goto-replica</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
@@ -298,6 +310,29 @@
                     <exclude>org/apache/hc/core5/pool/**</exclude>
                     <exclude>org/apache/hc/core5/reactor/**</exclude>
                     <exclude>org/apache/hc/core5/ssl/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <!-- Drops the asynchronous client, and the code for the operations that a replica does not use.
+                       ReplicaKillTest uses the rest from the jar. -->
+                  <artifact>software.amazon.awssdk:s3</artifact>
+                  <excludes>
+                    <exclude>codegen-resources/**</exclude>
+                    <exclude>software/amazon/awssdk/services/s3/*Async*</exclude>
+                    <exclude>software/amazon/awssdk/services/s3/internal/crt/**</exclude>
+                    <exclude>software/amazon/awssdk/services/s3/internal/multipart/**</exclude>
+                    <exclude>software/amazon/awssdk/services/s3/presigner/**</exclude>
+                    <exclude>software/amazon/awssdk/services/s3/waiters/*Async*</exclude>
+                    <exclude>%regex[.*/s3/model/(?!(GetObject|HeadObject|PutObject|DeleteObject|ListObjectsV2|HeadBucket|CreateSession|S3)(Request|Response))\w+(Request|Response)\$.*]</exclude>
+                    <exclude>%regex[.*/s3/transform/(?!(GetObject|HeadObject|PutObject|DeleteObject|ListObjectsV2|HeadBucket|CreateSession)Request).*Marshaller.*]</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <!-- Drops the endpoints of all other services. -->
+                  <artifact>software.amazon.awssdk:regions</artifact>
+                  <excludes>
+                    <exclude>%regex[.*/servicemetadata/(?!S3S|EnhancedS3|Sts).*]</exclude>
+                    <exclude>software/amazon/awssdk/regions/internal/region/endpoints.json</exclude>
                   </excludes>
                 </filter>
                 <filter>

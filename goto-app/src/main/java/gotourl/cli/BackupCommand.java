@@ -10,6 +10,7 @@ import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.json.Timestamp;
+import gotourl.replica.ReplicaLocation;
 import gotourl.server.AuditSetup;
 import gotourl.server.CopyStatus;
 import gotourl.server.CopyStatusFiles;
@@ -24,9 +25,11 @@ import gotourl.store.embedded.StoreStandby;
 import gotourl.text.Plural;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +54,7 @@ final class BackupCommand implements Command {
         "DIR must be new, empty, or an earlier backup of the same directory, in which "
             + "case only new data is copied. On the same file system, immutable files are "
             + "hard-linked. A server can run directly on the backup.",
+        "With a replica as -file, such as s3://bucket/prefix, the command downloads it. With a replica as DIR, it updates that replica once.",
         "With -follow, the command runs until SIGTERM or SIGINT and keeps DIR at most a "
             + "second behind. It prints errors to standard error and retries.",
         "Exit codes: 0 success, 1 failure, 2 invalid command line.");
@@ -58,7 +62,7 @@ final class BackupCommand implements Command {
 
   @Override
   public List<CommandOption> options() {
-    return List.of(STALE_AFTER, ResultPrinter.JSON);
+    return List.of(STALE_AFTER, BackupSource.AT, ResultPrinter.JSON);
   }
 
   @Override
@@ -66,10 +70,41 @@ final class BackupCommand implements Command {
       throws CommandException {
     Path source = DataDirectory.requireLinks(configuration);
     Path target = CommandInput.path(input.first());
+    Optional<LocalDate> day = BackupSource.day(input);
+    boolean downloads = BackupSource.replica(source, day).isPresent();
+    Optional<ReplicaLocation> replica = ReplicaLocation.ifReplica(target);
+    if (downloads && replica.isPresent()) {
+      throw CommandException.usageError(
+          "one replica cannot be copied to another; download it into a directory first");
+    }
+    if (configuration.follow() && (downloads || replica.isPresent())) {
+      throw CommandException.usageError(
+          "-follow does not work with a replica; start the server with -replica instead");
+    }
+    ResultPrinter results = ResultPrinter.of(terminal, input);
     try {
-      return configuration.follow()
-          ? follow(source, target)
-          : once(source, target, staleAfter(input), ResultPrinter.of(terminal, input));
+      if (configuration.follow()) {
+        return follow(source, target);
+      }
+      Duration staleAfter = staleAfter(input);
+      if (downloads) {
+        return print(
+            source, target, ReplicaBackup.download(configuration, source, day, target), results);
+      }
+      StoreBackup made =
+          replica.isPresent()
+              ? ReplicaBackup.upload(configuration, source, replica.get())
+              : once(source, target);
+      new CopyStatusFiles(source, terminal::printError)
+          .write(
+              new CopyStatus(
+                  target.startsWith(ReplicaLocation.SCHEME)
+                      ? target
+                      : target.toAbsolutePath().normalize(),
+                  CopyStatus.Kind.BACKUP,
+                  made.time(),
+                  staleAfter == null ? null : made.time().plus(staleAfter)));
+      return print(source, target, made, results);
     } catch (OpenException e) {
       throw new CommandException(String.valueOf(e.getMessage()), e);
     }
@@ -88,21 +123,17 @@ final class BackupCommand implements Command {
     return Duration.ofHours(Integer.parseInt(hours));
   }
 
-  private static int once(
-      Path source, Path target, @Nullable Duration staleAfter, ResultPrinter results)
-      throws OpenException {
+  private static StoreBackup once(Path source, Path target) throws OpenException {
     AuditSetup.recordBackup(source, target);
-    StoreBackup made = DataCopy.create(source, target, bytes -> true);
-    new CopyStatusFiles(source, results.terminal()::printError)
-        .write(
-            new CopyStatus(
-                target.toAbsolutePath().normalize(),
-                CopyStatus.Kind.BACKUP,
-                made.time(),
-                staleAfter == null ? null : made.time().plus(staleAfter)));
+    return DataCopy.create(source, target, bytes -> true);
+  }
+
+  private static int print(Path from, Path to, StoreBackup made, ResultPrinter results) {
+    String source = BackupSource.name(from);
+    String target = BackupSource.name(to);
     Map<String, Object> result = new LinkedHashMap<>();
-    result.put("directory", source.toString());
-    result.put("copy", target.toString());
+    result.put("directory", source);
+    result.put("copy", target);
     result.put("segments", made.segments());
     result.put("bytes", made.bytes());
     result.put("time", Timestamp.of(made.time()));

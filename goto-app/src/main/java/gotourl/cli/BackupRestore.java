@@ -34,6 +34,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,13 +64,14 @@ final class BackupRestore {
       throws CommandException {
     this.configuration = configuration;
     this.backup = CommandInput.path(input.last(BackupSelection.FROM).orElseThrow());
-    this.selection = new BackupSelection(backup, input, configuration);
+    this.selection = new BackupSelection(BackupSource.name(backup), input, configuration);
     this.isDryRun = input.isOn(DRY_RUN);
-    this.report = new RestoreReport(ResultPrinter.of(terminal, input), backup, isDryRun);
+    this.report =
+        new RestoreReport(ResultPrinter.of(terminal, input), BackupSource.name(backup), isDryRun);
     this.terminal = terminal;
   }
 
-  void run() throws CommandException {
+  void run(Optional<LocalDate> day) throws CommandException {
     ServerLocator locator = new ServerLocator(configuration);
     Path data = configuration.store().directory();
     Optional<ServerAccess> server = locator.findForData();
@@ -78,13 +80,14 @@ final class BackupRestore {
         && !Files.isDirectory(data)) {
       server = Optional.of(locator.find());
     }
-    try (TemporaryDirectory temporary = TemporaryDirectory.create("goto-restore")) {
+    try (BackupSource source = BackupSource.open(configuration, backup, day);
+        TemporaryDirectory temporary = TemporaryDirectory.create("goto-restore")) {
       Path tempDirectory = temporary.path();
       if (server.isPresent()) {
-        intoServer(server.get(), tempDirectory);
+        intoServer(source, server.get(), tempDirectory);
       } else {
         refuseItself(data);
-        intoDirectory(tempDirectory);
+        intoDirectory(source, tempDirectory);
       }
       if (selection.isInTrash()) {
         terminal.printError(
@@ -94,13 +97,18 @@ final class BackupRestore {
     }
   }
 
-  private void intoServer(ServerAccess access, Path tempDirectory) throws CommandException {
+  private void intoServer(BackupSource source, ServerAccess access, Path tempDirectory)
+      throws CommandException {
     try (ServerClient server = new ServerClient(access)) {
       ApiClient api = ApiClient.of(server);
       access.warn(terminal);
       Path links = tempDirectory.resolve("links.ndjson");
       selection.write(
-          links, base(api, access), tempDirectory.resolve("backup"), secrets(api.get("secrets")));
+          source.path(),
+          links,
+          base(api, access),
+          tempDirectory.resolve("backup"),
+          secrets(api.get("secrets")));
       Map<String, List<String>> parameters =
           Map.of(
               "from", List.of("goto"),
@@ -136,7 +144,7 @@ final class BackupRestore {
     return named.orElse(access.base());
   }
 
-  private void intoDirectory(Path tempDirectory) throws CommandException {
+  private void intoDirectory(BackupSource source, Path tempDirectory) throws CommandException {
     boolean needsStandIn = isDryRun && DataDirectory.isUnused(configuration);
     Path data = needsStandIn ? tempDirectory.resolve("data") : configuration.store().directory();
     try (EmbeddedStore store =
@@ -147,6 +155,7 @@ final class BackupRestore {
         Webhooks webhooks = WebhookSetup.of(configuration, store, () -> WebhookFiles.in(data))) {
       Path links = tempDirectory.resolve("links.ndjson");
       selection.write(
+          source.path(),
           links,
           configuration.base(),
           tempDirectory.resolve("backup"),
@@ -159,7 +168,7 @@ final class BackupRestore {
           new Transfer(store, store.credentials(), policy, configuration.base())
               .withAudit(OfflineData.trail(configuration, audit))
               .importing(
-                  backup.toString(),
+                  source.toString(),
                   isDryRun ? replacing.dry() : replacing,
                   row ->
                       report.take(
@@ -234,6 +243,7 @@ final class BackupRestore {
   }
 
   private CommandException failed(IOException e) {
-    return new CommandException("restoring from " + backup + " failed: " + e.getMessage(), e);
+    return new CommandException(
+        "restoring from " + BackupSource.name(backup) + " failed: " + e.getMessage(), e);
   }
 }

@@ -38,7 +38,10 @@ import java.util.function.Predicate;
 final class BackupSelection {
 
   static final CommandOption FROM =
-      new CommandOption("from", "DIR", "restore links from this backup, created by goto backup");
+      new CommandOption(
+          "from",
+          "DIR",
+          "restore links from this backup, created by goto backup, or from this replica");
 
   private static final CommandOption DOMAIN =
       new CommandOption(
@@ -56,12 +59,12 @@ final class BackupSelection {
   /** Options that require {@link #FROM}. */
   static final List<CommandOption> OPTIONS = List.of(DOMAIN, TAG, ALL);
 
-  private final Path backup;
+  private final String backup;
   private final CommandInput input;
   private final Configuration configuration;
   private boolean isInTrash;
 
-  BackupSelection(Path backup, CommandInput input, Configuration configuration)
+  BackupSelection(String backup, CommandInput input, Configuration configuration)
       throws CommandException {
     this.backup = backup;
     this.input = input;
@@ -107,13 +110,18 @@ final class BackupSelection {
   /**
    * Writes the selected links to a file for importing.
    *
+   * @param directory the backup's files
    * @param base the base URL of the default domain
    * @param isSecretWanted selects the API keys to include
    */
   void write(
-      Path file, BaseUrl base, Path tempDirectory, Predicate<StoredCredential> isSecretWanted)
+      Path directory,
+      Path file,
+      BaseUrl base,
+      Path tempDirectory,
+      Predicate<StoredCredential> isSecretWanted)
       throws CommandException {
-    try (EmbeddedStore store = BackupReader.open(backup, tempDirectory);
+    try (EmbeddedStore store = BackupReader.open(directory, tempDirectory);
         OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       Transfer transfer = new Transfer(store, store.credentials(), policy, base);

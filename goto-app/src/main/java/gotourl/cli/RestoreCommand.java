@@ -33,7 +33,7 @@ final class RestoreCommand extends RemoteCommand {
         "Restores a link from the trash, its history or a backup.",
         GetCommand.LINK,
         "-from DIR restores links to their state in a backup created by goto "
-            + "backup. Select them with LINK, -domain, -tag or -all. Deleted links are "
+            + "backup, or in a replica such as s3://bucket/prefix. Select them with LINK, -domain, -tag or -all. Deleted links are "
             + "recreated, and links that are not in the backup stay unchanged. The "
             + "backup is only read. This requires an API key with the admin scope, or a"
             + " data directory (-file) that no server is using.",
@@ -46,7 +46,7 @@ final class RestoreCommand extends RemoteCommand {
     return Stream.of(
             Stream.of(RemoteCommand.IF_VERSION, BackupSelection.FROM),
             BackupSelection.OPTIONS.stream(),
-            Stream.of(BackupRestore.DRY_RUN))
+            Stream.of(BackupRestore.DRY_RUN, BackupSource.AT))
         .flatMap(options -> options)
         .toList();
   }
@@ -58,7 +58,7 @@ final class RestoreCommand extends RemoteCommand {
       if (input.has(RemoteCommand.IF_VERSION)) {
         throw CommandException.usageError("-if-version cannot be combined with -from");
       }
-      new BackupRestore(configuration, input, terminal).run();
+      new BackupRestore(configuration, input, terminal).run(BackupSource.day(input));
       return ExitCode.DONE;
     }
     for (CommandOption option : ownOptions()) {

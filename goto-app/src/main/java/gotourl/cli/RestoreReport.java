@@ -8,7 +8,6 @@ import gotourl.transfer.model.Report;
 import gotourl.transfer.model.RowReport.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 
 /** Prints the changes of a restore from a backup: the first few links, and then the totals. */
 final class RestoreReport {
@@ -17,11 +16,11 @@ final class RestoreReport {
   private static final int MAX_ROWS = 20;
 
   private final ResultPrinter results;
-  private final Path backup;
+  private final String backup;
   private final boolean isDryRun;
   private int rows;
 
-  RestoreReport(ResultPrinter results, Path backup, boolean isDryRun) {
+  RestoreReport(ResultPrinter results, String backup, boolean isDryRun) {
     this.results = results;
     this.backup = backup;
     this.isDryRun = isDryRun;
@@ -65,7 +64,7 @@ final class RestoreReport {
     }
     long left = report.taken() + report.refused();
     results.print(
-        ImportResult.members(backup.toString(), report, isDryRun),
+        ImportResult.members(backup, report, isDryRun),
         "%s: %s recreated, %d reverted, %d unchanged%s%s%s"
             .formatted(
                 backup,

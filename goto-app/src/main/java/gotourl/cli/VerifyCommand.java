@@ -11,7 +11,11 @@ import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.io.FileOwner;
 import gotourl.json.Timestamp;
+import gotourl.replica.Replica;
+import gotourl.replica.ReplicaInspection;
+import gotourl.replica.ReplicaLocation;
 import gotourl.server.DataDirectory;
+import gotourl.server.ReplicaSetup;
 import gotourl.store.audit.AuditCopy;
 import gotourl.store.clicks.ClickVerification;
 import gotourl.store.embedded.BackupComparison;
@@ -22,8 +26,8 @@ import gotourl.store.embedded.Verification;
 import gotourl.text.Plural;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** {@code goto verify}: checks a data directory for corruption and reports every problem. */
 final class VerifyCommand implements Command {
@@ -45,11 +50,12 @@ final class VerifyCommand implements Command {
   @Override
   public CommandInfo info() {
     return CommandInfo.of(
-        "verify",
+        "verify [DIR]",
         Setting.Use.VERIFY,
         "Checks a data directory, and can write a repaired copy.",
         "Prints one line per finding, followed by the totals. The check is read-only and "
             + "safe to use while a server is running.",
+        "DIR replaces -file. It may be a replica, such as s3://bucket/prefix, which is downloaded into the temporary directory. The command then also lists the replica's earlier states.",
         "-against DIR also lists the links that have a different target in that backup or"
             + " exist only there.",
         "-repair DIR writes a clean copy of all readable data to DIR, which must be new "
@@ -62,26 +68,71 @@ final class VerifyCommand implements Command {
 
   @Override
   public List<CommandOption> options() {
-    return List.of(AGAINST, ResultPrinter.JSON);
+    return List.of(AGAINST, BackupSource.AT, ResultPrinter.JSON);
   }
 
   @Override
   public int run(Configuration configuration, CommandInput input, Terminal terminal)
       throws CommandException {
-    Path directory = DataDirectory.requireLinks(configuration);
-    if (!Files.isDirectory(directory)) {
-      throw new CommandException(directory + " is not a directory");
-    }
+    Path directory =
+        input.isEmpty()
+            ? DataDirectory.requireLinks(configuration)
+            : CommandInput.path(input.first());
     Path clean = configuration.repair();
     ResultPrinter results = ResultPrinter.of(terminal, input);
     Optional<Path> copy = input.last(AGAINST).map(Path::of);
-    if (clean == null) {
-      return verify(directory, copy, results);
+    Optional<LocalDate> day = BackupSource.day(input);
+    Optional<ReplicaLocation> replica =
+        BackupSource.replica(directory, copy.isEmpty() ? day : Optional.empty());
+    if (replica.isEmpty()) {
+      DataDirectory.requireExisting(directory);
     }
-    if (copy.isPresent()) {
+    if (clean != null && copy.isPresent()) {
       throw CommandException.usageError("-against cannot be combined with -repair");
     }
-    return repair(directory, clean, results);
+    List<String> findings = new ArrayList<>();
+    ReplicaInspection states =
+        replica.isEmpty()
+            ? ReplicaInspection.NONE
+            : inspect(configuration, replica.get(), results, findings);
+    try (BackupSource source =
+            BackupSource.open(
+                configuration, directory, replica.isPresent() ? day : Optional.empty());
+        BackupSource other =
+            copy.isEmpty()
+                ? null
+                : BackupSource.open(
+                    configuration, copy.get(), replica.isPresent() ? Optional.empty() : day)) {
+      return clean == null
+          ? verify(source, other, states, results, findings)
+          : repair(source.path(), clean, results);
+    }
+  }
+
+  /** Lists the earlier states before the download, because they are needed most if that fails. */
+  private static ReplicaInspection inspect(
+      Configuration configuration,
+      ReplicaLocation location,
+      ResultPrinter results,
+      List<String> findings)
+      throws CommandException {
+    try (Replica replica = ReplicaSetup.open(configuration, location)) {
+      ReplicaInspection states = ReplicaInspection.of(replica);
+      states.damage().forEach(findingSink(results, findings));
+      if (!results.json()) {
+        results
+            .terminal()
+            .println(
+                location
+                    + ": "
+                    + (states.days().isEmpty()
+                        ? "no earlier states"
+                        : "earlier states for -at: " + String.join(", ", states.days())));
+      }
+      return states;
+    } catch (IOException e) {
+      throw ReplicaSetup.failure(location, e);
+    }
   }
 
   /** Returns a consumer that prints each finding immediately, or collects it for JSON output. */
@@ -146,21 +197,24 @@ final class VerifyCommand implements Command {
   }
 
   private static BackupComparison compare(
-      Path directory, Path copy, ResultPrinter results, List<String> findings)
+      Path directory, BackupSource copy, ResultPrinter results, List<String> findings)
       throws CommandException {
-    if (!Files.isDirectory(copy)) {
-      throw new CommandException(copy + " is not a directory");
-    }
+    DataDirectory.requireExisting(copy.path());
     try {
-      return BackupComparison.compare(directory, copy, findingSink(results, findings));
+      return BackupComparison.compare(directory, copy.path(), findingSink(results, findings));
     } catch (IOException e) {
       throw new CommandException("cannot compare with " + copy + ": " + e.getMessage(), e);
     }
   }
 
-  private static int verify(Path directory, Optional<Path> copy, ResultPrinter results)
+  private static int verify(
+      BackupSource source,
+      @Nullable BackupSource copy,
+      ReplicaInspection states,
+      ResultPrinter results,
+      List<String> findings)
       throws CommandException {
-    List<String> findings = new ArrayList<>();
+    Path directory = source.path();
     String copied = StoreBackup.timeOf(directory).map(Timestamp::of).orElse("");
     try {
       Consumer<String> sink = findingSink(results, findings);
@@ -175,11 +229,10 @@ final class VerifyCommand implements Command {
                 }
               });
       ClickVerification clicks = ClickVerification.verify(directory, sink);
-      int damages = found.damages() + clicks.damagedFiles();
-      BackupComparison compared =
-          copy.isEmpty() ? null : compare(directory, copy.get(), results, findings);
+      int damages = found.damages() + clicks.damagedFiles() + states.damage().size();
+      BackupComparison compared = copy == null ? null : compare(directory, copy, results, findings);
       Map<String, Object> result = new LinkedHashMap<>();
-      result.put("directory", directory.toString());
+      result.put("directory", source.toString());
       result.put("sound", damages == 0);
       result.put("links", found.links());
       result.put("frames", found.frames());
@@ -194,19 +247,22 @@ final class VerifyCommand implements Command {
         result.put("splitCodes", splits.get());
       }
       result.put("clicks", clicks.clicks());
+      if (!states.days().isEmpty()) {
+        result.put("states", states.days());
+      }
       if (compared != null) {
         result.put("lost", compared.lost());
         result.put("elsewhere", compared.differing());
       }
       result.put("findings", findings);
       if (clicks.clicks() > 0 && !results.json()) {
-        results.terminal().println(directory + ": " + Plural.of(clicks.clicks(), "click"));
+        results.terminal().println(source + ": " + Plural.of(clicks.clicks(), "click"));
       }
       results.print(
           result,
           String.format(
               "%s: %s%s; %s in %s, %d bytes%s",
-              directory,
+              source,
               (damages == 0 ? "sound" : Plural.of(damages, "error"))
                   + (splits.get() == 0
                       ? ""
@@ -222,8 +278,7 @@ final class VerifyCommand implements Command {
               compared == null
                   ? ""
                   : "; compared with %s: %s lost, %d with a different target"
-                      .formatted(
-                          copy.get(), Plural.of(compared.lost(), "link"), compared.differing()),
+                      .formatted(copy, Plural.of(compared.lost(), "link"), compared.differing()),
               results.links(found.links()),
               Plural.of(found.frames(), "frame"),
               found.bytes(),

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param monitoring the monitoring and logging settings
  * @param follow whether a backup or import keeps following its source
  * @param backupDirectory the directory for backups started through the API, or {@code null}
+ * @param replica the settings for continuous backup
  * @param repair the directory to which {@code goto verify} writes a clean copy, or {@code null}
  * @param importKey the API key of the server to import from, or empty
  * @param client the server that a command connects to, and its API key
@@ -75,6 +76,7 @@ public record Configuration(
     MonitoringSettings monitoring,
     boolean follow,
     @Nullable Path backupDirectory,
+    ReplicaSettings replica,
     @Nullable Path repair,
     String importKey,
     ClientSettings client,
@@ -182,6 +184,7 @@ public record Configuration(
         MonitoringSettings.of(values),
         values.read(Setting.FOLLOW, SettingParsers::onOrOff),
         values.read(Setting.BACKUP_DIR, SettingParsers::optionalPath).orElse(null),
+        ReplicaSettings.of(values, directory, environment),
         values.read(Setting.REPAIR, SettingParsers::optionalPath).orElse(null),
         values.read(Setting.IMPORT_KEY, String::strip),
         ClientSettings.of(values, base, environment),

@@ -457,6 +457,26 @@ public enum Setting {
       "directory for backups started with POST /-/api/v1/backup. If it is not set, the "
           + "API cannot create backups",
       SERVE),
+  REPLICA(
+      "URL",
+      "",
+      "back up continuously to s3://bucket/prefix or to a directory, and restore an empty data directory from there at the start. Credentials come from the AWS_* variables, a profile or a role",
+      SERVE),
+  REPLICA_ENDPOINT(
+      "URL",
+      "",
+      "URL of an S3-compatible service other than Amazon S3. Defaults to AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL",
+      EnumSet.of(SERVE, VERIFY, BACKUP, IMPORT)),
+  REPLICA_KEY(
+      "FILE",
+      "",
+      "key file from age-keygen that encrypts the replica. Keep a copy on another machine, because a restore needs it",
+      EnumSet.of(SERVE, VERIFY, BACKUP, IMPORT)),
+  REPLICA_DAYS(
+      "DAYS",
+      "14",
+      "how many days the replica keeps the state from the start of each day, up to 366. 0 keeps none",
+      EnumSet.of(SERVE, BACKUP)),
   REPAIR(
       "DIR",
       "",
@@ -662,6 +682,7 @@ public enum Setting {
       case OUTBOUND, OUTBOUND_ALLOW, FETCH_TITLES, CHECK_LINKS, CHECK_EXEMPT, GEOIP_URL ->
           Group.OUTBOUND;
       case FILE, SYNC, SAVE_QUEUE, ACCEPT_LOSS, BACKUP_DIR -> Group.STORAGE;
+      case REPLICA, REPLICA_ENDPOINT, REPLICA_KEY, REPLICA_DAYS -> Group.STORAGE;
       case STORE, CACHE_TTL, CACHE_SIZE, VISIT_LEASE, REDIRECT_ONLY -> Group.CLUSTER;
       case ADMIN, ACCESS_LOG, ACCESS_LOG_FORMAT, LOG, LOG_LEVEL -> Group.MONITORING;
       case FOLLOW, REPAIR, SERVER, SECRET, IMPORT_KEY -> Group.COMMANDS;

@@ -2,7 +2,11 @@ package gotourl.server;
 
 import gotourl.access.ApiKey;
 import gotourl.access.ApiKeyService;
+import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
+import gotourl.access.NewCredential;
+import gotourl.access.Scope;
+import gotourl.access.StoredCredential;
 import gotourl.config.Configuration;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
@@ -17,6 +21,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Manages the admin secret, which grants full access. It comes from a setting, or is generated at
@@ -33,6 +38,8 @@ public final class AdminApiKey {
    * this machine read the file, but the server never does.
    */
   public static final String FILE = "admin-secret";
+
+  private static final String RESTORED_NAME = "local commands after a restore";
 
   private AdminApiKey() {}
 
@@ -163,6 +170,43 @@ public final class AdminApiKey {
         + file
         + "; local commands use it automatically, and on other machines you can enter it with "
         + "\"goto login\"";
+  }
+
+  /**
+   * Writes the file with an additional admin key after a restore, because a replica only has the
+   * hash of the admin secret. The key from an earlier restore is revoked, since its file was lost
+   * too.
+   *
+   * @return a message for the operator, or empty if the file exists
+   */
+  static Optional<String> forLocalCommands(Path directory, ApiKeyService secrets) {
+    if (Files.exists(directory.resolve(FILE))) {
+      return Optional.empty();
+    }
+    secrets.list().stream()
+        .map(StoredCredential::credential)
+        .filter(key -> key.name().equals(RESTORED_NAME))
+        .forEach(key -> secrets.revoke(key.number()).toCompletableFuture().join());
+    NewCredential wanted =
+        new NewCredential(RESTORED_NAME, Set.of(Scope.ADMIN), CredentialLimits.NONE, null);
+    String failure = "the key was not saved";
+    if (secrets.create(wanted).toCompletableFuture().join()
+        instanceof ApiKeyService.Created created) {
+      try {
+        PrivateFile.write(directory, FILE, created.secret().reveal() + "\n");
+        return Optional.of(
+            "the earlier admin secret still works, and "
+                + FILE
+                + " has an additional key for local commands");
+      } catch (IOException e) {
+        failure = String.valueOf(e.getMessage());
+      }
+    }
+    return Optional.of(
+        "local commands need \"goto login\" with the earlier admin secret, because "
+            + FILE
+            + " cannot be written: "
+            + failure);
   }
 
   private static void replace(ApiKey secret, ApiKeyService secrets)

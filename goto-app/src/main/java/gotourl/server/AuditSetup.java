@@ -35,14 +35,15 @@ public final class AuditSetup {
    * backup must not change its source.
    */
   public static void recordBackup(Path source, Path target) {
+    recordBackup(source, target.toAbsolutePath().normalize().toString());
+  }
+
+  public static void recordBackup(Path source, String target) {
     if (SettingsAudit.hasBaseline(source)) {
       try (AuditFiles files = AuditFiles.in(source)) {
         new AuditLog(files, Duration.ZERO, InstantSource.system())
             .by(AuditParty.COMMAND, "")
-            .record(
-                AuditAction.DATA_BACKUP_STARTED,
-                null,
-                Map.of("directory", target.toAbsolutePath().normalize().toString()));
+            .record(AuditAction.DATA_BACKUP_STARTED, null, Map.of("directory", target));
       }
     }
   }

@@ -4,6 +4,8 @@ import gotourl.config.Configuration;
 import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.journal.DirectoryLock;
+import gotourl.replica.ReplicaLocation;
+import gotourl.replica.ReplicaMarker;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.OpenException;
 import gotourl.transfer.Transfer;
@@ -38,6 +40,9 @@ public final class DataDirectory {
     boolean isNew = Files.notExists(directory);
     try {
       EmbeddedStore store = EmbeddedStore.open(configuration.store());
+      if (store.hasAcceptedLoss()) {
+        forgetReplicas(store, directory);
+      }
       if (isNew) {
         log().log(Level.INFO, "created the data directory " + directory.toAbsolutePath());
       }
@@ -47,12 +52,25 @@ public final class DataDirectory {
     }
   }
 
+  /** Keeps a directory that has given up data from overwriting the replicas that still have it. */
+  private static void forgetReplicas(EmbeddedStore store, Path directory) throws OpenException {
+    try {
+      ReplicaMarker.forgetAll(directory);
+    } catch (IOException e) {
+      store.close();
+      throw OpenException.of(directory, e);
+    }
+  }
+
   /** Returns whether opening the data directory would create a store, as a dry run must not. */
   public static boolean isUnused(Configuration configuration) {
-    Path directory = configuration.store().directory();
+    return configuration.cluster().isEmpty() && isUnused(configuration.store().directory());
+  }
+
+  /** Returns whether a directory is missing or empty. */
+  public static boolean isUnused(Path directory) {
     String[] files = directory.toFile().list((_, name) -> !name.equals("lost+found"));
-    return configuration.cluster().isEmpty()
-        && (files == null ? Files.notExists(directory) : files.length == 0);
+    return files == null ? Files.notExists(directory) : files.length == 0;
   }
 
   /** Opens an empty store in a temporary directory, in place of an unused data directory. */
@@ -90,6 +108,10 @@ public final class DataDirectory {
   }
 
   static void requireNotFile(Path directory) throws CommandException {
+    if (ReplicaLocation.ifReplica(directory).isPresent()) {
+      throw new CommandException(
+          "-file names a replica, not a data directory; pass it as -replica, or download it with \"goto backup DIR -file URL\"");
+    }
     if (Files.isRegularFile(directory)) {
       throw new CommandException(notADirectoryMessage(directory));
     }

@@ -15,6 +15,7 @@ import gotourl.json.Timestamp;
 import gotourl.link.LinkCheckStore;
 import gotourl.metrics.Metrics;
 import gotourl.outbound.check.LinkCheckFiles;
+import gotourl.replica.ReplicaLocation;
 import gotourl.store.audit.AuditFiles;
 import gotourl.store.clicks.EmbeddedClicks;
 import gotourl.store.clicks.ServerClicks;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -38,7 +40,12 @@ import java.util.function.Supplier;
  * <p>If links cannot be saved, the health check fails, because an operator must act. Corrupted data
  * only causes a warning, because the intact links are still served and saved.
  */
-record EmbeddedEngine(EmbeddedStore links, Path directory, AuditFiles auditFiles, AuditLog audit)
+record EmbeddedEngine(
+    EmbeddedStore links,
+    Path directory,
+    AuditFiles auditFiles,
+    AuditLog audit,
+    Optional<ReplicaSetup> replica)
     implements StorageEngine {
 
   static final String SAVING = "store:saving";
@@ -49,7 +56,32 @@ record EmbeddedEngine(EmbeddedStore links, Path directory, AuditFiles auditFiles
     Path directory = configuration.store().directory();
     AuditFiles files = AuditFiles.in(directory);
     return new EmbeddedEngine(
-        DataDirectory.open(configuration), directory, files, AuditSetup.log(configuration, files));
+        DataDirectory.open(configuration),
+        directory,
+        files,
+        AuditSetup.log(configuration, files),
+        Optional.empty());
+  }
+
+  /** Works like {@link #open}, but also restores from the configured replica, and writes to it. */
+  static EmbeddedEngine openForServer(Configuration configuration) throws CommandException {
+    Optional<ReplicaLocation> location = configuration.replica().location();
+    if (location.isEmpty()) {
+      return open(configuration);
+    }
+    ReplicaSetup replica = ReplicaSetup.restore(configuration, location.get());
+    EmbeddedEngine plain = null;
+    try {
+      plain = open(configuration);
+      replica.start(plain.links);
+      return new EmbeddedEngine(
+          plain.links, plain.directory, plain.auditFiles, plain.audit, Optional.of(replica));
+    } catch (CommandException | RuntimeException e) {
+      try (replica;
+          EmbeddedEngine _ = plain) {
+        throw e;
+      }
+    }
   }
 
   @Override
@@ -65,6 +97,9 @@ record EmbeddedEngine(EmbeddedStore links, Path directory, AuditFiles auditFiles
   @Override
   public void start(Configuration configuration, ApiKeyService secrets, Terminal terminal) {
     AdminApiKey.atStart(configuration, secrets, terminal);
+    if (replica.isPresent()) {
+      replica.get().finishRestore(configuration, secrets, links);
+    }
   }
 
   @Override
@@ -111,6 +146,9 @@ record EmbeddedEngine(EmbeddedStore links, Path directory, AuditFiles auditFiles
   public List<Check> checks() {
     List<Check> checks = checks(links.status());
     AuditSetup.check(audit).ifPresent(checks::add);
+    if (replica.isPresent()) {
+      checks.add(replica.get().check());
+    }
     return checks;
   }
 
@@ -178,11 +216,15 @@ record EmbeddedEngine(EmbeddedStore links, Path directory, AuditFiles auditFiles
   @Override
   public void measure(Metrics metrics) {
     links.measure(metrics);
+    if (replica.isPresent()) {
+      replica.get().measure(metrics);
+    }
   }
 
   @Override
   public void close() {
-    try (links;
+    try (ReplicaSetup _ = replica.orElse(null);
+        links;
         auditFiles) {
       audit.close();
     }

@@ -54,6 +54,7 @@ final class HealthMessages {
       case MainHostCheck.CHECK -> finding("host", check, "", sentence(detail));
       case CopyReport.BACKUP -> backup(check);
       case CopyReport.STANDBY -> standby(check);
+      case ReplicaSetup.CHECK -> finding("replica", check, sentence(detail), sentence(detail));
       case String other -> finding(other, check, "No problems were found.", sentence(detail));
     };
   }

@@ -104,6 +104,7 @@ final class ServerReporter implements Supplier<ServerReport>, AutoCloseable {
             clicks.unsaved(),
             configuration.clicks().fullDays()));
     if (configuration.cluster().isEmpty()
+        && configuration.replica().location().isEmpty()
         && checks.stream().noneMatch(check -> check.name().equals(CopyReport.BACKUP))) {
       findings.add(HealthMessages.noBackup());
     }

@@ -41,7 +41,7 @@ public interface StorageEngine extends AutoCloseable {
   static StorageEngine openForServer(Configuration configuration) throws CommandException {
     return configuration.cluster().isPresent()
         ? ClusterEngine.openForServer(configuration, configuration.cluster().get())
-        : open(configuration);
+        : EmbeddedEngine.openForServer(configuration);
   }
 
   LinkStore links();

@@ -89,6 +89,8 @@ class LayersTest {
     stays("com.webauthn4j..", "gotourl.webauthn");
     stays("com.nimbusds..", "gotourl.outbound.oidc");
     stays("net.minidev..", "gotourl.outbound.oidc");
+    stays("software.amazon..", "gotourl.replica");
+    stays("com.exceptionfactory..", "gotourl.replica");
     stays("org.jsoup..", "gotourl.outbound.page");
     noClasses()
         .that()

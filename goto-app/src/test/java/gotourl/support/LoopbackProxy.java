@@ -5,13 +5,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Random;
 
-/** A TCP proxy that can refuse new connections. Established connections are not affected. */
+/** A TCP proxy that can refuse new connections, and break established ones. */
 public final class LoopbackProxy implements AutoCloseable {
 
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final InetSocketAddress target;
   private volatile boolean isRefusing;
+  private final Random random = new Random(1);
+  private volatile double breakChance;
 
   public LoopbackProxy(InetSocketAddress target) throws IOException {
     this.target = target;
@@ -25,6 +28,11 @@ public final class LoopbackProxy implements AutoCloseable {
 
   public void refuse(boolean refuses) {
     isRefusing = refuses;
+  }
+
+  /** Sets the chance that a connection ends instead of forwarding the bytes of one read. */
+  public void breakConnections(double chance) {
+    breakChance = chance;
   }
 
   private void accept() {
@@ -46,10 +54,16 @@ public final class LoopbackProxy implements AutoCloseable {
     }
   }
 
-  private static void copy(Socket from, Socket to) {
+  private void copy(Socket from, Socket to) {
     try (from;
         to) {
-      from.getInputStream().transferTo(to.getOutputStream());
+      to.setTcpNoDelay(true);
+      byte[] bytes = new byte[1 << 16];
+      for (int count = from.getInputStream().read(bytes);
+          count > 0 && random.nextDouble() >= breakChance;
+          count = from.getInputStream().read(bytes)) {
+        to.getOutputStream().write(bytes, 0, count);
+      }
     } catch (IOException closed) {
       // This is the normal end of a connection: the thread that copies in the opposite direction
       // has closed both sockets.

@@ -118,7 +118,7 @@ public enum Metric {
       "goto_saves_refused",
       Kind.COUNTER,
       "reason",
-      "Rejected or failed saves by reason: queue_full, disk, closed."),
+      "Rejected or failed saves by reason: queue_full, disk, read_only, closed."),
   SAVE_QUEUE("goto_save_queue", Kind.GAUGE, "Saves that are queued or in progress."),
   SAVE_QUEUE_MAX(
       "goto_save_queue_max", Kind.GAUGE, "Capacity of the save queue. Further saves are rejected."),
@@ -131,7 +131,7 @@ public enum Metric {
   SAVING_REFUSED(
       "goto_saving_refused",
       Kind.GAUGE,
-      "1 while saves are rejected because of a disk error, otherwise 0."),
+      "1 while saves are rejected because of a disk error or a takeover of the replica, otherwise 0."),
   BATCH_SAVES(
       "goto_batch_saves", Kind.HISTOGRAM, "Number of saves written and synced in one batch."),
   SYNC_SECONDS("goto_sync_seconds", Kind.HISTOGRAM, "Duration of disk syncs."),
@@ -231,6 +231,18 @@ public enum Metric {
       "kind",
       "Unix time up to which a copy is current, or 0 if there is none. By kind: backup "
           + "(the newest), standby (the running standby that lags most)."),
+  REPLICA_LAG(
+      "goto_replica_lag_seconds",
+      Kind.GAUGE,
+      "Age of the oldest change that the replica may lack. Clicks count once their upload is overdue."),
+  REPLICA_FAILING(
+      "goto_replica_failing",
+      Kind.GAUGE,
+      "1 while uploads to the replica fail or it has a damaged state, otherwise 0."),
+  REPLICA_SUPERSEDED(
+      "goto_replica_superseded",
+      Kind.GAUGE,
+      "1 if another server has taken over the replica, otherwise 0."),
 
   RESIDENT_BYTES("process_resident_memory_bytes", Kind.GAUGE, "Resident memory size in bytes."),
   CPU_SECONDS("process_cpu_seconds", Kind.COUNTER, "Total user and system CPU time in seconds."),

@@ -646,6 +646,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
       /** Deleting a previous code would exceed {@link Lineage#MAX_DELETED_CODES}. */
       TOO_MANY_DELETED_CODES(
           "too many previous codes of this link have been deleted; disable this one instead"),
+      SUPERSEDED("another server has taken over this one's replica, so make changes there"),
       CLOSED("the server is shutting down");
 
       private final String message;

@@ -63,13 +63,20 @@ final class GrowingCopy implements Closeable {
 
   /** Copies all newly appended complete frames, and returns the number of bytes copied. */
   long growByWholeFrames(Disk.Reader segment) throws IOException {
-    long size = segment.size();
-    if (size <= end) {
-      return 0;
+    return copy(segment, endOfFrames(segment, header, end, segment.size()));
+  }
+
+  /**
+   * Returns where the complete frames end, given the end of an earlier frame and the file's size.
+   */
+  static long endOfFrames(Disk.Reader segment, SegmentHeader header, long from, long size)
+      throws IOException {
+    if (size <= from) {
+      return from;
     }
     TornTail torn = new TornTail();
-    new SegmentScan(segment, header.salt(), size).run(end, torn);
-    return copy(segment, torn.end(size));
+    new SegmentScan(segment, header.salt(), size).run(from, torn);
+    return torn.end(size);
   }
 
   /** Copies the rest of a segment that has stopped growing. Returns the number of bytes. */

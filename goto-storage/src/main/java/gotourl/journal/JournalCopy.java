@@ -137,7 +137,7 @@ public final class JournalCopy implements Closeable {
     boolean done = false;
     for (int i = 1; !done; i++) {
       String manifest = DiskFiles.read(source, Manifest.NAME);
-      NavigableSet<SegmentName> names = list();
+      NavigableSet<SegmentName> names = list(source);
       try {
         add(names);
       } catch (NoSuchFileException | FileNotFoundException e) {
@@ -220,7 +220,7 @@ public final class JournalCopy implements Closeable {
    * Lists the segments repeatedly until two consecutive listings match. A directory listing is not
    * atomic, so a single listing may miss both a replaced segment and its replacement.
    */
-  private NavigableSet<SegmentName> list() throws IOException {
+  static NavigableSet<SegmentName> list(Disk source) throws IOException {
     NavigableSet<SegmentName> names = SegmentName.in(source);
     for (int i = 1; i < MAX_PASSES; i++) {
       NavigableSet<SegmentName> again = SegmentName.in(source);

@@ -62,6 +62,11 @@ public abstract class Save {
     return true;
   }
 
+  /** Returns whether the save is a change that {@link SaveLoop#refuseChanges} prevents. */
+  protected boolean isChange() {
+    return needsDisk();
+  }
+
   /** Like {@link #prepareToDecide}, but called before a group is published. */
   protected void prepareToPublish() {}
 
@@ -83,6 +88,8 @@ public abstract class Save {
     QUEUE_FULL,
     /** A write or sync failed, or a new segment cannot be created. */
     DISK,
+    /** See {@link SaveLoop#refuseChanges}. */
+    READ_ONLY,
     CLOSED
   }
 }

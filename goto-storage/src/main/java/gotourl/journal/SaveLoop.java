@@ -75,6 +75,8 @@ public final class SaveLoop {
   /** Whether the loop crashed during a batch, which may be on disk but only partly published. */
   private volatile boolean hasDied;
 
+  private volatile boolean isReadOnly;
+
   private long readBytes;
 
   /** The current batch, and the number of its saves that have been completed. */
@@ -141,7 +143,7 @@ public final class SaveLoop {
     metrics.read(Metric.SAVE_QUEUE_MAX, options::maxRequests);
     metrics.read(Metric.SAVE_QUEUE_BYTES, queue::bytes);
     metrics.read(Metric.SAVE_QUEUE_BYTES_MAX, options::maxBytes);
-    metrics.read(Metric.SAVING_REFUSED, () -> failing != null || hasDied ? 1 : 0);
+    metrics.read(Metric.SAVING_REFUSED, () -> failing != null || hasDied || isReadOnly ? 1 : 0);
   }
 
   /**
@@ -152,6 +154,8 @@ public final class SaveLoop {
     Refusal refusal = closing;
     if (refusal != null) {
       refuse(save, refusal);
+    } else if (isReadOnly && save.isChange()) {
+      refuse(save, Refusal.READ_ONLY);
     } else if (!queue.push(save)) {
       refuse(save, Refusal.QUEUE_FULL);
     } else {
@@ -164,6 +168,11 @@ public final class SaveLoop {
         refuseWaiting(Refusal.CLOSED);
       }
     }
+  }
+
+  /** Refuses all further changes. Thread-safe. */
+  public void refuseChanges() {
+    isReadOnly = true;
   }
 
   /** Saves one batch. Returns false if nothing was waiting. */

@@ -138,7 +138,7 @@ final class BatchSaver {
 
   private static boolean isRetryable(Unsaved unsaved) {
     return switch (unsaved.cause()) {
-      case QUEUE_FULL, DISK, UNREACHABLE, UNCONFIRMED, CONFLICTS, CLOSED -> true;
+      case QUEUE_FULL, DISK, UNREACHABLE, UNCONFIRMED, CONFLICTS, SUPERSEDED, CLOSED -> true;
       case DAMAGE,
           NEWER_VERSION,
           RETRY_KEYS_FULL,

@@ -24,7 +24,10 @@ public final class SaveRetry {
   /** Returns the pause that a store asks for, or null if it has saved, refused or been closed. */
   public static @Nullable Duration delay(Object outcome) {
     return switch (outcome) {
-      case Unsaved unsaved when unsaved.cause() != Unsaved.Cause.CLOSED -> unsaved.retryAfter();
+      case Unsaved unsaved
+          when unsaved.cause() != Unsaved.Cause.CLOSED
+              && unsaved.cause() != Unsaved.Cause.SUPERSEDED ->
+          unsaved.retryAfter();
       case CredentialStore.Unsaved unsaved -> unsaved.retryAfter();
       default -> null;
     };

@@ -1,5 +1,6 @@
 package gotourl.store.audit;
 
+import gotourl.journal.BackupFile;
 import gotourl.journal.Disk;
 import gotourl.journal.DiskFiles;
 import gotourl.journal.FileDisk;
@@ -8,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -49,5 +52,18 @@ public final class AuditCopy {
       copy.delete(expired);
     }
     return bytes;
+  }
+
+  /** Lists the files that {@link #update} would copy, for a copy that is not a directory. */
+  public static List<BackupFile> files(Path source) throws IOException {
+    Disk disk = FileDisk.openExisting(AuditFiles.directory(source));
+    List<BackupFile> files = new ArrayList<>();
+    Set<String> series = new HashSet<>();
+    for (String name : AuditFiles.names(disk).stream().sorted(Comparator.reverseOrder()).toList()) {
+      boolean isNewest = series.add(name.substring(name.lastIndexOf('.')));
+      // A file only grows, and its name is never used again, so it needs no other identity.
+      files.add(BackupFile.of(disk, "audit/", name, _ -> "", isNewest));
+    }
+    return files;
   }
 }

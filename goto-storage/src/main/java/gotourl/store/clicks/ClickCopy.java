@@ -1,5 +1,6 @@
 package gotourl.store.clicks;
 
+import gotourl.journal.BackupFile;
 import gotourl.journal.Disk;
 import gotourl.journal.Journal;
 import java.io.Closeable;
@@ -111,6 +112,40 @@ public final class ClickCopy implements Closeable {
       close();
       isClean = false;
       throw e;
+    }
+  }
+
+  /**
+   * Lists the files that {@link #update} would copy, for a copy that is not a directory. The small
+   * files come first.
+   *
+   * @throws NoSuchFileException if a file was replaced meanwhile, so that the call must be repeated
+   */
+  public static List<BackupFile> files(Path data) throws IOException {
+    ClickDisks disks = ClickDisks.forReading(data);
+    List<BackupFile> files = new ArrayList<>();
+    for (String name : ClickJournal.names(disks.journal())) {
+      files.add(
+          BackupFile.of(
+              disks.journal(), "clicks/journal/", name, _ -> disks.journal().identity(name), true));
+    }
+    ClickDirectories stored = disks.files();
+    Map<String, String> state = stored.state();
+    addFiles(stored.deltas(), "clicks/new/", stored.deltaNames(), files);
+    addFiles(
+        stored.orphans(), "clicks/orphans/", ClickDirectories.monthsIn(stored.orphans()), files);
+    addFiles(
+        stored.months(), "clicks/", ClickDirectories.monthsIn(stored.months()).reversed(), files);
+    if (!stored.state().equals(state)) {
+      throw new NoSuchFileException(ClickDisks.DIRECTORY, null, "the files keep changing");
+    }
+    return files;
+  }
+
+  private static void addFiles(
+      Disk disk, String directory, List<String> names, List<BackupFile> files) throws IOException {
+    for (String name : names) {
+      files.add(BackupFile.of(disk, directory, name, BackupFile::checksumOfEnd, false));
     }
   }
 

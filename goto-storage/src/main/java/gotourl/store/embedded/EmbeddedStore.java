@@ -433,6 +433,16 @@ public final class EmbeddedStore implements LinkStore {
     saveLoop.measure(metrics);
   }
 
+  /** Rejects all further changes, because another server continues this store's data. */
+  public void refuseChanges() {
+    saveLoop.refuseChanges();
+  }
+
+  /** Returns whether opening the store has given up lost segments. */
+  public boolean hasAcceptedLoss() {
+    return !journal.losses().isEmpty();
+  }
+
   /** Returns the current status. Thread-safe. */
   public StoreStatus status() {
     return new StoreStatus(

@@ -7,8 +7,10 @@ import gotourl.journal.CopyTime;
 import gotourl.journal.DirectoryLock;
 import gotourl.journal.Disk;
 import gotourl.journal.FileDisk;
+import gotourl.journal.Journal;
 import gotourl.journal.JournalCopy;
 import gotourl.journal.JournalCopy.Companion;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -20,6 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /**
  * A backup of a data directory, created with or without a running server. The source is read
@@ -41,9 +44,7 @@ public record StoreBackup(long bytes, int segments, Instant time) {
       Path source, Path target, Companion companion, LongPredicate shouldContinue)
       throws OpenException {
     try (FileDisk from = source(source)) {
-      if (!JournalCopy.hasSegments(from)) {
-        throw new OpenException(source + " contains no links to back up");
-      }
+      requireLinks(source);
       requireDistinct(source, target);
       try (FileDisk to = FileDisk.open(target);
           DirectoryLock lock = DirectoryLock.acquire(target)) {
@@ -64,6 +65,25 @@ public record StoreBackup(long bytes, int segments, Instant time) {
       JournalCopy.Pass pass = copy.copy();
       copy.recordTime(time);
       return new StoreBackup(pass.bytes(), pass.segments(), time);
+    }
+  }
+
+  /** Checks that a directory has a journal to back up. */
+  public static void requireLinks(Path source) throws IOException, OpenException {
+    if (!JournalCopy.hasSegments(source(source))) {
+      throw new OpenException(source + " contains no links to back up");
+    }
+  }
+
+  /** Describes a new backup that was written in another way. */
+  public static StoreBackup of(Path backup) throws OpenException {
+    try (Stream<Path> walk = Files.walk(backup)) {
+      List<File> files = walk.map(Path::toFile).filter(File::isFile).toList();
+      int segments = (int) files.stream().filter(file -> Journal.isSegment(file.getName())).count();
+      return new StoreBackup(
+          files.stream().mapToLong(File::length).sum(), segments, timeOf(backup).orElseThrow());
+    } catch (IOException e) {
+      throw OpenException.of(backup, e);
     }
   }
 
@@ -149,7 +169,7 @@ public record StoreBackup(long bytes, int segments, Instant time) {
   }
 
   /** Describes an I/O error, adding the reason that a file system exception's message may lack. */
-  static String reason(IOException e) {
+  public static String reason(IOException e) {
     if (e instanceof FileSystemException named) {
       String reason = named.getReason() == null ? e.getClass().getSimpleName() : named.getReason();
       return String.join(": ", List.of(String.valueOf(named.getFile()), reason));

@@ -187,6 +187,7 @@ abstract class StoreSave<O> extends Save {
         switch (refusal) {
           case QUEUE_FULL -> Unsaved.Cause.QUEUE_FULL;
           case DISK -> Unsaved.Cause.DISK;
+          case READ_ONLY -> Unsaved.Cause.SUPERSEDED;
           case CLOSED -> Unsaved.Cause.CLOSED;
         };
     stage.complete(unsaved(new Unsaved(cause, RETRY_AFTER)));

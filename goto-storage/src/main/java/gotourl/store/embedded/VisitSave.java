@@ -46,4 +46,10 @@ final class VisitSave extends StoreSave<Charged> {
   public Charged unsaved(Unsaved unsaved) {
     return unsaved;
   }
+
+  /** A link with a visit limit keeps redirecting on a server that accepts no changes. */
+  @Override
+  protected boolean isChange() {
+    return false;
+  }
 }

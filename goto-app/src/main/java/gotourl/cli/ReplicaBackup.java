@@ -1,0 +1,51 @@
+package gotourl.cli;
+
+import gotourl.config.Configuration;
+import gotourl.console.CommandException;
+import gotourl.replica.Replica;
+import gotourl.replica.ReplicaLocation;
+import gotourl.replica.Replicator;
+import gotourl.server.AuditSetup;
+import gotourl.server.DataCopy;
+import gotourl.server.DataDirectory;
+import gotourl.server.ReplicaSetup;
+import gotourl.store.embedded.OpenException;
+import gotourl.store.embedded.StoreBackup;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.Optional;
+
+/** {@code goto backup} with a replica as its source or its target. */
+final class ReplicaBackup {
+
+  private ReplicaBackup() {}
+
+  /** Makes an ordinary backup from a replica. */
+  static StoreBackup download(
+      Configuration configuration, Path source, Optional<LocalDate> day, Path target)
+      throws CommandException, OpenException {
+    if (DataDirectory.isUnused(target)) {
+      BackupSource.download(configuration, ReplicaLocation.of(source), day, target);
+      return StoreBackup.of(target);
+    }
+    try (BackupSource backup = BackupSource.open(configuration, source, day)) {
+      return DataCopy.create(backup.path(), target, _ -> true);
+    }
+  }
+
+  /** Brings a replica up to date. */
+  static StoreBackup upload(Configuration configuration, Path source, ReplicaLocation target)
+      throws CommandException, OpenException {
+    try (Replica replica = ReplicaSetup.open(configuration, target)) {
+      StoreBackup.requireLinks(source);
+      AuditSetup.recordBackup(source, target.toString());
+      try (Replicator replicator =
+          Replicator.open(source, replica, configuration.replica().days())) {
+        return replicator.copyOnce();
+      }
+    } catch (IOException e) {
+      throw ReplicaSetup.failure(target, e);
+    }
+  }
+}

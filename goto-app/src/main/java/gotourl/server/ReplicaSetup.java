@@ -1,0 +1,234 @@
+package gotourl.server;
+
+import gotourl.access.ApiKeyService;
+import gotourl.config.Configuration;
+import gotourl.config.ReplicaSettings;
+import gotourl.console.CommandException;
+import gotourl.http.handler.Health.Check;
+import gotourl.http.handler.Health.Observed;
+import gotourl.http.handler.Health.Verdict;
+import gotourl.json.Timestamp;
+import gotourl.link.DocumentStore;
+import gotourl.link.LinkStore;
+import gotourl.metrics.Metric;
+import gotourl.metrics.Metrics;
+import gotourl.outbound.ProxyRelay;
+import gotourl.replica.BucketAccess;
+import gotourl.replica.DamagedObjectException;
+import gotourl.replica.Replica;
+import gotourl.replica.ReplicaLocation;
+import gotourl.replica.ReplicaRestore;
+import gotourl.replica.Replicator;
+import gotourl.store.embedded.EmbeddedStore;
+import gotourl.store.embedded.StoreBackup;
+import gotourl.text.Plural;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Connects a data directory to its replica, and the replica to the server's monitoring. */
+public final class ReplicaSetup implements AutoCloseable {
+
+  static final String CHECK = "copies:replica";
+
+  private static final Logger LOG = System.getLogger("gotourl.cli");
+
+  /** The lag from which the health check warns, as it does for a standby. */
+  private static final Duration MAX_LAG = Duration.ofMinutes(1);
+
+  private final Path data;
+  private final Replica replica;
+  private final int days;
+  private @Nullable Replicator replicator;
+
+  private ReplicaSetup(Path data, Replica replica, int days) {
+    this.data = data;
+    this.replica = replica;
+    this.days = days;
+  }
+
+  /** Prepares access to a replica with the configured key and credentials. */
+  public static Replica open(Configuration configuration, ReplicaLocation location)
+      throws IOException {
+    ReplicaSettings settings = configuration.replica();
+    return Replica.open(location, settings.key(), () -> access(settings));
+  }
+
+  private static BucketAccess access(ReplicaSettings settings) throws IOException {
+    Optional<URI> endpoint = settings.effectiveEndpoint();
+    try {
+      SSLContext tls =
+          endpoint.filter(url -> url.getScheme().equals("http")).isPresent()
+              ? new PlainHttpContext()
+              : SystemTrustStore.ofSystem();
+      return new BucketAccess(endpoint, settings.variables(), tls, ProxyRelay.ofSystem(tls));
+    } catch (CommandException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** Restores the data directory if it is empty. Call it before the directory is opened. */
+  static ReplicaSetup restore(Configuration configuration, ReplicaLocation location)
+      throws CommandException {
+    Path data = DataDirectory.requireLinks(configuration);
+    DataDirectory.requireNotFile(data);
+    ReplicaSetup setup;
+    try {
+      setup = new ReplicaSetup(data, open(configuration, location), configuration.replica().days());
+    } catch (IOException e) {
+      throw failure(location, e);
+    }
+    try {
+      ReplicaRestore.ifEmpty(
+          data,
+          setup.replica,
+          () -> LOG.log(Level.INFO, "restoring " + data + " from " + location));
+      return setup;
+    } catch (IOException e) {
+      setup.close();
+      throw failure(location, e);
+    }
+  }
+
+  /** Returns the error for a replica that cannot be read or written. */
+  public static CommandException failure(ReplicaLocation location, IOException e) {
+    return new CommandException(
+        "cannot use the replica "
+            + location
+            + ": "
+            + Replica.reason(e)
+            + (e instanceof DamagedObjectException
+                ? "; \"goto verify " + location + "\" lists the earlier states"
+                : ""),
+        e);
+  }
+
+  void start(EmbeddedStore store) throws CommandException {
+    try {
+      Replicator opened = Replicator.open(data, replica, days);
+      replicator = opened;
+      opened.start(() -> {
+        store.refuseChanges();
+        LOG.log(Level.ERROR, takeover());
+      });
+    } catch (IOException e) {
+      throw failure(replica.location(), e);
+    }
+  }
+
+  private String takeover() {
+    return "another server has taken over the replica "
+        + replica.location()
+        + ", so this one only redirects and accepts no changes; to rescue the links that only it has, run \"goto export FILE -sensitive\" here and"
+        + " \"goto import FILE\" on the other server; to continue with this server's data instead, restart it with a new URL as -replica";
+  }
+
+  /** Gives local commands a key after a restore, and logs what else the operator must know. */
+  void finishRestore(Configuration configuration, ApiKeyService secrets, LinkStore links) {
+    if (!replicator().wasRestored()) {
+      return;
+    }
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        "changes after "
+            + StoreBackup.timeOf(data).map(Timestamp::of).orElse("its last upload")
+            + " are not in it, so repeat any that were made, above all revocations");
+    long webhooks = links.documents().withPrefix(DocumentStore.WEBHOOK_PREFIX).size();
+    if (webhooks > 0) {
+      notes.add(
+          Plural.of(webhooks, "webhook is", "webhooks are")
+              + " paused until you run \"goto webhooks enable\"");
+    }
+    if (configuration.adminSecret().isEmpty()) {
+      AdminApiKey.forLocalCommands(data, secrets).ifPresent(notes::add);
+    }
+    if (configuration.shortener().sequential()) {
+      notes.add("sequential codes continue with seven characters");
+    }
+    notes.add("earlier jobs cannot be undone");
+    LOG.log(
+        Level.WARNING,
+        "restored "
+            + Plural.of(links.size(), "link")
+            + " from "
+            + replica.location()
+            + ": "
+            + String.join("; ", notes));
+    try {
+      replicator().acknowledgeRestore();
+    } catch (IOException e) {
+      LOG.log(
+          Level.WARNING, "cannot record the restore in the data directory: " + Replica.reason(e));
+    }
+  }
+
+  /** Only a takeover is a failure, because links are still served and saved otherwise. */
+  Check check() {
+    Replicator.Status status = replicator().status();
+    String name = replica.location().toString();
+    Verdict verdict = Verdict.WARN;
+    String message;
+    if (status.isSuperseded()) {
+      verdict = Verdict.FAIL;
+      message = takeover();
+    } else if (!status.problems().isEmpty()) {
+      message =
+          "the replica "
+              + name
+              + " is "
+              + behind(status)
+              + ": "
+              + String.join("; ", status.problems());
+    } else {
+      verdict = status.lag().compareTo(MAX_LAG) > 0 ? Verdict.WARN : Verdict.PASS;
+      message =
+          "the replica "
+              + name
+              + " is "
+              + (status.lag().toSeconds() < 2 ? "up to date" : behind(status));
+    }
+    return new Check(
+        CHECK, verdict, message, new Observed(status.lag().toSeconds(), "seconds"), Instant.now());
+  }
+
+  private static String behind(Replicator.Status status) {
+    Duration lag = status.lag();
+    return (lag.toMinutes() < 2
+            ? Plural.of(lag.toSeconds(), "second")
+            : Plural.of(lag.toMinutes(), "minute"))
+        + " behind";
+  }
+
+  void measure(Metrics metrics) {
+    Replicator running = replicator();
+    metrics.read(Metric.REPLICA_LAG, () -> running.status().lag().toMillis() / 1e3);
+    metrics.read(Metric.REPLICA_FAILING, () -> running.status().problems().isEmpty() ? 0 : 1);
+    metrics.read(Metric.REPLICA_SUPERSEDED, () -> running.status().isSuperseded() ? 1 : 0);
+  }
+
+  private Replicator replicator() {
+    return Objects.requireNonNull(replicator, "not started");
+  }
+
+  /** Uploads the rest. Close the stores first. */
+  @Override
+  public void close() {
+    try (replica) {
+      if (replicator != null) {
+        replicator.close();
+      }
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "cannot close the replica: " + Replica.reason(e));
+    }
+  }
+}

@@ -1,0 +1,247 @@
+package gotourl.replica;
+
+import gotourl.journal.BackupFile;
+import gotourl.journal.FileDisk;
+import gotourl.journal.JournalFiles;
+import gotourl.store.audit.AuditCopy;
+import gotourl.store.clicks.ClickCopy;
+import gotourl.store.embedded.StoreBackup;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps that bring a replica up to date. One thread runs {@link #connect}, {@link #uploadLinks}
+ * and {@link #confirm}. A second one may run the other steps, which can take minutes, so that they
+ * never delay a link. Their results become part of the replica with the next {@link #uploadLinks}.
+ */
+final class ReplicaWriter implements Closeable {
+
+  /** How often a step starts over because the server has replaced a file meanwhile. */
+  private static final int MAX_ATTEMPTS = 20;
+
+  /** What {@link #uploadLinks} has achieved. */
+  enum Result {
+    UNCHANGED,
+    WRITTEN,
+    /** The replica cannot advance until the compacted segments have been uploaded. */
+    WAITING
+  }
+
+  /** The uploaded files of the clicks and the audit log, which have everything before this time. */
+  private record Others(List<ReplicaFile> files, Instant time) {}
+
+  private interface Step<T> {
+    T run() throws IOException;
+  }
+
+  private final Path data;
+  private final Replica replica;
+  private final ReplicaHead head;
+  private final InstantSource clock;
+  private final JournalFiles journal;
+  private final ReplicaCleanup cleanup;
+  private final FileUploader uploader;
+
+  /** The journal's files at the last {@link #uploadLinks}, or null before {@link #connect}. */
+  private volatile JournalFiles.@Nullable Snapshot last;
+
+  private volatile Others others;
+  private volatile Instant linksTime;
+  private volatile Instant othersTime;
+
+  ReplicaWriter(Path data, Replica replica, ReplicaHead head, int keptDays, InstantSource clock) {
+    this.data = data;
+    this.replica = replica;
+    this.head = head;
+    this.clock = clock;
+    this.journal = new JournalFiles(FileDisk.openExisting(data));
+    this.cleanup = new ReplicaCleanup(replica, keptDays);
+    this.uploader = new FileUploader(replica, cleanup::protect);
+    linksTime = clock.instant();
+    othersTime = linksTime;
+    others = new Others(List.of(), linksTime);
+  }
+
+  boolean isConnected() {
+    return last != null;
+  }
+
+  /** Returns the time before which the replica has all changes to links and users. */
+  Instant linksTime() {
+    return linksTime;
+  }
+
+  /** Returns the time before which the replica has all clicks and audit events. */
+  Instant othersTime() {
+    return othersTime;
+  }
+
+  /** Returns what this writer has uploaded so far. */
+  StoreBackup totals() {
+    return new StoreBackup(uploader.bytes(), uploader.segments(), linksTime);
+  }
+
+  /** Checks that this directory may write to the replica, and claims a new one. */
+  void connect() throws IOException {
+    JournalFiles.Snapshot now = repeated(journal::snapshot);
+    Optional<ReplicaState> state = head.current(now.journal());
+    replica.checkWritable();
+    List<ReplicaFile> files = state.map(ReplicaState::files).orElse(List.of());
+    uploader.continueFrom(files);
+    others = new Others(files.stream().filter(file -> !file.isOfJournal()).toList(), others.time);
+    if (state.isEmpty()) {
+      // A new store fits into the state, so it is never mistaken for an unfinished upload.
+      boolean isTiny =
+          now.all().size() == 1 && now.all().getFirst().size() <= FileUploader.MAX_TAIL_BYTES;
+      head.commit(now.journal(), now(), isTiny ? uploader.upload(now.all()) : List.of());
+    }
+    last = now;
+  }
+
+  /**
+   * Checks with one request that the replica is reachable, and that no other server has taken it.
+   */
+  void confirm() throws IOException {
+    var _ = latest();
+  }
+
+  private Optional<ReplicaState> latest() throws IOException {
+    return head.latest(snapshot().journal());
+  }
+
+  /**
+   * Uploads the journal's new frames, and writes a state if anything has changed.
+   *
+   * @param withCompacted whether to upload new compacted segments too. Otherwise the replica keeps
+   *     the segments that they replace, until {@link #uploadLargeFile} has uploaded them.
+   */
+  Result uploadLinks(boolean withCompacted) throws IOException {
+    return repeated(() -> tryUploadLinks(withCompacted));
+  }
+
+  private Result tryUploadLinks(boolean withCompacted) throws IOException {
+    // The clicks come first, so that the journal has every link that they refer to.
+    Others rest = others;
+    Instant time = now();
+    JournalFiles.Snapshot now = journal.snapshot();
+    List<ReplicaFile> copied =
+        head.current(now.journal()).map(ReplicaState::files).orElse(List.of());
+    Optional<String> lastCopied =
+        JournalFiles.lastSegment(copied.stream().map(ReplicaFile::path).toList());
+    if (lastCopied.filter(now::endsBefore).isPresent()) {
+      throw ReplicaException.refused(
+          "it continues to "
+              + lastCopied.get()
+              + ", which the data directory has lost; use an empty data directory to restore it");
+    }
+    last = now;
+    uploader.forget(
+        ReplicaFile::isOfJournal,
+        Stream.concat(now.all().stream(), now.deleted().stream()).toList());
+    List<ReplicaFile> files = new ArrayList<>(rest.files);
+    if (withCompacted || now.compacted().stream().allMatch(uploader::isComplete)) {
+      files.addAll(uploader.upload(now.all()));
+    } else {
+      List<BackupFile> continuing = lastCopied.map(now::continuing).orElse(List.of());
+      if (continuing.isEmpty()) {
+        var _ = uploader.upload(now.originals());
+        return Result.WAITING;
+      }
+      copied.stream()
+          .filter(file -> file.isOfJournal() && !file.path().equals(lastCopied.get()))
+          .forEach(files::add);
+      files.addAll(uploader.upload(continuing));
+    }
+    files.sort(Comparator.comparing(ReplicaFile::path));
+    boolean isChanged = !files.equals(copied);
+    if (isChanged) {
+      Stream.concat(copied.stream(), files.stream())
+          .flatMap(ReplicaFile::objects)
+          .forEach(cleanup::protect);
+      head.commit(now.journal(), time, files);
+    }
+    journal.release(now.originals().getLast().path());
+    linksTime = time;
+    othersTime = rest.time;
+    return isChanged ? Result.WRITTEN : Result.UNCHANGED;
+  }
+
+  /** Uploads the new clicks and audit events. */
+  void uploadOthers() throws IOException {
+    others =
+        repeated(() -> {
+          Instant time = now();
+          List<BackupFile> sources = new ArrayList<>(AuditCopy.files(data));
+          sources.addAll(ClickCopy.files(data));
+          uploader.forget(file -> !file.isOfJournal(), sources);
+          return new Others(uploader.upload(sources), time);
+        });
+  }
+
+  /** Uploads a new compacted segment, or a sealed one in larger extents. Returns false if idle. */
+  boolean uploadLargeFile() throws IOException {
+    JournalFiles.Snapshot now = snapshot();
+    Optional<BackupFile> compacted =
+        now.compacted().stream().filter(file -> !uploader.isComplete(file)).findFirst();
+    Optional<BackupFile> fragmented =
+        now.originals().stream().filter(uploader::isFragmented).findFirst();
+    try {
+      if (compacted.isPresent()) {
+        var _ = uploader.upload(List.of(compacted.get()));
+      } else if (fragmented.isPresent()) {
+        uploader.defragment(fragmented.get());
+      }
+      return compacted.isPresent() || fragmented.isPresent();
+    } catch (NoSuchFileException compactedMeanwhile) {
+      return false; // The next snapshot has its replacement.
+    }
+  }
+
+  /** See {@link ReplicaCleanup#scan}. */
+  List<String> scan() throws IOException {
+    return cleanup.scan(this::latest, uploader, ReplicaHead.day(clock.instant()));
+  }
+
+  /** Deletes up to this many of the objects that {@link #scan} has found to be unused. */
+  void deleteUnused(int count) throws IOException {
+    cleanup.delete(count);
+  }
+
+  /** Must be called on the thread that uploads the links, or after it has ended. */
+  @Override
+  public void close() throws IOException {
+    journal.close();
+  }
+
+  private JournalFiles.Snapshot snapshot() {
+    return Objects.requireNonNull(last, "not connected");
+  }
+
+  private Instant now() {
+    return clock.instant().truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  private static <T> T repeated(Step<T> step) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return step.run();
+      } catch (NoSuchFileException replaced) {
+        if (attempt == MAX_ATTEMPTS) {
+          throw replaced;
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package gotourl.replica;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.URI;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the messages for answers that a working server does not give, with a mock. */
+class S3FailuresTest {
+  private final HttpServer server =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private final ObjectStorage storage;
+
+  S3FailuresTest() throws Exception {
+    server.start();
+    URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    storage =
+        S3Storage.open(
+            new ReplicaLocation.Bucket("links", ""),
+            new BucketAccess(
+                Optional.of(endpoint),
+                S3Server.VARIABLES,
+                SSLContext.getDefault(),
+                ProxySelector.of(null)));
+  }
+
+  @AfterEach
+  void close() {
+    storage.close();
+    server.stop(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "403, AccessDenied, the credentials must allow",
+    "403, RequestTimeTooSkewed, clock",
+    "400, AuthorizationHeaderMalformed, AWS_REGION",
+    "400, XMinioAdminBucketQuotaExceeded, the bucket is full",
+    "501, NotImplemented, does not support conditional writes",
+    "400, Unusual, responded with 400 Unusual"
+  })
+  void aRefusalNamesItsCause(int status, String code, String message) {
+    answer(status, "<Error><Code>" + code + "</Code><Message>No.</Message></Error>");
+
+    assertThatThrownBy(() -> storage.putIf("head", new byte[1], ObjectStorage.ABSENT))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {200, 404})
+  void aWebSiteIsNotAnEmptyReplica(int status) {
+    answer(status, "<html>Hello</html>");
+
+    assertThatThrownBy(() -> storage.get("head"))
+        .hasMessageContaining("does not answer like an S3 service");
+  }
+
+  private void answer(int status, String body) {
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(status, body.length());
+            exchange.getResponseBody().write(body.getBytes(UTF_8));
+          }
+        });
+  }
+}

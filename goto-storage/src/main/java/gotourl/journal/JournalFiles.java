@@ -1,0 +1,232 @@
+package gotourl.journal;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the files of a journal by the rules of {@link JournalCopy}, for a copy that is not a
+ * directory. It takes no lock, and works while another thread or process writes. Not thread-safe.
+ */
+public final class JournalFiles implements Closeable {
+
+  /** Limits the disk space of deleted segments while a copy does not advance. */
+  private static final int MAX_HELD = 4;
+
+  /**
+   * The files of a journal at one moment. The last segment ends with a whole frame.
+   *
+   * @param originals the uncompacted segments in order, of which there is at least one
+   * @param deleted the segments that were compacted before they were {@linkplain #release released}
+   */
+  public record Snapshot(
+      UUID journal,
+      List<BackupFile> originals,
+      List<BackupFile> compacted,
+      Optional<BackupFile> manifest,
+      List<BackupFile> deleted) {
+
+    public List<BackupFile> all() {
+      return Stream.of(originals.stream(), compacted.stream(), manifest.stream())
+          .flatMap(each -> each)
+          .toList();
+    }
+
+    /**
+     * Returns the segments that bring a copy up to date without any compacted one, starting with
+     * the copy's last segment. The result is empty if one of them is gone.
+     */
+    public List<BackupFile> continuing(String lastCopied) {
+      List<BackupFile> rest =
+          Stream.concat(deleted.stream(), originals.stream())
+              .filter(file -> file.path().compareTo(lastCopied) >= 0)
+              .toList();
+      return rest.size() == number(originals.getLast().path()) - number(lastCopied) + 1
+          ? rest
+          : List.of();
+    }
+
+    /** Returns whether a copy with this last segment has data that the journal has lost. */
+    public boolean endsBefore(String lastCopied) {
+      return number(originals.getLast().path()) < number(lastCopied);
+    }
+
+    private static long number(String segment) {
+      return Objects.requireNonNull(SegmentName.parse(segment), segment).number();
+    }
+  }
+
+  /** A segment that stays open, whoever closes this reader. */
+  private record Held(Disk.Reader segment) implements Disk.Reader {
+    @Override
+    public long size() throws IOException {
+      return segment.size();
+    }
+
+    @Override
+    public void read(ByteBuffer into, long offset) throws IOException {
+      segment.read(into, offset);
+    }
+
+    @Override
+    public MemorySegment map(long bytes, Arena arena) throws IOException {
+      return segment.map(bytes, arena);
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private final Disk disk;
+
+  /**
+   * The segments that were last in a snapshot. A purge compacts the active segment at once, and its
+   * final frames would otherwise be available only as part of a file of up to 64 MiB.
+   */
+  private final NavigableMap<SegmentName, Held> held = new TreeMap<>();
+
+  /** The sealed segments of the last snapshot, which never change. */
+  private final Map<SegmentName, BackupFile> sealed = new HashMap<>();
+
+  /** The last segment of the last snapshot, whose frames need no second scan. */
+  private @Nullable BackupFile active;
+
+  public JournalFiles(Disk disk) {
+    this.disk = disk;
+  }
+
+  /** Returns whether this is the name of a file that {@link #snapshot} may list. */
+  public static boolean isListed(String name) {
+    return Journal.isSegment(name) || name.equals(Manifest.NAME);
+  }
+
+  /** Returns the last segment among the names of a journal's files. */
+  public static Optional<String> lastSegment(Collection<String> names) {
+    return names.stream()
+        .map(SegmentName::parse)
+        .filter(Objects::nonNull)
+        .max(Comparator.naturalOrder())
+        .map(SegmentName::file);
+  }
+
+  /** Makes a directory with all files of a snapshot count as a backup of this time. */
+  public static void markAsBackup(Disk copy, Instant time) throws IOException {
+    try (Disk.Reader last = copy.open(SegmentName.in(copy).last().file())) {
+      CopyRecord.of(header(last)).write(copy);
+    }
+    CopyTime.write(copy, time);
+  }
+
+  /**
+   * Lists everything that the journal contained when this call began.
+   *
+   * @throws NoSuchFileException if a file was replaced meanwhile, so that the call must be repeated
+   */
+  public Snapshot snapshot() throws IOException {
+    Optional<BackupFile> manifest = manifest();
+    NavigableSet<SegmentName> names = JournalCopy.list(disk);
+    if (names.isEmpty()) {
+      throw new IOException("the data directory has no segments");
+    }
+    sealed.keySet().retainAll(names);
+    List<BackupFile> originals = new ArrayList<>();
+    List<BackupFile> compacted = new ArrayList<>();
+    for (SegmentName name : names.headSet(names.last())) {
+      BackupFile file = sealed.get(name);
+      if (file == null) {
+        file = BackupFile.of(disk, "", name.file(), JournalFiles::salt, false);
+        sealed.put(name, file);
+      }
+      (name.generation() == 0 ? originals : compacted).add(file);
+    }
+    BackupFile last = BackupFile.of(disk, "", names.last().file(), JournalFiles::salt, true);
+    Disk.Reader segment = hold(names.last(), last);
+    SegmentHeader header = header(segment);
+    originals.add(wholeFrames(last, segment, header));
+    List<BackupFile> deleted = new ArrayList<>();
+    for (Map.Entry<SegmentName, Held> each : held.headMap(names.last()).entrySet()) {
+      Held file = each.getValue();
+      if (!names.contains(each.getKey())) {
+        deleted.add(
+            new BackupFile(each.getKey().file(), salt(file), file.size(), false, () -> file));
+      }
+    }
+    return new Snapshot(header.journal(), originals, compacted, manifest, deleted);
+  }
+
+  /** Opens the last segment again each time, because a restart replaces its file. */
+  private Held hold(SegmentName name, BackupFile last) throws IOException {
+    Held segment = new Held(last.opener().open());
+    Held before = held.put(name, segment);
+    if (before != null) {
+      before.segment.close();
+    }
+    if (held.size() > MAX_HELD) {
+      held.pollFirstEntry().getValue().segment.close();
+    }
+    return segment;
+  }
+
+  /** Lets go of the segments before this one, which a copy no longer needs. */
+  public void release(String lastCopied) throws IOException {
+    while (!held.isEmpty() && held.firstKey().file().compareTo(lastCopied) < 0) {
+      held.pollFirstEntry().getValue().segment.close();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    while (!held.isEmpty()) {
+      held.pollFirstEntry().getValue().segment.close();
+    }
+  }
+
+  private Optional<BackupFile> manifest() throws IOException {
+    try {
+      return Optional.of(BackupFile.of(disk, "", Manifest.NAME, BackupFile::checksumOfEnd, true));
+    } catch (NoSuchFileException neverCompacted) {
+      return Optional.empty();
+    }
+  }
+
+  private BackupFile wholeFrames(BackupFile file, Disk.Reader segment, SegmentHeader header)
+      throws IOException {
+    BackupFile known = active;
+    boolean isKnown =
+        known != null && known.identity().equals(file.identity()) && known.size() <= file.size();
+    long from = known != null && isKnown ? known.size() : SegmentHeader.BYTES;
+    BackupFile whole = file.upTo(GrowingCopy.endOfFrames(segment, header, from, file.size()));
+    active = whole;
+    return whole;
+  }
+
+  private static String salt(Disk.Reader segment) throws IOException {
+    return Long.toHexString(header(segment).salt());
+  }
+
+  private static SegmentHeader header(Disk.Reader segment) throws IOException {
+    SegmentHeader header = CopyDirectory.header(segment);
+    if (header == null) {
+      throw new BrokenJournalException("a segment's header is damaged; run \"goto verify\"");
+    }
+    return header;
+  }
+}
