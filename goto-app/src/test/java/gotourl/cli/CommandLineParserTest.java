@@ -281,7 +281,8 @@ class CommandLineParserTest {
   void tooFewOrTooManyArgumentsAreAnError() {
     assertThat(invalid("get").errors()).containsExactly("\"goto get\" requires LINK");
     assertThat(invalid("get", "a", "b").errors()).containsExactly("unexpected argument \"b\"");
-    assertThat(invalid("verify", "x").errors()).containsExactly("unexpected argument \"x\"");
+    assertThat(invalid("serve", "x").errors()).containsExactly("unexpected argument \"x\"");
+    assertThat(invalid("verify", "x", "y").errors()).containsExactly("unexpected argument \"y\"");
   }
 
   @Test

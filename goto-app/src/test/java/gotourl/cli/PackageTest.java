@@ -33,10 +33,10 @@ class PackageTest {
   private static final Path ARCHIVE = Path.of("target", "goto-" + VERSION + ".tar.gz");
 
   /**
-   * The maximum size of the unpacked package, without its startup caches. The Cassandra driver
-   * accounts for an eighth of it.
+   * The maximum size of the unpacked package, without its startup caches. The Cassandra driver and
+   * the AWS SDK account for a fifth of it.
    */
-  private static final long MAX_BYTES = 88L << 20;
+  private static final long MAX_BYTES = 96L << 20;
 
   @TempDir Path dir;
 
@@ -79,7 +79,7 @@ class PackageTest {
           .isLessThan(MAX_BYTES);
     }
     assertThat(home().resolve("LICENSE")).hasSameBinaryContentAs(Path.of("LICENSE"));
-    assertThat(home().resolve("THIRD-PARTY.md")).content().contains("Netty", "Unicode");
+    assertThat(home().resolve("THIRD-PARTY.md")).content().contains("Netty", "Unicode", "AWS SDK");
     assertThat(home().resolve("runtime/legal/java.base")).isDirectory();
   }
 

@@ -41,6 +41,8 @@ class MonitoringTest {
                 "127.0.0.1:0",
                 "-access-log",
                 "access.log",
+                "-replica",
+                "replica",
                 "-https",
                 "127.0.0.1:0",
                 "-host",
