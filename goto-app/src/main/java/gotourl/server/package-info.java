@@ -62,6 +62,10 @@
  *       goto-user-scopes} and the virtual {@code goto-certificate} watch those files.
  *   <li>{@code goto-access-log} writes the access log, and the virtual {@code
  *       goto-access-log-watch} reports when a write hangs.
+ *   <li>{@code goto-replica} uploads the journal's new frames and commits them. {@code
+ *       goto-replica-files} uploads clicks, audit events and compacted segments, and deletes unused
+ *       objects. Up to eight virtual {@code goto-replica-download} fetch objects for a restore. For
+ *       a bucket, the JDK's HTTP client adds its own threads.
  *   <li>{@code goto-acme} orders certificates at low priority.
  *   <li>{@code goto-titles}, {@code goto-icons}, {@code goto-link-checks} and {@code goto-geoip}
  *       make outbound requests. {@code goto-outbound-dns} resolves their names, and {@code

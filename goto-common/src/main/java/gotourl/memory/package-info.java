@@ -42,6 +42,9 @@
  *       65,536 links, and 1,000 positions per webhook.
  *   <li>Shlink lists, 30 MiB: 16 MiB of pages, 8 MiB for sorting, and 32 remembered lists. Larger
  *       sorts use temporary files.
+ *   <li>A replica, 24 MiB and its lists of objects: two uploads of 2 MiB, with the copies for
+ *       encrypting and sending them. A restore takes 48 MiB for eight objects, before the store is
+ *       opened.
  *   <li>{@code robots.txt}, 8 MiB: 16 files of 500 KiB.
  * </ul>
  */
