@@ -9,6 +9,8 @@ services:
       context: .
       dockerfile: packaging/Dockerfile
     restart: unless-stopped
+    # Leaves time for the last upload to a replica.
+    stop_grace_period: 30s
     ports:
       - "3000:3000"
     environment:
@@ -21,6 +23,17 @@ services:
       interval: 30s
       timeout: 6s
       start_period: 60s
+
+    # Continuous backup: add these to "environment". With an empty volume, the server restores the replica and takes it
+    # over, so stop the old container first. Omit the endpoint for Amazon S3. See docs/run/platforms.md.
+    #
+    #   GOTO_REPLICA: s3://bucket/goto
+    #   GOTO_REPLICA_ENDPOINT: https://s3.example.com
+    #   AWS_ACCESS_KEY_ID: KEY
+    #   AWS_SECRET_ACCESS_KEY: SECRET
+    #
+    # To encrypt it, also set GOTO_REPLICA_KEY to /replica.key, and add ./replica.key:/replica.key:ro to "volumes". The
+    # server's user, 10001, must be able to read that file.
 
     # HTTPS with automatic certificates from Let's Encrypt: use these instead of "ports" and "environment" above, with
     # your own host and email address. Port 3000 stays inside the container, for commands and the health check. The

@@ -56,6 +56,43 @@ tests:
               summary: 'a: the standby is 4m 0s old'
               description: The standby process has died or cannot write.
 
+  - name: the bucket fails briefly, and later for a quarter of an hour
+    interval: 1m
+    input_series:
+      - {series: 'goto_replica_lag_seconds{instance="a"}', values: '0 60 120 0 0 60+60x14 0x4'}
+      - {series: 'goto_replica_failing{instance="a"}', values: '0 1 1 0 0 1x14 0x4'}
+      - {series: 'goto_replica_superseded{instance="a"}', values: '0x24'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
+      - {expr: 'ALERTS', eval_time: 22m, exp_samples: []}
+    alert_rule_test:
+      - alertname: GotoReplicaBehind
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: 'a: the replica is 10m 0s behind'
+              description: Newer data exists only on this server. The storage is slow or cannot be reached.
+      - alertname: GotoReplicaFailing
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: 'a: uploads to the replica are failing, or it is damaged'
+              description: See /-/health for the cause.
+
+  - name: a takeover of the replica raises only its own alert
+    interval: 1m
+    input_series:
+      - {series: 'goto_replica_superseded{instance="a"}', values: '0 1x14'}
+      - {series: 'goto_saving_refused{instance="a"}', values: '0 1x14'}
+      - {series: 'goto_replica_failing{instance="a"}', values: '0 1x14'}
+      - {series: 'goto_replica_lag_seconds{instance="a"}', values: '0+60x15'}
+    promql_expr_test:
+      - expr: 'count by (alertname, severity) (ALERTS{alertstate="firing"})'
+        eval_time: 14m
+        exp_samples: [{labels: '{alertname="GotoReplicaSuperseded", severity="critical"}', value: 1}]
+
   - name: nightly backups stop, and the next backup clears the alert
     interval: 1h
     input_series:

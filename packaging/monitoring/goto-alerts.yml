@@ -15,7 +15,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not responding"
       - alert: GotoSavingRefused
-        expr: goto_saving_refused == 1
+        expr: goto_saving_refused == 1 unless goto_replica_superseded == 1
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -47,6 +47,26 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: the standby is {{ $value | humanizeDuration }} old"
           description: The standby process has died or cannot write.
+      - alert: GotoReplicaBehind
+        expr: goto_replica_lag_seconds > 60 unless goto_replica_superseded == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: the replica is {{ $value | humanizeDuration }} behind"
+          description: Newer data exists only on this server. The storage is slow or cannot be reached.
+      - alert: GotoReplicaFailing
+        expr: goto_replica_failing == 1 unless goto_replica_superseded == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: uploads to the replica are failing, or it is damaged"
+          description: See /-/health for the cause.
+      - alert: GotoReplicaSuperseded
+        expr: goto_replica_superseded == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: another server has taken over the replica; redirects still work"
+          description: This server accepts no changes. See /-/health for how to rescue the links that only it has.
       - alert: GotoBackupOld
         expr: time() - (goto_copy_timestamp_seconds{kind="backup"} > 0) > 129600
         labels: {severity: warning}

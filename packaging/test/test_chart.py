@@ -39,6 +39,11 @@ EVERYTHING = CLUSTER | {
     "extraVolumes": [{"name": "geoip", "emptyDir": {}}],
     "extraVolumeMounts": [{"name": "geoip", "mountPath": "/geoip"}],
 }
+ROLE = {"eks.amazonaws.com/role-arn": "arn:aws:iam::123456789012:role/goto"}
+REPLICA = {
+    "replica": {"url": "s3://links/goto", "days": 0, "encryptionKey": {"value": "AGE-SECRET-KEY-1X"}},
+    "serviceAccount": {"annotations": ROLE},
+}
 
 
 def helm(*arguments, values):
@@ -83,7 +88,7 @@ def selects(selector, metadata):
 
 class ChartTest(unittest.TestCase):
     def test_lint(self):
-        for values in [{}, CLUSTER, EVERYTHING]:
+        for values in [{}, CLUSTER, EVERYTHING, REPLICA]:
             result = helm("lint", "--strict", values=values)
             self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
 
@@ -293,6 +298,50 @@ class SingleSignOnTest(unittest.TestCase):
         self.assertNotIn("hunter2", json.dumps(resources))
 
 
+class ReplicaTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.resources = render(REPLICA)
+        cls.server = cls.resources["StatefulSet/goto"]
+
+    def test_documented_example_uses_existing_secrets(self):
+        server = render(documented_values("credentialsSecret"))["StatefulSet/goto"]
+        self.assertEqual({name: value for name, value in environment(server).items() if "REPLICA" in name}, {
+            "GOTO_REPLICA": "s3://bucket/goto",
+            "GOTO_REPLICA_ENDPOINT": "https://s3.example.com",
+            "GOTO_REPLICA_DAYS": "14",
+            "GOTO_REPLICA_KEY": "/etc/goto/replica-key",
+        })
+        self.assertEqual(container(server)["envFrom"], [{"secretRef": {"name": "goto-s3"}}])
+        self.assertEqual(secret_files(server), {"/etc/goto/replica-key": ("goto-replica", "replica-key")})
+
+    def test_zero_days_are_passed_on(self):
+        self.assertEqual(environment(self.server)["GOTO_REPLICA_DAYS"], "0")
+
+    def test_key_appears_only_in_a_secret(self):
+        name, key = secret_files(self.server)[environment(self.server)["GOTO_REPLICA_KEY"]]
+        self.assertEqual(base64.b64decode(self.resources[f"Secret/{name}"]["data"][key]), b"AGE-SECRET-KEY-1X")
+        self.assertNotIn("AGE-SECRET-KEY", json.dumps(self.resources))
+
+    def test_annotations_create_a_service_account(self):
+        account = self.resources["ServiceAccount/" + pod(self.server)["serviceAccountName"]]
+        self.assertEqual(account["metadata"]["annotations"], ROLE)
+
+    def test_existing_service_account_is_not_created(self):
+        resources = render({"serviceAccount": {"name": "mine"}})
+        self.assertEqual(pod(resources["StatefulSet/goto"])["serviceAccountName"], "mine")
+        self.assertNotIn("ServiceAccount", [resource["kind"] for resource in resources.values()])
+
+    def test_pod_has_time_to_restore_and_to_upload_the_rest(self):
+        probe = container(self.server)["startupProbe"]
+        self.assertEqual(probe["periodSeconds"] * probe["failureThreshold"], 600 + 3600)
+        pause = int(container(self.server)["lifecycle"]["preStop"]["exec"]["command"][1])
+        self.assertGreater(pod(self.server)["terminationGracePeriodSeconds"], pause + 30)
+
+    def test_takeover_does_not_restart_the_pod(self):
+        self.assertEqual(container(self.server)["livenessProbe"]["httpGet"]["path"], "/-/health/live")
+
+
 class NginxIngressTest(unittest.TestCase):
     def test_documented_example_removes_the_body_limit(self):
         ingress = render(documented_values("proxy-body-size"))["Ingress/goto"]
@@ -323,10 +372,16 @@ class InvalidValuesTest(unittest.TestCase):
             (CLUSTER | {"resources": {"limits": {"memory": "512Mi"}}}, "at least 768Mi"),
             ({"heapMiB": 2048, "resources": {"requests": {"memory": "2Gi"}}}, "too low for a heap of 2048 MiB"),
             ({"ingress": {"enabled": True}}, "needs a public host name"),
+            (CLUSTER | REPLICA, "Back up a cluster with Cassandra's snapshots"),
+            ({"replica": {"credentialsSecret": "s"}}, "Set replica.url"),
+            ({"replica": {"url": "s3://b", "encryptionKey": {"value": "k", "existingSecret": "s"}}}, "but not both"),
+            ({"serviceAccount": {"name": "mine", "annotations": ROLE}}, "but not both"),
+            ({"settings": {"replica": "s3://b"}}, "settings.replica is managed by the chart"),
             # The wording of schema errors depends on the version of Helm.
             ({"replicaCount": 2}, "replicaCount"),
             ({"host": "go.example/links"}, "host"),
             ({"adminSecret": {"value": "password"}}, "adminSecret"),
+            ({"replica": {"url": "https://s3.example.com/bucket"}}, "url"),
             (cassandra(keyspace="Goto"), "keyspace"),
             (cassandra(hosts=["user:password@c1"]), "hosts"),
         ]:

@@ -24,6 +24,9 @@ class SingleServerTest(unittest.TestCase):
         build = load_services("compose.yaml")["goto"]["build"]
         self.assertTrue(Path(build["context"], build["dockerfile"]).is_file())
 
+    def test_leaves_time_for_the_last_upload_to_a_replica(self):
+        self.assertEqual(load_services("compose.yaml")["goto"]["stop_grace_period"], "30s")
+
 
 class ClusterTest(unittest.TestCase):
     @classmethod

@@ -34,6 +34,31 @@ oidcClientSecret:
   existingSecret: ""
   key: oidc-client-secret
 
+# Continuous backup of a single server. A pod with an empty volume restores the replica and takes it over, so never give
+# two releases the same URL.
+replica:
+  # s3://bucket/prefix, or a directory in extraVolumeMounts.
+  url: ""
+  # The URL of the service, unless it is Amazon S3.
+  endpoint: ""
+  # For how many days the state from the start of each day is kept.
+  days: 14
+  # An existing Secret whose keys become variables: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION.
+  credentialsSecret: ""
+  # A file from age-keygen. Keep a copy outside Kubernetes, because a restore needs it.
+  encryptionKey:
+    value: ""
+    existingSecret: ""
+    key: replica-key
+  # Added to startupTimeoutSeconds, because an interrupted restore starts over.
+  restoreTimeoutSeconds: 3600
+
+# Gives the servers a role for the replica. Name an existing ServiceAccount, or set annotations to create one:
+#   eks.amazonaws.com/role-arn: arn:aws:iam::ACCOUNT:role/goto
+serviceAccount:
+  name: ""
+  annotations: {}
+
 cassandra:
   # The nodes to contact first, as host or host:port. If the list is empty, a single server stores links on its volume.
   hosts: []

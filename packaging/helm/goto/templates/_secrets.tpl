@@ -24,6 +24,9 @@ admin-secret: {{ toJson .Values.adminSecret }}
 {{- if include "goto.isSet" .Values.oidcClientSecret }}
 oidc-client-secret: {{ toJson .Values.oidcClientSecret }}
 {{- end }}
+{{- if include "goto.isSet" .Values.replica.encryptionKey }}
+replica-key: {{ toJson .Values.replica.encryptionKey }}
+{{- end }}
 {{- end }}
 
 {{/* Takes such a map, and returns the data of a Secret for those secrets that have a value. */}}

@@ -17,6 +17,17 @@
   {{- fail "The cassandra values have no effect without nodes. Set cassandra.hosts, or remove them." }}
 {{- end }}
 
+{{- with .Values.replica }}
+  {{- if and .url $cassandra.hosts }}
+    {{- fail "replica.url cannot be combined with cassandra.hosts. Back up a cluster with Cassandra's snapshots." }}
+  {{- else if and (not .url) (or .endpoint .credentialsSecret (include "goto.isSet" .encryptionKey)) }}
+    {{- fail "The replica values have no effect without a URL. Set replica.url, or remove them." }}
+  {{- end }}
+{{- end }}
+{{- if and .Values.serviceAccount.name .Values.serviceAccount.annotations }}
+  {{- fail "Set either serviceAccount.name or serviceAccount.annotations, but not both." }}
+{{- end }}
+
 {{- if and $hasPassword (not $cassandra.user) }}
   {{- fail "cassandra.password requires cassandra.user." }}
 {{- end }}
@@ -27,7 +38,8 @@
   {{- fail "Set oidcClientSecret or settings.oidc-client-secret, but not both." }}
 {{- end }}
 {{- $secrets := dict "adminSecret" .Values.adminSecret "oidcClientSecret" .Values.oidcClientSecret
-  "cassandra.password" $cassandra.password "cassandra.trustStore" $cassandra.trustStore }}
+  "cassandra.password" $cassandra.password "cassandra.trustStore" $cassandra.trustStore
+  "replica.encryptionKey" .Values.replica.encryptionKey }}
 {{- range $name, $secret := $secrets }}
   {{- if and $secret.value $secret.existingSecret }}
     {{- fail (printf "Set either %s.value or %s.existingSecret, but not both." $name $name) }}
@@ -36,7 +48,9 @@
 
 {{- $managed := dict "host" "host" "trust-proxy" "trustProxy" "store" "cassandra" "file" "persistence"
   "admin-secret" "adminSecret" "admin-secret-file" "adminSecret" "http" "service" "admin" "serviceMonitor"
-  "https" "ingress" "https-redirect" "ingress" "acme" "ingress" "java-opts" "heapMiB" "redirect-only" "redirectOnly" }}
+  "https" "ingress" "https-redirect" "ingress" "acme" "ingress" "java-opts" "heapMiB" "redirect-only" "redirectOnly"
+  "replica" "replica.url" "replica-endpoint" "replica.endpoint" "replica-days" "replica.days"
+  "replica-key" "replica.encryptionKey" }}
 {{- range $name, $value := .Values.settings }}
   {{- if hasKey $managed $name }}
     {{- fail (printf "settings.%s is managed by the chart. Use the value %q instead." $name (get $managed $name)) }}

@@ -1,6 +1,7 @@
 {{- include "goto.validate" . }}
 {{- $name := include "goto.name" . }}
 {{- $secrets := include "goto.serverSecrets" . }}
+{{- $replica := .Values.replica }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -10,6 +11,7 @@ spec:
   replicas: {{ .Values.replicas }}
   serviceName: {{ $name }}-admin
   # Servers do not depend on each other, so they can start together. An upgrade still replaces one at a time.
+  # A pod is replaced only after it has stopped, which a replica relies on.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {{- include "goto.serverSelector" . | nindent 6 }}
@@ -22,6 +24,11 @@ spec:
         {{- with .Values.podAnnotations }}{{ toYaml . | nindent 8 }}{{ end }}
     spec:
       {{- include "goto.podFields" . | nindent 6 }}
+      # Covers 5 seconds for preStop, 10 for the shutdown, and 20 for the last upload to a replica.
+      terminationGracePeriodSeconds: 45
+      {{- if or .Values.serviceAccount.name .Values.serviceAccount.annotations }}
+      serviceAccountName: {{ .Values.serviceAccount.name | default $name | quote }}
+      {{- end }}
       {{- if .Values.affinity }}
       affinity: {{- toYaml .Values.affinity | nindent 8 }}
       {{- else if .Values.cassandra.hosts }}
@@ -38,6 +45,10 @@ spec:
         - name: goto
           {{- include "goto.containerFields" . | nindent 10 }}
           args: [serve]
+          {{- with $replica.credentialsSecret }}
+          envFrom:
+            - secretRef: {name: {{ quote . }}}
+          {{- end }}
           env:
             # The root of a volume belongs to root and may be writable by anyone. Goto creates a private directory.
             - name: GOTO_FILE
@@ -55,6 +66,13 @@ spec:
               "admin-secret-file" (and $hasAdminSecret "/etc/goto/admin-secret")
               "oidc-client-secret-file" (and $hasClientSecret "/etc/goto/oidc-client-secret")
               "java-opts" (print $heap " " (include "goto.trustStoreOptions" .) | trim)) | indent 12 }}
+            {{- if $replica.url }}
+            {{- include "goto.env" (dict
+              "replica" $replica.url
+              "replica-endpoint" $replica.endpoint
+              "replica-days" $replica.days
+              "replica-key" (and (include "goto.isSet" $replica.encryptionKey) "/etc/goto/replica-key")) | indent 12 }}
+            {{- end }}
             {{- with .Values.settings }}{{ include "goto.env" . | indent 12 }}{{ end }}
             {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
           ports:
@@ -65,7 +83,9 @@ spec:
             httpGet: {path: /-/health/live, port: admin}
             periodSeconds: 2
             timeoutSeconds: 2
-            failureThreshold: {{ div .Values.startupTimeoutSeconds 2 }}
+            {{- $restoreSeconds := empty $replica.url | ternary 0 $replica.restoreTimeoutSeconds }}
+            failureThreshold: {{ div (add .Values.startupTimeoutSeconds $restoreSeconds) 2 }}
+          # /-/health would not do: it fails after a takeover of the replica, which a restart does not fix.
           livenessProbe:
             httpGet: {path: /-/health/live, port: admin}
             periodSeconds: 10

@@ -73,6 +73,15 @@ class DeploymentSettingsTest {
         .containsExactly(PORT_3000, PORT_443, PORT_80);
   }
 
+  @Test
+  void theExamplesOfAReplicaAreValid() throws IOException {
+    for (String file : List.of("compose.yaml", "packaging/environment")) {
+      Map<String, String> example = variables(paragraph(file, "GOTO_REPLICA"));
+      assertThat(example).containsKeys("GOTO_REPLICA", "GOTO_REPLICA_ENDPOINT");
+      assertThat(listeners(unit(), example)).containsExactly(PORT_3000);
+    }
+  }
+
   private static Map<String, String> unit() throws IOException {
     return variables(lines("packaging/goto.service", "Environment="));
   }
