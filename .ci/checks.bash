@@ -77,6 +77,11 @@ more_rounds() {
   java_tests rounds -Dtests.factor=4 '-Dtests.included=!process' "-Dtests.classes=$classes"
 }
 
+# Repeats ReplicaKillTest with 100 rounds instead of three. It lacks the tag "long", so long_tests does not run it.
+replica_restores() {
+  tagged_tests replica s3 '-Dtests.classes=**/ReplicaKillTest.java' -Dtests.options=-Dgotourl.rounds=100
+}
+
 # Repeats the quick tests of the HTTP server, with Netty tracking every buffer.
 find_leaks() {
   java_tests leaks -Dtests.leaks=paranoid '-Dtests.included=!process' '-Dtests.classes=gotourl/http/**/*Test.java'

@@ -22,6 +22,11 @@ tools=(
   'image   buildah                             buildah'    # builds the container image
 )
 
+# The tests with the tag s3 run against SeaweedFS, which is installed from conda-forge.
+seaweedfs_version=4.18
+seaweedfs=${XDG_CACHE_HOME:-$HOME/.cache}/goto-ci/seaweedfs-$seaweedfs_version
+export PATH=$PATH:$seaweedfs/bin
+
 has_all() {
   local command
   for command in ${1//,/ }; do
@@ -30,6 +35,21 @@ has_all() {
 }
 
 install_tools() {
+  install_debian_packages
+  install_seaweedfs
+}
+
+install_seaweedfs() {
+  ! has_all weed || return 0
+  if has_all micromamba; then
+    micromamba create -y -q -p "$seaweedfs" --override-channels -c conda-forge "seaweedfs=$seaweedfs_version" ||
+      say "could not install: seaweedfs"
+  else
+    say "skipping SeaweedFS: it is installed with micromamba, which is missing"
+  fi
+}
+
+install_debian_packages() {
   local row packages package missing=()
   [ "$EUID" -eq 0 ] && has_all apt-get || return 0
   for row in "${tools[@]}"; do
@@ -54,7 +74,7 @@ can_mount() {
 find_excluded_tags() {
   local row tag commands
   excluded=none
-  for row in "${tools[@]}" 'node - node,npm'; do
+  for row in "${tools[@]}" 'node - node,npm' 's3 - weed'; do
     read -r tag _ commands <<<"$row"
     if ! has_all "$commands"; then
       say "skipping the $tag checks, which need $commands"

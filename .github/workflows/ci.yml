@@ -66,6 +66,9 @@ jobs:
           mkdir -p /usr/lib/jvm
           ln -s "$JAVA_HOME" /usr/lib/jvm/temurin-25
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      # .ci/run installs the S3 server for the tests of a replica with micromamba.
+      - if: matrix.part == 'quick' || matrix.part == 'storage'
+        uses: mamba-org/setup-micromamba@v3
       # The upgrade tests build each earlier release from source.
       - if: matrix.part == 'storage' || matrix.part == 'cluster'
         uses: actions/cache@v5
@@ -117,7 +120,7 @@ jobs:
       - run: docker build -f packaging/Dockerfile -t goto .
       - run: .ci/image docker goto
 
-  # .ci/run skips these checks in its container, which has no micromamba.
+  # The quick part skips these checks if it cannot use micromamba in its container.
   deployment:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
