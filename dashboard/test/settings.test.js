@@ -387,6 +387,22 @@ browserTest(
   { skip: notInCluster('a cluster is backed up with snapshots') },
 );
 
+browserTest(
+  'the backup page shows the state and lag of a replica',
+  async ({ page, server }) => {
+    const health = [{ what: 'replica', state: 'warning', words: 'The replica s3://links is 5 minutes behind.' }];
+    const json = { ...(await server.call('GET', 'server')), health, backupDirectory: null };
+    await page.route('**/api/v1/server', (route) => route.fulfill({ json }));
+    await open(page, 'Backup and jobs');
+    const replica = page.getByRole('region', { name: 'Continuous backup' });
+    await replica.getByText('5 minutes behind').waitFor();
+    await replica.getByText('Replica', { exact: true }).waitFor();
+    await replica.getByText('Warning').waitFor();
+    assert.equal(await page.getByText('Backups are not configured.').count(), 0);
+  },
+  { skip: notInCluster('a cluster is backed up with snapshots') },
+);
+
 browserTest('a running job shows its progress, and can be stopped', async ({ page }) => {
   const job = {
     id: 7,

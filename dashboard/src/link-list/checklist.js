@@ -61,7 +61,7 @@ async function loadFacts() {
     ),
     hasBackup:
       jobs.some(({ kind, state }) => kind === 'backup' && state === 'done') ||
-      health.some(({ what, state }) => what === 'backup' && state === 'ok'),
+      health.some(({ what, state }) => (what === 'backup' || what === 'replica') && state === 'ok'),
   };
   if (stepsOf(found).every(([, isDone]) => isDone)) {
     localStorage.setItem(STORED, 'closed');

@@ -1,6 +1,6 @@
 // The backup section and the list of background jobs.
 
-import { html } from '../lib/lit-html.js';
+import { html, nothing } from '../lib/lit-html.js';
 import { link } from '../route.js';
 import { callJson, get, path, Problem } from '../api/client.js';
 import { confirm } from '../ui/dialogs.js';
@@ -15,6 +15,7 @@ import { many, t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { failureOf, JOB_ICONS, jobName, stateBadge } from '../transfer/job-labels.js';
 import { card, facts, item, items } from './cards.js';
+import { checkList } from './server.js';
 import { serverInfo } from './server-info.js';
 
 /** @typedef {Api.Job} Job */
@@ -70,6 +71,16 @@ async function cancel(/** @type {Job} */ job) {
   focusOn('#jobs');
 }
 
+const replicaCheck = () => serverInfo.value?.health.find(({ what }) => what === 'replica');
+
+function replica() {
+  const texts = t.settings.backup;
+  const check = replicaCheck();
+  return check
+    ? card({ id: 'replica', title: texts.continuous, about: texts.aboutContinuous }, checkList([check]))
+    : nothing;
+}
+
 function backup() {
   const texts = t.settings.backup;
   const head = { id: 'backup', title: texts.title };
@@ -86,6 +97,9 @@ function backup() {
     return offerExport(texts.ofCluster, texts.exportToo);
   }
   if (isWithoutBackup || directory === null) {
+    if (replicaCheck()) {
+      return nothing;
+    }
     return offerExport(
       texts.none,
       html`${texts.howToEnable} <code>-backup-dir ${texts.directory}</code>. ${texts.exportInstead}`,
@@ -138,10 +152,13 @@ export const jobsPart = {
     isWithoutBackup = false;
     void follow();
   },
-  refresh: () => void follow(),
+  refresh() {
+    serverInfo.refresh();
+    void follow();
+  },
   leave() {
     isShown = false;
     clearTimeout(next);
   },
-  render: () => html`${backup()}${jobs.show(list)}`,
+  render: () => html`${replica()}${backup()}${jobs.show(list)}`,
 };

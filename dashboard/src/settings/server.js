@@ -56,6 +56,10 @@ const settingRow = (/** @type {ServerInfo['settings'][number]} */ { name, flag, 
 const originals = (/** @type {string[]} */ lines) =>
   translation ? html`<div class="card-foot">${technicalDetails(...lines)}</div>` : nothing;
 
+/** Renders health checks, followed by the server's own messages if they are translated. */
+export const checkList = (/** @type {Check[]} */ checks) =>
+  html`${items(checks.map(checkRow))}${originals(checks.map((check) => `${check.what}: ${check.words}`))}`;
+
 function content(/** @type {ServerInfo} */ { baseUrl, version, startedAt, health, settings }) {
   const texts = t.settings.server;
   const checks = health.toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
@@ -70,7 +74,7 @@ function content(/** @type {ServerInfo} */ { baseUrl, version, startedAt, health
         title: texts.health,
         about: checks.every(({ state }) => state === 'ok') ? texts.healthy : texts.unhealthy,
       },
-      html`${items(checks.map(checkRow))}${originals(checks.map((check) => `${check.what}: ${check.words}`))}`,
+      checkList(checks),
     )}
     ${countriesCard()}
     ${card(

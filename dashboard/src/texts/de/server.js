@@ -27,6 +27,10 @@ const CHECKS = {
   ],
   backup: ['Das Backup ist aktuell.', 'Es gibt kein aktuelles Backup.'],
   standby: ['Der Standby-Server ist auf dem aktuellen Stand.', 'Der Standby-Server ist nicht auf dem aktuellen Stand.'],
+  replica: [
+    'Das Replikat liegt höchstens eine Minute zurück.',
+    'Das Replikat ist nicht aktuell, nicht erreichbar oder beschädigt.',
+  ],
   nodes: ['Alle Knoten des Clusters antworten.', 'Nicht alle Knoten des Clusters antworten.'],
   durability: [
     'Bestätigte Links überstehen einen Absturz oder Stromausfall aller Knoten.',
@@ -51,6 +55,9 @@ export const server = {
   check(/** @type {string} */ name, /** @type {string} */ state, /** @type {boolean} */ recordsClicks) {
     if (name === 'clicks' && !recordsClicks) {
       return 'Klicks werden nicht erfasst.';
+    }
+    if (name === 'replica' && state === 'error') {
+      return 'Ein anderer Server hat das Replikat übernommen. Dieser Server leitet weiter, nimmt aber keine Änderungen an.';
     }
     const [ok, failed] = CHECKS[name] ?? [
       'Es wurden keine Probleme gefunden.',
@@ -140,6 +147,10 @@ export const server = {
     'save-queue': 'Höchstzahl wartender Schreibvorgänge.',
     'accept-loss': 'Ob der Server auch startet, wenn Daten fehlen.',
     'backup-dir': 'Verzeichnis für Backups.',
+    replica: 'Bucket oder Verzeichnis für das kontinuierliche Backup.',
+    'replica-endpoint': 'URL des S3-kompatiblen Dienstes.',
+    'replica-key': 'Datei mit dem Schlüssel, mit dem das Replikat verschlüsselt wird.',
+    'replica-days': 'Tage, für die das Replikat den Stand vom Tagesbeginn aufbewahrt.',
     store: 'Speicherort der Links: das Datenverzeichnis oder ein Cassandra-Cluster.',
     'cache-ttl': 'Wie lange ein Server einen anderswo geänderten Link noch aus dem Cache liefern darf.',
     'cache-size': 'Größe des Link-Caches.',
