@@ -328,14 +328,6 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Drops the endpoints of all other services. -->
-                  <artifact>software.amazon.awssdk:regions</artifact>
-                  <excludes>
-                    <exclude>%regex[.*/servicemetadata/(?!S3S|EnhancedS3|Sts).*]</exclude>
-                    <exclude>software/amazon/awssdk/regions/internal/region/endpoints.json</exclude>
-                  </excludes>
-                </filter>
-                <filter>
                   <!-- Drops jsoup's sanitizer, its W3C DOM bridge and its adapter for the JDK's HTTP client. -->
                   <artifact>org.jsoup:jsoup</artifact>
                   <excludes>

@@ -184,7 +184,7 @@ public record Configuration(
         MonitoringSettings.of(values),
         values.read(Setting.FOLLOW, SettingParsers::onOrOff),
         values.read(Setting.BACKUP_DIR, SettingParsers::optionalPath).orElse(null),
-        ReplicaSettings.of(values, directory, environment),
+        ReplicaSettings.of(values, environment),
         values.read(Setting.REPAIR, SettingParsers::optionalPath).orElse(null),
         values.read(Setting.IMPORT_KEY, String::strip),
         ClientSettings.of(values, base, environment),

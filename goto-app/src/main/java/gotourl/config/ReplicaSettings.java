@@ -31,8 +31,8 @@ public record ReplicaSettings(
   private static final List<String> ENDPOINT_VARIABLES =
       List.of("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");
 
-  static ReplicaSettings of(SettingValues values, Path data, Map<String, String> environment) {
-    Optional<ReplicaLocation> location = values.read(Setting.REPLICA, text -> location(text, data));
+  static ReplicaSettings of(SettingValues values, Map<String, String> environment) {
+    Optional<ReplicaLocation> location = values.read(Setting.REPLICA, ReplicaSettings::location);
     if (location.isPresent()
         && values.isGiven(Setting.STORE)
         && !Setting.STORE.isDefault(values.shown(Setting.STORE))) {
@@ -58,8 +58,7 @@ public record ReplicaSettings(
         variables);
   }
 
-  private static Optional<ReplicaLocation> location(String text, Path data)
-      throws InvalidSettingException {
+  private static Optional<ReplicaLocation> location(String text) throws InvalidSettingException {
     if (text.isEmpty()) {
       return Optional.empty();
     }
@@ -67,12 +66,7 @@ public record ReplicaSettings(
       throw new InvalidSettingException(
           "is neither a directory nor a URL such as s3://bucket/prefix; the URL of the service goes into -replica-endpoint");
     }
-    ReplicaLocation location = ReplicaLocation.of(SettingParsers.path(text));
-    if (location instanceof ReplicaLocation.Directory(Path path)
-        && path.startsWith(data.toAbsolutePath().normalize())) {
-      throw new InvalidSettingException("is inside the data directory; use another disk");
-    }
-    return Optional.of(location);
+    return Optional.of(ReplicaLocation.of(SettingParsers.path(text)));
   }
 
   private static Optional<URI> endpoint(String text) throws InvalidSettingException {

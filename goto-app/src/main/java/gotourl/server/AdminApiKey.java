@@ -130,14 +130,17 @@ public final class AdminApiKey {
   }
 
   /**
-   * Generates a new admin secret that replaces the old one.
+   * Generates a new admin secret that replaces the old one, and the key in its file after a
+   * restore.
    *
    * @return a message that names the file; the value itself is only shown on a terminal
    */
   public static String generate(Path directory, ApiKeyService secrets, Terminal terminal)
       throws CommandException {
     try {
-      return create(directory, secrets, terminal);
+      String message = create(directory, secrets, terminal);
+      revokeRestoredKey(secrets);
+      return message;
     } catch (UnsavedException e) {
       throw new CommandException(
           e.getMessage() + (e.mayBeSaved ? "; run the command again" : ""), e);
@@ -183,10 +186,7 @@ public final class AdminApiKey {
     if (Files.exists(directory.resolve(FILE))) {
       return Optional.empty();
     }
-    secrets.list().stream()
-        .map(StoredCredential::credential)
-        .filter(key -> key.name().equals(RESTORED_NAME))
-        .forEach(key -> secrets.revoke(key.number()).toCompletableFuture().join());
+    revokeRestoredKey(secrets);
     NewCredential wanted =
         new NewCredential(RESTORED_NAME, Set.of(Scope.ADMIN), CredentialLimits.NONE, null);
     String failure = "the key was not saved";
@@ -207,6 +207,13 @@ public final class AdminApiKey {
             + FILE
             + " cannot be written: "
             + failure);
+  }
+
+  private static void revokeRestoredKey(ApiKeyService secrets) {
+    secrets.list().stream()
+        .map(StoredCredential::credential)
+        .filter(key -> key.name().equals(RESTORED_NAME))
+        .forEach(key -> secrets.revoke(key.number()).toCompletableFuture().join());
   }
 
   private static void replace(ApiKey secret, ApiKeyService secrets)

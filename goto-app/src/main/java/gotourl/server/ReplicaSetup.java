@@ -82,6 +82,11 @@ public final class ReplicaSetup implements AutoCloseable {
       throws CommandException {
     Path data = DataDirectory.requireLinks(configuration);
     DataDirectory.requireNotFile(data);
+    if (location instanceof ReplicaLocation.Directory(Path path)
+        && path.startsWith(data.toAbsolutePath().normalize())) {
+      throw CommandException.usageError(
+          "-replica: " + path + " is inside the data directory; use another disk");
+    }
     ReplicaSetup setup;
     try {
       setup = new ReplicaSetup(data, open(configuration, location), configuration.replica().days());

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class ServerAssembly implements AutoCloseable {
 
   /**
-   * How long shutdown waits for requests in progress. The whole shutdown takes at most ten seconds.
+   * How long shutdown waits for requests in progress. The whole shutdown takes at most ten seconds,
+   * unless a replica needs time for its last upload.
    */
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(8);
 

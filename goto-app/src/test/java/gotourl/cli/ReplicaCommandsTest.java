@@ -1,6 +1,7 @@
 package gotourl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import gotourl.cli.CliTestServer.Output;
 import gotourl.config.Configuration;
@@ -137,7 +138,6 @@ class ReplicaCommandsTest {
           -replica s3://links -accept-loss                      | restore it
           -replica https://s3.example/links                     | -replica-endpoint
           -replica s3://key:secret@links                        | s3://bucket/prefix
-          -replica data/copy -file data                         | inside the data directory
           -replica-endpoint s3.example                          | https://s3.example.com
           """)
   void invalidSettingsAreRefused(String flags, String message) {
@@ -151,6 +151,19 @@ class ReplicaCommandsTest {
         .isInstanceOfSatisfying(
             Configuration.Invalid.class,
             invalid -> assertThat(invalid.errors()).anyMatch(line -> line.contains(message)));
+  }
+
+  @Test
+  void aReplicaInsideTheDataDirectoryIsRefused() {
+    Map<Setting, String> settings =
+        Map.of(
+            Setting.HTTP,
+            "127.0.0.1:0",
+            Setting.REPLICA,
+            directory.resolve("data/copy").toString());
+
+    assertThatThrownBy(() -> new CliTestServer(directory, settings))
+        .hasMessageContaining("inside the data directory");
   }
 
   private CliTestServer start(String name) throws CommandException {

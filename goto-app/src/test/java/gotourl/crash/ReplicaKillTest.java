@@ -107,7 +107,7 @@ class ReplicaKillTest {
                     "", Map.of("GOTO_FILE", data.toString()), "rm", "-purge", "--", code));
           }
           Thread.sleep(random.nextInt(200, 3_000)); // The moment of the kill is the random input.
-          server.close();
+          server.signal("KILL").exitCode();
           killedNanos = System.nanoTime();
           clients.forEach(CompletableFuture::join);
           added =
@@ -126,6 +126,25 @@ class ReplicaKillTest {
           "%d rounds, %d links, longest loss %d ms%n",
           ROUNDS, kept.size(), longestLossNanos / 1_000_000);
     }
+  }
+
+  /** The client for Amazon S3 is built, and fails before it sends anything. */
+  @Test
+  void missingCredentialsAreNamed() throws Exception {
+    List<String> prefix =
+        List.of(
+            "env",
+            "-i",
+            "HOME=" + directory,
+            "AWS_EC2_METADATA_DISABLED=true",
+            "AWS_CONFIG_FILE=none",
+            "AWS_SHARED_CREDENTIALS_FILE=none");
+    try (GotoProcess server =
+        GotoProcess.start(prefix, directory, "-http", "127.0.0.1:0", "-replica", URL)) {
+      assertThat(server.exitCode()).isOne();
+      assertThat(server.err().all()).anyMatch(line -> line.contains("there are no credentials"));
+    }
+    assertThat(directory).isEmptyDirectory();
   }
 
   private GotoProcess serve(String endpoint) throws Exception {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Uploads the bytes of files that a replica does not have yet. An upload that has failed continues
- * after its last extent. Several threads may upload, each its own files.
+ * after its last extent. Thread-safe.
  */
 final class FileUploader {
 
@@ -103,9 +104,14 @@ final class FileUploader {
   List<ReplicaFile> upload(List<BackupFile> sources) throws IOException {
     List<ReplicaFile> files = new ArrayList<>();
     for (BackupFile source : sources) {
-      files.add(extend(known(source), source, part -> uploaded.put(part.path(), part)));
+      files.add(upload(source, () -> false));
     }
     return files;
+  }
+
+  /** Uploads a file, or a part of it if {@code isCancelled} becomes true. */
+  ReplicaFile upload(BackupFile source, BooleanSupplier isCancelled) throws IOException {
+    return extend(known(source), source, isCancelled, part -> uploaded.put(part.path(), part));
   }
 
   /** Returns whether a file that has stopped growing has many small extents. */
@@ -116,11 +122,18 @@ final class FileUploader {
   }
 
   /** Uploads a file again in large extents, which keeps the state small and a restore fast. */
-  void defragment(BackupFile source) throws IOException {
-    uploaded.put(source.path(), extend(ReplicaFile.empty(source), source, _ -> {}));
+  void defragment(BackupFile source, BooleanSupplier isCancelled) throws IOException {
+    ReplicaFile file = extend(ReplicaFile.empty(source), source, isCancelled, _ -> {});
+    if (isComplete(file, source)) {
+      uploaded.put(source.path(), file);
+    }
   }
 
-  private ReplicaFile extend(ReplicaFile start, BackupFile source, Consumer<ReplicaFile> progress)
+  private ReplicaFile extend(
+      ReplicaFile start,
+      BackupFile source,
+      BooleanSupplier isCancelled,
+      Consumer<ReplicaFile> progress)
       throws IOException {
     if (isComplete(start, source)) {
       return start;
@@ -129,7 +142,7 @@ final class FileUploader {
     segments.addAndGet(start.size() == 0 && Journal.isSegment(source.path()) ? 1 : 0);
     ReplicaFile file = start;
     try (Disk.Reader reader = source.opener().open()) {
-      while (!isComplete(file, source)) {
+      while (!isComplete(file, source) && !isCancelled.getAsBoolean()) {
         long at = file.storedBytes();
         ByteBuffer chunk =
             ByteBuffer.allocate((int) Math.min(MAX_EXTENT_BYTES, source.size() - at));

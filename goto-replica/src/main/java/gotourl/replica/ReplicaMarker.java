@@ -6,6 +6,8 @@ import gotourl.journal.DirectoryLock;
 import gotourl.journal.Disk;
 import gotourl.journal.DiskFiles;
 import gotourl.journal.FileDisk;
+import gotourl.journal.Journal;
+import gotourl.journal.JournalFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -48,6 +50,9 @@ public final class ReplicaMarker implements Closeable {
   private Phase phase = Phase.NEW;
   private List<String> ids = List.of();
 
+  /** The name and identity of the last segment with frames that was sent, or an empty string. */
+  private String segment = "";
+
   private ReplicaMarker(Disk disk, DirectoryLock lock) {
     this.disk = disk;
     this.lock = lock;
@@ -75,10 +80,14 @@ public final class ReplicaMarker implements Closeable {
       if (text != null) {
         List<String> lines = text.lines().toList();
         marker.phase = Phase.valueOf(lines.getFirst());
-        marker.ids = lines.subList(1, lines.size());
+        marker.segment = lines.get(1);
+        marker.ids = lines.subList(2, lines.size());
       }
       return marker;
-    } catch (IOException | IllegalArgumentException | NoSuchElementException e) {
+    } catch (IOException
+        | IllegalArgumentException
+        | NoSuchElementException
+        | IndexOutOfBoundsException e) {
       marker.close();
       throw new IOException("cannot read " + directory.resolve(FILE) + ": " + e.getMessage(), e);
     }
@@ -117,18 +126,47 @@ public final class ReplicaMarker implements Closeable {
       kept.remove(1);
     }
     kept.add(next.id());
-    write(phase, kept);
+    write(
+        phase,
+        next.files().stream()
+            .filter(file -> Journal.isSegment(file.path()) && JournalFiles.hasFrames(file.size()))
+            .reduce((_, later) -> later)
+            .map(file -> file.path() + " " + file.identity())
+            .orElse(""),
+        kept);
+  }
+
+  /**
+   * Checks that the directory has not lost its last segments, which a store cannot notice. Call it
+   * before the store is opened, since that replaces a segment that a power failure has emptied.
+   */
+  synchronized void requireLastSegment(Path data) throws IOException {
+    if (segment.isEmpty()) {
+      return;
+    }
+    String name = segment.substring(0, segment.indexOf(' '));
+    if (!JournalFiles.hasSegment(
+        FileDisk.openExisting(data), name, segment.substring(name.length() + 1))) {
+      throw ReplicaException.refused(
+          "it has the segment "
+              + name
+              + ", which "
+              + data
+              + " has lost; move that directory aside to restore the replica, or use a new URL to give up the lost data");
+    }
   }
 
   synchronized void enter(Phase next) throws IOException {
     if (next != phase) {
-      write(next, ids);
+      write(next, segment, ids);
     }
   }
 
-  private void write(Phase nextPhase, List<String> nextIds) throws IOException {
-    DiskFiles.write(disk, FILE, nextPhase + "\n" + String.join("\n", nextIds) + "\n");
+  private void write(Phase nextPhase, String nextSegment, List<String> nextIds) throws IOException {
+    DiskFiles.write(
+        disk, FILE, nextPhase + "\n" + nextSegment + "\n" + String.join("\n", nextIds) + "\n");
     phase = nextPhase;
+    segment = nextSegment;
     ids = nextIds;
   }
 

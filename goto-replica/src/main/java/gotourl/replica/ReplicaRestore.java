@@ -29,6 +29,9 @@ public final class ReplicaRestore {
    */
   public static void ifEmpty(Path data, Replica replica, Runnable onBegin) throws IOException {
     if (hasLinks(data)) {
+      try (ReplicaMarker marker = ReplicaMarker.open(data, replica.location())) {
+        marker.requireLastSegment(data);
+      }
       return;
     }
     Optional<Replica.Versioned> head = replica.head();
@@ -36,7 +39,9 @@ public final class ReplicaRestore {
     if (head.isEmpty()) {
       return;
     }
-    ReplicaDownload.requireComplete(head.get().state());
+    // A restore that is bound to fail must not stop a server that could still repair the replica.
+    ReplicaInspection.requireObjects(
+        ReplicaDownload.requireComplete(head.get().state()), replica.objects());
     requireEmpty(data);
     FileDisk.open(data).close();
     try (DirectoryLock _ = DirectoryLock.acquire(data);

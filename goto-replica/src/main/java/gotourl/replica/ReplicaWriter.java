@@ -8,6 +8,7 @@ import gotourl.store.clicks.ClickCopy;
 import gotourl.store.embedded.StoreBackup;
 import java.io.Closeable;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,14 +32,6 @@ final class ReplicaWriter implements Closeable {
 
   /** How often a step starts over because the server has replaced a file meanwhile. */
   private static final int MAX_ATTEMPTS = 20;
-
-  /** What {@link #uploadLinks} has achieved. */
-  enum Result {
-    UNCHANGED,
-    WRITTEN,
-    /** The replica cannot advance until the compacted segments have been uploaded. */
-    WAITING
-  }
 
   /** The uploaded files of the clicks and the audit log, which have everything before this time. */
   private record Others(List<ReplicaFile> files, Instant time) {}
@@ -57,6 +51,7 @@ final class ReplicaWriter implements Closeable {
   /** The journal's files at the last {@link #uploadLinks}, or null before {@link #connect}. */
   private volatile JournalFiles.@Nullable Snapshot last;
 
+  private volatile boolean isConnected;
   private volatile Others others;
   private volatile Instant linksTime;
   private volatile Instant othersTime;
@@ -74,7 +69,13 @@ final class ReplicaWriter implements Closeable {
     others = new Others(List.of(), linksTime);
   }
 
+  /** Returns whether {@link #connect} has succeeded. */
   boolean isConnected() {
+    return isConnected;
+  }
+
+  /** Returns whether the second thread may run. It can then free space in a full storage. */
+  boolean ownsReplica() {
     return last != null;
   }
 
@@ -97,17 +98,23 @@ final class ReplicaWriter implements Closeable {
   void connect() throws IOException {
     JournalFiles.Snapshot now = repeated(journal::snapshot);
     Optional<ReplicaState> state = head.current(now.journal());
+    if (state.isPresent() && last == null) {
+      List<ReplicaFile> files = state.get().files();
+      uploader.continueFrom(files);
+      others = new Others(files.stream().filter(file -> !file.isOfJournal()).toList(), others.time);
+      last = now;
+    }
     replica.checkWritable();
-    List<ReplicaFile> files = state.map(ReplicaState::files).orElse(List.of());
-    uploader.continueFrom(files);
-    others = new Others(files.stream().filter(file -> !file.isOfJournal()).toList(), others.time);
     if (state.isEmpty()) {
       // A new store fits into the state, so it is never mistaken for an unfinished upload.
       boolean isTiny =
           now.all().size() == 1 && now.all().getFirst().size() <= FileUploader.MAX_TAIL_BYTES;
       head.commit(now.journal(), now(), isTiny ? uploader.upload(now.all()) : List.of());
+      System.getLogger(Replicator.class.getName())
+          .log(Level.INFO, "created a new replica at " + replica.location());
     }
     last = now;
+    isConnected = true;
   }
 
   /**
@@ -126,12 +133,13 @@ final class ReplicaWriter implements Closeable {
    *
    * @param withCompacted whether to upload new compacted segments too. Otherwise the replica keeps
    *     the segments that they replace, until {@link #uploadLargeFile} has uploaded them.
+   * @return whether it has written a state
    */
-  Result uploadLinks(boolean withCompacted) throws IOException {
+  boolean uploadLinks(boolean withCompacted) throws IOException {
     return repeated(() -> tryUploadLinks(withCompacted));
   }
 
-  private Result tryUploadLinks(boolean withCompacted) throws IOException {
+  private boolean tryUploadLinks(boolean withCompacted) throws IOException {
     // The clicks come first, so that the journal has every link that they refer to.
     Others rest = others;
     Instant time = now();
@@ -140,27 +148,20 @@ final class ReplicaWriter implements Closeable {
         head.current(now.journal()).map(ReplicaState::files).orElse(List.of());
     Optional<String> lastCopied =
         JournalFiles.lastSegment(copied.stream().map(ReplicaFile::path).toList());
-    if (lastCopied.filter(now::endsBefore).isPresent()) {
-      throw ReplicaException.refused(
-          "it continues to "
-              + lastCopied.get()
-              + ", which the data directory has lost; use an empty data directory to restore it");
-    }
+
     last = now;
     uploader.forget(
         ReplicaFile::isOfJournal,
         Stream.concat(now.all().stream(), now.deleted().stream()).toList());
     List<ReplicaFile> files = new ArrayList<>(rest.files);
-    if (withCompacted || now.compacted().stream().allMatch(uploader::isComplete)) {
+    List<BackupFile> continuing = lastCopied.map(now::continuing).orElse(List.of());
+    if (withCompacted
+        || continuing.isEmpty()
+        || now.compacted().stream().allMatch(uploader::isComplete)) {
       files.addAll(uploader.upload(now.all()));
     } else {
-      List<BackupFile> continuing = lastCopied.map(now::continuing).orElse(List.of());
-      if (continuing.isEmpty()) {
-        var _ = uploader.upload(now.originals());
-        return Result.WAITING;
-      }
       copied.stream()
-          .filter(file -> file.isOfJournal() && !file.path().equals(lastCopied.get()))
+          .filter(file -> file.isOfJournal() && !file.path().equals(lastCopied.orElseThrow()))
           .forEach(files::add);
       files.addAll(uploader.upload(continuing));
     }
@@ -175,7 +176,7 @@ final class ReplicaWriter implements Closeable {
     journal.release(now.originals().getLast().path());
     linksTime = time;
     othersTime = rest.time;
-    return isChanged ? Result.WRITTEN : Result.UNCHANGED;
+    return isChanged;
   }
 
   /** Uploads the new clicks and audit events. */
@@ -191,7 +192,7 @@ final class ReplicaWriter implements Closeable {
   }
 
   /** Uploads a new compacted segment, or a sealed one in larger extents. Returns false if idle. */
-  boolean uploadLargeFile() throws IOException {
+  boolean uploadLargeFile(BooleanSupplier isCancelled) throws IOException {
     JournalFiles.Snapshot now = snapshot();
     Optional<BackupFile> compacted =
         now.compacted().stream().filter(file -> !uploader.isComplete(file)).findFirst();
@@ -199,9 +200,9 @@ final class ReplicaWriter implements Closeable {
         now.originals().stream().filter(uploader::isFragmented).findFirst();
     try {
       if (compacted.isPresent()) {
-        var _ = uploader.upload(List.of(compacted.get()));
+        var _ = uploader.upload(compacted.get(), isCancelled);
       } else if (fragmented.isPresent()) {
-        uploader.defragment(fragmented.get());
+        uploader.defragment(fragmented.get(), isCancelled);
       }
       return compacted.isPresent() || fragmented.isPresent();
     } catch (NoSuchFileException compactedMeanwhile) {

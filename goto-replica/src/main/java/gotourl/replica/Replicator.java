@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,84 +65,76 @@ public final class Replicator implements AutoCloseable {
   public record Status(Duration lag, List<String> problems, boolean isSuperseded) {}
 
   private interface Step {
-    /** Does some work, and returns the pause before the next call. */
+    /** Does some work, and returns the time from its start to the next call. */
     Duration run() throws IOException;
   }
 
-  /** One of the two threads, with its ongoing failure. */
-  private final class Lane {
-    private final Thread thread;
+  /**
+   * A step that is repeated, with its ongoing failure. One task that fails does not stop another.
+   */
+  private final class Task {
+    private final Step step;
     private volatile @Nullable String failure;
     private Duration retryPause = POLL_INTERVAL;
+    private long dueNanos = System.nanoTime();
 
-    Lane(String name, Runnable loop) {
-      thread = Thread.ofPlatform().daemon().name(name).unstarted(loop);
+    Task(Step step) {
+      this.step = step;
     }
 
-    void repeat(Step step) {
-      while (closing.getCount() > 0 && !isSuperseded) {
-        await(closing, attempt(step));
-      }
-    }
-
-    Duration attempt(Step step) {
+    void run() {
+      long began = System.nanoTime();
       try {
-        Duration pause = step.run();
+        dueNanos = began + step.run().toNanos();
         if (failure != null) {
-          LOG.log(Level.INFO, "uploads to " + replica.location() + " have resumed");
+          LOG.log(Level.INFO, "the replica " + replica.location() + " is updated again");
         }
         failure = null;
         retryPause = POLL_INTERVAL;
-        return pause;
-      } catch (ReplicaException e) {
-        return e.isSuperseded() ? supersede() : failed(Replica.reason(e), null);
       } catch (IOException e) {
-        return failed(Replica.reason(e), null);
-      } catch (RuntimeException e) {
-        return failed(e.toString(), e);
+        if (e instanceof ReplicaException refusal && refusal.isSuperseded()) {
+          supersede();
+        } else {
+          failed(Replica.reason(e), null);
+        }
+      } catch (RuntimeException | LinkageError e) {
+        failed(e.toString(), e);
       }
     }
 
-    private Duration failed(String reason, @Nullable Throwable defect) {
-      if (!reason.equals(failure)) {
+    private void failed(String reason, @Nullable Throwable defect) {
+      if (failures().noneMatch(reason::equals)) {
         LOG.log(
             Level.WARNING,
             "cannot update the replica " + replica.location() + ": " + reason,
             defect);
       }
       failure = reason;
-      Duration pause = retryPause;
-      retryPause = Collections.min(List.of(pause.multipliedBy(2), MAX_RETRY_PAUSE));
-      return pause;
+      dueNanos = System.nanoTime() + retryPause.toNanos();
+      retryPause = Collections.min(List.of(retryPause.multipliedBy(2), MAX_RETRY_PAUSE));
+    }
+
+    long waitNanos() {
+      return dueNanos - System.nanoTime();
     }
   }
 
-  /** Tells when periodic work is due. The first time is at once. */
-  private static final class Schedule {
-    private final Duration interval;
-    private long dueNanos = System.nanoTime();
-
-    Schedule(Duration interval) {
-      this.interval = interval;
-    }
-
-    boolean isDue() {
-      return System.nanoTime() - dueNanos >= 0;
-    }
-
-    void done(long beganNanos) {
-      dueNanos = beganNanos + interval.toNanos();
-    }
-  }
-
+  private final Path data;
   private final Replica replica;
   private final ReplicaMarker marker;
   private final ReplicaWriter writer;
-  private final Lane links = new Lane("goto-replica", this::runLinks);
-  private final Lane others = new Lane("goto-replica-files", this::runOthers);
-  private final Schedule confirmation = new Schedule(CONFIRM_INTERVAL);
-  private final Schedule clicks = new Schedule(OTHERS_INTERVAL);
-  private final Schedule scan = new Schedule(SCAN_INTERVAL);
+  private final Task links = new Task(this::uploadLinks);
+  private final List<Task> others =
+      List.of(
+          new Task(this::uploadOthers),
+          new Task(this::uploadLargeFile),
+          new Task(this::scan),
+          new Task(this::deleteUnused));
+  private final Thread linksThread =
+      Thread.ofPlatform().daemon().name("goto-replica").unstarted(this::runLinks);
+  private final Thread othersThread =
+      Thread.ofPlatform().daemon().name("goto-replica-files").unstarted(this::runOthers);
+  private long confirmedNanos = System.nanoTime();
   private final CountDownLatch contacted = new CountDownLatch(1);
   private final CountDownLatch closing = new CountDownLatch(1);
   private volatile List<String> damage = List.of();
@@ -149,6 +143,7 @@ public final class Replicator implements AutoCloseable {
   private Runnable onSuperseded = () -> {};
 
   private Replicator(Path data, Replica replica, ReplicaMarker marker, int keptDays) {
+    this.data = data;
     this.replica = replica;
     this.marker = marker;
     this.writer =
@@ -184,9 +179,11 @@ public final class Replicator implements AutoCloseable {
 
   /** Brings the replica up to date on the calling thread. */
   public StoreBackup copyOnce() throws IOException {
+    marker.requireLastSegment(data);
     writer.connect();
     noteDamage(writer.scan());
-    uploadEverything();
+    writer.uploadOthers();
+    var _ = writer.uploadLinks(true);
     writer.deleteUnused(Integer.MAX_VALUE);
     return writer.totals();
   }
@@ -200,14 +197,14 @@ public final class Replicator implements AutoCloseable {
   public void start(Runnable superseded) throws IOException {
     onSuperseded = superseded;
     if (marker.phase() == Phase.SUPERSEDED) {
-      var _ = supersede();
+      supersede();
       return;
     }
     if (marker.phase() == Phase.NEW) {
       writer.connect();
     }
-    links.thread.start();
-    others.thread.start();
+    linksThread.start();
+    othersThread.start();
     await(contacted, START_TIMEOUT);
   }
 
@@ -215,66 +212,87 @@ public final class Replicator implements AutoCloseable {
     Instant time =
         Collections.min(List.of(writer.linksTime(), writer.othersTime().plus(OTHERS_INTERVAL)));
     Duration lag = Duration.between(time, Instant.now());
-    Stream<String> failures =
-        Stream.of(links.failure, others.failure).filter(Objects::nonNull).distinct();
+
     return new Status(
         lag.isNegative() ? Duration.ZERO : lag,
-        Stream.concat(failures, damage.stream()).toList(),
+        Stream.concat(failures(), damage.stream()).toList(),
         isSuperseded);
   }
 
-  private void runLinks() {
-    if (!writer.isConnected()) {
-      var _ = links.attempt(this::connect);
-    }
-    contacted.countDown();
-    links.repeat(this::stepLinks);
-    for (int i = 0; i < MAX_FINAL_ATTEMPTS && !isFinished && !isSuperseded; i++) {
-      var _ = links.attempt(this::finish);
+  private Stream<String> failures() {
+    return Stream.concat(Stream.of(links), others.stream())
+        .map(task -> task.failure)
+        .filter(Objects::nonNull)
+        .distinct();
+  }
+
+  private boolean isRunning() {
+    return closing.getCount() > 0 && !isSuperseded;
+  }
+
+  private void repeat(List<Task> tasks) {
+    while (isRunning()) {
+      Task next = Collections.min(tasks, Comparator.comparingLong(Task::waitNanos));
+      await(closing, Duration.ofNanos(next.waitNanos()));
+      if (isRunning()) {
+        next.run();
+      }
     }
   }
 
-  private Duration connect() throws IOException {
+  private void runLinks() {
+    links.run();
+    contacted.countDown();
+    repeat(List.of(links));
+    Task last = new Task(this::finish);
+    for (int i = 0; i < MAX_FINAL_ATTEMPTS && !isFinished && !isSuperseded; i++) {
+      LockSupport.parkNanos(last.waitNanos());
+      last.run();
+    }
+  }
+
+  private void runOthers() {
+    while (isRunning() && !writer.ownsReplica()) {
+      await(closing, POLL_INTERVAL);
+    }
+    repeat(others);
+  }
+
+  private void connect() throws IOException {
     if (!writer.isConnected()) {
       writer.connect();
     }
-    return Duration.ZERO;
   }
 
-  private Duration stepLinks() throws IOException {
-    var _ = connect();
-    long began = System.nanoTime();
-    if (writer.uploadLinks(false) == ReplicaWriter.Result.WRITTEN) {
-      confirmation.done(began);
-      return WRITE_INTERVAL.minusNanos(System.nanoTime() - began);
+  private Duration uploadLinks() throws IOException {
+    connect();
+    contacted.countDown();
+    if (writer.uploadLinks(false)) {
+      confirmedNanos = System.nanoTime();
+      return WRITE_INTERVAL;
     }
-    if (confirmation.isDue()) {
+    if (System.nanoTime() - confirmedNanos > CONFIRM_INTERVAL.toNanos()) {
       writer.confirm();
-      confirmation.done(began);
+      confirmedNanos = System.nanoTime();
     }
     return POLL_INTERVAL;
   }
 
-  private void runOthers() {
-    others.repeat(this::stepOthers);
+  private Duration uploadOthers() throws IOException {
+    writer.uploadOthers();
+    return OTHERS_INTERVAL;
   }
 
-  private Duration stepOthers() throws IOException {
-    if (!writer.isConnected()) {
-      return POLL_INTERVAL;
-    }
-    long began = System.nanoTime();
-    if (clicks.isDue()) {
-      writer.uploadOthers();
-      clicks.done(began);
-    }
-    if (writer.uploadLargeFile()) {
-      return Duration.ZERO;
-    }
-    if (scan.isDue()) {
-      noteDamage(writer.scan());
-      scan.done(began);
-    }
+  private Duration uploadLargeFile() throws IOException {
+    return writer.uploadLargeFile(() -> !isRunning()) ? Duration.ZERO : WRITE_INTERVAL;
+  }
+
+  private Duration scan() throws IOException {
+    noteDamage(writer.scan());
+    return SCAN_INTERVAL;
+  }
+
+  private Duration deleteUnused() throws IOException {
     writer.deleteUnused(DELETIONS_PER_STEP);
     return WRITE_INTERVAL;
   }
@@ -286,22 +304,19 @@ public final class Replicator implements AutoCloseable {
     damage = found;
   }
 
-  /** Uploads the links first, in case the time runs out. */
+  /** Uploads the links first and compacted segments last, in case the time runs out. */
   private Duration finish() throws IOException {
-    var _ = connect();
+    connect();
     var _ = writer.uploadLinks(false);
-    BackgroundLoop.join(others.thread);
-    uploadEverything();
+    BackgroundLoop.join(othersThread);
+    writer.uploadOthers();
+    var _ = writer.uploadLinks(false);
+    var _ = writer.uploadLinks(true);
     isFinished = true;
     return Duration.ZERO;
   }
 
-  private void uploadEverything() throws IOException {
-    writer.uploadOthers();
-    var _ = writer.uploadLinks(true);
-  }
-
-  private synchronized Duration supersede() {
+  private synchronized void supersede() {
     if (!isSuperseded) {
       isSuperseded = true;
       onSuperseded.run();
@@ -313,7 +328,6 @@ public final class Replicator implements AutoCloseable {
             "cannot record the takeover in the data directory: " + Replica.reason(e));
       }
     }
-    return Duration.ZERO;
   }
 
   private static void await(CountDownLatch latch, Duration timeout) {
@@ -329,8 +343,8 @@ public final class Replicator implements AutoCloseable {
   public void close() throws IOException {
     closing.countDown();
     try (marker) {
-      if (links.thread.getState() != Thread.State.NEW) {
-        links.thread.join(STOP_TIMEOUT);
+      if (linksThread.getState() != Thread.State.NEW) {
+        linksThread.join(STOP_TIMEOUT);
         if (!isFinished && !isSuperseded) {
           LOG.log(
               Level.WARNING,
@@ -341,7 +355,7 @@ public final class Replicator implements AutoCloseable {
                       Timestamp.of(writer.othersTime())));
         }
       }
-      if (!links.thread.isAlive()) {
+      if (!linksThread.isAlive()) {
         writer.close();
       }
     } catch (InterruptedException e) {

@@ -2,6 +2,7 @@ package gotourl.replica;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileProperty;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
@@ -56,6 +58,11 @@ final class S3Storage implements ObjectStorage {
               // instead.
               .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
               .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+              // Cloudflare R2 throttles a second write to one key within a second.
+              .overrideConfiguration(options ->
+                  options.retryStrategy(retries ->
+                      retries.throttlingBackoffStrategy(
+                          BackoffStrategy.fixedDelayWithoutJitter(Duration.ofSeconds(1)))))
               .serviceConfiguration(options -> options.chunkedEncodingEnabled(false));
       access
           .endpoint()

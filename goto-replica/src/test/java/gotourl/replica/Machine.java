@@ -120,7 +120,7 @@ final class Machine implements AutoCloseable {
   }
 
   void uploadLargeFiles() throws IOException {
-    for (int i = 0; writer.uploadLargeFile(); i++) {
+    for (int i = 0; writer.uploadLargeFile(() -> false); i++) {
       assertThat(i).isLessThan(100);
     }
   }

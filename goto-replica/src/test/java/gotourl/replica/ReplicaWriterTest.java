@@ -9,7 +9,6 @@ import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import gotourl.journal.BackupFile;
 import gotourl.journal.CopyDetector;
 import gotourl.journal.FileDisk;
-import gotourl.replica.ReplicaWriter.Result;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +90,7 @@ class ReplicaWriterTest {
     server.purge(0);
     server.add(400, 401);
 
-    assertThat(server.writer.uploadLinks(false)).isEqualTo(Result.WRITTEN);
+    assertThat(server.writer.uploadLinks(false)).isTrue();
     assertThat(paths()).doesNotContain("manifest");
     assertThat(download()).isEqualTo(range(1, 401));
 
@@ -102,19 +101,45 @@ class ReplicaWriterTest {
   }
 
   @Test
-  void theReplicaKeepsItsStateUntilItCanBridgeSegmentsThatWereCompactedDuringAnOutage()
-      throws Exception {
+  void segmentsThatWereCompactedDuringAnOutageAreUploadedAtOnce() throws Exception {
     Machine server = started("a", 1);
     server.add(1, 400);
     server.purge(0);
     server.purge(200);
 
-    assertThat(server.writer.uploadLinks(false)).isEqualTo(Result.WAITING);
-    assertThat(download()).containsExactly(0);
-
-    server.uploadLargeFiles();
     server.writer.uploadLinks(false);
+
     assertThat(download()).hasSize(398);
+  }
+
+  @Test
+  void aSegmentThatIsDeletedWhileTheServerRunsStaysInTheReplica() throws Exception {
+    Machine server = started("a", 400);
+    Files.delete(server.data.resolve("0000000000000002.seg"));
+
+    assertThatThrownBy(server::upload).hasMessageContaining("0000000000000002.seg is missing");
+    assertThat(download()).hasSize(400);
+  }
+
+  @Test
+  void aDirectoryThatHasLostItsLastSegmentsDoesNotStart() throws Exception {
+    stop(started("a", 400));
+    for (String name : List.of("0000000000000003.seg", "0000000000000004.seg")) {
+      Files.delete(directory.resolve("a").resolve(name));
+    }
+
+    assertThatThrownBy(() -> start("a"))
+        .hasMessageContaining("it has the segment 0000000000000003.seg");
+  }
+
+  @Test
+  void aRestoreThatLacksAnObjectDoesNotSupersedeTheServer() throws Exception {
+    Machine server = started("a", 400);
+    storage.objects.remove(storage.objects.firstKey());
+
+    assertThatThrownBy(() -> start("b")).hasMessageContaining("is missing");
+
+    assertThatCode(server.writer::confirm).doesNotThrowAnyException();
   }
 
   @Test
@@ -131,7 +156,7 @@ class ReplicaWriterTest {
     uploader.upload(List.of(segment));
     assertThat(uploader.isFragmented(segment)).isTrue();
 
-    uploader.defragment(segment);
+    uploader.defragment(segment, () -> false);
 
     ReplicaFile file = uploader.upload(List.of(segment)).getFirst();
     assertThat(file.extents()).hasSize(1);
@@ -409,11 +434,12 @@ class ReplicaWriterTest {
         server.writer.connect();
       }
       if (random.nextBoolean()) {
-        server.writer.uploadLargeFile();
+        server.writer.uploadLargeFile(() -> false);
       } else {
         server.cleanUp();
       }
-      return server.writer.uploadLinks(false) != Result.WAITING;
+      server.writer.uploadLinks(false);
+      return true;
     } catch (IOException e) {
       assertThat(e.getMessage()).isIn("injected failure", "a conditional write was rejected");
       return false;

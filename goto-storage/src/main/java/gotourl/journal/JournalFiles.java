@@ -64,15 +64,13 @@ public final class JournalFiles implements Closeable {
           : List.of();
     }
 
-    /** Returns whether a copy with this last segment has data that the journal has lost. */
-    public boolean endsBefore(String lastCopied) {
-      return number(originals.getLast().path()) < number(lastCopied);
-    }
-
     private static long number(String segment) {
       return Objects.requireNonNull(SegmentName.parse(segment), segment).number();
     }
   }
+
+  /** A sealed segment, and the number of the first segment that it stands for. */
+  private record Sealed(BackupFile file, long first) {}
 
   /** A segment that stays open, whoever closes this reader. */
   private record Held(Disk.Reader segment) implements Disk.Reader {
@@ -104,7 +102,7 @@ public final class JournalFiles implements Closeable {
   private final NavigableMap<SegmentName, Held> held = new TreeMap<>();
 
   /** The sealed segments of the last snapshot, which never change. */
-  private final Map<SegmentName, BackupFile> sealed = new HashMap<>();
+  private final Map<SegmentName, Sealed> sealed = new HashMap<>();
 
   /** The last segment of the last snapshot, whose frames need no second scan. */
   private @Nullable BackupFile active;
@@ -125,6 +123,21 @@ public final class JournalFiles implements Closeable {
         .filter(Objects::nonNull)
         .max(Comparator.naturalOrder())
         .map(SegmentName::file);
+  }
+
+  /** Returns whether a segment of this size has frames. A start replaces a last one without any. */
+  public static boolean hasFrames(long size) {
+    return size > SegmentHeader.BYTES;
+  }
+
+  /** Returns whether a journal still has the segment that a copy has, or has compacted it. */
+  public static boolean hasSegment(Disk disk, String name, String identity) throws IOException {
+    try (Disk.Reader segment = disk.open(name)) {
+      return salt(segment).equals(identity);
+    } catch (NoSuchFileException compactedOrLost) {
+      return SegmentName.in(disk).higher(Objects.requireNonNull(SegmentName.parse(name), name))
+          != null;
+    }
   }
 
   /** Makes a directory with all files of a snapshot count as a backup of this time. */
@@ -149,13 +162,15 @@ public final class JournalFiles implements Closeable {
     sealed.keySet().retainAll(names);
     List<BackupFile> originals = new ArrayList<>();
     List<BackupFile> compacted = new ArrayList<>();
-    for (SegmentName name : names.headSet(names.last())) {
-      BackupFile file = sealed.get(name);
-      if (file == null) {
-        file = BackupFile.of(disk, "", name.file(), JournalFiles::salt, false);
-        sealed.put(name, file);
-      }
-      (name.generation() == 0 ? originals : compacted).add(file);
+    long next = names.last().number();
+    for (SegmentName name : names.headSet(names.last(), false).reversed()) {
+      Sealed segment = sealed(name);
+      next = name.number() >= next - 1 ? Math.min(next, segment.first) : next;
+      (name.generation() == 0 ? originals : compacted).addFirst(segment.file);
+    }
+    if (next > 1) {
+      throw new BrokenJournalException(
+          SegmentHeader.fileName(next - 1) + " is missing from the data directory");
     }
     BackupFile last = BackupFile.of(disk, "", names.last().file(), JournalFiles::salt, true);
     Disk.Reader segment = hold(names.last(), last);
@@ -197,6 +212,18 @@ public final class JournalFiles implements Closeable {
     while (!held.isEmpty()) {
       held.pollFirstEntry().getValue().segment.close();
     }
+  }
+
+  private Sealed sealed(SegmentName name) throws IOException {
+    Sealed segment = sealed.get(name);
+    if (segment == null) {
+      BackupFile file = BackupFile.of(disk, "", name.file(), JournalFiles::salt, false);
+      try (Disk.Reader reader = file.opener().open()) {
+        segment = new Sealed(file, header(reader).first());
+      }
+      sealed.put(name, segment);
+    }
+    return segment;
   }
 
   private Optional<BackupFile> manifest() throws IOException {
