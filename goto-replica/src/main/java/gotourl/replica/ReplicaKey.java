@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -53,6 +54,8 @@ final class ReplicaKey {
     String text;
     try (InputStream in = Files.newInputStream(file)) {
       text = new String(in.readNBytes(MAX_FILE_BYTES), US_ASCII);
+    } catch (NoSuchFileException e) {
+      throw new IOException("the key file " + file + " does not exist", e);
     } catch (IOException e) {
       throw new IOException("cannot read the key file " + Replica.reason(e), e);
     }

@@ -48,7 +48,7 @@ public final class S3Server implements AutoCloseable {
 
   public S3Server(Path directory) throws Exception {
     List<Integer> ports = freePorts(8);
-    address = new InetSocketAddress("127.0.0.1", ports.getFirst());
+    address = new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.getFirst());
     Path data = Files.createDirectories(directory.resolve("s3"));
     ProcessBuilder builder =
         new ProcessBuilder(
@@ -153,7 +153,9 @@ public final class S3Server implements AutoCloseable {
               if (client.listBuckets().buckets().isEmpty()) {
                 client.createBucket(request -> request.bucket(BUCKET));
               }
-              storage.put("object", new byte[1 << 16]);
+              // The first object can succeed although later ones still wait for the volumes.
+              storage.put("first", new byte[1 << 16]);
+              storage.put("second", new byte[1 << 16]);
             } catch (SdkException | IOException e) {
               throw new AssertionError("the S3 server is not ready", e);
             }
