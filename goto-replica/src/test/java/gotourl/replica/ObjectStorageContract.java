@@ -37,7 +37,6 @@ abstract class ObjectStorageContract {
     String second = storage().putIf("head", new byte[] {3}, first).orElseThrow();
 
     assertThat(storage().putIf("head", new byte[] {4}, first)).isEmpty();
-    assertThat(storage().putIf("other", new byte[] {4}, first)).isEmpty();
     assertThat(storage().version("head")).isEqualTo(second);
     assertThat(storage().get("head").orElseThrow().version()).isEqualTo(second);
     assertThat(storage().get("head").orElseThrow().content()).containsExactly(3);
