@@ -49,7 +49,15 @@ final class TestApi {
 
   private static final ServerReport REPORT =
       new ServerReport(
-          "Goto", "1", "http://goto.example", Instant.EPOCH, List.of(), List.of(), List.of(), null);
+          "Goto",
+          "1",
+          "http://goto.example",
+          Instant.EPOCH,
+          List.of(),
+          List.of(),
+          List.of(),
+          null,
+          null);
 
   /** The directory for jobs. It does not exist, because these tests start no job. */
   private static final Path NO_DIRECTORY = Path.of("no-directory");

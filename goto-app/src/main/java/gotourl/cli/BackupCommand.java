@@ -97,11 +97,10 @@ final class BackupCommand implements Command {
               : once(source, target);
       new CopyStatusFiles(source, terminal::printError)
           .write(
-              new CopyStatus(
+              CopyStatus.ofBackup(
                   target.startsWith(ReplicaLocation.SCHEME)
                       ? target
                       : target.toAbsolutePath().normalize(),
-                  CopyStatus.Kind.BACKUP,
                   made.time(),
                   staleAfter == null ? null : made.time().plus(staleAfter)));
       return print(source, target, made, results);

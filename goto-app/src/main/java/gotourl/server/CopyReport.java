@@ -1,5 +1,6 @@
 package gotourl.server;
 
+import gotourl.api.server.ServerReport.Backup;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Observed;
 import gotourl.http.handler.Health.Verdict;
@@ -40,6 +41,11 @@ record CopyReport(List<CopyStatus> notes) {
           kind.label(), relevant(kind).map(note -> note.time().toEpochMilli() / 1e3).orElse(NONE));
     }
     return times;
+  }
+
+  Optional<Backup> lastBackup() {
+    return relevant(Kind.BACKUP)
+        .map(note -> new Backup(note.time(), note.location(), note.bytes()));
   }
 
   /** Returns the newest backup, or the active standby that lags the most. */

@@ -132,7 +132,7 @@ final class HttpSetup {
                   try {
                     var made = DataCopy.create(source, target, watch);
                     Path copy = target.toAbsolutePath().normalize();
-                    notes.write(new CopyStatus(copy, CopyStatus.Kind.BACKUP, made.time(), null));
+                    notes.write(CopyStatus.ofBackup(copy, made.time(), null));
                     return made.bytes();
                   } catch (OpenException e) {
                     throw new IOException(e.getMessage(), e);

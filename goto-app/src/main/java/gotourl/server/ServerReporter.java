@@ -27,6 +27,7 @@ final class ServerReporter implements Supplier<ServerReport>, AutoCloseable {
   private final Instant startedAt = Instant.now();
   private final ServerHealth health;
   private final MainHostCheck mainHost;
+  private final CopyStatusFiles notes;
 
   /** Supplies the certificate report, which is empty until the server is listening. */
   private volatile Supplier<CertificateReport> certificates;
@@ -41,7 +42,7 @@ final class ServerReporter implements Supplier<ServerReport>, AutoCloseable {
     String host = configuration.base().host();
     this.certificates = () -> new CertificateReport(host, List.of(), List.of(), List.of());
     Path directory = configuration.store().directory();
-    CopyStatusFiles notes = new CopyStatusFiles(directory, line -> {});
+    this.notes = new CopyStatusFiles(directory, line -> {});
     this.mainHost = new MainHostCheck(engine.links(), configuration.base());
     this.health =
         new ServerHealth(
@@ -91,7 +92,8 @@ final class ServerReporter implements Supplier<ServerReport>, AutoCloseable {
         findings(),
         certificates.get().hosts(Instant.now()),
         configuration.settings().stream().map(ServerReporter::flag).toList(),
-        backup == null ? null : backup.toAbsolutePath().normalize().toString());
+        backup == null ? null : backup.toAbsolutePath().normalize().toString(),
+        new CopyReport(notes.all()).lastBackup().orElse(null));
   }
 
   private List<Finding> findings() {

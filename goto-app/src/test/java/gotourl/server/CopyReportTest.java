@@ -2,6 +2,7 @@ package gotourl.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.api.server.ServerReport.Backup;
 import gotourl.http.handler.Health.Check;
 import gotourl.http.handler.Health.Verdict;
 import gotourl.journal.FileDisk;
@@ -11,6 +12,7 @@ import gotourl.server.CopyStatus.Kind;
 import gotourl.store.embedded.EmbeddedStore;
 import gotourl.store.embedded.StoreBackup;
 import gotourl.support.Eventually;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,6 +41,18 @@ class CopyReportTest {
   void withoutABackupThereIsNoCheckAndTheTimesAreZero() {
     assertThat(report().checks(NOW)).isEmpty();
     assertThat(report().times()).isEqualTo(Map.of("backup", 0.0, "standby", 0.0));
+  }
+
+  @Test
+  void theLastBackupIsTheNewestOneWithItsFullSize(@TempDir Path backup) throws IOException {
+    Files.writeString(backup.resolve("links"), "abc");
+    Files.writeString(Files.createDirectory(backup.resolve("clicks")).resolve("day"), "de");
+    leave("/mnt/old", Kind.BACKUP, NOW.minusSeconds(1), null);
+    leave("/mnt/standby", Kind.STANDBY, NOW.plusSeconds(1), null);
+    assertThat(report().lastBackup()).contains(new Backup(NOW.minusSeconds(1), "/mnt/old", null));
+
+    notes().write(CopyStatus.ofBackup(backup, NOW, null));
+    assertThat(report().lastBackup()).contains(new Backup(NOW, backup.toString(), 5L));
   }
 
   @Test

@@ -4,6 +4,7 @@ import gotourl.access.Ownership;
 import gotourl.access.UserTable;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.Problem;
+import gotourl.audit.AuditAction;
 import gotourl.audit.AuditChange;
 import gotourl.audit.AuditLog;
 import gotourl.audit.AuditLog.SignInMethod;
@@ -11,6 +12,7 @@ import gotourl.audit.AuditParty;
 import gotourl.audit.AuditTrail;
 import gotourl.json.JsonTree;
 import gotourl.link.UnreachableException;
+import gotourl.owner.Owner;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -144,10 +146,22 @@ public final class RouteAuditor {
       fields.putAll(call.variables());
       fields.keySet().retainAll(declared.details());
       fields.values().removeIf(Objects::isNull);
+      if (declared.action() == AuditAction.USER_LINKS_HANDED_OVER) {
+        addUserName(fields, "from");
+        addUserName(fields, "to");
+      }
       fields.putAll(details(call, response));
       trail(call).record(declared.action(), null, fields);
     }
     return response;
+  }
+
+  /** Records the name of the user that a field refers to, because the user may be deleted later. */
+  private void addUserName(Map<String, @Nullable Object> fields, String field) {
+    Owner.parse(JsonTree.text(fields, field))
+        .filter(Owner::isUser)
+        .flatMap(users.get()::withId)
+        .ifPresent(user -> fields.put(field + "Name", user.profile().name()));
   }
 
   private ApiResponse signIn(RouteAudit.SignIn declared, AuditedCall call, ApiResponse response) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param baseUrl the base of short URLs, without a trailing slash
  * @param flags the settings that differ from their defaults, and the most commonly needed ones
  * @param backupDirectory the backup directory, or {@code null} if none is configured
+ * @param lastBackup the newest backup, or {@code null} if none is known
  */
 public record ServerReport(
     String name,
@@ -20,7 +21,15 @@ public record ServerReport(
     List<Finding> health,
     List<HostCertificate> certificates,
     List<Flag> flags,
-    @Nullable String backupDirectory) {
+    @Nullable String backupDirectory,
+    @Nullable Backup lastBackup) {
+
+  /**
+   * A backup that a job or a command has made.
+   *
+   * @param bytes its full size, or {@code null} if that is unknown
+   */
+  public record Backup(Instant time, String location, @Nullable Long bytes) {}
 
   public enum State {
     OK,

@@ -6,6 +6,7 @@ import static gotourl.json.JsonType.TIME;
 import static gotourl.json.JsonType.URL;
 
 import gotourl.api.message.ApiResponse;
+import gotourl.api.server.ServerReport.Backup;
 import gotourl.api.server.ServerReport.Finding;
 import gotourl.api.server.ServerReport.Flag;
 import gotourl.api.server.ServerReport.HostCertificate;
@@ -54,6 +55,15 @@ record ServerResource(Supplier<ServerReport> server) {
             .field("words", TEXT, Flag::message)
             .doc("A human-readable explanation.");
 
+    private static final JsonObject<Backup> BACKUP =
+        new JsonObject<Backup>()
+            .field("time", TIME, Backup::time)
+            .doc("The backup contains every change up to this time.")
+            .field("location", TEXT, Backup::location)
+            .doc("Its directory or replica.")
+            .optional("bytes", JsonType.COUNT, Backup::bytes)
+            .doc("Its full size. Omitted if that is unknown.");
+
     static final JsonObject<ServerReport> SERVER =
         new JsonObject<ServerReport>()
             .field("name", TEXT, ServerReport::name)
@@ -70,6 +80,9 @@ record ServerResource(Supplier<ServerReport> server) {
                 "The settings that differ from their defaults, and the most commonly needed ones. Only the operator can change them.")
             .field("backupDirectory", TEXT.orNull(), ServerReport::backupDirectory)
             .doc("The directory that POST /backup writes to. Null if none is configured.")
+            .optional("lastBackup", BACKUP, ServerReport::lastBackup)
+            .doc(
+                "The newest backup, whether from POST /backup or from goto backup. Omitted if there is none.")
             .named("Server");
 
     private Json() {}
