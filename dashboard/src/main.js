@@ -4,16 +4,26 @@ import { html, nothing, render } from './lib/lit-html.js';
 import { route, onRouteChange, go, link } from './route.js';
 import { brand, siteName } from './ui/brand.js';
 import { icon } from './ui/icons.js';
-import { hasInvitation, invitationView, takeInvitation } from './sign-in/invitation.js';
+import { forgetInvitation, hasInvitation, invitationView, takeInvitation } from './sign-in/invitation.js';
 import { initial } from './ui/labels.js';
 import { lazy } from './lazy.js';
 import { menu, SEPARATOR } from './ui/menu.js';
 import { useShortcuts } from './ui/shortcuts.js';
 import { linksView } from './link-list/view.js';
 import { onRedraw, redraw } from './ui/redraw.js';
-import { may, resume, sessionFailure, signOut, currentUser } from './api/session.js';
+import {
+  checkSession,
+  currentInterruption,
+  onInterruption,
+  may,
+  resume,
+  sessionFailure,
+  signOut,
+  currentUser,
+} from './api/session.js';
 import { signInView, takeToken } from './sign-in/page.js';
-import { takeSignOnError } from './sign-in/single-sign-on.js';
+import { showLockScreen } from './sign-in/lock-screen.js';
+import { closeSignOnTab, takeSignOnError } from './sign-in/single-sign-on.js';
 import { onStale } from './api/stale.js';
 import { empty, failed, loading } from './ui/states.js';
 import { choose, language, languages, t } from './texts.js';
@@ -57,8 +67,11 @@ const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 let isReady = false;
 let shown = '';
 
+/** Whether the lock screen is in place of the dashboard, which then neither renders nor follows the URL. */
+let isLocked = false;
+
 function currentView() {
-  return hasInvitation() ? undefined : views[route().name];
+  return hasInvitation() || isLocked ? undefined : views[route().name];
 }
 
 /** Whether the route is a page of shared statistics, which needs no session and has no navigation. */
@@ -139,9 +152,27 @@ function page() {
   return currentUser() ? shell() : html`${signInView.render()}${toastRegion()}`;
 }
 
+const entryView = () => (hasInvitation() ? invitationView : signInView);
+
+function lock(/** @type {Promise<void>} */ ended) {
+  isLocked = true;
+  const restore = showLockScreen(root, () => entryView().render());
+  void ended.then(() => {
+    isLocked = false;
+    forgetInvitation();
+    restore();
+    redraw();
+  });
+}
+
+// Shared statistics need no session.
+onInterruption((ended) => isPublic() || lock(ended));
+
 onRedraw(() => {
-  render(page(), root);
-  const view = hasInvitation() ? invitationView : currentUser() || isPublic() ? currentView() : signInView;
+  if (!isLocked) {
+    render(page(), root);
+  }
+  const view = isLocked || hasInvitation() || !(currentUser() || isPublic()) ? entryView() : currentView();
   document.title = `${view?.title() ?? t.common.notFound} · ${siteName}`;
 });
 
@@ -150,6 +181,7 @@ takeInvitation();
 await takeToken();
 await resume();
 takeSignOnError();
+closeSignOnTab();
 isReady = true;
 
 /** Views are preloaded while the browser is idle. A failed preload is only reported when the view is opened. */
@@ -162,7 +194,11 @@ async function load(/** @type {string} */ name) {
 
 /** Opens the view for a route. When the view changes, the focus moves to the main content for screen readers. */
 async function open(/** @type {import('./route.js').Route} */ { name, query }) {
-  if (hasInvitation() || (!currentUser() && !isPublic())) {
+  if (currentInterruption() && isLocked === isPublic()) {
+    location.reload(); // The user has gone from the lock screen to shared statistics, or the other way.
+    return;
+  }
+  if (isLocked || hasInvitation() || (!currentUser() && !isPublic())) {
     redraw();
     return;
   }
@@ -196,7 +232,13 @@ async function open(/** @type {import('./route.js').Route} */ { name, query }) {
 }
 
 onRouteChange((now) => void open(now));
-onStale(() => (currentUser() || isPublic()) && currentView()?.refresh());
+onStale(() => {
+  if (isLocked) {
+    void checkSession();
+  } else if (currentUser() || isPublic()) {
+    currentView()?.refresh();
+  }
+});
 
 useShortcuts(
   [

@@ -40,3 +40,18 @@ browserTest(
     await page.getByText('deleted the webhook hooks.example.').waitFor();
   },
 );
+
+browserTest('a logo and the users of a handover are described in words', async ({ page, server }) => {
+  await server.call('POST', 'domains', { name: 'logo.example' });
+  await server.call('PATCH', 'domains/logo.example', { brandLogo: 'data:image/png;base64,iVBORw0KGgo=' });
+  const { number } = await server.call('POST', 'users', { name: 'Cy', email: 'cy@example.org', role: 'member' });
+  const [{ owner }] = (await server.call('GET', 'owners?search=Cy')).owners;
+  await server.call('POST', 'owners/handover', { from: owner, to: 'group:sales' });
+  await server.call('DELETE', `users/${number}`);
+
+  await page.goto('/-/#/settings?part=audit');
+  await eventuallyMatches(
+    () => page.locator('.items').innerText(),
+    /From: Cy\s+To: sales.*changed the logo of logo\.example\.\s+Logo: added/s,
+  );
+});

@@ -317,7 +317,13 @@ browserTest('a duplicate has the settings of its original, except the password',
   await submit(page);
   await result(page).waitFor();
   const copy = await server.call('GET', 'links/copy?domain=go.example');
-  assert.deepEqual(copy, { ...copy, ...settings, longUrl: 'https://example.org/?utm_source=b', hasPassword: false });
+  assert.deepEqual(copy, {
+    ...copy,
+    ...settings,
+    longUrl: 'https://example.org/?utm_source=b',
+    rules: [{ ...rules[0], longUrl: 'https://example.org/de?utm_source=b' }],
+    hasPassword: false,
+  });
 
   await page.goto('/-/#/links?duplicate=original&from=go.example');
   await eventually(() => input(page, 'Title').inputValue(), 'Original');

@@ -98,12 +98,14 @@ browserTest('a brand from the domain form reaches the public pages', async ({ pa
   await page.getByLabel('Footer text').fill('Questions? Ask <the help desk>.');
   await page.getByLabel('Show a preview page').check();
   await page.getByLabel('Hosts without a preview page').fill('example.com, example.org');
+  await page.getByRole('figure').getByText('Acme Outdoor').waitFor();
   assert.deepEqual(await axeViolations(page), []);
   await page.getByRole('button', { name: 'Save' }).click();
   await eventually(
     async () => (await server.call('GET', 'domains/DEFAULT')).previewOutside,
     ['example.com', 'example.org'],
   );
+  await page.getByRole('banner').getByText('Acme Outdoor').waitFor();
 
   await page.context().clearCookies();
   for (const [url, colorScheme] of /** @type {const} */ ([

@@ -65,3 +65,16 @@ browserTest(
     await page.getByRole('button', { name: 'Replace', exact: true, disabled: true }).waitFor();
   },
 );
+
+browserTest('a host that the list shows without www. is offered with it', async ({ page, server }) => {
+  await server.add({ longUrl: 'https://www.shop.example/boots' });
+  await open(page);
+  await preview(page, 'shop.example', 'store.example');
+  await page.getByText('0 links will be changed.').waitFor();
+  await press(page, 'Find www.shop.example');
+  await page.getByText('1 link will be changed.').waitFor();
+  await press(page, 'Replace');
+  await page.getByRole('dialog').getByText('1 link changed.').waitFor();
+  await page.goto('/-/#/settings?part=jobs');
+  await page.getByRole('listitem').filter({ hasText: 'www.shop.example' }).getByText('1 link changed').waitFor();
+});

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
 
-const browserTest = browserTests();
+const browserTest = browserTests({ flags: ['-schemes', 'mailto'] });
 
 const RULE = (/** @type {string} */ path, /** @type {object[]} */ ...conditions) => ({
   longUrl: `https://example.org/${path}`,
@@ -193,4 +193,59 @@ browserTest('a read-only user sees the rules as sentences', async (fixture) => {
   await open(fixture, 'reader', [RULE('app', IOS)]);
   await page.getByText('If the device is an iPhone or iPad, redirect to https://example.org/app').waitFor();
   assert.equal(await page.getByRole('button', { name: 'Add rule' }).count(), 0);
+});
+
+const share = (/** @type {string} */ value) => ({ type: 'share', value });
+
+browserTest('the UTM parameters apply to all web destinations, unless a rule has its own', async (fixture) => {
+  const { page, server } = fixture;
+  const app = { longUrl: 'mailto:app@example.org', conditions: [IOS] };
+  await server.add({
+    shortCode: 'campaign',
+    longUrl: 'https://example.org/a?utm_source=mail&utm_campaign=old',
+    template: 'https://example.org/{1}',
+    rules: [RULE('ios?utm_source=own', IOS), app],
+  });
+  const targets = async () => {
+    const { rules, template } = await server.call('GET', 'links/campaign');
+    return [...rules.map((/** @type {{longUrl: string}} */ rule) => rule.longUrl), template];
+  };
+  const expected = (/** @type {string} */ name) => [
+    `https://example.org/ios?utm_source=own&utm_campaign=${name}`,
+    app.longUrl,
+    `https://example.org/b?utm_source=mail&utm_campaign=${name}`,
+    `https://example.org/{1}?utm_source=mail&utm_campaign=${name}`,
+  ];
+  await page.goto('/-/#/link?code=campaign&tab=rules');
+  await page.getByRole('button', { name: 'Add A/B test' }).click();
+  const variant = page.getByRole('group', { name: 'Rule 3' });
+  await variant.getByLabel('redirect to').fill('https://example.org/b');
+  await variant.getByText('b?utm_source=mail&utm_campaign=old').waitFor();
+  await save(fixture, 'campaign');
+  assert.deepEqual(await targets(), expected('old'));
+
+  await page.locator('.save-bar').waitFor({ state: 'hidden' });
+  await page.getByRole('link', { name: 'Edit', exact: true }).click();
+  await page.getByLabel('Campaign', { exact: true }).fill('new');
+  await page.locator('.full-url').getByText('b?utm_source=mail&utm_campaign=new').waitFor();
+  await save(fixture, 'campaign');
+  assert.deepEqual(await targets(), expected('new'));
+
+  await page.locator('.save-bar').waitFor({ state: 'hidden' });
+  await page.goto('/-/#/links');
+  await page.getByRole('checkbox', { name: /campaign/ }).check();
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Change destination' }).click();
+  await page.getByRole('dialog').getByLabel('Destination URL').fill('https://example.org/c?utm_campaign=bulk');
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await eventually(targets, expected('bulk'));
+});
+
+browserTest('an A/B test shows the real shares, and ends with the variant that is kept', async (fixture) => {
+  const { page, server } = fixture;
+  await open(fixture, 'ab', [RULE('b', share('33')), RULE('c', share('33')), RULE('app', IOS)]);
+  await eventually(() => page.locator('.variant strong').allInnerTexts(), ['33%', '22.1%', '44.9%']);
+  await page.getByRole('group', { name: 'Rule 2' }).getByRole('button', { name: 'Keep this variant' }).click();
+  assert.deepEqual(await save(fixture, 'ab'), [RULE('app', IOS)]);
+  assert.equal((await server.call('GET', 'links/ab')).longUrl, 'https://example.org/c');
 });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdtemp, readdir, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, rm, stat } from 'node:fs/promises';
 import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -377,12 +377,27 @@ browserTest(
 
 browserTest(
   'a backup is started with a button',
-  async ({ page }) => {
+  async ({ page, server }) => {
     await open(page, 'Backup and jobs');
     await page.getByRole('button', { name: 'Back up now' }).click();
     await page.getByRole('listitem').filter({ hasText: 'Backup' }).getByText('Done').waitFor();
     await page.getByText('Last backup: just now').waitFor();
-    assert.notDeepEqual(await readdir(join(backups, 'copy')), []);
+    const files = await readdir(join(backups, 'copy'), { recursive: true });
+    const found = await Promise.all(files.map((file) => stat(join(backups, 'copy', file))));
+    const report = await server.call('GET', 'server');
+    assert.equal(
+      report.lastBackup.bytes,
+      found.reduce((sum, each) => sum + (each.isFile() ? each.size : 0), 0),
+    );
+
+    // A backup from the command line needs no -backup-dir.
+    const lastBackup = { ...report.lastBackup, location: '/mnt/manual', bytes: 1_400_000 };
+    await page.route('**/api/v1/server', (route) =>
+      route.fulfill({ json: { ...report, lastBackup, backupDirectory: null } }),
+    );
+    await page.reload();
+    await page.getByRole('region', { name: 'Backup', exact: true }).getByText('1.4 MB').waitFor();
+    assert.equal(await page.getByText('Backups are not configured.').count(), 0);
   },
   { skip: notInCluster('a cluster is backed up with snapshots') },
 );

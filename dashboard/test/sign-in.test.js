@@ -92,6 +92,7 @@ browserTest(
     await page.getByLabel('Email').fill('root@example.org');
     await page.getByRole('button', { name: 'Continue' }).click();
     await page.getByLabel('New password').fill('passwordpassword');
+    assert.ok(await page.getByLabel('Stay signed in').isChecked());
     await page.getByRole('button', { name: 'Set password' }).click();
     await page.getByText('This is too easy to guess').waitFor();
     await page.getByLabel('New password').fill('correct horse battery');

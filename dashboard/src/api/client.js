@@ -74,17 +74,21 @@ export class Problem extends Error {
   }
 }
 
-/** @type {() => void} */
-let whenSignedOut = () => {};
-
 /**
- * Sets the callback for an expired session.
- *
- * @param {() => void} then
+ * @typedef {object} SessionGuard
+ * @property {() => Promise<void> | undefined} waitForSignIn returns a promise while the user has to sign in again
+ * @property {(isChange: boolean) => boolean} interrupt handles a 401, and returns whether to repeat the request
  */
-export function onSignedOut(then) {
-  whenSignedOut = then;
+
+/** @type {SessionGuard} */
+let guard = { waitForSignIn: () => undefined, interrupt: () => false };
+
+export function useSessionGuard(/** @type {SessionGuard} */ given) {
+  guard = given;
 }
+
+/** The routes that work without a session. */
+const SESSIONLESS = /^(session|shared-stats)(\/|$)/;
 
 /**
  * Fills the placeholders of a route with URL-encoded values, as in path('links/{shortCode}', code).
@@ -113,17 +117,24 @@ function urlOf(/** @type {string} */ where, /** @type {object} */ query = {}) {
 }
 
 /**
- * Sends a request to the API.
+ * Sends a request to the API. If the session has ended, it waits until the same user has signed in again, and is then
+ * repeated. A form therefore needs no code for that case.
  *
  * @template {Api.Method} M
  * @template {Api.Target<M>} T
  * @param {M} method
  * @param {T} where
- * @param {Call<M, T>} [call]
+ * @param {Call<M, T>} [options]
  * @returns {Promise<Response>} a successful response
  * @throws {Problem}
  */
-export async function call(method, where, { query, body, headers = {}, signal, hidesWarnings = false } = {}) {
+export async function call(method, where, options = {}) {
+  const { query, body, headers = {}, signal, hidesWarnings = false } = options;
+  const needsSession = !SESSIONLESS.test(where);
+  const signingIn = needsSession && guard.waitForSignIn();
+  if (signingIn) {
+    await signingIn;
+  }
   const isRaw = body instanceof Blob || typeof body === 'string';
   const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
   /** @type {Response} */
@@ -151,8 +162,8 @@ export async function call(method, where, { query, body, headers = {}, signal, h
     Number(response.headers.get('Retry-After') ?? 0),
     where,
   );
-  if (problem.status === 401 && !/^session(\/|$)/.test(where)) {
-    whenSignedOut();
+  if (problem.status === 401 && needsSession && guard.interrupt(method !== 'GET')) {
+    return call(method, where, options);
   }
   throw problem;
 }

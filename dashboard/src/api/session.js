@@ -1,6 +1,7 @@
-// The signed-in user and their permissions.
+// The signed-in user and their permissions. A session that ends is interrupted: the dashboard keeps its state and holds
+// its requests until the same user has signed in again. For any other user, the page is reloaded.
 
-import { callJson, get, onSignedOut, Problem } from './client.js';
+import { callJson, get, Problem, useSessionGuard } from './client.js';
 import { BASE_PATH } from '../base-path.js';
 import { redraw } from '../ui/redraw.js';
 
@@ -22,6 +23,20 @@ let failure = null;
 
 /** Whether an authenticating proxy has signed in a user who has no permissions. */
 let lacksAccess = false;
+
+/**
+ * @type {{ended: Promise<void>, end: () => void, hasChanges: boolean, isSigningIn: boolean} | null} isSigningIn: whether
+ *   someone has begun to sign in from this tab
+ */
+let interruption = null;
+
+/** @type {(ended: Promise<void>) => void} */
+let whenInterrupted = () => {};
+
+let isDiscarding = false;
+
+/** Tells the other tabs that the browser's session may have changed. */
+const tabs = new BroadcastChannel(`goto-session${BASE_PATH}`);
 
 /** Whether the server refuses passwords and passkeys. */
 export const isSsoOnly = document.body.dataset['ssoOnly'] === 'true';
@@ -71,11 +86,74 @@ export const isInCluster = () => !!signedIn?.cluster;
 
 export const hasFeature = (/** @type {Feature} */ name) => !!signedIn?.features?.[name];
 
+export const currentInterruption = () => interruption;
+
+export function onInterruption(/** @type {typeof whenInterrupted} */ listener) {
+  whenInterrupted = listener;
+}
+
+/** A form outside a dialog marks its unsaved changes with the attribute data-unsaved. */
+const hasUnsavedInput = () => !!document.querySelector('dialog form, [data-unsaved]');
+
+function interrupt(/** @type {boolean} */ isChange) {
+  if (!signedIn) {
+    return false;
+  }
+  if (!interruption) {
+    let end = () => {};
+    /** @type {Promise<void>} */
+    const ended = new Promise((resolve) => (end = resolve));
+    interruption = { ended, end, hasChanges: hasUnsavedInput(), isSigningIn: false };
+    whenInterrupted(ended);
+    void loadMethods();
+  }
+  interruption.hasChanges ||= isChange;
+  redraw();
+  return true;
+}
+
+/** Finds out whose session the browser has now, and continues, interrupts or reloads the dashboard accordingly. */
+export async function checkSession() {
+  try {
+    const user = await get('session');
+    if (user.number === signedIn?.number && user.owner === signedIn.owner) {
+      signedIn = user;
+      lacksAccess = false;
+      interruption?.end();
+      interruption = null;
+    } else if (interrupt(false) && (interruption?.isSigningIn || !interruption?.hasChanges)) {
+      isDiscarding = true;
+      location.reload();
+    }
+  } catch (error) {
+    if (error instanceof Problem && (error.status === 401 || error.status === 403)) {
+      lacksAccess = error.status === 403;
+      interrupt(false);
+    }
+  }
+  redraw();
+}
+
+/** Opens the dashboard after a sign-in, or continues it after an interruption. */
+export async function completeSignIn() {
+  if (interruption) {
+    interruption.isSigningIn = true;
+    tabs.postMessage(null);
+    await checkSession();
+  } else {
+    location.reload();
+  }
+}
+
 export async function resume() {
+  if (signedIn) {
+    return checkSession();
+  }
   failure = null;
   lacksAccess = false;
   try {
     signedIn = await get('session');
+    tabs.postMessage(null);
   } catch (error) {
     signedIn = null;
     if (error instanceof Problem && error.status === 403) {
@@ -96,7 +174,10 @@ export async function resume() {
  * @throws {Problem}
  */
 export async function signIn(by) {
-  signedIn = await callJson('POST', 'session', { body: by });
+  const user = await callJson('POST', 'session', { body: by });
+  if (!interruption) {
+    signedIn = user;
+  }
   redraw();
 }
 
@@ -123,13 +204,16 @@ export async function signOut() {
       throw error;
     }
   }
+  tabs.postMessage(null);
+  if (!hasUnsavedInput()) {
+    signedIn = null;
+  }
   await resume();
 }
 
-onSignedOut(() => {
-  if (signedIn) {
-    void loadMethods();
-  }
-  signedIn = null;
-  redraw();
-});
+useSessionGuard({ waitForSignIn: () => interruption?.ended, interrupt });
+
+tabs.addEventListener('message', () => signedIn && void checkSession());
+
+// The previous user's input is discarded without asking the new user.
+addEventListener('beforeunload', (event) => isDiscarding && event.stopImmediatePropagation(), { capture: true });

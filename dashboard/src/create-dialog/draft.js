@@ -2,7 +2,7 @@
 
 import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
 import { fromLocal, toLocal } from '../ui/format.js';
-import { isAbTest } from '../fields/conditions.js';
+import { campaignChanges, inheritUtm } from '../urls/campaign.js';
 import { RulesDraft } from '../fields/rules-draft.js';
 import { isList } from '../fields/url-fields.js';
 import { findUrls, unwrap } from '../urls/parse.js';
@@ -127,6 +127,17 @@ export class Draft {
     return changes.length === 0 ? url : withUtm(unwrap(url), { ...utmOf(unwrap(url)), ...Object.fromEntries(changes) });
   }
 
+  /** Returns the destinations whose UTM values a rule may have inherited. */
+  #previous(/** @type {string} */ url) {
+    return [unwrap(url), this.original?.longUrl ?? ''];
+  }
+
+  /** Returns the URL of a rule or the template as it is saved with the first destination. */
+  finalUrl(/** @type {string} */ other) {
+    const [url = ''] = this.destinations.urls;
+    return inheritUtm(other, unwrap(this.targetOf(url)), this.#previous(url));
+  }
+
   /** Returns a function that gives the fields of the new link for each destination. */
   toRequests() {
     const optional = {
@@ -140,10 +151,8 @@ export class Draft {
       extraPath: this.#extraPath,
     };
     const numbers = { maxVisits: this.maxVisits, redirectStatus: this.redirectStatus, cacheSeconds: this.cacheSeconds };
-    // Both variants of an A/B test belong to the campaign. Other rules often lead to other sites, such as app stores.
-    const rules = this.rules.completeRules.map((rule) =>
-      isAbTest(rule) ? { ...rule, longUrl: this.targetOf(rule.longUrl) } : rule,
-    );
+    const rules = this.rules.completeRules;
+    const { template } = this;
     const fields = {
       ...Object.fromEntries(Object.entries(optional).filter(([, value]) => value)),
       ...Object.fromEntries(Object.entries(numbers).flatMap(([name, text]) => (text ? [[name, Number(text)]] : []))),
@@ -158,6 +167,13 @@ export class Draft {
       ...(this.code && { shortCode: this.code }),
       ...(!this.isBatch && { title: this.title.trim() || null }),
     };
-    return (/** @type {string} */ url) => ({ ...fields, longUrl: this.targetOf(url) });
+    return (/** @type {string} */ url) => {
+      const longUrl = this.targetOf(url);
+      return {
+        ...fields,
+        longUrl,
+        ...campaignChanges({ longUrl: unwrap(longUrl), rules, template }, this.#previous(url)),
+      };
+    };
   }
 }

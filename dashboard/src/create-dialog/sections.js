@@ -9,9 +9,8 @@ import { html, nothing } from '../lib/lit-html.js';
 import { keyed } from '../lib/directives/keyed.js';
 import { live } from '../lib/directives/live.js';
 import { fieldTexts, STATUSES } from '../fields/link-fields.js';
-import { isAbTest } from '../fields/conditions.js';
 import { isUnfinished } from '../fields/rules-draft.js';
-import { addAbTest, isFull, rulesEditor } from '../fields/rules.js';
+import { addAbTest, finalUrlHint, isFull, rulesEditor } from '../fields/rules.js';
 import { socialPreview } from '../fields/social-preview.js';
 import { usesOwners } from '../api/ownership.js';
 import { forwardingText, pathForwarding } from '../fields/path-forwarding.js';
@@ -62,7 +61,7 @@ const SECTIONS = {
     icon: 'path',
     fields: ['extraPath', 'template'],
     hasValues: ({ template, extraPath, defaultExtraPath }) => template !== null || extraPath !== defaultExtraPath,
-    render: (form) => pathForwarding(forwardingOf(form)),
+    render: (form) => [pathForwarding(forwardingOf(form)), finalTemplate(form)],
   },
   social: { icon: 'image', fields: ['ogTitle', 'ogDescription', 'ogImage'], render: social },
   qr: { icon: 'qr', fields: [], render: (form) => html`<div class="qr-draft" tabindex="-1">${preview(form)}</div>` },
@@ -143,22 +142,19 @@ function finalUrl(/** @type {Form} */ { draft }) {
     : html`<p class="hint">${texts.finalUrl} <bdi class="final-url">${draft.targetOf(url)}</bdi></p>`;
 }
 
+const finalTemplate = (/** @type {Form} */ { draft }) =>
+  draft.template ? finalUrlHint(draft.template, draft.finalUrl(draft.template)) : nothing;
+
 function redirectRules(/** @type {Form} */ form) {
   const { draft, errors } = form;
-  const getsUtm = draft.rules.completeRules.some(
-    (rule) => isAbTest(rule) && draft.targetOf(rule.longUrl) !== rule.longUrl,
-  );
   const fallback = draft.isBatch ? '…' : (draft.destinations.urls[0] ?? '…');
   return html`<div id="new-rules" tabindex="-1">
-    ${rulesEditor(
-      draft.rules,
-      fallback,
-      () => form.set('rules', draft.rules),
-      () => errors['rules'] ?? '',
-    )}
+    ${rulesEditor(draft.rules, fallback, () => form.set('rules', draft.rules), {
+      finalUrl: (url) => draft.finalUrl(url),
+      warningOf: () => errors['rules'] ?? '',
+    })}
     <p class="error">${draft.rules.rows.some(isUnfinished) ? nothing : (errors['rules'] ?? nothing)}</p>
-    ${getsUtm ? hint(t.link.create.utmForBoth) : nothing}
-  </div>`;
+    </div>`;
 }
 
 function schedule(/** @type {Form} */ form) {

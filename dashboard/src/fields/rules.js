@@ -13,6 +13,7 @@ import { conditionField } from './condition-field.js';
 import { EMPTY, isAbTest, isTarget, ruleText, types } from './conditions.js';
 import { textOf } from '../link-page/field.js';
 import { isUnfinished } from './rules-draft.js';
+import { variantLine } from './ab-test.js';
 
 /**
  * @typedef {import('../types.js').Rule} Rule
@@ -30,9 +31,9 @@ const MAX_CONDITIONS = 8;
 /** Renders rules as plain sentences, for a read-only user. */
 export const rulesText = (/** @type {Rule[]} */ rules, /** @type {string} */ fallback) => html`<div class="rules">
   <ol aria-label=${t.rules.title}>
-    ${rules.map((rule) => html`<li class="rule">${ruleText(rule)} ${countryWarning(rule.conditions)}</li>`)}
+    ${rules.map((rule, place) => html`<li class="rule">${ruleText(rule)} ${countryWarning(rule.conditions)} ${variantLine(rules, place)}</li>`)}
   </ol>
-  ${otherwise(rules.length, fallback)}
+  ${otherwise(rules, fallback)}
 </div>`;
 
 /**
@@ -41,10 +42,20 @@ export const rulesText = (/** @type {Rule[]} */ rules, /** @type {string} */ fal
  * @param {RulesDraft} draft
  * @param {string} fallback the destination if no rule matches
  * @param {(rules: Rule[]) => void} changed called with all complete rules after each change
- * @param {(row: Row) => string} [warningOf] says what happens to an incomplete rule
+ * @param {object} more
+ * @param {(url: string) => string} more.finalUrl returns a rule's URL as it is saved
+ * @param {(row: Row) => string} [more.warningOf] says what happens to an incomplete rule
+ * @param {((url: string | null) => void) | undefined} [more.keep] ends the A/B test with a rule's URL, or with the link's own
  */
-export function rulesEditor(draft, fallback, changed, warningOf = unsavedWarning) {
+export function rulesEditor(draft, fallback, changed, { finalUrl, warningOf = unsavedWarning, keep }) {
   const { rows } = draft;
+  const rules = rows.map(({ rule }) => rule);
+  const notes = (/** @type {Row} */ row, /** @type {number} */ place) => {
+    const url = row.rule.longUrl;
+    return html`${isTarget(url) ? finalUrlHint(url, finalUrl(url)) : nothing}
+      ${variantLine(rules, place, keep && !isUnfinished(row) ? () => keep(url) : undefined)}
+      <p class="unfinished" role="status">${(isUnfinished(row) && warningOf(row)) || nothing}</p>`;
+  };
   const notify = () => changed(draft.completeRules);
   const addRule = () => focusOn(`#${idOf(draft.add('device'), 'condition-0')}`);
   return html`<div class="rules">
@@ -52,10 +63,10 @@ export function rulesEditor(draft, fallback, changed, warningOf = unsavedWarning
       ${repeat(
         rows,
         ({ id }) => id,
-        (row, place) => html`<li>${ruleField(row, place, draft, notify, isUnfinished(row) ? warningOf(row) : '')}</li>`,
+        (row, place) => html`<li>${ruleField(row, place, draft, notify, notes(row, place))}</li>`,
       )}
     </ol>
-    ${otherwise(rows.length, fallback)}
+    ${otherwise(rules, fallback, keep && (() => keep(null)))}
     <div class="add-rules">
       <button type="button" class="quiet" id="${draft.id}-add" ?disabled=${isFull(draft)} @click=${addRule}>${icon('add')} ${t.rules.add}</button>
       <button type="button" class="quiet" ?disabled=${isFull(draft)} @click=${() => addAbTest(draft)}>${icon('shuffle')} ${t.rules.addAbTest}</button>
@@ -72,9 +83,15 @@ export const addAbTest = (/** @type {RulesDraft} */ draft) => focusTarget(draft.
 
 export const focusTarget = (/** @type {Row} */ row) => focusOn(`#${idOf(row, 'target')}`);
 
-const otherwise = (/** @type {number} */ count, /** @type {string} */ fallback) =>
-  html`<p class="otherwise">${icon('destination')}<span><span class="soft">${count > 0 ? t.rules.otherwise : t.rules.none}</span>
-    ${readable(fallback)}</span></p>`;
+/** Shows a URL as it is saved, if the link's UTM parameters change it. */
+export const finalUrlHint = (/** @type {string} */ url, /** @type {string} */ saved) =>
+  saved === url ? nothing : html`<p class="hint saved-url">${t.links.dialog.finalUrl} <bdi>${saved}</bdi></p>`;
+
+/** @param {Rule[]} rules @param {string} fallback @param {(() => void) | undefined} [keep] */
+const otherwise = (rules, fallback, keep) => html`<div class="otherwise">${icon('destination')}<div>
+  <span class="soft">${rules.length > 0 ? t.rules.otherwise : t.rules.none}</span> ${readable(fallback)}
+  ${variantLine(rules, rules.length, keep)}
+</div></div>`;
 
 const countryWarning = (/** @type {Condition[]} */ conditions) =>
   !hasFeature('countries') && conditions.some(({ type }) => type === 'country')
@@ -89,9 +106,9 @@ const idOf = (/** @type {Row} */ { id }, /** @type {string} */ part) => `rule-${
  * @param {number} place
  * @param {RulesDraft} draft
  * @param {Notify} notify
- * @param {string} warning
+ * @param {unknown} notes
  */
-function ruleField(row, place, draft, notify, warning) {
+function ruleField(row, place, draft, notify, notes) {
   const { rule } = row;
   const number = place + 1;
   /** @type {Change} */
@@ -124,7 +141,7 @@ function ruleField(row, place, draft, notify, warning) {
       <span class="hint" id=${idOf(row, 'missing')}
         >${isTarget(rule.longUrl) ? nothing : html`<strong>${t.rules.missing.target}</strong>`}</span></div>
     </div>
-    <p class="unfinished" role="status">${warning || nothing}</p>
+    ${notes}
   </div>`;
 }
 

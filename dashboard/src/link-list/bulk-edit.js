@@ -11,6 +11,7 @@ import { t } from '../texts.js';
 import { unwrap } from '../urls/parse.js';
 import { readUtm, UTM_NAMES, writeUtm } from '../urls/utm.js';
 import { edit } from './actions.js';
+import { campaignChanges } from '../urls/campaign.js';
 
 /** @typedef {Api.Link} Link */
 
@@ -43,10 +44,12 @@ export async function changeDestination(/** @type {Link[]} */ links) {
       if (error) {
         throw new InvalidField('longUrl', error);
       }
-      return (/** @type {Link} */ link) => ({
-        longUrl: data.has('keepsUtm') ? withUtmOf(link.longUrl, url) : url,
-        ...(data.has('removesRules') && hasOtherTargets(link) && { rules: [], template: null }),
-      });
+      return (/** @type {Link} */ link) => {
+        const longUrl = data.has('keepsUtm') ? withUtmOf(link.longUrl, url) : url;
+        return data.has('removesRules') && hasOtherTargets(link)
+          ? { longUrl, rules: [], template: null }
+          : { longUrl, ...campaignChanges({ ...link, longUrl }, [link.longUrl]) };
+      };
     },
   });
   if (change) {

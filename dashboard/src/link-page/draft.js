@@ -8,6 +8,7 @@ import { redraw } from '../ui/redraw.js';
 import { confirmTakeovers, findTakeovers } from '../api/takeovers.js';
 import { t } from '../texts.js';
 import { hasSeveralUrls } from '../urls/parse.js';
+import { campaignChanges, inheritUtm } from '../urls/campaign.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -50,6 +51,31 @@ export class Draft {
 
   get isDirty() {
     return Object.keys(this.changes).length > 0;
+  }
+
+  /** The link's destinations as the user has entered them. */
+  get destinations() {
+    return { longUrl: this.value('longUrl'), rules: this.value('rules'), template: this.value('template') };
+  }
+
+  /** Saving applies the UTM parameters to all destinations if one of them has changed, and otherwise leaves them alone. */
+  get #appliesUtm() {
+    return Object.keys(this.destinations).some((name) => name in this.changes);
+  }
+
+  /** The changes that saving adds to those of the user. */
+  get utmChanges() {
+    return this.#appliesUtm ? campaignChanges(this.destinations, [this.link.longUrl]) : {};
+  }
+
+  /** Returns a rule's URL with the link's UTM parameters. */
+  withUtm(/** @type {string} */ url) {
+    return inheritUtm(url, this.value('longUrl'), [this.link.longUrl]);
+  }
+
+  /** Returns a rule's URL as it is after saving. */
+  finalUrl(/** @type {string} */ url) {
+    return this.#appliesUtm ? this.withUtm(url) : url;
   }
 
   /** Whether saving changes the short URL. */
@@ -115,7 +141,7 @@ export class Draft {
    *   means an edit conflict
    */
   async save() {
-    const { link, changes } = this;
+    const { link, changes, utmChanges } = this;
     this.errors = checkUrls(changes);
     redraw();
     if (Object.keys(this.errors).length > 0) {
@@ -130,7 +156,7 @@ export class Draft {
       const saved = await callJson('PATCH', path('links/{shortCode}', link.shortCode), {
         query: { domain: link.domain },
         headers: { 'If-Match': `"${link.version}"` },
-        body: changes,
+        body: { ...changes, ...utmChanges },
         hidesWarnings: takeovers.length > 0,
       });
       this.link = saved ?? (await getLink(link));

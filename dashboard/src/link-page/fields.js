@@ -22,6 +22,9 @@ import { ownerField } from './owner-field.js';
 import { RulesDraft } from '../fields/rules-draft.js';
 import { rulesEditor, rulesText } from '../fields/rules.js';
 import { socialPreview } from '../fields/social-preview.js';
+import { isAbTest } from '../fields/conditions.js';
+import { focusOn } from '../ui/focus.js';
+import { toast } from '../ui/toasts.js';
 
 /**
  * @typedef {import('./draft.js').Draft} Draft
@@ -99,7 +102,21 @@ function tags(/** @type {Draft} */ draft) {
 function editableRules(/** @type {Draft} */ draft) {
   const { query } = route();
   rulesDraft.follow(`${query.get('domain')} ${query.get('code')}`, draft.value('rules'));
-  return rulesEditor(rulesDraft, draft.value('longUrl'), (now) => draft.set('rules', now));
+  return rulesEditor(rulesDraft, draft.value('longUrl'), (now) => draft.set('rules', now), {
+    finalUrl: (url) => draft.finalUrl(url),
+    keep: draft.link.rules.some(isAbTest) ? (url) => keepVariant(draft, url) : undefined,
+  });
+}
+
+/** Ends the A/B test in the draft. The link gets a variant's URL, or keeps its own if that is null. */
+function keepVariant(/** @type {Draft} */ draft, /** @type {string | null} */ url) {
+  if (url !== null) {
+    draft.set('longUrl', draft.withUtm(url));
+  }
+  rulesDraft.rows.filter(({ rule }) => isAbTest(rule)).forEach((row) => rulesDraft.remove(row));
+  draft.set('rules', rulesDraft.completeRules);
+  toast(t.rules.kept);
+  focusOn('.save-bar [type=submit]');
 }
 
 const rules = (

@@ -50,13 +50,15 @@ async function load(/** @type {Link} */ { shortCode, domain }) {
  * @param {Link} link
  * @param {number} version
  * @param {Restored} restored
+ * @param {Record<string, string>} [headers]
  */
-async function restore(link, version, restored) {
+async function restore(link, version, restored, headers = {}) {
   const { shortCode, domain } = link;
   const where = path('links/{shortCode}/history/{version}/restore', shortCode, version);
-  const now = (await callJson('POST', where, { query: { domain } })) ?? (await getLink(link));
+  const now = (await callJson('POST', where, { query: { domain }, headers })) ?? (await getLink(link));
   restored(now);
-  const undo = () => restore(now, now.version - 1, restored);
+  // An undo replaces the whole link, so it is refused if someone has changed the link since.
+  const undo = () => restore(now, now.version - 1, restored, { 'If-Match': `"${now.version}"` });
   toast(t.history.restored(version), now.version === link.version || !mayChange(now) ? {} : { undo });
 }
 

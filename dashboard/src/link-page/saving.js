@@ -129,7 +129,7 @@ export function saveByKey(/** @type {KeyboardEvent} */ event) {
 export function saveBar(draft) {
   const count = Object.keys(draft.changes).length;
   const wrong = draft.errors[''] ?? (Object.keys(draft.errors).length > 0 ? t.link.invalid : '');
-  return html`<div class="save-bar" ?hidden=${count === 0}>
+  return html`<div class="save-bar" ?hidden=${count === 0} ?data-unsaved=${count > 0}>
     <p role="status" ?hidden=${wrong !== ''}>${count > 0 ? many(count, t.link.changes) : nothing}</p>
     <p class="error" role="alert">${wrong || nothing}</p>
     <div class="actions">

@@ -15,7 +15,7 @@ const SIDES = [1024, 768, 512, 384, 256, 176, 120, 88];
 /** The user's own logo as a PNG file in Base64, or an empty string. */
 export let customLogo = localStorage.getItem(STORAGE_KEY) ?? '';
 
-/** @type {Blob | undefined} */
+/** @type {{url: string, file: Blob} | undefined} */
 let convertedOperatorLogo;
 
 /** Returns which logo is drawn. A remembered choice does not count if that logo no longer exists. */
@@ -26,7 +26,10 @@ export const logoChoice = () =>
 export async function logoFile() {
   switch (logoChoice()) {
     case 'operator':
-      return (convertedOperatorLogo ??= await toSmallPng(await (await fetch(operatorLogo)).blob()));
+      if (convertedOperatorLogo?.url !== operatorLogo) {
+        convertedOperatorLogo = { url: operatorLogo, file: await toSmallPng(await (await fetch(operatorLogo)).blob()) };
+      }
+      return convertedOperatorLogo.file;
     case 'custom':
       return new Blob([Uint8Array.from(atob(customLogo), (char) => char.charCodeAt(0))], { type: 'image/png' });
     default:

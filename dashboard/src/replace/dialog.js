@@ -104,7 +104,7 @@ class ReplaceDialog {
     const shortUrls = this.#shortUrls.length > 0 ? this.#shortUrls : null;
     const body = {
       mode: this.#mode,
-      find: data.get('find'),
+      find: String(data.get('find')),
       replace: data.get('replace'),
       subdomains: data.has('subdomains'),
       shortUrls,
@@ -144,6 +144,12 @@ class ReplaceDialog {
     }
     const preview = this.#preview;
     const start = () => preview && this.#follow(() => callJson('POST', 'replacements', preview.request));
+    const findInstead = (/** @type {string} */ text) => {
+      const input = /** @type {HTMLInputElement} */ (document.getElementById('find'));
+      input.value = text;
+      input.focus();
+      input.form?.requestSubmit();
+    };
     const setMode = (/** @type {string} */ mode) => {
       this.#mode = /** @type {Mode} */ (mode);
       this.#form.errors = {};
@@ -166,7 +172,7 @@ class ReplaceDialog {
         ${this.#form.input('replace', t.replace.replaceWith, { placeholder: texts.replace, isRequired: this.#mode !== 'text' })}
       </div>
       ${this.#mode === 'host' ? checkbox('subdomains', t.replace.subdomains) : nothing}
-      <p role="status">${preview?.summary() ?? nothing}</p>
+      <div role="status"><p>${preview?.summary() ?? nothing}</p>${preview?.offer(findInstead) ?? nothing}</div>
       ${preview?.examples() ?? this.#recentJobs()}
       <p class="error" role="alert">${this.#problem || nothing}</p>
       <div class="actions">

@@ -24,13 +24,28 @@ export class Preview {
   /** @type {Example[]} */
   #examples = [];
 
-  /** @param {URLSearchParams} query @param {object} body */
+  /** The preview of the same replacement with www., which the link list hides. @type {Preview | null} */
+  #withWww = null;
+
+  /** @param {URLSearchParams} query @param {{mode: string, find: string, subdomains: boolean}} body */
   constructor(query, body) {
     this.request = { query, body };
   }
 
   /** Counts in steps until all links have been searched, or until {@link stop} is called. */
   async load() {
+    const { query, body } = this.request;
+    const find = body.find.trim().replace(/^(https?:\/\/)?(?:www\.)?/i, '$1www.');
+    const mayMissWww = body.mode === 'prefix' || (body.mode === 'host' && !body.subdomains);
+    if (mayMissWww && find.length > body.find.trim().length) {
+      this.#withWww = new Preview(query, { ...body, find });
+    }
+    await this.#count();
+    // The server refuses this second preview if www. makes no valid host, as before an IP address.
+    await this.#withWww?.load().catch(() => {});
+  }
+
+  async #count() {
     const query = new URLSearchParams(this.request.query);
     while (this.#isLoading) {
       const step = await callJson('POST', 'replacements/preview', { ...this.request, query });
@@ -49,6 +64,20 @@ export class Preview {
 
   stop() {
     this.#isLoading = false;
+    this.#withWww?.stop();
+  }
+
+  /** Offers the host with www., if links have it. */
+  offer(/** @type {(find: string) => void} */ accept) {
+    const other = this.#withWww;
+    if (!other?.replaced) {
+      return nothing;
+    }
+    const { find } = other.request.body;
+    return html`<div class="notice"><div>
+      <p>${t.replace.hasWww(other.replaced, find)}</p>
+      <button type="button" class="quiet" @click=${() => accept(find)}>${t.replace.findInstead(find)}</button>
+    </div></div>`;
   }
 
   summary() {

@@ -10,6 +10,9 @@ import { change, link } from '../route.js';
 import { selectField } from '../ui/select-field.js';
 import { t } from '../texts.js';
 import { emptyCard, facts, item, listCard } from './cards.js';
+import { domainName } from '../api/domains.js';
+import { groupOf } from '../api/ownership.js';
+import { products } from '../ui/names.js';
 
 /**
  * @typedef {Api.AuditPage['events'][number]} AuditEvent
@@ -24,6 +27,9 @@ const PAGE_SIZE = 50;
 const MAX_REQUESTS = 100;
 
 const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
+
+/** The fields that hold whole files, which are not shown. */
+const FILES = ['brandLogo', 'appleAppSiteAssociation', 'assetLinks'];
 
 let filters = new URLSearchParams();
 
@@ -52,6 +58,31 @@ async function loadWebhookHosts(/** @type {AuditEvent[]} */ events) {
       rememberHost(target.name, url?.to ?? url?.from);
     }
   }
+}
+
+/** The names of users by their IDs, for the handovers that were recorded without names. @type {Map<string, string>} */
+const ownerNames = new Map();
+
+const isHandover = (/** @type {AuditEvent} */ { action }) => action === 'user.links-handed-over';
+
+async function loadOwnerNames(/** @type {AuditEvent[]} */ events) {
+  if (events.some(isHandover)) {
+    const { owners } = await get('owners', { limit: 100 }).catch(() => ({ owners: [] }));
+    owners.forEach(({ owner, name }) => ownerNames.set(owner, name));
+  }
+}
+
+/** Returns the details of an event, with names in place of the IDs of owners. */
+function detailsOf(/** @type {AuditEvent} */ event) {
+  if (!isHandover(event)) {
+    return event.details;
+  }
+  const { from, to, fromName, toName, ...others } = event.details;
+  const nameOf = (/** @type {unknown} */ owner) =>
+    typeof owner === 'string' && owner && owner !== 'none'
+      ? (groupOf(owner) ?? ownerNames.get(owner) ?? t.audit.unknown)
+      : t.links.noOwner;
+  return { from: fromName ?? nameOf(from), to: toName ?? nameOf(to), ...others };
 }
 
 /** Returns the start of a local day, or null if the date is missing or invalid. */
@@ -83,6 +114,7 @@ const page = new Remote(async () => {
     Object.assign(found, { events: [...found.events, ...events], next, warning });
   } while (found.next && found.events.length < PAGE_SIZE && wanted === filters && ++requests < MAX_REQUESTS);
   await loadWebhookHosts(found.events.filter(({ target }) => target?.type === 'webhook'));
+  await loadOwnerNames(found.events);
   return found;
 });
 
@@ -104,11 +136,14 @@ function party(/** @type {'actor' | 'target'} */ role, /** @type {Party | null} 
   return html`<a href=${link('settings', { part: 'audit', [role]: value })}><bdi>${name}</bdi></a>`;
 }
 
-/** Returns the change of a user that matters most for security, with the suffix of its sentence. */
+/** Returns the change that has a sentence of its own, with that sentence's suffix. For a user, security comes first. */
 function mainChange(/** @type {AuditEvent} */ { action, changes }) {
   const [disabled, role, passkey] = ['disabled', 'role', 'passkeys'].map((name) =>
     changes.find(({ field }) => field === name),
   );
+  if (action === 'domain.updated' && changes.length === 1 && changes[0]?.field === 'brandLogo') {
+    return { suffix: 'logo', value: null };
+  }
   if (action !== 'user.updated') {
     return null;
   }
@@ -164,16 +199,39 @@ function display(/** @type {unknown} */ value) {
   }
   if (typeof value === 'object' && value) {
     const { name, scopes } = /** @type {Record<string, unknown>} */ (value);
-    return typeof name === 'string' ? name + (scopes ? ` (${display(scopes)})` : '') : JSON.stringify(value);
+    return typeof name === 'string'
+      ? name + (scopes ? ` (${valueText('scopes', scopes)})` : '')
+      : JSON.stringify(value);
   }
   const text = String(value);
   return TIME.test(text) && !Number.isNaN(Date.parse(text)) ? moment(text) : text;
 }
 
+/** Formats a value, with the dashboard's labels in place of the API's constants. @returns {string} */
+function valueText(/** @type {string} */ field, /** @type {unknown} */ value) {
+  if (Array.isArray(value)) {
+    return value.map((each) => valueText(field, each)).join(', ');
+  }
+  /** @type {Record<string, Record<string, string>>} */
+  const labels = {
+    role: t.settings.roles,
+    scopes: t.settings.scopes,
+    domains: { DEFAULT: domainName('DEFAULT') },
+    defaultExtraPath: t.settings.domainForm.extraPaths,
+    format: t.webhooks.formats,
+    mode: Object.fromEntries(Object.entries(t.replace.modes).map(([mode, { name }]) => [mode, name])),
+    browser: products,
+    system: products,
+  };
+  return textOf(labels[field] ?? {}, value) ?? display(value);
+}
+
 function difference(/** @type {Change} */ { field, from, to }, /** @type {boolean} */ isSetting) {
   const label = (!isSetting && textOf(t.audit.fields, field)) || field;
-  const show = (/** @type {unknown} */ value) =>
-    (field === 'role' && textOf(t.settings.roles, value)) || display(value);
+  if (FILES.includes(field)) {
+    return `${label}: ${from === null ? t.audit.added : to === null ? t.audit.removed : t.audit.changed}`;
+  }
+  const show = (/** @type {unknown} */ value) => (isSetting ? display(value) : valueText(field, value));
   const before = from === null ? nothing : html`<del><bdi>${show(from)}</bdi></del>`;
   const after = to === null ? nothing : html`<bdi class="fact-value">${show(to)}</bdi>`;
   return html`${label}: ${from === to ? t.audit.changed : html`${before}${from !== null && to !== null ? ' → ' : ''}${after}`}`;
@@ -185,7 +243,7 @@ function detail(/** @type {[string, unknown]} */ [name, value]) {
   }
   return (
     textOf(t.audit.details, `${name}:${display(value === true ? '' : value)}`) ??
-    `${textOf(t.audit.fields, name) ?? name}: ${display(value)}`
+    `${textOf(t.audit.fields, name) ?? name}: ${valueText(name, value)}`
   );
 }
 
@@ -193,7 +251,7 @@ const row = (/** @type {AuditEvent} */ event) =>
   item({
     title: html`<span>${sentence(event)}</span> ${event.imported ? html`<span class="badge warning">${t.audit.imported}</span>` : nothing}`,
     details: html`${facts(...event.changes.map((each) => difference(each, event.action.startsWith('settings.'))))}
-      ${facts(html`<time datetime=${event.time} title=${event.time}>${moment(event.time)}</time>`, event.ip, ...Object.entries(event.details).map(detail))}`,
+      ${facts(html`<time datetime=${event.time} title=${event.time}>${moment(event.time)}</time>`, event.ip, ...Object.entries(detailsOf(event)).map(detail))}`,
   });
 
 const input = (

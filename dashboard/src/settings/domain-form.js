@@ -10,6 +10,9 @@ import { Remote } from '../api/remote.js';
 import { t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { checkbox, Form, InvalidField, textOf } from './form.js';
+import { changedFields, inverseOf } from '../api/changes.js';
+import { refreshBrand } from '../ui/brand.js';
+import { BrandPreview } from './brand-preview.js';
 
 /** @typedef {Api.Domain} Domain */
 
@@ -67,9 +70,14 @@ function extraPathField(/** @type {Form} */ form, /** @type {Domain | null} */ d
   </div>`;
 }
 
-function brandFields(/** @type {Form} */ form, /** @type {Domain | null} */ domain) {
+function brandFields(
+  /** @type {Form} */ form,
+  /** @type {Domain | null} */ domain,
+  /** @type {BrandPreview} */ preview,
+) {
   const texts = t.settings.domainForm;
-  return html`<details ?open=${BRAND_TEXTS.some((field) => domain?.[field]) || !!domain?.brandLogo || !!domain?.previewOutside}>
+  return html`<details ?open=${BRAND_TEXTS.some((field) => domain?.[field]) || !!domain?.brandLogo || !!domain?.previewOutside}
+    @input=${(/** @type {Event} */ event) => preview.update(event)}>
     <summary>${texts.branding}</summary>
     ${form.input('brandName', texts.brandName, { hint: texts.brandNameHint, value: domain?.brandName })}
     <div class="field">
@@ -81,6 +89,7 @@ function brandFields(/** @type {Form} */ form, /** @type {Domain | null} */ doma
     ${domain?.brandLogo ? checkbox('removeLogo', texts.removeLogo) : nothing}
     ${form.input('brandColor', texts.brandColor, { hint: texts.brandColorHint, placeholder: '#0a66c2', value: domain?.brandColor })}
     ${form.input('brandText', texts.brandText, { value: domain?.brandText })}
+    ${preview.render()}
     ${checkbox('showsPreview', texts.showsPreview, { hint: texts.showsPreviewHint, isChecked: !!domain?.previewOutside })}
     <div class="preview-hosts">
       ${form.input('previewOutside', texts.previewOutside, { hint: texts.previewOutsideHint, value: domain?.previewOutside?.join(', ') })}
@@ -133,6 +142,7 @@ export function addDomain() {
   const texts = t.settings.domainForm;
   const isCaseSensitive = allDomains.value?.[0]?.caseSensitive ?? true;
   const defaultLinks = defaultLinksField(null);
+  const preview = new BrandPreview(null);
   return Form.open({
     title: t.settings.domains.add,
     action: t.settings.domains.add,
@@ -142,7 +152,7 @@ export function addDomain() {
       ${defaultLinks()}
       ${redirectFields(form, null)}
       ${checkbox('caseSensitive', texts.caseSensitive, { hint: texts.caseSensitiveHint, isChecked: isCaseSensitive })}
-      ${brandFields(form, null)}
+      ${brandFields(form, null, preview)}
       ${fileFields(form, null)}`,
     async send(data) {
       const caseSensitive = data.has('caseSensitive') === isCaseSensitive ? null : !isCaseSensitive;
@@ -155,25 +165,24 @@ export function addDomain() {
 
 export async function editDomain(/** @type {Domain} */ domain) {
   const { name } = domain;
-  const before = Object.fromEntries(
-    Object.entries(domain).filter(([field]) => field !== 'name' && field !== 'caseSensitive'),
-  );
   async function update(/** @type {object} */ body) {
     await callJson('PATCH', path('domains/{name}', name), { body });
+    refreshBrand();
     await allDomains.load();
-    return true;
+    return body;
   }
+  const preview = new BrandPreview(domain);
   const defaultLinks = name === DEFAULT_DOMAIN ? () => nothing : defaultLinksField(domain);
-  const isSaved = await Form.open({
+  const changes = await Form.open({
     title: t.settings.domains.editOne(domainName(name)),
     action: t.common.save,
     fields: (form) =>
-      html`${redirectFields(form, domain)} ${defaultLinks()} ${brandFields(form, domain)} ${fileFields(form, domain)}`,
-    send: async (data) => update(await settings(data)),
+      html`${redirectFields(form, domain)} ${defaultLinks()} ${brandFields(form, domain, preview)} ${fileFields(form, domain)}`,
+    send: async (data) => update(changedFields(domain, await settings(data))),
   });
-  if (isSaved) {
+  if (changes) {
     toast(t.settings.domains.saved(domainName(name)), {
-      undo: async () => void (await update(before)),
+      undo: async () => void (await update(inverseOf(domain, changes))),
     });
   }
 }

@@ -14,6 +14,7 @@ import { addButton, facts, item, listCard, rowMenu } from './cards.js';
 import { showDnsRecord } from './dns.js';
 import { addDomain, editDomain } from './domain-form.js';
 import { serverInfo } from './server-info.js';
+import { refreshBrand } from '../ui/brand.js';
 
 /** @typedef {Api.Domain} Domain */
 
@@ -23,6 +24,7 @@ async function add() {
   const domain = await addDomain();
   if (domain) {
     allDomains.refresh();
+    refreshBrand();
     await showDnsRecord(domain.name, hostOfServer());
   }
 }
@@ -36,6 +38,7 @@ async function remove(/** @type {Domain} */ domain) {
     const isUsed = error instanceof Problem && error.type === 'domain-in-use';
     toastError(isUsed ? new Error(t.settings.domains.inUse(domain.name)) : error);
   }
+  refreshBrand();
   await allDomains.load();
 }
 

@@ -24,7 +24,8 @@ export async function createOwnAccount() {
   const invited = await createFirstAdmin();
   if (invited?.invitationUrl) {
     // The link's host is the server's public one, which may not be the one in this browser.
-    location.hash = new URL(invited.invitationUrl).hash;
+    // The offer promises that the account stays signed in after a restart.
+    location.hash = `${new URL(invited.invitationUrl).hash}&remember`;
   }
 }
 

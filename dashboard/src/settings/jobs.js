@@ -17,6 +17,7 @@ import { failureOf, JOB_ICONS, jobName, stateBadge } from '../transfer/job-label
 import { card, facts, item, items } from './cards.js';
 import { checkList } from './server.js';
 import { serverInfo } from './server-info.js';
+import { outcomeOf } from '../replace/results.js';
 
 /** @typedef {Api.Job} Job */
 
@@ -32,10 +33,16 @@ let isShown = false;
 /** Whether the server reported that it has no backup directory. */
 let isWithoutBackup = false;
 
+const isBackingUp = () => !!jobs.value?.some(({ kind, state }) => kind === 'backup' && state === 'running');
+
 /** Loads the jobs, and keeps polling while one is running or the server is unreachable. */
-async function follow() {
+async function follow({ hasStartedBackup = false } = {}) {
   clearTimeout(next);
+  const wasBackingUp = isBackingUp();
   await jobs.load();
+  if ((hasStartedBackup || wasBackingUp) && !isBackingUp()) {
+    serverInfo.refresh();
+  }
   const isOffline = jobs.error instanceof Problem && jobs.error.isOffline;
   if (isShown && (isOffline || jobs.value?.some(({ state }) => state === 'running'))) {
     clearTimeout(next);
@@ -54,7 +61,7 @@ async function backUp() {
       toastError(error);
     }
   }
-  await follow();
+  await follow({ hasStartedBackup: true });
 }
 
 async function cancel(/** @type {Job} */ job) {
@@ -96,7 +103,20 @@ function backup() {
   if (isInCluster()) {
     return offerExport(texts.ofCluster, texts.exportToo);
   }
+  const last = serverInfo.value?.lastBackup;
+  const location = last?.location ?? directory;
+  const summary = facts(
+    last && texts.last(relative(last.time)),
+    last?.bytes !== undefined && size(last.bytes),
+    location && html`${texts.location} <code>${location}</code>`,
+  );
   if (isWithoutBackup || directory === null) {
+    if (last) {
+      return card(
+        { ...head, about: texts.about },
+        html`<div class="card-body">${summary}<p>${texts.howToStartHere} <code>-backup-dir ${texts.directory}</code></p></div>`,
+      );
+    }
     if (replicaCheck()) {
       return nothing;
     }
@@ -105,19 +125,34 @@ function backup() {
       html`${texts.howToEnable} <code>-backup-dir ${texts.directory}</code>. ${texts.exportInstead}`,
     );
   }
-  const last = jobs.value?.find(({ kind, state }) => kind === 'backup' && state === 'done');
-  const isRunning = jobs.value?.some(({ kind, state }) => kind === 'backup' && state === 'running');
+  const isRunning = isBackingUp();
   const action = html`<button type="button" ?disabled=${isRunning} @click=${backUp}>${icon('backup')}${isRunning ? texts.isRunning : texts.start}</button>`;
   return card(
     { ...head, about: texts.about, action },
     html`<div class="card-body">
-      ${facts(last?.endedAt && texts.last(relative(last.endedAt)), directory && html`${texts.location} <code>${directory}</code>`)}
+      ${summary}
+      ${directory && directory !== location ? facts(html`${texts.nextLocation} <code>${directory}</code>`) : nothing}
     </div>`,
   );
 }
 
-const progress = (/** @type {Job} */ { kind, done }) =>
-  kind === 'backup' ? size(done) : many(done, kind === 'import' ? t.settings.jobs.rows : t.common.links);
+/** Describes what a job has done. Its field `done` counts only the work, such as the links that it has searched. */
+function progress(/** @type {Job} */ job) {
+  const { kind, state, done, begunAt, endedAt, rows, dryRun } = job;
+  if (kind === 'backup') {
+    // A backup copies only new data, and links the files that it can.
+    const { time = '', bytes } = serverInfo.value?.lastBackup ?? {};
+    const isLast = state === 'done' && begunAt <= time && time <= (endedAt ?? '');
+    return state === 'running' ? t.settings.backup.copied(size(done)) : isLast && bytes !== undefined && size(bytes);
+  }
+  if (kind === 'replace') {
+    return dryRun ? t.replace.willChange(rows.replaced) : outcomeOf(job);
+  }
+  if (job.undone) {
+    return t.replace.changed(job.undone.binned + job.undone.restored);
+  }
+  return many(done, kind === 'import' ? t.settings.jobs.rows : t.common.links);
+}
 
 function actions(/** @type {Job} */ job) {
   const texts = t.settings.jobs;

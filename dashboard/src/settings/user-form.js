@@ -5,6 +5,7 @@ import { callJson, path } from '../api/client.js';
 import { t } from '../texts.js';
 import { checkbox, Form, textOf } from './form.js';
 import { GroupField } from './group-field.js';
+import { changedFields } from '../api/changes.js';
 
 /** @typedef {Api.User} Account */
 
@@ -68,10 +69,7 @@ export function editUser(user) {
       html`${notice}${identityFields(form, user)}${groups ? html`${roleField(user.role)}${groups.render(form)}` : nothing}`,
     async send(data) {
       const edited = { ...profileOf(data), ...(groups ? { groups: await groups.resolve() } : { role: user.role }) };
-      const changes = Object.entries(edited).filter(
-        ([field, value]) => JSON.stringify(value) !== JSON.stringify(user[/** @type {keyof Account} */ (field)]),
-      );
-      return callJson('PATCH', path('users/{number}', user.number), { body: Object.fromEntries(changes) });
+      return callJson('PATCH', path('users/{number}', user.number), { body: changedFields(user, edited) });
     },
   });
 }

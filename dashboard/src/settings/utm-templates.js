@@ -1,7 +1,7 @@
 // The list of UTM templates, which all users of the server share.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { callJson, path } from '../api/client.js';
+import { callJson, get, path } from '../api/client.js';
 import { focusOn } from '../ui/focus.js';
 import { iconTile } from '../ui/labels.js';
 import { SEPARATOR } from '../ui/menu.js';
@@ -11,6 +11,7 @@ import { mayEditTemplates, utmTemplates } from '../fields/utm-builder.js';
 import { UTM_NAMES } from '../urls/utm.js';
 import { addButton, emptyCard, facts, item, listCard, rowMenu } from './cards.js';
 import { Form, InvalidField, textOf } from './form.js';
+import { changedFields } from '../api/changes.js';
 
 /** @typedef {import('../fields/utm-builder.js').UtmTemplate} Template */
 
@@ -29,14 +30,17 @@ const put = (/** @type {Template} */ template) =>
 async function save(/** @type {FormData} */ data, /** @type {Template | null} */ before) {
   const name = textOf(data, 'name');
   const values = Object.fromEntries(UTM_NAMES.map((each) => [each, textOf(data, each) || null]));
+  const { templates } = await get('utm-templates');
   const isRenamed = !isSameName(name, before?.name);
-  if (isRenamed && utmTemplates.value?.templates.some((each) => isSameName(name, each.name))) {
+  if (isRenamed && templates.some((each) => isSameName(name, each.name))) {
     throw new InvalidField('name', t.settings.utm.taken);
   }
   if (Object.values(values).every((value) => !value)) {
     throw new InvalidField('source', t.settings.utm.noValues);
   }
-  await put(/** @type {Template} */ ({ name, ...values }));
+  // The API replaces the whole template, so the changes are applied to its current values.
+  const current = templates.find((each) => isSameName(each.name, before?.name)) ?? before;
+  await put(/** @type {Template} */ ({ ...current, ...changedFields(before ?? {}, values), name }));
   if (before && isRenamed) {
     await callJson('DELETE', path('utm-templates/{name}', before.name));
   }

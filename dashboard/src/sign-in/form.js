@@ -6,7 +6,7 @@ import { brand, brandText } from '../ui/brand.js';
 import { focusOn } from '../ui/focus.js';
 import { lazy } from '../lazy.js';
 import { redraw } from '../ui/redraw.js';
-import { signIn } from '../api/session.js';
+import { completeSignIn, currentInterruption, signIn } from '../api/session.js';
 import { t } from '../texts.js';
 
 export const PASSWORD_LENGTH = { min: 12, max: 256 };
@@ -52,7 +52,7 @@ export class SignInForm {
     if (this.error) {
       /** @type {HTMLInputElement} */ (form.querySelector('[type=password], #code')).focus();
     } else {
-      location.reload();
+      await completeSignIn();
     }
   }
 }
@@ -94,7 +94,7 @@ export class PasswordForm extends SignInForm {
     try {
       const { runRequiredSetup } = await lazy(() => import('../settings/two-factor.js'));
       await runRequiredSetup(email, credentials);
-      location.reload();
+      await completeSignIn();
     } catch (error) {
       this.error = /** @type {Error} */ (error).message;
       redraw();
@@ -109,8 +109,17 @@ export class PasswordForm extends SignInForm {
     }
     const texts = t.twoFactor;
     const isRecovery = this.#usesRecoveryCode;
-    const submit = (/** @type {SubmitEvent} */ event) =>
-      this.submit(event, (data) => ({ ...pending, code: String(data.get('code')) }), this.#refusal);
+    const submit = async (/** @type {SubmitEvent} */ event) => {
+      await this.submit(event, (data) => ({ ...pending, code: String(data.get('code')) }), this.#refusal);
+      if (!this.error) {
+        this.#pending = null;
+      }
+    };
+    const cancel = () => {
+      this.#pending = null;
+      this.error = '';
+      focusOn('#password');
+    };
     const form = html`<form @submit=${submit}>
       <div class="field">
         <label for="code">${isRecovery ? texts.recoveryCode : texts.code}</label>
@@ -121,7 +130,7 @@ export class PasswordForm extends SignInForm {
       </div>
       <button type="submit" ?disabled=${this.isBusy}>${texts.verify}</button>
       <button type="reset" class="quiet" @click=${() => this.#askForCode(!isRecovery)}>${isRecovery ? texts.useApp : texts.useRecoveryCode}</button>
-      <button type="button" class="quiet" @click=${() => location.reload()}>${t.common.cancel}</button>
+      <button type="button" class="quiet" @click=${() => (currentInterruption() ? cancel() : location.reload())}>${t.common.cancel}</button>
     </form>`;
     return signInPage(texts.title, form);
   }
@@ -131,8 +140,8 @@ const explain = (/** @type {Problem} */ problem, /** @type {string} */ refusal) 
   problem.errors['password'] ??
   (problem.type === 'unauthenticated' || problem.status === 422 ? refusal : problem.message);
 
-export const rememberBox = () =>
-  html`<label class="choice"><input type="checkbox" name="remember">${t.session.remember}</label>`;
+export const rememberBox = (isChecked = false) =>
+  html`<label class="choice"><input type="checkbox" name="remember" ?checked=${isChecked}>${t.session.remember}</label>`;
 
 /**
  * @param {string} title

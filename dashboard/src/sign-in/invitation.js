@@ -2,16 +2,21 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { focusOn } from '../ui/focus.js';
-import { currentUser, isSsoOnly } from '../api/session.js';
+import { currentInterruption, currentUser, isSsoOnly } from '../api/session.js';
 import { PASSWORD_LENGTH, PasswordForm, rememberBox, signInPage } from './form.js';
 import { provider, signOnForm } from './single-sign-on.js';
 import { t } from '../texts.js';
 
 let token = '';
 let email = '';
+let isRemembered = false;
 let form = new PasswordForm();
 
 export const hasInvitation = () => token !== '';
+
+export function forgetInvitation() {
+  token = '';
+}
 
 /** Moves the invitation from the URL into memory, so that its token does not stay in the browser history. */
 export function takeInvitation() {
@@ -21,6 +26,7 @@ export function takeInvitation() {
     history.replaceState(null, '', '#/');
     token = found;
     email = parameters.get('email') ?? '';
+    isRemembered = parameters.has('remember');
     form = new PasswordForm();
     focusOn('#password');
   }
@@ -33,7 +39,7 @@ const submit = (/** @type {SubmitEvent} */ event) =>
 
 // The password has no maxlength, because browsers would silently shorten a pasted password.
 function fields() {
-  const user = currentUser();
+  const user = !currentInterruption() && currentUser();
   return html`<form @submit=${submit}>
     ${user ? html`<p class="notice">${t.session.replacesSession(user.name)}</p>` : nothing}
     <div class="field">
@@ -47,7 +53,7 @@ function fields() {
       <p id="password-error" class="error" role="alert">${form.error || nothing}</p>
       <p id="password-hint" class="hint">${t.session.passwordHint(PASSWORD_LENGTH)}</p>
     </div>
-    ${rememberBox()}
+    ${rememberBox(isRemembered)}
     <button type="submit" ?disabled=${form.isBusy}>${t.session.setPassword}</button>
     <button type="button" class="quiet" @click=${() => location.reload()}>${t.common.cancel}</button>
   </form>`;

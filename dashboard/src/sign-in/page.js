@@ -4,7 +4,14 @@ import { html, nothing } from '../lib/lit-html.js';
 import { isBranded, siteName } from '../ui/brand.js';
 import { passkeyButton } from './passkey-button.js';
 import { route } from '../route.js';
-import { hasNoAccess, currentUser, isSsoOnly, signInMethods } from '../api/session.js';
+import {
+  completeSignIn,
+  currentInterruption,
+  hasNoAccess,
+  currentUser,
+  isSsoOnly,
+  signInMethods,
+} from '../api/session.js';
 import { PasswordForm, rememberBox, SignInForm, signInPage } from './form.js';
 import { provider, signOnForm } from './single-sign-on.js';
 import { t } from '../texts.js';
@@ -44,7 +51,7 @@ export async function takeToken(next = '#/') {
 addEventListener('hashchange', async ({ oldURL }) => {
   const { hash } = new URL(oldURL);
   if ((await takeToken(hash.startsWith('#/visit?') ? hash : undefined)) && currentUser()) {
-    location.reload();
+    await completeSignIn();
   }
 });
 
@@ -65,6 +72,10 @@ const passwordForm = () => html`<form @submit=${submitPassword}>
     <input id="password" name="password" type="password" required autocomplete="current-password" aria-describedby="password-error">
     <p id="password-error" class="error" role="alert">${byPassword.error || nothing}</p>
   </div>
+  <details class="forgot" ?open=${!!byPassword.error}>
+    <summary>${t.session.forgot}</summary>
+    <p class="hint">${t.session.forgotHelp} ${isForVisitors() ? nothing : t.session.forgotOperator}</p>
+  </details>
   ${rememberBox()}
   <button type="submit" ?disabled=${byPassword.isBusy}>${t.session.signIn}</button>
   ${signInMethods().passkey ? passkeyButton() : nothing}
@@ -113,9 +124,16 @@ function forms() {
     </details>`;
 }
 
+function signedOutNotice() {
+  const interruption = currentInterruption();
+  return interruption
+    ? html`<p class="notice" role="alert">${interruption.hasChanges ? t.session.signedOutWithChanges : t.session.signedOut}</p>`
+    : nothing;
+}
+
 export const signInView = {
   title: () => t.session.signIn,
   render: () =>
     byPassword.codePage() ??
-    signInPage(wantedLink() ? t.session.toOpen(wantedLink()) : t.session.title(siteName), forms()),
+    signInPage(wantedLink() ? t.session.toOpen(wantedLink()) : t.session.title(siteName), [signedOutNotice(), forms()]),
 };

@@ -5,6 +5,7 @@ import { callJson } from '../api/client.js';
 import { redraw } from '../ui/redraw.js';
 import { SignInForm } from './form.js';
 import { t } from '../texts.js';
+import { completeSignIn } from '../api/session.js';
 
 const state = new SignInForm();
 
@@ -32,7 +33,7 @@ async function signInWithPasskey(/** @type {MouseEvent} */ event) {
     redraw();
   }
   if (!state.error) {
-    location.reload();
+    await completeSignIn();
   }
 }
 

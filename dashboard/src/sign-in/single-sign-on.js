@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { BASE_PATH } from '../base-path.js';
-import { currentUser, isSsoOnly } from '../api/session.js';
+import { currentInterruption, currentUser, isSsoOnly } from '../api/session.js';
 import { rememberBox } from './form.js';
 import { t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
@@ -43,14 +43,37 @@ export function takeSignOnError() {
   }
 }
 
+/** The fragment of a tab that was opened only to sign in. It names the host on which the first tab is waiting. */
+const SIGNED_IN = '#signed-in=';
+
+/** Closes such a tab. The waiting tab has been told about the session, unless it is on another host. */
+export function closeSignOnTab() {
+  const { hash, host } = location;
+  if (hash.startsWith(SIGNED_IN)) {
+    history.replaceState(null, '', '#/');
+    if (currentUser() && hash === SIGNED_IN + host) {
+      window.close();
+    }
+  }
+}
+
 // The Content Security Policy does not let a form's submission redirect to another site.
 function submit(/** @type {SubmitEvent} */ event) {
   event.preventDefault();
+  const interruption = currentInterruption();
+  const here = location.pathname + location.search + location.hash;
   const query = new URLSearchParams({
-    return: returnPath || location.pathname + location.search + location.hash,
+    return: interruption ? location.pathname + SIGNED_IN + location.host : returnPath || here,
     remember: String(new FormData(/** @type {HTMLFormElement} */ (event.target)).has('remember')),
   });
-  location.assign(`${BASE_PATH}/-/oidc/start?${query}`);
+  const start = `${BASE_PATH}/-/oidc/start?${query}`;
+  if (interruption) {
+    // Leaving the page would lose its input.
+    interruption.isSigningIn = true;
+    window.open(start, '_blank', 'noopener');
+  } else {
+    location.assign(start);
+  }
 }
 
 export const signOnForm = () =>
@@ -58,6 +81,7 @@ export const signOnForm = () =>
     ? html`<form @submit=${submit}>
         ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
         <button type="submit">${t.singleSignOn.signIn(provider)}</button>
+        ${currentInterruption() ? html`<p class="hint">${t.singleSignOn.newTab}</p>` : nothing}
         ${rememberBox()}
       </form>`
     : nothing;

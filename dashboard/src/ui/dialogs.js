@@ -9,6 +9,15 @@ import { t } from '../texts.js';
 
 let opened = 0;
 
+/** The open dialogs, from the bottom one up. Each function hides its dialog, and returns one that shows it again. */
+const hiders = /** @type {Set<() => () => void>} */ (new Set());
+
+/** Takes all dialogs out of the document without ending them, and returns a function that puts them back. */
+export function hideDialogs() {
+  const shows = [...hiders].reverse().map((hide) => hide());
+  return () => shows.toReversed().forEach((show) => show());
+}
+
 /**
  * Shows a dialog. It closes when the user navigates to another view.
  *
@@ -25,11 +34,33 @@ export function openDialog(title, content, { isWide = false } = {}) {
   dialog.classList.toggle('wide', isWide);
   /** @type {T | null} */
   let result = null;
+  let isHidden = false;
+  let isClosed = false;
   const close = (/** @type {T | null} */ value) => {
     result = value;
+    isClosed = true;
     dialog.close();
   };
-  const dismiss = () => close(null);
+  const dismiss = () => isHidden || close(null);
+  const show = () => {
+    document.body.append(dialog);
+    dialog.showModal();
+  };
+  const hide = () => {
+    dialog.close();
+    // Closing has returned the focus to the element that opened the dialog.
+    const opener = /** @type {HTMLElement | null} */ (document.activeElement);
+    isHidden = true;
+    dialog.remove();
+    return () => {
+      isHidden = false;
+      opener?.focus({ preventScroll: true });
+      show();
+      if (isClosed) {
+        dialog.close();
+      }
+    };
+  };
   // The close button comes last, so that the first field gets the focus.
   const draw = () =>
     render(
@@ -40,10 +71,14 @@ export function openDialog(title, content, { isWide = false } = {}) {
   draw();
   const stopDrawing = onRedraw(draw);
   addEventListener('popstate', dismiss);
-  document.body.append(dialog);
-  dialog.showModal();
+  hiders.add(hide);
+  show();
   return new Promise((resolve) => {
     dialog.addEventListener('close', () => {
+      if (isHidden || dialog.open) {
+        return;
+      }
+      hiders.delete(hide);
       stopDrawing();
       removeEventListener('popstate', dismiss);
       dialog.remove();

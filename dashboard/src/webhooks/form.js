@@ -7,6 +7,7 @@ import { redraw } from '../ui/redraw.js';
 import { checkbox, Form, InvalidField, textOf } from '../settings/form.js';
 import { tagField } from '../fields/tag-field.js';
 import { t } from '../texts.js';
+import { changedFields } from '../api/changes.js';
 
 /**
  * @typedef {Api.Webhook} Webhook
@@ -163,10 +164,6 @@ export const askForWebhook = () =>
  * @returns {Promise<Webhook | null>} null if the user cancels
  */
 export const editWebhook = (/** @type {Webhook} */ webhook) =>
-  open({ title: texts.editTitle, action: t.common.save }, webhook, (values) => {
-    const changed = Object.entries(values).filter(
-      ([field, value]) =>
-        JSON.stringify(value) !== JSON.stringify(webhook[/** @type {keyof Values & keyof Webhook} */ (field)]),
-    );
-    return callJson('PATCH', path('webhooks/{id}', webhook.id), { body: Object.fromEntries(changed) });
-  });
+  open({ title: texts.editTitle, action: t.common.save }, webhook, (values) =>
+    callJson('PATCH', path('webhooks/{id}', webhook.id), { body: changedFields(webhook, values) }),
+  );

@@ -206,6 +206,22 @@ export async function signOnTests(issuerPath, startProvider) {
   }
 
   browserTest(
+    'a form keeps its input while the user signs in again in another tab',
+    async ({ page, server }) => {
+      await signIn(page, server.url);
+      await page.goto(`${server.url}/-/#/settings?part=domains&new=true`);
+      await page.getByLabel('Domain', { exact: true }).fill('kept.example');
+      await page.context().clearCookies();
+      await page.getByLabel('Domain', { exact: true }).press('Enter');
+      const [tab] = await Promise.all([page.waitForEvent('popup'), button(page, 'Continue with SSO').click()]);
+      await signInAtProvider(tab, 'ada');
+      await eventually(() => tab.isClosed(), true);
+      await page.getByRole('heading', { name: 'Point kept.example to this server' }).waitFor();
+    },
+    { signedIn: false },
+  );
+
+  browserTest(
     'a user without access is told so in their language',
     async ({ page, server }) => {
       await page.goto(`${server.url}/-/`);

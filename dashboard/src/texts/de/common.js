@@ -94,6 +94,7 @@ export const common = {
     only: 'Dieser Server verwendet Single Sign-on. Wenn Sie keinen Zugriff haben, bitten Sie Ihren Administrator um eine Einladung.',
     invitation: (email) =>
       `Auf diesem Server brauchen Sie kein Passwort. Melden Sie sich per Single Sign-on mit dem Konto für ${email} an.`,
+    newTab: 'Ein neuer Tab wird geöffnet. Lassen Sie diesen geöffnet.',
     notInvited:
       'Es gibt ein Konto mit Ihrer E-Mail-Adresse, das nicht mit Single Sign-on verknüpft ist. Bitten Sie Ihren Administrator um eine neue Einladung.',
     signIn: (provider) => `Mit ${provider} anmelden`,
@@ -124,6 +125,12 @@ export const common = {
     remember: 'Angemeldet bleiben',
     withKey: 'Mit API-Schlüssel anmelden',
     wrongPassword: 'Die E-Mail-Adresse oder das Passwort ist falsch.',
+    forgot: 'Passwort vergessen?',
+    forgotHelp: 'Bitten Sie Ihren Administrator um einen Link zum Zurücksetzen des Passworts.',
+    forgotOperator:
+      'Wenn Sie diesen Server betreiben, nutzen Sie unten eine andere Methode und setzen Sie es unter Einstellungen > Benutzer zurück.',
+    signedOut: 'Sie wurden abgemeldet. Melden Sie sich an, um fortzufahren.',
+    signedOutWithChanges: 'Sie wurden abgemeldet. Melden Sie sich an, um Ihre Änderungen zu speichern.',
     choosePassword: 'Passwort festlegen',
     newPassword: 'Neues Passwort',
     passwordHint: (length) => `Verwenden Sie ${length.min} bis ${length.max} Zeichen.`,

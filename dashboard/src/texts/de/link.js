@@ -27,6 +27,7 @@ export const link = {
     disable: 'Deaktivieren',
     enable: 'Aktivieren',
     deletePermanently: 'Endgültig löschen',
+    applyUtm: 'Auf alle Ziele anwenden',
     fullUrl: 'Vollständige URL:',
     keys: { copy: 'Kurzlink kopieren', edit: 'Link bearbeiten', qr: 'QR-Code anzeigen' },
     tabsLabel: 'Seiten des Links',
@@ -77,7 +78,7 @@ export const link = {
       keepUtmHint: 'Parameter in der neuen URL haben Vorrang.',
       removeRules: (count) => `Weiterleitungsregeln und URL-Vorlagen von ${many(count, ['Link', 'Links'])} entfernen`,
       removeRulesHint:
-        'Andernfalls leiten sie einen Teil der Besucher weiterhin zu anderen Zielen, etwa bei einem A/B-Test.',
+        'Andernfalls leiten sie einen Teil der Besucher weiterhin zu anderen Zielen, etwa bei einem A/B-Test. Diese Ziele erhalten dieselben UTM-Parameter.',
       expiryTitle: (count) => `Ablauf von ${many(count, ['Link', 'Links'])} festlegen`,
       expiryHint:
         'Ab diesem Zeitpunkt leiten die Links nicht mehr weiter. Behalten Sie ihn, um sie sofort zu beenden, oder leeren Sie das Feld, um den Ablauf zu entfernen.',
@@ -98,7 +99,6 @@ export const link = {
       },
       staysOpen: 'Dieser Abschnitt bleibt geöffnet, solange er Werte enthält.',
       unfinishedRule: 'Vervollständigen oder entfernen Sie diese Regel.',
-      utmForBoth: 'Die eingegebenen UTM-Parameter werden auch an das Ziel des A/B-Tests angehängt.',
       noNumber: 'Geben Sie eine ganze Zahl ein, oder leeren Sie das Feld.',
     },
     cards: {
@@ -218,6 +218,10 @@ export const link = {
     abTest: 'A/B-Test',
     add: 'Regel hinzufügen',
     addAbTest: 'A/B-Test hinzufügen',
+    ofVisitors: 'der Besucher erhalten diese Variante.',
+    ofOtherVisitors: 'der Besucher erhalten diese Variante, sofern keine Regel außerhalb des Tests auf sie zutrifft.',
+    keep: 'Diese Variante behalten',
+    kept: 'Diese Variante ist jetzt das Ziel. Der Test endet, wenn Sie speichern.',
     shareOfRest: 'Der Prozentsatz gilt für die Besucher, auf die keine frühere Regel zutrifft.',
     addCondition: 'Bedingung hinzufügen',
     and: 'und',

@@ -13,6 +13,9 @@ export const replace = {
     continues: 'Der Job läuft weiter, wenn Sie diesen Dialog schließen. Er endet, wenn Sie sich abmelden.',
     examples: 'Beispiele',
     find: 'Suchen nach',
+    findInstead: (text) => `Nach ${text} suchen`,
+    hasWww: (count, text) =>
+      `${many(count, ['Link verwendet', 'Links verwenden'])} ${text}, was nicht zur Suche passt. Die Liste blendet „www.“ aus.`,
     inexact: 'Die Suche hat ältere Links möglicherweise nicht gefunden. Filtern Sie stattdessen nach Tag oder Domain.',
     intro:
       'Das gilt auch für Weiterleitungsregeln und Vorlagen, aber nicht für Links im Papierkorb. Sie können die Ersetzung rückgängig machen.',

@@ -92,6 +92,7 @@ export const common = {
     only: 'This server uses single sign-on. If you have no access, ask your administrator for an invitation.',
     invitation: (/** @type {string} */ email) =>
       `You do not need a password on this server. Use single sign-on with the account for ${email}.`,
+    newTab: 'A new tab opens. Keep this one open.',
     notInvited:
       'An account with your email address exists, but is not connected to single sign-on. Ask your administrator for a new invitation.',
     signIn: (/** @type {string} */ provider) => `Continue with ${provider}`,
@@ -120,6 +121,11 @@ export const common = {
     remember: 'Stay signed in',
     withKey: 'Sign in with API key',
     wrongPassword: 'The email address or the password is wrong.',
+    forgot: 'Forgot your password?',
+    forgotHelp: 'Ask your administrator for a password reset link.',
+    forgotOperator: 'If you run this server, use one of the other methods below, and reset it under Settings > Users.',
+    signedOut: 'You were signed out. Sign in to continue.',
+    signedOutWithChanges: 'You were signed out. Sign in to save your changes.',
     choosePassword: 'Choose a password',
     newPassword: 'New password',
     passwordHint: (/** @type {{min: number, max: number}} */ length) =>

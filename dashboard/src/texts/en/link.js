@@ -26,6 +26,7 @@ export const link = {
     disable: 'Disable',
     enable: 'Enable',
     deletePermanently: 'Delete permanently',
+    applyUtm: 'Apply to all destinations',
     fullUrl: 'Full URL:',
     keys: { copy: 'Copy short link', edit: 'Edit link', qr: 'Show QR code' },
     tabsLabel: 'Link pages',
@@ -76,7 +77,8 @@ export const link = {
       keepUtmHint: 'Parameters in the new URL take precedence.',
       removeRules: (/** @type {number} */ count) =>
         `Remove the redirect rules and URL templates of ${many(count, ['link', 'links'])}`,
-      removeRulesHint: 'Otherwise, they keep sending some visitors to other destinations, as in an A/B test.',
+      removeRulesHint:
+        'Otherwise, they keep sending some visitors to other destinations, as in an A/B test. Those get the same UTM parameters.',
       expiryTitle: (/** @type {number} */ count) => `Set the expiration of ${many(count, ['link', 'links'])}`,
       expiryHint:
         'The links stop redirecting at this time. Keep it to end them now, or clear it to remove their expiration.',
@@ -97,7 +99,6 @@ export const link = {
       },
       staysOpen: 'This section stays open while it has values.',
       unfinishedRule: 'Complete this rule or remove it.',
-      utmForBoth: 'The UTM parameters that you entered are also added to the destination of the A/B test.',
       noNumber: 'Enter a whole number, or clear the field.',
     },
     cards: {
@@ -215,6 +216,10 @@ export const link = {
     abTest: 'A/B test',
     add: 'Add rule',
     addAbTest: 'Add A/B test',
+    ofVisitors: 'of visitors get this variant.',
+    ofOtherVisitors: 'of visitors get this variant, not counting those who match a rule outside the test.',
+    keep: 'Keep this variant',
+    kept: 'This variant is now the destination. The test ends when you save.',
     shareOfRest: 'The percentage applies to the visitors that no earlier rule matches.',
     addCondition: 'Add condition',
     and: 'and',

@@ -11,6 +11,9 @@ export const replace = {
     continues: 'The job continues if you close this dialog, but stops if you sign out.',
     examples: 'Examples',
     find: 'Find',
+    findInstead: (/** @type {string} */ text) => `Find ${text}`,
+    hasWww: (/** @type {number} */ count, /** @type {string} */ text) =>
+      `${many(count, ['link uses', 'links use'])} ${text}, which does not match. The list hides “www.”.`,
     inexact: 'The search may have missed older links. Filter by tag or domain instead.',
     intro: 'Redirect rules and templates are included, but links in the trash are not. You can undo the replacement.',
     mode: 'Match',
