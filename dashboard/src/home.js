@@ -2,8 +2,9 @@
 
 import { html, nothing } from './lib/lit-html.js';
 import { live } from './lib/directives/live.js';
-import { get, path, Problem } from './api/client.js';
-import { currentKey, hasCode, otherCodeLabels } from './api/code-reference.js';
+import { get } from './api/client.js';
+import { otherCodeLabels } from './api/code-reference.js';
+import { DEFAULT_DOMAIN } from './api/domains.js';
 import { focusOn } from './ui/focus.js';
 import { readable } from './ui/format.js';
 import { icon } from './ui/icons.js';
@@ -14,8 +15,13 @@ import { may } from './api/session.js';
 import { shortLinkText } from './ui/short-link.js';
 import { empty } from './ui/states.js';
 import { t } from './texts.js';
+import { readableUrl } from './urls/international.js';
 
-/** @typedef {Api.Link} Link */
+/**
+ * @typedef {Api.Link} Link
+ * @typedef {{url: string, link: Link}} Entry a link and the URL to open, which can have a path after the code
+ * @typedef {{search: string, links: Entry[], similar: Entry[], freeCode: Api.Lookup['freeCode']}} Found
+ */
 
 const LIMIT = 12;
 const PAUSE_MILLIS = 80;
@@ -24,38 +30,25 @@ let text = '';
 let domain = /** @type {string | null} */ (null);
 let timer = 0;
 
-/** @type {Remote<{search: string, links: Link[]}>} */
+/** @type {Remote<Found>} */
 const found = new Remote(async () => {
   const search = text.trim();
-  const [exact, page] = await Promise.all([
-    withCode(search),
+  const [lookup, page] = await Promise.all([
+    search ? get('lookup', { text: search, domain }) : null,
     get('links', { search, domain, state: 'active', order: 'visits', limit: LIMIT, groupCodes: true }),
   ]);
-  /** @type {Link[]} */
-  const others = page.links;
-  return { search, links: exact ? [exact, ...others.filter(({ shortUrl }) => shortUrl !== exact.shortUrl)] : others };
+  const matches = lookup?.matches ?? [];
+  const others = without(
+    page.links.map((each) => ({ url: each.shortUrl, link: each })),
+    matches,
+  );
+  // What redirects comes first, however few clicks it has. Several words are more likely a title than a path.
+  const links = /\s/.test(search) ? [...others, ...matches] : [...matches, ...others];
+  return { search, links, similar: without(lookup?.suggestions ?? [], links), freeCode: lookup?.freeCode };
 });
 
-/**
- * @returns {Promise<Link | null>} the active link that has exactly this code, which comes first however few clicks it
- *   has
- */
-async function withCode(/** @type {string} */ code) {
-  try {
-    const exact = /^[\p{L}\p{N}]\S*$/u.test(code) ? await get(path('links/{shortCode}', code), { domain }) : null;
-    if (exact?.state !== 'moved') {
-      return exact?.state === 'active' ? exact : null;
-    }
-    const key = currentKey(exact);
-    const current = await get(path('links/{shortCode}', key.shortCode), { domain: key.domain });
-    return current.state === 'active' && hasCode(current, exact) ? current : null;
-  } catch (error) {
-    if (error instanceof Problem && error.status === 404) {
-      return null;
-    }
-    throw error;
-  }
-}
+const without = (/** @type {Entry[]} */ entries, /** @type {Entry[]} */ shown) =>
+  entries.filter((entry) => !shown.some((other) => other.link.shortUrl === entry.link.shortUrl));
 
 /**
  * Loads the links. On a new server there is nothing to find, so an administrator goes on to the list and its checklist.
@@ -81,7 +74,7 @@ function type(/** @type {Event} */ event) {
   redraw();
 }
 
-/** Follows the first result, or offers to create the link if there is none. */
+/** Follows the first result. If there is none, it moves on to the suggestions or to creating the link. */
 async function submit(/** @type {SubmitEvent} */ event) {
   event.preventDefault();
   const search = text.trim();
@@ -91,10 +84,13 @@ async function submit(/** @type {SubmitEvent} */ event) {
     return;
   }
   const [first] = found.value.links;
+  const offer = creation(found.value);
   if (first) {
-    location.assign(first.shortUrl);
-  } else if (may('create')) {
-    go(createUrl(search));
+    location.assign(first.url);
+  } else if (found.value.similar.length > 0) {
+    focusOn('.home li a');
+  } else if (offer) {
+    go(offer.url);
   }
 }
 
@@ -109,29 +105,59 @@ function move(/** @type {KeyboardEvent} */ event) {
   }
 }
 
-const createUrl = (/** @type {string} */ search) =>
-  link(
-    'links',
-    /^https?:\/\//i.test(search) ? { url: search, domain } : { new: 1, code: search.replace(/\s+/g, '-'), domain },
-  );
+/** Returns the offer to shorten a URL, to create a free code or to create the first link, if there is one. */
+function creation(/** @type {Found} */ { search, links, freeCode }) {
+  if (!may('create')) {
+    return null;
+  }
+  if (freeCode) {
+    const { shortCode: code, domain: name } = freeCode;
+    const label = shortLinkText(name === DEFAULT_DOMAIN || name === domain ? null : name, code);
+    return {
+      label: t.home.create(label),
+      url: link('links', { new: 1, code, domain: name === DEFAULT_DOMAIN ? domain : name }),
+    };
+  }
+  const query = /^https?:\/\//i.test(search) ? { url: search, domain } : { new: 1, domain };
+  return links.length === 0 ? { label: t.links.create, url: link('links', query) } : null;
+}
 
 function otherCodes(/** @type {Link} */ each) {
   const codes = otherCodeLabels(each);
   return codes.length > 0 ? html` <bdi class="soft">${t.links.otherCodes(codes.join(', '))}</bdi>` : nothing;
 }
 
-const row = (/** @type {Link} */ each) => html`<li><a href=${each.shortUrl}>
-  <span><strong><bdi>${shortLinkText(each.domain === domain ? null : each.domain, each.shortCode)}</bdi></strong>${otherCodes(each)}</span>
-  <bdi class="soft">${each.title || readable(each.longUrl)}</bdi></a></li>`;
+/** Returns the part of an entry's URL after its code, such as "/ABC-1". */
+function restOf(/** @type {Entry} */ { url, link: { shortUrl } }) {
+  const prefix = new URL(shortUrl).href;
+  return url.toLowerCase().startsWith(`${prefix.toLowerCase()}/`)
+    ? readableUrl(url).slice(readableUrl(prefix).length)
+    : '';
+}
 
-function results(/** @type {{search: string, links: Link[]}} */ { search, links }) {
-  if (links.length === 0) {
-    const create = html`<a class="button" href=${createUrl(search)}>${icon('add')}${t.links.create}</a>`;
-    return html`<div class="card" role="status">${empty(search ? t.links.nothingFound : t.links.none, may('create') ? create : nothing, 'search')}</div>`;
+function row(/** @type {Entry} */ entry) {
+  const each = entry.link;
+  return html`<li><a href=${entry.url}>
+    <span><strong><bdi>${shortLinkText(each.domain === domain ? null : each.domain, each.shortCode)}${restOf(entry)}</bdi></strong>${otherCodes(each)}</span>
+    <bdi class="soft">${each.title || readable(each.longUrl)}</bdi></a></li>`;
+}
+
+const section = (/** @type {string} */ heading, /** @type {Entry[]} */ entries) =>
+  entries.length > 0 ? html`<h2>${heading}</h2><ul class="card">${entries.map(row)}</ul>` : nothing;
+
+function results(/** @type {Found} */ result) {
+  const { search, links, similar } = result;
+  const offer = creation(result);
+  const isEmpty = links.length + similar.length === 0;
+  const create = offer
+    ? html`<a class="button ${isEmpty ? '' : 'quiet'}" href=${offer.url}>${icon('add')}${offer.label}</a>`
+    : nothing;
+  if (isEmpty) {
+    return html`<div class="card" role="status">${empty(search ? t.links.nothingFound : t.links.none, create, 'search')}</div>`;
   }
-  return html`<h2>${search ? t.home.results : t.home.mostUsed}</h2>
-    <ul class="card">${links.map(row)}</ul>
-    <a href=${link('links', { search, domain, order: 'clicks' })}>${t.links.showAll}</a>`;
+  return html`${section(search ? t.home.results : t.home.mostUsed, links)}
+    ${links.length > 0 ? html`<a href=${link('links', { search, domain, order: 'clicks' })}>${t.links.showAll}</a>` : nothing}
+    ${section(t.home.similar, similar)} ${create}`;
 }
 
 /** @type {import('./main.js').View} */

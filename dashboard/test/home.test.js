@@ -78,7 +78,7 @@ browserTest(
     await page.goto('/');
     await focused(page);
     await page.keyboard.type('payroll');
-    await page.getByRole('link', { name: 'Create link' }).click();
+    await page.getByRole('link', { name: 'Create link payroll' }).click();
     await page.locator('#new-longUrl').fill('https://intranet.example/payroll');
     await page.locator('#new-submit').click();
     await page.locator('#copy-result').waitFor();

@@ -4,6 +4,7 @@ import { get } from './client.js';
 import { Remote } from './remote.js';
 import { currentUser } from './session.js';
 import { t } from '../texts.js';
+import { readableHost } from '../urls/international.js';
 
 /** @typedef {Api.Domain} Domain */
 
@@ -18,6 +19,7 @@ export const domainNames = () =>
   (allDomains.value ?? []).map(({ name }) => name).filter((name) => name !== DEFAULT_DOMAIN);
 
 /** Returns the host of the default domain's short URLs. The dashboard itself may be open on another host. */
-export const defaultHost = () => new URL(currentUser()?.baseUrl ?? location.origin).host;
+export const defaultHost = () => readableHost(new URL(currentUser()?.baseUrl ?? location.origin).host);
 
-export const domainName = (/** @type {string} */ name) => (name === DEFAULT_DOMAIN ? t.common.mainDomain : name);
+export const domainName = (/** @type {string} */ name) =>
+  name === DEFAULT_DOMAIN ? t.common.mainDomain : readableHost(name);

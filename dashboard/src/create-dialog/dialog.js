@@ -26,6 +26,7 @@ import { createLinks, MAX_BATCH } from './creation.js';
 import { Draft } from './draft.js';
 import { CodeCheck, syntaxError } from './new-code.js';
 import { showResult } from '../link-list/result.js';
+import { readableUrl } from '../urls/international.js';
 
 /** @typedef {Api.Link} Link */
 /**
@@ -74,7 +75,7 @@ async function announce(/** @type {Link[]} */ links) {
     await showResult(links);
     focusOn('#copy-result');
   } else {
-    const isCopied = await tryCopy(links.map((link) => link.shortUrl).join('\n'));
+    const isCopied = await tryCopy(links.map((link) => readableUrl(link.shortUrl)).join('\n'));
     toast((isCopied ? t.links.createdAndCopied : t.links.created)(links.length));
   }
 }

@@ -13,6 +13,7 @@ import { t } from '../texts.js';
 import { linesOf } from '../urls/parse.js';
 import { chooseDomain, domainSelect, hasDomainChoice } from '../fields/choices.js';
 import { failureList } from './creation.js';
+import { readableHost } from '../urls/international.js';
 
 /** @typedef {import('./dialog.js').CreateForm} Form */
 
@@ -86,7 +87,7 @@ export function forwardingOf(/** @type {Form} */ form) {
   const { domain, code, destinations, extraPath, template } = form.draft;
   return {
     id: 'new',
-    shortLink: `${domain || defaultHost()}/${code || '…'}`,
+    shortLink: `${readableHost(domain || defaultHost())}/${code || '…'}`,
     values: { longUrl: destinations.urls[0] ?? '', extraPath, template },
     errors: form.errors,
     set: (name, value) => form.set(name, value),

@@ -19,6 +19,7 @@ import { t } from '../texts.js';
 import { utmBuilder } from '../fields/utm-builder.js';
 import { checkbox, field, forwardingOf, hint, input, typeInto } from './fields.js';
 import { qrPreviewUrl } from '../qr/open.js';
+import { readableHost } from '../urls/international.js';
 
 /**
  * @typedef {import('./dialog.js').CreateForm} Form
@@ -189,7 +190,7 @@ function preview(/** @type {Form} */ form) {
   const { code, domain, isBatch, hasRandomCode } = form.draft;
   const { verdict } = form.codeCheck;
   if ((verdict ? !verdict.error : hasRandomCode) && !form.errors['shortCode']) {
-    const shortUrl = `${domain || defaultHost()}${BASE_PATH}/${code}`;
+    const shortUrl = `${readableHost(domain || defaultHost())}${BASE_PATH}/${code}`;
     const source = qrPreviewUrl(code, domain);
     return html`${keyed(source, html`<img src=${source} alt=${texts.qrOf(shortUrl)} width="144" height="144">`)}<p>${shortUrl}</p>`;
   }

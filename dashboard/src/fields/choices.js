@@ -7,6 +7,7 @@ import { live } from '../lib/directives/live.js';
 import { checkForUsers } from '../api/ownership.js';
 import { redraw } from '../ui/redraw.js';
 import { may, currentUser } from '../api/session.js';
+import { readableHost } from '../urls/international.js';
 
 const CHOSEN_DOMAIN = 'goto-domain';
 
@@ -46,7 +47,7 @@ export async function whenDomainsLoaded() {
  */
 export const domainSelect = (id, label, chosen, choose) => html`<select id=${id} aria-label=${label} title=${label}
   @change=${(/** @type {Event} */ event) => choose(/** @type {HTMLSelectElement} */ (event.target).value)}>
-  ${ownDomains().map((name) => html`<option value=${name} .selected=${live(name === chosen)}>${name || defaultHost()}</option>`)}
+  ${ownDomains().map((name) => html`<option value=${name} .selected=${live(name === chosen)}>${readableHost(name || defaultHost())}</option>`)}
 </select>`;
 
 /** Returns the other users' API keys, for the author filter. Only administrators can see them. */

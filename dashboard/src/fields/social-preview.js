@@ -5,6 +5,7 @@ import { html } from '../lib/lit-html.js';
 import { icon } from '../ui/icons.js';
 import { t } from '../texts.js';
 import { hostOf } from './names.js';
+import { readableHost, readableUrl } from '../urls/international.js';
 
 /**
  * @param {string} shortUrl
@@ -19,10 +20,10 @@ export function socialPreview(shortUrl, valueOf) {
     <div class="mock">
       <div class="picture">${icon('image')}<span>${imageHost ? texts.imageFrom(imageHost) : texts.noImage}</span></div>
       <div class="words">
-        <p class="soft">${new URL(shortUrl).host}</p>
+        <p class="soft">${readableHost(new URL(shortUrl).host)}</p>
         ${
           isSet
-            ? html`<p><strong>${title ?? shortUrl}</strong></p><p class="soft">${description}</p>`
+            ? html`<p><strong>${title ?? readableUrl(shortUrl)}</strong></p><p class="soft">${description}</p>`
             : html`<div class="placeholder"></div><div class="placeholder short"></div>`
         }
       </div>

@@ -25,6 +25,7 @@ import {
   pickers,
 } from './people.js';
 import { DEFAULT_ORDER, without, withTags } from './query.js';
+import { readableHost } from '../urls/international.js';
 
 const STATES = /** @type {const} */ (['active', 'disabled', 'scheduled', 'expired', 'used-up', 'binned']);
 const ORDERS = /** @type {const} */ (['created', 'newest', 'oldest', 'clicks']);
@@ -76,7 +77,7 @@ export const filterMenu = () => html`<button type="button" id="filter-button" cl
         ? select('domain', t.links.domain, [
             ['', t.links.allDomains],
             [DEFAULT_DOMAIN, defaultHost()],
-            ...domainNames().map((name) => [name, name]),
+            ...domainNames().map((name) => [name, readableHost(name)]),
           ])
         : nothing
     }
@@ -101,7 +102,7 @@ function describe(/** @type {string} */ name, /** @type {string} */ value) {
         .map((state) => t.links.states[/** @type {keyof typeof t.links.states} */ (state)] ?? state)
         .join(', ');
     case 'domain':
-      return value === DEFAULT_DOMAIN ? defaultHost() : value;
+      return value === DEFAULT_DOMAIN ? defaultHost() : readableHost(value);
     case 'broken':
       return value === 'true' ? t.links.brokenLinks : t.links.workingLinks;
     case 'author':

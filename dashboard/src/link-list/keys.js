@@ -6,6 +6,7 @@ import { t } from '../texts.js';
 import { createWithOptions, focusOmnibox } from './omnibox.js';
 import { currentLink, currentRow, moveBy } from './rows.js';
 import { clearSelection, toggle } from './selection.js';
+import { readableUrl } from '../urls/international.js';
 
 /** Clicks the focused control. If no control has the focus, opens the link in the current row. */
 function press() {
@@ -43,7 +44,11 @@ export function keys() {
     { key: 'j', label: t.links.keys.next, press: () => moveBy(1) },
     { key: 'k', label: t.links.keys.previous, press: () => moveBy(-1) },
     { key: 'Enter', label: t.links.keys.open, press },
-    { key: 'c', label: t.links.keys.copy, press: () => onCurrent((current) => void copy(current.shortUrl)) },
+    {
+      key: 'c',
+      label: t.links.keys.copy,
+      press: () => onCurrent((current) => void copy(readableUrl(current.shortUrl))),
+    },
     ...(may('create') ? [{ key: 'n', label: t.links.create, press: createWithOptions }] : []),
     ...(may('read') ? selecting : []),
   ];

@@ -13,6 +13,7 @@ import { addLinks, keyOf } from './pages.js';
 import { qrImageUrl, showQrDialog } from '../qr/open.js';
 import { pageOf } from './query.js';
 import { followTitles } from './titles.js';
+import { readableUrl } from '../urls/international.js';
 
 /** @typedef {Api.Link} Link */
 
@@ -23,7 +24,7 @@ let links = [];
 
 let isCopied = false;
 
-const shortUrls = (/** @type {Link[]} */ all) => all.map((link) => link.shortUrl);
+const shortUrls = (/** @type {Link[]} */ all) => all.map((link) => readableUrl(link.shortUrl));
 
 /** Adds new links to the list, copies their short URLs, and shows the card. */
 export async function showResult(/** @type {Link[]} */ created) {
@@ -63,7 +64,7 @@ const card = (first, isSingle, undo) => html`<section class="card link-result" a
   ${isSingle && may('read') ? html`<img src=${qrImageUrl(first)} alt="" width="88" height="88">` : nothing}
   <div class="summary">
     <p class="headline">${icon('check')}<span>${(isCopied ? t.links.createdAndCopied : t.links.created)(links.length)}</span></p>
-    ${isSingle ? html`<p class="short-url">${first.shortUrl}</p>${destination(first)}` : nothing}
+    ${isSingle ? html`<p class="short-url">${readableUrl(first.shortUrl)}</p>${destination(first)}` : nothing}
   </div>
   <div class="buttons">
     ${
@@ -87,8 +88,8 @@ const rows = () => html`<ul role="list">
     .toReversed()
     .slice(0, ROWS_SHOWN)
     .map(
-      (link) => html`<li><strong>${link.shortUrl}</strong>${destination(link)}
-      <button type="button" class="bare" aria-label=${t.links.copyLink(link.shortUrl)} @click=${() => copy(link.shortUrl)}
+      (link) => html`<li><strong>${readableUrl(link.shortUrl)}</strong>${destination(link)}
+      <button type="button" class="bare" aria-label=${t.links.copyLink(readableUrl(link.shortUrl))} @click=${() => copy(readableUrl(link.shortUrl))}
         >${icon('copy')}${t.common.copy}</button></li>`,
     )}
   ${links.length > ROWS_SHOWN ? html`<li class="soft">${t.links.andMore(links.length - ROWS_SHOWN)}</li>` : nothing}
@@ -96,7 +97,7 @@ const rows = () => html`<ul role="list">
 
 const linkButtons = (
   /** @type {Link} */ link,
-) => html`<button type="button" id="copy-result" @click=${() => copy(link.shortUrl)}
+) => html`<button type="button" id="copy-result" @click=${() => copy(readableUrl(link.shortUrl))}
     >${icon('copy')}${t.common.copy}</button>
   ${
     may('read')

@@ -21,6 +21,7 @@ import { hasMenu, rowMenu } from './row-menu.js';
 import { isSelected, toggle } from './selection.js';
 import { sparkline } from './sparkline.js';
 import { isPublic } from './titles.js';
+import { readableUrl } from '../urls/international.js';
 
 /** @typedef {Api.Link} Link */
 
@@ -100,8 +101,8 @@ const checkbox = (/** @type {Link} */ link, /** @type {number} */ index) => html
 
 const copyButton = (
   /** @type {Link} */ link,
-) => html`<button type="button" class="bare" aria-label=${t.links.copyLink(link.shortUrl)}
-  title=${t.common.copy} @click=${() => copy(link.shortUrl)}>${icon('copy')}</button>`;
+) => html`<button type="button" class="bare" aria-label=${t.links.copyLink(readableUrl(link.shortUrl))}
+  title=${t.common.copy} @click=${() => copy(readableUrl(link.shortUrl))}>${icon('copy')}</button>`;
 
 const restoreButton = (/** @type {Link} */ link) => html`<button type="button" class="quiet row-restore"
   aria-label=${t.links.restoreLink(shortLinkText(link.domain, link.shortCode))} @click=${() => restore([link])}

@@ -9,6 +9,7 @@ import { ownerLabel } from '../api/ownership.js';
 import { forwardingText } from '../fields/path-forwarding.js';
 import { t } from '../texts.js';
 import { ruleText } from '../fields/conditions.js';
+import { readableHost } from '../urls/international.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -55,7 +56,7 @@ export function changesOf(/** @type {Link} */ now, /** @type {Link} */ before) {
   const [key, oldKey] = [currentKey(now), currentKey(before)];
   const isTrashed = now.state === 'binned';
   const all = [
-    key.domain === oldKey.domain ? [] : t.history.domain(key.domain ?? defaultHost()),
+    key.domain === oldKey.domain ? [] : t.history.domain(readableHost(key.domain ?? defaultHost())),
     key.shortCode === oldKey.shortCode ? [] : t.history.code(key.shortCode),
     isTrashed === (before.state === 'binned') ? [] : isTrashed ? t.history.trashed : t.history.untrashed,
     ...readableNames.map((name) => changeOf(name, now, before)),

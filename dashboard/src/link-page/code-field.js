@@ -14,6 +14,7 @@ import { describeTakeover } from '../api/takeovers.js';
 import { t } from '../texts.js';
 import { getLink, takeoversOf } from './draft.js';
 import { checkbox, describedBy, field, idOf, textOf } from './field.js';
+import { readableHost, readableUrl } from '../urls/international.js';
 
 /** @typedef {import('./draft.js').Draft} Draft */
 
@@ -81,7 +82,9 @@ function type(/** @type {Draft} */ draft, /** @type {Event} */ event) {
 
 /** @param {Draft} draft */
 export function codeField(draft) {
-  const host = 'newDomain' in draft.changes ? (domainOf(draft) ?? defaultHost()) : new URL(draft.link.shortUrl).host;
+  const host = readableHost(
+    'newDomain' in draft.changes ? (domainOf(draft) ?? defaultHost()) : new URL(draft.link.shortUrl).host,
+  );
   const code = draft.value('shortCode');
   const hasResponse = availability?.code === code;
   return field(
@@ -111,7 +114,7 @@ export function domainField(/** @type {Draft} */ draft) {
     chooseDomain(draft, name),
   );
   const staysPrivate = isPrivate(draft.saved('newDomain')) && !isPrivate(draft.value('newDomain'));
-  const old = 'newDomain' in draft.changes ? shortUrl.replace(/^https?:\/\//, '') : shortCode;
+  const old = 'newDomain' in draft.changes ? readableUrl(shortUrl).replace(/^https?:\/\//, '') : shortCode;
   return html`${
     ownDomains().length > 1
       ? field(draft, 'newDomain', menu, staysPrivate ? html`<p class="note">${t.link.code.staysPrivate}</p>` : nothing)

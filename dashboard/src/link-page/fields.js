@@ -25,6 +25,7 @@ import { socialPreview } from '../fields/social-preview.js';
 import { isAbTest } from '../fields/conditions.js';
 import { focusOn } from '../ui/focus.js';
 import { toast } from '../ui/toasts.js';
+import { readableHost } from '../urls/international.js';
 
 /**
  * @typedef {import('./draft.js').Draft} Draft
@@ -129,7 +130,7 @@ const rules = (
 /** @returns {import('../fields/path-forwarding.js').Form} */
 const forwardingOf = (/** @type {Draft} */ draft) => ({
   id: 'link',
-  shortLink: `${new URL(draft.link.shortUrl).host}${BASE_PATH}/${draft.value('shortCode')}`,
+  shortLink: `${readableHost(new URL(draft.link.shortUrl).host)}${BASE_PATH}/${draft.value('shortCode')}`,
   values: { longUrl: draft.value('longUrl'), extraPath: draft.value('extraPath'), template: draft.value('template') },
   errors: draft.errors,
   set: (name, value) => draft.set(name, value),

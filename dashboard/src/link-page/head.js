@@ -18,6 +18,7 @@ import { toastError } from '../ui/toasts.js';
 import { deletePermanently, dismissMark, restore, showMark, toggleEnabled, trash } from './actions.js';
 import { hostOf } from '../fields/names.js';
 import { tabUrl } from './tabs.js';
+import { readableHost, readableUrl } from '../urls/international.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -89,6 +90,7 @@ function actionMenu(/** @type {Draft} */ draft) {
   const canChange = mayChange(draft.link) && state !== 'binned';
   return menu({ id: 'link-menu', label: t.link.actions }, () => [
     { label: t.link.open, icon: 'open', run: () => window.open(shortUrl, '_blank', 'noreferrer') },
+    readableUrl(shortUrl) !== shortUrl && { label: t.link.copyEncoded, icon: 'copy', run: () => copy(shortUrl) },
     may('create') &&
       !movedTo && {
         label: t.link.duplicate,
@@ -172,7 +174,7 @@ export function head(draft) {
     <a class="back" href=${lastListUrl()}>${icon('back')}<span>${t.link.back}</span></a>
     <div class="identity">
       ${movedTo ? initial(shortCode) : destinationIcon(link)}
-      <h1 id="link-head" tabindex="-1"><span class="soft">${new URL(shortUrl).host}${BASE_PATH}/</span><wbr><bdi>${shortCode}</bdi></h1>
+      <h1 id="link-head" tabindex="-1"><span class="soft">${readableHost(new URL(shortUrl).host)}${BASE_PATH}/</span><wbr><bdi>${shortCode}</bdi></h1>
       <div class="about">
         ${title ? html`<p class="title"><bdi>${title}</bdi></p>` : nothing}
         ${
@@ -183,7 +185,7 @@ export function head(draft) {
         ${labels(link)}
       </div>
       <div class="buttons">
-        <button type="button" class="quiet" @click=${() => copy(shortUrl)}>${icon('copy')}<span>${t.common.copy}</span></button>
+        <button type="button" class="quiet" @click=${() => copy(readableUrl(shortUrl))}>${icon('copy')}<span>${t.common.copy}</span></button>
         ${actionMenu(draft)}
       </div>
     </div>

@@ -12,6 +12,7 @@ import { t } from '../texts.js';
 import { toast, toastError } from '../ui/toasts.js';
 import { card } from './card.js';
 import { getLink } from './draft.js';
+import { readableUrl } from '../urls/international.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -79,7 +80,13 @@ async function setEnabled(
 }
 
 async function trash(/** @type {Draft} */ draft, /** @type {Row} */ row) {
-  if (await confirm(t.link.codes.trashTitle(row.label), t.link.codes.trashText(row.code.shortUrl), t.common.delete)) {
+  if (
+    await confirm(
+      t.link.codes.trashTitle(row.label),
+      t.link.codes.trashText(readableUrl(row.code.shortUrl)),
+      t.common.delete,
+    )
+  ) {
     await act(draft, row.code, 'DELETE');
     toast(t.link.done.trashed(row.label), { undo: () => restore(draft, row) });
   }
@@ -91,7 +98,13 @@ async function restore(/** @type {Draft} */ draft, /** @type {Row} */ { code, la
 }
 
 async function deletePermanently(/** @type {Draft} */ draft, /** @type {Row} */ { code, label }) {
-  if (await confirm(t.link.release.title(label), t.link.codes.releaseText(code.shortUrl), t.link.deletePermanently)) {
+  if (
+    await confirm(
+      t.link.release.title(label),
+      t.link.codes.releaseText(readableUrl(code.shortUrl)),
+      t.link.deletePermanently,
+    )
+  ) {
     await act(draft, code, 'DELETE', { release: true });
     toast(t.link.done.released(label));
   }
@@ -111,7 +124,7 @@ function actions(/** @type {Draft} */ draft, /** @type {Row} */ row) {
         },
       ]
     : [
-        { label: t.common.copy, icon: 'copy', run: () => copy(shortUrl) },
+        { label: t.common.copy, icon: 'copy', run: () => copy(readableUrl(shortUrl)) },
         {
           label: enabled ? t.link.disable : t.link.enable,
           icon: enabled ? 'off' : 'check',

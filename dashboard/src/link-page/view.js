@@ -29,6 +29,7 @@ import { qrCode } from '../qr/panel.js';
 import { askBeforeLeaving, FORM_ID, revealErrors, saveBar, saveByKey, submit } from './saving.js';
 import { ruleTester } from './rule-tester.js';
 import { currentTab, openTab, tabBar } from './tabs.js';
+import { readableUrl } from '../urls/international.js';
 
 /** @typedef {{shortCode: string, domain: string | null}} Choice */
 
@@ -248,7 +249,7 @@ export const linkView = {
   keys: () =>
     draft
       ? [
-          { key: 'c', label: t.link.keys.copy, press: () => copy(draft?.link.shortUrl ?? '') },
+          { key: 'c', label: t.link.keys.copy, press: () => copy(readableUrl(draft?.link.shortUrl ?? '')) },
           { key: 'e', label: t.link.keys.edit, press: editDestination },
           { key: 'q', label: t.link.keys.qr, press: () => openTab('qr') },
         ]

@@ -10,6 +10,7 @@ import { t } from '../texts.js';
 import { contrast, design, DPI, styleOf } from './design.js';
 import { customLogo, logoChoice, logoFile } from './logo.js';
 import { qrOptions } from './options.js';
+import { readableUrl } from '../urls/international.js';
 
 /** @typedef {Pick<Api.Link, 'shortCode' | 'shortUrl' | 'domain'>} Link */
 
@@ -94,7 +95,7 @@ function picture(/** @type {Link} */ { shortUrl }) {
     return failed(failure, retry);
   }
   if (preview.shortUrl === shortUrl) {
-    return html`<img src=${preview.source} alt=${t.qr.alt(shortUrl)} width=${PREVIEW_SIZE} height=${PREVIEW_SIZE}>`;
+    return html`<img src=${preview.source} alt=${t.qr.alt(readableUrl(shortUrl))} width=${PREVIEW_SIZE} height=${PREVIEW_SIZE}>`;
   }
   return contrast() === 'unreadable' ? nothing : loading();
 }
@@ -154,7 +155,7 @@ export function qrCode(link) {
     ${downloads(link)}
     <figure class="qr-preview">
       <div class=${contrast() === 'unreadable' ? 'picture outdated' : 'picture'}>${picture(link)}</div>
-      <figcaption class="hint">${link.shortUrl}${design.track === 'true' ? '?qr=1' : nothing}</figcaption>
+      <figcaption class="hint">${readableUrl(link.shortUrl)}${design.track === 'true' ? '?qr=1' : nothing}</figcaption>
     </figure>
     ${qrOptions()}
   </div>`;

@@ -5,6 +5,7 @@ import { callJson, translation } from '../api/client.js';
 import { redraw } from '../ui/redraw.js';
 import { technicalDetails } from '../ui/states.js';
 import { t } from '../texts.js';
+import { readableUrl } from '../urls/international.js';
 
 /** @typedef {Api.ReplacementPreview['examples'][number]} Example */
 
@@ -93,7 +94,7 @@ export class Preview {
 
   examples() {
     const row = (/** @type {Example} */ { shortUrl, before, after, error }) => html`<li>
-      <strong>${shortUrl.replace(/^https?:\/\//, '')} ${error ? html`<span class="badge warning">${t.replace.notAllowed}</span>` : nothing}</strong>
+      <strong>${readableUrl(shortUrl).replace(/^https?:\/\//, '')} ${error ? html`<span class="badge warning">${t.replace.notAllowed}</span>` : nothing}</strong>
       <del>${before}</del><ins>${after}</ins>${error ? reason(error) : nothing}</li>`;
     return this.#examples.length === 0 ? nothing : list(t.replace.examples, this.#examples.map(row));
   }

@@ -3,6 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { openDialog } from '../ui/dialogs.js';
 import { t } from '../texts.js';
+import { readableHost } from '../urls/international.js';
 
 const IPV4 = /^[\d.]+$/;
 
@@ -39,7 +40,7 @@ export function showDnsRecord(domain, server) {
   const texts = t.settings.dns;
   const isSingleLabel = !domain.includes('.');
   return openDialog(
-    texts.title(domain),
+    texts.title(readableHost(domain)),
     (close) => html`<p>${isSingleLabel ? texts.aboutSingleLabel(domain) : texts.about}</p>
       <dl class="dns-record">
         <div><dt>${texts.type}</dt><dd><code>${type}</code></dd></div>

@@ -15,6 +15,7 @@ import { showDnsRecord } from './dns.js';
 import { addDomain, editDomain } from './domain-form.js';
 import { serverInfo } from './server-info.js';
 import { refreshBrand } from '../ui/brand.js';
+import { readableUrl } from '../urls/international.js';
 
 /** @typedef {Api.Domain} Domain */
 
@@ -32,11 +33,13 @@ async function add() {
 async function remove(/** @type {Domain} */ domain) {
   try {
     await callJson('DELETE', path('domains/{name}', domain.name));
-    toast(t.settings.domains.removed(domain.name), { undo: () => callJson('POST', 'domains', { body: domain }) });
+    toast(t.settings.domains.removed(domainName(domain.name)), {
+      undo: () => callJson('POST', 'domains', { body: domain }),
+    });
     focusOn('#part');
   } catch (error) {
     const isUsed = error instanceof Problem && error.type === 'domain-in-use';
-    toastError(isUsed ? new Error(t.settings.domains.inUse(domain.name)) : error);
+    toastError(isUsed ? new Error(t.settings.domains.inUse(domainName(domain.name))) : error);
   }
   refreshBrand();
   await allDomains.load();
@@ -63,7 +66,7 @@ function row(/** @type {Domain} */ domain, /** @type {number} */ index) {
   ];
   return item({
     picture: iconTile('globe'),
-    title: html`<strong>${isDefault ? readable(serverInfo.value?.baseUrl ?? location.origin) : name}</strong>
+    title: html`<strong>${isDefault ? readable(readableUrl(serverInfo.value?.baseUrl ?? location.origin)) : domainName(name)}</strong>
       ${isDefault ? html`<span class="badge">${t.common.mainDomain}</span>` : nothing}
       ${domain.private ? html`<span class="badge">${t.settings.domainForm.private}</span>` : nothing}
       ${certificate(isDefault ? hostOfServer() : name)}`,

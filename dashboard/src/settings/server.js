@@ -10,6 +10,7 @@ import { t } from '../texts.js';
 import { card, facts, item, items } from './cards.js';
 import { countriesCard } from './countries.js';
 import { serverInfo } from './server-info.js';
+import { readableUrl } from '../urls/international.js';
 
 /**
  * @typedef {Api.Server} ServerInfo
@@ -64,7 +65,7 @@ function content(/** @type {ServerInfo} */ { baseUrl, version, startedAt, health
   const texts = t.settings.server;
   const checks = health.toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
   return html`<dl class="card server-facts">
-      <div><dt>${texts.url}</dt><dd>${readable(baseUrl)}</dd></div>
+      <div><dt>${texts.url}</dt><dd>${readable(readableUrl(baseUrl))}</dd></div>
       <div><dt>${texts.version}</dt><dd>${version}</dd></div>
       <div><dt>${texts.since}</dt><dd>${moment(startedAt)}</dd></div>
     </dl>

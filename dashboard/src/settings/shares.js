@@ -15,6 +15,7 @@ import { periodName } from '../statistics/period.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
 import { emptyCard, facts, item, listCard, rowMenu } from './cards.js';
+import { readableUrl } from '../urls/international.js';
 
 /** @typedef {Api.Share} Share */
 
@@ -22,7 +23,7 @@ import { emptyCard, facts, item, listCard, rowMenu } from './cards.js';
 const shares = new Remote(async () => (await get('shares')).shares);
 
 const subjectOf = (/** @type {Share} */ { tag, utmCampaign, shortUrl, shortCode, domain }) =>
-  tag ?? utmCampaign ?? (shortUrl ? readable(shortUrl) : shortLinkText(domain, shortCode ?? ''));
+  tag ?? utmCampaign ?? (shortUrl ? readable(readableUrl(shortUrl)) : shortLinkText(domain, shortCode ?? ''));
 
 const nameOf = (/** @type {Share} */ share) => share.name ?? subjectOf(share);
 

@@ -8,6 +8,7 @@ import { lazy } from '../lazy.js';
 import { redraw } from '../ui/redraw.js';
 import { completeSignIn, currentInterruption, signIn } from '../api/session.js';
 import { t } from '../texts.js';
+import { readableHost } from '../urls/international.js';
 
 export const PASSWORD_LENGTH = { min: 12, max: 256 };
 
@@ -151,7 +152,7 @@ export const signInPage = (title, content) => html`<main id="main" class="sign-i
   <p class="brand">${brand()}</p>
   <div class="card">
     <h1>${title}</h1>
-    <p class="hint">${t.session.server(location.host)}</p>
+    <p class="hint">${t.session.server(readableHost(location.host))}</p>
     ${content}
   </div>
   ${brandText()}

@@ -46,18 +46,27 @@ export function referenceLabel({ code, domain = null, tag, utmCampaign, title = 
         >${tag ? t.statistics.of.tag : t.statistics.of.utmCampaign}</span></span>`;
 }
 
+/** @type {Record<string, string>} */
+const SPELLED_OUT = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ð: 'd', þ: 'th', ħ: 'h', ı: 'i' };
+
+/** Removes case and accents, as the server's search does. */
+const unaccented = (/** @type {string} */ text) =>
+  text
+    .toLowerCase()
+    .normalize('NFD')
+    .replace(/[\u0300-\u036f]/g, '')
+    .replace(/./g, (letter) => SPELLED_OUT[letter] ?? letter);
+
 /** @returns {Reference[]} the matching campaigns, tags and links, without those that are chosen */
 function offers(/** @type {Link[]} */ links, /** @type {Reference[]} */ chosen) {
   const taken = chosen.map(referenceText);
   const isFree = (/** @type {Reference} */ reference) => !taken.includes(referenceText(reference));
   // "black friday" also finds black_friday.
-  const words = typed.toLowerCase().split(/\s+/);
+  const words = unaccented(typed).split(/\s+/);
   const groups = (/** @type {'tag' | 'utmCampaign'} */ kind, /** @type {string[]} */ names) =>
     names
-      .filter((name) => words.every((word) => name.toLowerCase().includes(word)))
-      .sort(
-        (one, other) => Number(other.toLowerCase() === words.join(' ')) - Number(one.toLowerCase() === words.join(' ')),
-      )
+      .filter((name) => words.every((word) => unaccented(name).includes(word)))
+      .sort((one, other) => Number(unaccented(other) === words.join(' ')) - Number(unaccented(one) === words.join(' ')))
       .map((name) => ({ [kind]: name }))
       .filter(isFree)
       .slice(0, OFFERED_GROUPS);

@@ -13,6 +13,7 @@ import { apply, clearFiltersButton } from './filters.js';
 import { ALL_TIME, relativePeriod } from './period.js';
 import { filtersOf } from './query.js';
 import { choosePeriod, keepFocus } from './toolbar.js';
+import { readableUrl } from '../urls/international.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
 
@@ -77,7 +78,7 @@ function firstClick(/** @type {Choice} */ choice) {
   if (requestedFor !== choice) {
     void findLink(choice);
   }
-  const url = example && example.shortUrl;
+  const url = example && readableUrl(example.shortUrl);
   const isImported = !!example?.importedVisits;
   if (isImported && !choice.code) {
     const list = link('links', { domain: choice.domain, tag: choice.tag, order: 'clicks' });

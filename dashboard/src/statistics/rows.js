@@ -13,6 +13,7 @@ import { nameOf } from './names.js';
 import { pictureOf } from './pictures.js';
 import { UNKNOWN } from './query.js';
 import { keepFocus } from './toolbar.js';
+import { readableHost } from '../urls/international.js';
 
 /**
  * @typedef {import('./breakdowns.js').Context} Context
@@ -101,11 +102,11 @@ function linkDetails({ query, isPublic }, { value: code, domain = null, shortUrl
 
 function reasonDetails(/** @type {Value} */ { value, domain }) {
   const reason = t.statistics.orphans[value] ?? value;
-  return { name: domain ? `${reason} · ${domain}` : reason };
+  return { name: domain ? `${reason} · ${readableHost(domain)}` : reason };
 }
 
 function pathDetails(/** @type {Value} */ { value: code, domain = null }) {
-  const name = `${domain ?? ''}/${code}`;
+  const name = `${readableHost(domain ?? '')}/${code}`;
   const action = html`<a class="button quiet" href=${link('links', { new: true, code, domain })}
     aria-label="${t.statistics.createThisLink}: ${name}">${icon('add')}${t.statistics.create}</a>`;
   return { name, ...(domain && { label: shortLink(domain, code) }), ...(may('create') && { action }) };

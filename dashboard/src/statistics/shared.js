@@ -17,6 +17,7 @@ import { followZoneOf, hasPeriod, inDays, periodOf, periodParameters, today } fr
 import { intervalOf } from './query.js';
 import { Report } from './report.js';
 import { intervalField, periodFields, printedSelection, resetToolbar } from './toolbar.js';
+import { readableUrl } from '../urls/international.js';
 
 /** @typedef {NonNullable<Api.Statistics['subject']>} Subject */
 
@@ -55,7 +56,7 @@ const sharedGroups = (/** @type {Subject} */ shown) =>
     .filter((group) => group.length > 0);
 
 const describe = (/** @type {Subject} */ { shortUrl, tag, utmCampaign }) =>
-  tag ? words.tag(tag) : utmCampaign ? words.campaign(utmCampaign) : readable(shortUrl ?? '');
+  tag ? words.tag(tag) : utmCampaign ? words.campaign(utmCampaign) : readable(readableUrl(shortUrl ?? ''));
 
 const nameOf = (/** @type {Subject} */ shown) => shown.name ?? shown.title ?? describe(shown);
 

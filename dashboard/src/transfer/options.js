@@ -136,7 +136,7 @@ const FIELDS = {
       ['', t.transfer.formatDomain],
       ['default', domainName(DEFAULT_DOMAIN)],
       ['own', t.transfer.fileDomains],
-      ...domainNames().map((each) => /** @type {const} */ ([each, each])),
+      ...domainNames().map((each) => /** @type {const} */ ([each, domainName(each)])),
     ]),
   defaultLinks: () =>
     choice('defaultLinks', t.transfer.defaultLinks, [

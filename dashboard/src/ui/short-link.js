@@ -2,10 +2,11 @@
 
 import { html } from '../lib/lit-html.js';
 import { BASE_PATH } from '../base-path.js';
+import { readableHost } from '../urls/international.js';
 
 /** Returns a short link as text, without the default domain. */
 export const shortLinkText = (/** @type {string | null | undefined} */ domain, /** @type {string} */ code) =>
-  domain ? `${domain}${BASE_PATH}/${code}` : code;
+  domain ? `${readableHost(domain)}${BASE_PATH}/${code}` : code;
 
 /**
  * @param {string | null | undefined} domain
@@ -13,5 +14,5 @@ export const shortLinkText = (/** @type {string | null | undefined} */ domain, /
  */
 export const shortLink = (domain, code) =>
   domain
-    ? html`<span class="short-link"><span class="domain">${domain}${BASE_PATH}</span><span class="code"><span>/</span><bdi>${code}</bdi></span></span>`
+    ? html`<span class="short-link"><span class="domain">${readableHost(domain)}${BASE_PATH}</span><span class="code"><span>/</span><bdi>${code}</bdi></span></span>`
     : html`<bdi>${code}</bdi>`;

@@ -1,6 +1,8 @@
 // Distinguishes URLs from search terms, because both are entered in the same field, and splits lists of URLs. The
 // server does the final validation.
 
+import { readableUrl } from './international.js';
+
 /** Matches the characters that often surround a URL in text: whitespace, invisible characters, quotes and brackets. */
 const AROUND = /^[\s\p{Cf}<("'“”„‘‚«‹[]+|[\s\p{Cf}>)"'“”’»›\],;.]+$/gu;
 
@@ -24,8 +26,8 @@ const FILE_ENDING =
  */
 export function isUrl(text, own) {
   const bare = text.replace(AROUND, '');
-  const rest = bare.replace(/^https?:\/\//i, '');
-  if (own.some((host) => rest === host || rest.startsWith(`${host}/`))) {
+  const rest = readableUrl(bare.replace(/^https?:\/\//i, '').toLowerCase());
+  if (own.map((host) => readableUrl(host.toLowerCase())).some((host) => rest === host || rest.startsWith(`${host}/`))) {
     return false;
   }
   const isFileName = !/[/:]|^www\./i.test(bare) && FILE_ENDING.test(bare);

@@ -69,6 +69,8 @@ export const common = {
     search: 'Nach Name, Titel oder Ziel suchen',
     mostUsed: 'Am häufigsten genutzt',
     results: 'Ergebnisse',
+    similar: 'Ähnliche Links',
+    create: (code) => `Link ${code} erstellen`,
   },
   passkeys: {
     signIn: 'Mit Passkey anmelden',

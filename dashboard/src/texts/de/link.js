@@ -16,6 +16,7 @@ export const link = {
     missing: (code) => `Es gibt keinen Link mit dem Kurzcode „${code}“.`,
     moved: 'Dieser Kurzcode ist ein Alias von',
     open: 'Öffnen',
+    copyEncoded: 'Kodierte URL kopieren',
     readOnly: 'Sie haben nur Lesezugriff auf diesen Link.',
     invalid: 'Korrigieren Sie die markierten Felder und speichern Sie erneut.',
     visits: (used, all) => `${used} von ${all} Besuchen verbraucht.`,

@@ -68,6 +68,8 @@ export const common = {
     search: 'Search by name, title or destination',
     mostUsed: 'Most used',
     results: 'Results',
+    similar: 'Similar links',
+    create: (/** @type {string} */ code) => `Create link ${code}`,
   },
   passkeys: {
     signIn: 'Continue with a passkey',

@@ -15,6 +15,7 @@ export const link = {
     missing: (/** @type {string} */ code) => `There is no link with the short code “${code}”.`,
     moved: 'This short code is an alias of',
     open: 'Open',
+    copyEncoded: 'Copy encoded URL',
     readOnly: 'You have read-only access to this link.',
     invalid: 'Fix the highlighted fields and save again.',
     visits: (/** @type {string} */ used, /** @type {string} */ all) => `${used} of ${all} visits used.`,

@@ -159,7 +159,8 @@ public enum Setting {
   CORS(
       "ORIGINS",
       "",
-      "origins whose pages may call the API with an API key: comma-separated origins such as "
+      "origins whose pages may call the API with an API key, and fetch public links: "
+          + "comma-separated origins such as "
           + "https://app.example, or * for all. Can be repeated",
       SERVE),
   ADMIN_SECRET(

@@ -704,6 +704,13 @@ class OpenApiTest {
     for (String bad : List.of("{}", body.replace("http", "ftp"), " ".repeat(70_000))) {
       all.send("POST", path, bad, json);
     }
+    for (ApiClient client : List.of(all, creator, stranger)) {
+      for (String query :
+          List.of("text=terms", "text=termz&domain=DEFAULT", "domain=none.example")) {
+        client.get("/-/api/v1/lookup?" + query);
+      }
+    }
+    all.send("GET", "/-/api/v1/lookup", "", "Expect: x");
     all.send("POST", path, body, "Content-Type: text/plain");
     all.send("POST", path, body, "Expect: x");
   }

@@ -1,10 +1,11 @@
 package gotourl.link;
 
+import gotourl.link.code.Accents;
 import gotourl.text.EditDistance;
 import java.util.List;
 import java.util.Locale;
 
-/** Rates how well short codes match a path that a user has typed, ignoring case. */
+/** Rates how well short codes match a path that a user has typed, ignoring case and accents. */
 final class CodeSimilarity {
 
   /** The kinds of matches, best first. */
@@ -66,6 +67,6 @@ final class CodeSimilarity {
   }
 
   private static String fold(String text) {
-    return text.toLowerCase(Locale.ROOT);
+    return Accents.fold(text.toLowerCase(Locale.ROOT));
   }
 }

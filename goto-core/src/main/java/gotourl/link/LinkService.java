@@ -160,6 +160,11 @@ public final class LinkService {
             .toList();
   }
 
+  public LinkLookup lookup() {
+    return new LinkLookup(
+        this, new CodeResolver(store, policy.base()), new ShortUrls(policy.base(), domains()));
+  }
+
   /** Parses a short code or a short URL. */
   public LinkReference reference(String text) {
     return LinkReference.parse(text, policy.base().path());

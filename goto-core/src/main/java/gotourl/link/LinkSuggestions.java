@@ -1,10 +1,11 @@
 package gotourl.link;
 
 import gotourl.link.CodeSimilarity.Match;
+import gotourl.link.LinkLookup.Found;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.ListRequest.Order;
-import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
+import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.PathSuffix;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,31 +40,29 @@ public final class LinkSuggestions {
   /** How long a user waits for a search. It allows for one time slice of the embedded engine. */
   private static final Duration TIMEOUT = Duration.ofMillis(1_500);
 
-  /**
-   * A link that the user may have meant.
-   *
-   * @param segments the link's code, followed by the rest of the typed path if the link takes it
-   * @param description the link's title, or its target if it has no title
-   */
-  public record Suggested(List<String> segments, String description) {
-
-    public String path() {
-      return String.join("/", segments);
-    }
-  }
-
   private final LinkService links;
-  private final DomainKey domain;
+  private final NamedDomain domain;
 
   /** Creates suggestions from the links in a domain to which the service has access. */
-  public LinkSuggestions(LinkService links, DomainKey domain) {
+  public LinkSuggestions(LinkService links, NamedDomain domain) {
     this.links = links;
     this.domain = domain;
   }
 
+  /** Returns the links that a text leads to, followed by similar ones. */
+  public List<Found> complete(String text) {
+    LinkLookup lookup = links.lookup();
+    List<Found> matches = lookup.resolveActive(text, Optional.of(domain));
+    Stream<Found> others =
+        lookup.similarTo(text, domain).stream()
+            .filter(each ->
+                matches.stream().noneMatch(match -> match.link().number() == each.link().number()));
+    return Stream.concat(matches.stream(), others).limit(MAX_SUGGESTIONS).toList();
+  }
+
   /** Finds the link that has exactly this code, whether or not it is active. */
   public Optional<Link> find(String code) {
-    return LinkKey.parse(domain, code) instanceof LinkKey.Valid(LinkKey key)
+    return LinkKey.parse(domain.domain(), code) instanceof LinkKey.Valid(LinkKey key)
         ? links.findUncached(key).toCompletableFuture().join()
         : Optional.empty();
   }
@@ -74,7 +73,7 @@ public final class LinkSuggestions {
   }
 
   /** Returns the best matches for a decoded path, best first. A search that fails adds none. */
-  public List<Suggested> similarTo(List<String> segments) {
+  public List<Found> similarTo(List<String> segments) {
     if (segments.isEmpty()) {
       return List.of();
     }
@@ -133,14 +132,12 @@ public final class LinkSuggestions {
         .filter(current -> !links.blockedTargets(current).contains(current.target()));
   }
 
-  private static Suggested suggest(LinkKey key, Link link, List<String> typed) {
+  private Found suggest(LinkKey key, Link link, List<String> typed) {
     List<String> code = List.of(key.code().split("/", -1));
     List<String> rest = typed.subList(Math.min(code.size(), typed.size()), typed.size());
     PathSuffix suffix = PathSuffix.of(rest);
     boolean takesRest = suffix != null && link.settings().takes(suffix);
-    String title = link.metadata().title();
-    return new Suggested(
-        takesRest ? Stream.concat(code.stream(), rest.stream()).toList() : code,
-        title.isEmpty() ? link.target() : title);
+    List<String> segments = takesRest ? Stream.concat(code.stream(), rest.stream()).toList() : code;
+    return new Found(new TypedPath(domain, segments, ""), link);
   }
 }

@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import gotourl.link.code.Accents;
 import gotourl.link.code.LinkKey;
 import gotourl.link.code.TextNormalizer;
 import gotourl.link.url.ReadableUrl;
@@ -11,13 +12,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A word or phrase of a {@link TextFilter}. A link matches in any of these cases:
  *
  * <ul>
- *   <li>Its code, title, note or one of its tags contains the term, ignoring case and Unicode
- *       composition.
+ *   <li>Its code, title, note or one of its tags contains the term, ignoring case, accents and
+ *       Unicode composition.
  *   <li>Its target or template contains the term, ignoring case, either literally or serialized as
  *       a URL (with {@code %20} for a space, {@code xn--} for an international host, and no default
  *       port). A term without a scheme is also matched against the decoded target.
@@ -29,8 +31,13 @@ public final class SearchTerm {
   /** Unicode selectors for text or emoji style. They are stripped from the end of a term. */
   private static final String VARIATION_SELECTORS = "\uFE0E\uFE0F";
 
+  /** An accent without a letter. Such a term is matched only as it is. */
+  private static final Pattern LONE_ACCENT =
+      Pattern.compile("(?<![\\p{L}\\u0300-\\u036F])[\\u0300-\\u036F]");
+
   private final String given;
   private final String text;
+  private final String unaccented;
   private final List<String> urlForms;
   private final String decodedUrl;
   private final List<ExactCode> exactCodes;
@@ -45,6 +52,7 @@ public final class SearchTerm {
       Optional<LinkKey> shortUrl) {
     this.given = given;
     this.text = text;
+    this.unaccented = LONE_ACCENT.matcher(text).find() ? text : Accents.fold(text);
     this.urlForms = urlForms;
     this.decodedUrl = decodedUrl;
     this.exactCodes = exactCodes;
@@ -169,9 +177,18 @@ public final class SearchTerm {
         || urlForms.stream().anyMatch(url -> !url.replace(" ", "%20").equals(escaped));
   }
 
+  String given() {
+    return given;
+  }
+
   /** Returns the normalized text to find in codes, titles, notes and tags. */
   public String text() {
     return text;
+  }
+
+  /** Returns the {@link #text} to find in fields after {@link Accents#fold}. */
+  public String unaccented() {
+    return unaccented;
   }
 
   /** Returns up to three ASCII forms of the term to look for in targets, ignoring case. */
@@ -219,18 +236,21 @@ public final class SearchTerm {
   }
 
   public boolean isIn(TagName tag) {
-    return tag.folded().contains(text);
+    return tag.folded().contains(text) || Accents.fold(tag.folded()).contains(unaccented);
   }
 
   private boolean isIn(String field) {
-    return TextNormalizer.searchable(field).contains(text);
+    return TextNormalizer.searchable(field).contains(text)
+        || Accents.fold(field).contains(unaccented);
   }
 
   private boolean isInTarget(String target) {
     String lower = asciiLower(target);
+    String decoded = ReadableUrl.decode(target);
     return urlForms.stream().anyMatch(lower::contains)
-        || (!decodedUrl.isEmpty()
-            && TextNormalizer.searchable(ReadableUrl.decode(target)).contains(decodedUrl));
+        || lower.contains(unaccented)
+        || (Accents.mayBeIn(decoded) && Accents.fold(decoded).contains(unaccented))
+        || (!decodedUrl.isEmpty() && TextNormalizer.searchable(decoded).contains(decodedUrl));
   }
 
   private static String asciiLower(String text) {

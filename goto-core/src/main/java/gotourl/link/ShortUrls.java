@@ -1,6 +1,7 @@
 package gotourl.link;
 
 import gotourl.click.QrMarker;
+import gotourl.link.code.Accents;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
@@ -9,6 +10,7 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.LinkReference;
 import gotourl.link.url.UrlPolicy;
+import java.net.IDN;
 import java.util.Optional;
 
 /**
@@ -69,6 +71,23 @@ public record ShortUrls(BaseUrl base, Domains domains) {
         .site()
         .filter(this::isServed)
         .flatMap(site -> domainNamed(DomainName.withoutDot(site.host())));
+  }
+
+  /** Returns the domain of a host that a user has typed, with an optional scheme and port. */
+  Optional<NamedDomain> domainAt(String origin) {
+    Optional<BaseUrl> site =
+        LinkReference.parse(origin + base.path().resolve("x"), base.path()).site();
+    return site.flatMap(this::domain)
+        .or(() -> site.filter(this::isServed).flatMap(each -> domainIgnoringAccents(each.host())));
+  }
+
+  private Optional<NamedDomain> domainIgnoringAccents(String host) {
+    String wanted = Accents.fold(IDN.toUnicode(host));
+    return domains.current().all().stream()
+        .filter(each ->
+            Accents.fold(IDN.toUnicode(each.isDefault() ? base.host() : each.name()))
+                .equals(wanted))
+        .findFirst();
   }
 
   private boolean isServed(BaseUrl site) {

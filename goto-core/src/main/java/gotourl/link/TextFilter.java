@@ -1,10 +1,14 @@
 package gotourl.link;
 
+import gotourl.link.code.Accents;
+import gotourl.link.code.LinkKey;
 import gotourl.link.code.TextNormalizer;
 import gotourl.text.Utf16;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Selects the links that match every word of a search text, in any order and in any of the fields
@@ -32,7 +36,25 @@ public final class TextFilter implements LinkFilter.Condition {
   /** Selects the aliases and previous codes by which their link matches. Empty if none do. */
   private final Optional<LinkFilter> otherCodes;
 
-  private TextFilter(SearchTerm phrase, List<SearchTerm> words, Optional<LinkFilter> otherCodes) {
+  private final Map<Long, LinkKey> resolved;
+  private final Optional<UrlStart> urlStart;
+
+  /** The beginning of a short URL, which matches the links whose codes continue it. */
+  public record UrlStart(int domain, String code) {
+
+    public boolean isOf(LinkKey key) {
+      return key.domain() == domain && Accents.fold(key.code()).startsWith(Accents.fold(code));
+    }
+  }
+
+  private TextFilter(
+      SearchTerm phrase,
+      List<SearchTerm> words,
+      Optional<LinkFilter> otherCodes,
+      Map<Long, LinkKey> resolved,
+      Optional<UrlStart> urlStart) {
+    this.resolved = resolved;
+    this.urlStart = urlStart;
     this.otherCodes = otherCodes;
     this.phrase = phrase;
     this.words = words;
@@ -87,6 +109,8 @@ public final class TextFilter implements LinkFilter.Condition {
         new TextFilter(
             phrase,
             isPhrase ? List.of(phrase) : words.stream().map(SearchTerm::ofWord).toList(),
+            Optional.empty(),
+            Map.of(),
             Optional.empty()));
   }
 
@@ -95,7 +119,9 @@ public final class TextFilter implements LinkFilter.Condition {
     return new TextFilter(
         phrase.withShortUrls(urls),
         words.stream().map(word -> word.withShortUrls(urls)).toList(),
-        otherCodes);
+        otherCodes,
+        resolved,
+        urlStart);
   }
 
   /**
@@ -104,7 +130,30 @@ public final class TextFilter implements LinkFilter.Condition {
    * @param restrictions the caller's restrictions, which can hide the domain of a previous code
    */
   public TextFilter withOtherCodes(LinkFilter restrictions) {
-    return new TextFilter(phrase, words, Optional.of(restrictions));
+    return new TextFilter(phrase, words, Optional.of(restrictions), resolved, urlStart);
+  }
+
+  /** Returns a filter that also matches these links, and those whose short URL starts like this. */
+  TextFilter withResolved(List<Link> links, Optional<TypedPath> start) {
+    return new TextFilter(
+        phrase,
+        words,
+        otherCodes,
+        links.stream().collect(Collectors.toUnmodifiableMap(Link::number, Link::key)),
+        start.map(path -> new UrlStart(path.domain().number(), path.path())));
+  }
+
+  String given() {
+    return phrase.given();
+  }
+
+  /** Returns the links that match because the text redirects to them, by their numbers. */
+  public Map<Long, LinkKey> resolved() {
+    return resolved;
+  }
+
+  public Optional<UrlStart> urlStart() {
+    return urlStart;
   }
 
   public boolean coversOtherCodes() {
@@ -126,9 +175,11 @@ public final class TextFilter implements LinkFilter.Condition {
 
   @Override
   public boolean isMetBy(Link link) {
-    return alternatives.stream()
-        .anyMatch(terms ->
-            terms.stream().allMatch(term -> term.isMetBy(link) || isInOtherCodes(term, link)));
+    return resolved.containsKey(link.number())
+        || urlStart.filter(start -> start.isOf(link.key())).isPresent()
+        || alternatives.stream()
+            .anyMatch(terms ->
+                terms.stream().allMatch(term -> term.isMetBy(link) || isInOtherCodes(term, link)));
   }
 
   private boolean isInOtherCodes(SearchTerm term, Link link) {
@@ -145,7 +196,9 @@ public final class TextFilter implements LinkFilter.Condition {
   public boolean equals(Object other) {
     return other instanceof TextFilter text
         && text.alternatives.equals(alternatives)
-        && text.otherCodes.equals(otherCodes);
+        && text.otherCodes.equals(otherCodes)
+        && text.resolved.equals(resolved)
+        && text.urlStart.equals(urlStart);
   }
 
   @Override

@@ -75,7 +75,7 @@ class TextFilterTest {
     assertThat(isInTitle("istanbul", "\u0130stanbul")).as("capital i with a dot").isTrue();
     assertThat(isInTitle("ISPARTA", "\u0131sparta")).as("small i without a dot").isTrue();
     assertThat(isInTitle("k", "\u0138")).as("another letter").isFalse();
-    assertThat(isInTitle("cafe", "Caf\u00e9")).as("without its accent").isFalse();
+    assertThat(isInTitle("cafe", "Caf\u00e9")).as("without its accent").isTrue();
   }
 
   @Test
@@ -254,7 +254,7 @@ class TextFilterTest {
   void aNoteWithManyCombiningMarksIsMatchedQuickly() {
     String marks = "\u0323\u0301".repeat(2_000);
     CpuTime cpu = CpuTime.start();
-    assertThat(isIn("x" + marks, "x", "http://t/")).isFalse();
+    assertThat(isIn("y" + marks, "x", "http://t/")).isFalse();
     Link link =
         link(
             "x",

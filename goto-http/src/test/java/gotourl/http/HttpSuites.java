@@ -13,6 +13,7 @@ import gotourl.http.api.link.ApiTest;
 import gotourl.http.api.link.ApiTrashTest;
 import gotourl.http.api.link.BulkChangeTest;
 import gotourl.http.api.link.BulkTest;
+import gotourl.http.api.link.SearchSpellingsTest;
 import gotourl.http.api.transfer.ApiImportHostsTest;
 import gotourl.http.click.ApiReportsTest;
 import gotourl.http.click.ApiSharesTest;
@@ -139,6 +140,11 @@ abstract class HttpSuites {
   @Nested
   class Retries extends ApiRetryTest {
     Retries() throws IOException {}
+  }
+
+  @Nested
+  class SearchSpellings extends SearchSpellingsTest {
+    SearchSpellings() throws IOException {}
   }
 
   @Nested

@@ -45,6 +45,7 @@ public final class LinkApi {
   private final LinkHistoryResource versions;
   private final ExplainResource explanation;
   private final SimulationResource simulations;
+  private final LookupResource lookup;
   private final QrCodeResource qrCodes;
   private final IconResource icons;
   private final TagsResource tags;
@@ -75,6 +76,7 @@ public final class LinkApi {
     this.versions = new LinkHistoryResource(mapper);
     this.explanation = new ExplainResource(explainer);
     this.simulations = new SimulationResource(mapper);
+    this.lookup = new LookupResource(mapper, urls);
     this.qrCodes = new QrCodeResource(passwords, urls);
     this.icons = new IconResource(icons);
     this.tags = new TagsResource(links.tags(), tagReferences);
@@ -165,6 +167,7 @@ public final class LinkApi {
           ExplainResource.Json.EXPLANATION,
           SimulationResource.Json.REQUEST,
           SimulationResource.Json.RESULTS,
+          LookupResource.Json.RESULT,
           HostResource.Json.DISABLED,
           row,
           row.list().named("LinkRows"),
@@ -341,6 +344,16 @@ public final class LinkApi {
           .returns(200, "SimulationResults")
           .problems(Problem.FORBIDDEN, Problem.REFUSED)
           .handler((api, call) -> api.simulations.simulate(call));
+      route("GET", "/lookup", "lookUpLinks", "Find the links that a typed text leads to")
+          .describe(
+              """
+              Resolves the text as a redirect would, and suggests similar codes if it leads to no \
+              active link. This does not count as a visit.\
+              """)
+          .needs(READ)
+          .query(LookupResource.PARAMETERS)
+          .returns(200, "Lookup")
+          .handler((api, call) -> api.lookup.find(call));
       qrCode("/qr.svg", "qrSvg", "Get the QR code of a link as SVG", Picture.SVG);
       qrCode("/qr.png", "qrPng", "Get the QR code of a link as PNG", Picture.PNG);
       qrCodeWithLogo("/qr.svg", "qrSvgWithLogo", "Draw a QR code with a logo as SVG", Picture.SVG);

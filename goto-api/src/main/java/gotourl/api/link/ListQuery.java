@@ -74,7 +74,7 @@ final class ListQuery {
   static Listing read(RoutedCall call, ShortUrls urls, OwnerText owners) throws ApiException {
     FieldErrors faults = new FieldErrors();
     ListQuery query = read(call, faults);
-    Optional<NamedDomain> domain = query.domain(call.access(), faults);
+    Optional<NamedDomain> domain = domain(query.domain, call.access(), faults);
     LinkFilter ofOwner = query.ownerFilter(owners, faults);
     Optional<RankCursor> ranked =
         Optional.ofNullable(query.rankedBy).map(measure -> query.fromRank(measure, faults));
@@ -113,7 +113,8 @@ final class ListQuery {
   }
 
   /** Returns the domain whose links are listed, or empty for all domains. */
-  private Optional<NamedDomain> domain(CallerAccess access, FieldErrors faults) {
+  static Optional<NamedDomain> domain(
+      @Nullable String domain, CallerAccess access, FieldErrors faults) {
     if (domain == null) {
       return Optional.empty();
     }
@@ -168,7 +169,10 @@ final class ListQuery {
     }
     if (search != null) {
       TextFilter text = search.withShortUrls(urls);
-      conditions.add(isGrouped ? text.withOtherCodes(links.restrictions()) : text);
+      conditions.add(
+          links
+              .lookup()
+              .extend(isGrouped ? text.withOtherCodes(links.restrictions()) : text, named));
     }
     if (codePrefix != null) {
       conditions.add(new LinkFilter.WithPrefix(codePrefix));

@@ -5,6 +5,8 @@ import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import gotourl.link.SearchTerm;
 import gotourl.link.TextFilter;
+import gotourl.link.code.Accents;
+import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.LinkDirectory.Entry;
 import java.util.ArrayList;
@@ -49,6 +51,37 @@ record IndexedSearch(
 
   /** Plans the search for the filter's texts. This method makes blocking queries. */
   Plan plan(LinkFilter filter) {
+    Plan plan = planWords(filter);
+    for (LinkFilter.Condition condition : filter.conditions()) {
+      if (condition instanceof TextFilter text) {
+        List<Entry> exact = new ArrayList<>(plan.exact);
+        text.resolved().forEach((number, key) -> exact.add(new Entry(number, key, Set.of())));
+        List<Requirement> requirements =
+            plan.requirements.stream()
+                .map(each -> text.urlStart().map(start -> or(each, start)).orElse(each))
+                .toList();
+        plan = new Plan(requirements, exact.stream().distinct().toList());
+      }
+    }
+    return plan;
+  }
+
+  /** Also accepts the links whose short URL has this beginning, if they have a common label. */
+  private static Requirement or(Requirement words, TextFilter.UrlStart start) {
+    String label =
+        start.domain() == DomainKey.DEFAULT_NUMBER
+            ? Labels.prefix(start.code())
+            : Labels.domain(start.domain());
+    if (label.isEmpty()) {
+      return words;
+    }
+    Set<String> labels = new HashSet<>(words.labels);
+    labels.add(label);
+    return new Requirement(
+        labels, words.test.or(entry -> entry.hasAnyOf(Set.of(label)) && start.isOf(entry.key())));
+  }
+
+  private Plan planWords(LinkFilter filter) {
     List<SearchTerm> terms = new ArrayList<>();
     boolean coversOtherCodes = false;
     for (LinkFilter.Condition condition : filter.conditions()) {
@@ -93,7 +126,8 @@ record IndexedSearch(
   }
 
   private Requirement requirement(Word word, List<Entry> exact) {
-    Set<String> labels = new HashSet<>(Set.of(Labels.word(word.text)));
+    Set<String> labels =
+        new HashSet<>(List.of(Labels.word(word.text), Labels.word(Accents.fold(word.text))));
     tags.now()
         .all()
         .forEach((name, number) -> {
@@ -101,7 +135,8 @@ record IndexedSearch(
             labels.add(Labels.tag(number));
           }
         });
-    String code = word.term.code();
+    String typed = word.term.code();
+    String code = Accents.mayBeIn(typed) ? Accents.fold(typed) : typed;
     if (!Labels.isPlainCode(code) || Labels.prefix(code).isEmpty() || isGenerated(code, exact)) {
       return new Requirement(labels, entry -> entry.hasAnyOf(labels));
     }

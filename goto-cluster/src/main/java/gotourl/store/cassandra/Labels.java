@@ -5,6 +5,7 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter.WithImportedVisits;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkState;
+import gotourl.link.code.Accents;
 import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
@@ -164,12 +165,12 @@ final class Labels {
       }
     }
     if (!isPlainCode(key.code())) {
-      words(SearchWords.ofText(key.code())).limit(MAX_CODE_LABELS).forEach(labels::add);
+      addWords(labels, SearchWords.ofText(key.code()), MAX_CODE_LABELS);
     }
     for (LinkKey other : link.otherKeys()) {
-      words(SearchWords.ofText(other.code())).limit(MAX_CODE_LABELS).forEach(labels::add);
+      addWords(labels, SearchWords.ofText(other.code()), MAX_CODE_LABELS);
     }
-    words(SearchWords.ofText(link.metadata().title())).limit(MAX_TITLE_LABELS).forEach(labels::add);
+    addWords(labels, SearchWords.ofText(link.metadata().title()), MAX_TITLE_LABELS);
     addHost(labels, link.target());
     link.settings().template().ifPresent(template -> addHost(labels, template.origin()));
     link.settings().rules().rules().forEach(rule -> addHost(labels, rule.target()));
@@ -181,6 +182,12 @@ final class Labels {
       labels.add(crawlable(key.domain()));
     }
     return labels;
+  }
+
+  /** Adds each word without accents, and also with them, which earlier releases look for. */
+  private static void addWords(Set<String> labels, List<String> words, int limit) {
+    words(words).limit(limit).forEach(labels::add);
+    words(words.stream().map(Accents::fold).toList()).limit(limit).forEach(labels::add);
   }
 
   private static Stream<String> words(List<String> words) {

@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import gotourl.link.Link;
 import gotourl.link.ListRequest.Order;
+import gotourl.link.code.Accents;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.store.cassandra.LinkHints.Hint;
@@ -122,8 +123,11 @@ final class LinkDirectory {
 
   /** Adds the labels and hints that are new in the next version. */
   void prepare(Link before, Link next) {
-    // Earlier releases did not index the words of a link's other codes.
-    Set<String> indexed = before.otherKeys().isEmpty() ? Labels.of(before) : Set.of();
+    // Earlier releases did not index the words of a link's other codes, or words without accents.
+    boolean isComplete =
+        before.otherKeys().isEmpty()
+            && !Accents.mayBeIn(before.key().code() + before.metadata().title());
+    Set<String> indexed = isComplete ? Labels.of(before) : Set.of();
     add(
             next,
             difference(Labels.of(next), indexed),

@@ -118,6 +118,8 @@ class IndexedSearchTest {
           winter                       | ''
           q3                           | big-summer
           u\u0308berb                  | big-summer
+          uberb                        | big-summer
+          sûmmert                      | edited
           天気                          | tokyo
           rave                         | tokyo path
           exam                         | Summer big-summer new2

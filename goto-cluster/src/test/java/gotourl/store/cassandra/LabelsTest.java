@@ -30,6 +30,12 @@ class LabelsTest {
   }
 
   @Test
+  void aWordHasLabelsWithAndWithoutItsAccents() {
+    assertThat(Labels.of(link("a", "mailto:a", "Résumé")))
+        .containsExactlyInAnyOrder("w:rés", "w:résumé", "w:res", "w:resume");
+  }
+
+  @Test
   void aLongTitleHasALimitedNumberOfLabels() {
     String title =
         IntStream.range(0, LinkMetadata.MAX_TITLE_LENGTH)

@@ -7,8 +7,8 @@ import java.util.Set;
  *
  * @param shlink whether the API of Shlink is served
  * @param yourls whether the API of YOURLS is served
- * @param corsOrigins the origins whose pages may call the native API, in lower case, or {@link
- *     #ANY_ORIGIN}
+ * @param corsOrigins the origins whose pages may call the native API and follow public links, in
+ *     lower case, or {@link #ANY_ORIGIN}
  */
 public record ApiOptions(boolean shlink, boolean yourls, Set<String> corsOrigins) {
   public static final String ANY_ORIGIN = "*";

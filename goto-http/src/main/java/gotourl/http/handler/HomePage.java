@@ -53,9 +53,7 @@ final class HomePage implements RedirectHandler.RootPage {
     if (!request.prefersHtml()) {
       return toAdd.clicked(visit);
     }
-    boolean isSignedInElsewhere =
-        site.isOnShortName(request, domain) || (domain.isPrivate() && !domain.isDefault());
-    if (site.hasDashboard() && isSignedInElsewhere) {
+    if (site.hasDashboard() && site.isSignedInElsewhere(request, domain)) {
       return Response.redirectTo(urls.base().url() + "/" + PATH + query(domain)).clicked(visit);
     }
     return forBrowser(request, domain, response -> response.clicked(visit));

@@ -13,16 +13,18 @@ import gotourl.http.message.Status;
 import gotourl.http.page.Page;
 import gotourl.http.page.Site;
 import gotourl.link.Link;
-import gotourl.link.LinkSuggestions.Suggested;
+import gotourl.link.LinkLookup.Found;
 import gotourl.link.ShortUrls;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.PathSuffix;
+import java.net.IDN;
 import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *       usually signs users in only below {@code /-/}. The anonymous 404 page therefore has a
  *       script that fetches this page and shows it in place.
  *   <li>On a host such as {@code go}, the session belongs to the server's main host. The anonymous
- *       404 page links to this page there.
+ *       404 page forwards the browser to this page there. So does that of a private domain.
  * </ul>
  */
 final class MissingLinkPage {
@@ -79,8 +81,8 @@ final class MissingLinkPage {
         request,
         domain,
         user -> counted(offer(request, Status.NOT_FOUND, domain, path, user), orphan),
-        site.hasDashboard() && site.isOnShortName(request, domain)
-            ? counted(signInPage(request, domain, onMainHost(domain, path)), orphan)
+        site.hasDashboard() && site.isSignedInElsewhere(request, domain)
+            ? counted(toMainHost(request, domain, path), orphan)
             : notFound);
   }
 
@@ -114,10 +116,16 @@ final class MissingLinkPage {
     return PathSuffix.of(path) == null ? List.of() : path;
   }
 
-  private String onMainHost(NamedDomain domain, List<String> path) {
+  /** Forwards with a Refresh header, because programs must still see that the link is missing. */
+  private Response toMainHost(Request request, NamedDomain domain, List<String> path) {
     BaseUrl main = urls.base();
-    String rest = OpenSearch.url(main, path).substring(main.url().length() + 1);
-    return main.url() + "/" + PATH + rest + (domain.isDefault() ? "" : "?domain=" + domain.name());
+    String url =
+        Objects.requireNonNull(PathSuffix.of(path)).appendTo(main.url() + "/" + PATH)
+            + (domain.isDefault() ? "" : "?domain=" + domain.name());
+    Response page = signInPage(request, domain, url);
+    return main.authority().equalsIgnoreCase(request.host())
+        ? page
+        : page.with("Refresh", "0; url=" + url);
   }
 
   private Response signInPage(Request request, NamedDomain domain, String signInUrl) {
@@ -160,16 +168,19 @@ final class MissingLinkPage {
         && user.links().flatMap(links -> links.find(code)).isEmpty();
   }
 
-  private static Map<String, String> row(BaseUrl base, Suggested link) {
+  private Map<String, String> row(BaseUrl base, Found link) {
     return Map.of(
-        "url", OpenSearch.url(base, link.segments()),
-        "label", label(base, link.path()),
+        "url", link.request().url(urls),
+        "label", label(base, link.request().path()),
         "description", link.description());
   }
 
   /** Returns a short URL as people write it, without its scheme and percent-encoding. */
   private static String label(BaseUrl base, String path) {
-    return base.url().substring((base.scheme() + "://").length()) + "/" + path;
+    return IDN.toUnicode(base.host())
+        + base.url().substring((base.scheme() + "://" + base.host()).length())
+        + "/"
+        + path;
   }
 
   private String createDialog(NamedDomain domain, String code) {

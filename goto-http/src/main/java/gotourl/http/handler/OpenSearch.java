@@ -13,21 +13,17 @@ import gotourl.http.page.Site;
 import gotourl.http.redirect.RedirectHandler;
 import gotourl.json.JsonWriter;
 import gotourl.link.CodeResolver.Match;
-import gotourl.link.Link;
-import gotourl.link.LinkSuggestions.Suggested;
+import gotourl.link.LinkLookup.Found;
 import gotourl.link.ShortUrls;
 import gotourl.link.SingleLabelHosts;
+import gotourl.link.TypedPath;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
-import gotourl.link.url.PathSuffix;
 import gotourl.link.url.UrlTemplate;
 import gotourl.text.Html;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * Lets browsers use a domain as a search engine, so that typing {@code go jira ABC-1} opens {@code
@@ -41,8 +37,6 @@ final class OpenSearch {
 
   /** The standard's limit for ShortName, in characters. */
   private static final int MAX_NAME_LENGTH = 16;
-
-  private static final Pattern SEPARATOR = Pattern.compile("[\\p{IsWhite_Space}/]+");
 
   private static final Response MALFORMED_QUERY =
       badRequest("The query string must be percent-encoded UTF-8.");
@@ -72,70 +66,59 @@ final class OpenSearch {
     if (path.equals(DESCRIPTION)) {
       return describe(domain);
     }
-    BaseUrl base = urls.baseOf(domain);
     String query = QueryString.parameter(request.query(), "q").orElse("");
-    List<String> words = SEPARATOR.splitAsStream(query).filter(word -> !word.isEmpty()).toList();
     if (path.equals(SEARCH)) {
-      return PathSuffix.of(words) == null
-          ? UNSAFE_PATH
-          : search(request, domain, query, words, redirects);
+      return search(request, domain, query, redirects);
     }
     return users.answer(
         request,
         domain,
         user ->
-            suggestions(
-                query, user.links().map(links -> links.similarTo(words)).orElse(List.of()), base),
-        suggestions(query, List.of(), base));
+            suggestions(query, user.links().map(links -> links.complete(query)).orElse(List.of())),
+        suggestions(query, List.of()));
   }
 
-  /** Redirects to the path of the words. Those that become one search term keep their spaces. */
+  /**
+   * Redirects to the path of the words. Those that become one search term keep their spaces. If the
+   * words lead to no link, the text is read as a URL instead.
+   */
   private HandlerResult search(
-      Request request,
-      NamedDomain domain,
-      String query,
-      List<String> words,
-      RedirectHandler redirects) {
-    BaseUrl base = urls.baseOf(domain);
-    boolean isFallbackText = takesText(redirects.fallbackTemplate(domain));
-    if (withSpaces(query, words, isFallbackText ? 0 : 1).equals(words)) {
-      return Response.redirectTo(url(base, words));
+      Request request, NamedDomain domain, String query, RedirectHandler redirects) {
+    TypedPath words = TypedPath.ofWords(domain, query);
+    if (!words.isSafe()) {
+      return UNSAFE_PATH;
     }
+    boolean isFallbackText =
+        redirects.fallbackTemplate(domain).filter(UrlTemplate::takesText).isPresent();
+    Optional<TypedPath> url = TypedPath.ofUrl(urls, query).filter(TypedPath::isSafe);
+    TypedPath encoded = TypedPath.ofEncoded(domain, query);
+    boolean isEncoded = !encoded.equals(words) && encoded.isSafe();
+    if (url.isEmpty()
+        && !isEncoded
+        && TypedPath.ofWords(domain, query, isFallbackText ? 0 : 1).equals(words)) {
+      return redirectTo(words);
+    }
+    TypedPath unknown = url.orElse(isFallbackText ? TypedPath.ofWords(domain, query, 0) : words);
     return redirects.resolve(
         request,
         domain,
-        String.join("/", words),
+        words.path(),
         result -> {
-          int kept = isFallbackText ? 0 : words.size();
-          if (result instanceof Match(Link link, _, PathSuffix suffix)) {
-            kept = words.size() - (takesText(link.settings().template()) ? suffix.depth() : 0);
+          if (result instanceof Match match) {
+            return redirectTo(TypedPath.ofWords(domain, query, match));
           }
-          return Response.redirectTo(url(base, withSpaces(query, words, kept)));
+          return url.isPresent() || !isEncoded
+              ? redirectTo(unknown)
+              : redirects.resolve(
+                  request,
+                  domain,
+                  encoded.path(),
+                  other -> redirectTo(other instanceof Match ? encoded : unknown));
         });
   }
 
-  private static boolean takesText(Optional<UrlTemplate> template) {
-    return template.filter(UrlTemplate::takesText).isPresent();
-  }
-
-  /** Keeps the first words as segments, and splits the rest only where the query has a slash. */
-  private static List<String> withSpaces(String query, List<String> words, int kept) {
-    List<String> segments = new ArrayList<>();
-    int end = 0;
-    for (int i = 0; i < words.size(); i++) {
-      String word = words.get(i);
-      int start = query.indexOf(word, end);
-      boolean continues = i > kept && query.indexOf('/', end, start) < 0;
-      segments.add(continues ? segments.removeLast() + " " + word : word);
-      end = start + word.length();
-    }
-    return segments;
-  }
-
-  /** Returns the URL of a path whose decoded segments are safe for a {@link PathSuffix}. */
-  static String url(BaseUrl base, List<String> segments) {
-    PathSuffix path = Objects.requireNonNull(PathSuffix.of(segments));
-    return Objects.requireNonNull(path.appendTo(base.url() + "/"));
+  private Response redirectTo(TypedPath path) {
+    return path.isSafe() ? Response.redirectTo(path.url(urls)) : UNSAFE_PATH;
   }
 
   private Response describe(NamedDomain domain) {
@@ -174,14 +157,15 @@ final class OpenSearch {
         .with("Cache-Control", Assets.Asset.CACHING);
   }
 
-  private static Response suggestions(String query, List<Suggested> found, BaseUrl base) {
-    List<Function<Suggested, String>> columns =
-        List.of(Suggested::path, Suggested::description, link -> url(base, link.segments()));
+  private Response suggestions(String query, List<Found> found) {
+    List<Function<Found, String>> columns =
+        List.of(
+            each -> each.request().path(), Found::description, each -> each.request().url(urls));
     byte[] body =
         JsonWriter.bytes(out -> {
           out.writeStartArray();
           out.writeString(query);
-          for (Function<Suggested, String> column : columns) {
+          for (Function<Found, String> column : columns) {
             out.writeStartArray();
             found.stream().map(column).forEach(out::writeString);
             out.writeEndArray();

@@ -85,6 +85,7 @@ public record RequestHandlers(Router router, HealthProbes probes, Histogram addN
             new DomainResolver(store.domains()),
             redirects,
             new FastRedirects(store, services, status),
+            new RedirectCors(options.apis().corsOrigins(), status),
             rateLimiter,
             privateVisits,
             new VisitSimulator(

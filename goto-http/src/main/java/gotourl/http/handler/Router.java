@@ -39,6 +39,7 @@ public final class Router extends RequestHandler {
   private final DomainResolver domainResolver;
   private final RedirectHandler redirects;
   private final FastRedirects fastRedirects;
+  private final RedirectCors cors;
   private final ClientRateLimiter rateLimiter;
   private final PrivateVisits privateVisits;
   private final VisitSimulator simulator;
@@ -64,6 +65,7 @@ public final class Router extends RequestHandler {
       DomainResolver domainResolver,
       RedirectHandler redirects,
       FastRedirects fastRedirects,
+      RedirectCors cors,
       ClientRateLimiter rateLimiter,
       PrivateVisits privateVisits,
       VisitSimulator simulator,
@@ -90,6 +92,7 @@ public final class Router extends RequestHandler {
     this.domainResolver = domainResolver;
     this.redirects = redirects;
     this.fastRedirects = fastRedirects;
+    this.cors = cors;
     this.rateLimiter = rateLimiter;
     this.privateVisits = privateVisits;
     this.simulator = simulator;
@@ -196,7 +199,8 @@ public final class Router extends RequestHandler {
   public HandlerResult.@Nullable Now redirect(
       String path, String query, HeaderLookup fields, Peer peer) {
     try {
-      return fastRedirects.redirect(path, query, fields, peer);
+      HandlerResult.Redirect redirect = fastRedirects.redirect(path, query, fields, peer);
+      return redirect == null ? null : cors.allowNow(redirect, fields);
     } catch (RuntimeException | Error e) {
       return failed(e);
     }
@@ -206,7 +210,8 @@ public final class Router extends RequestHandler {
   public HandlerResult.@Nullable Now redirect(
       DomainKey domain, String path, String query, HeaderLookup fields, Peer peer) {
     try {
-      return fastRedirects.redirect(domain, path, query, fields, peer);
+      HandlerResult.Redirect redirect = fastRedirects.redirect(domain, path, query, fields, peer);
+      return redirect == null ? null : cors.allowNow(redirect, fields);
     } catch (RuntimeException | Error e) {
       return failed(e);
     }
@@ -262,7 +267,9 @@ public final class Router extends RequestHandler {
       case String other -> {
         Assets files = Brand.has(other) ? site.selectedBrand(request).files() : assets;
         HandlerResult asset = files.answer(request, other);
-        yield asset != null ? asset : missing.personalize(request, redirects.answer(request));
+        yield asset != null
+            ? asset
+            : missing.personalize(request, cors.allow(redirects.answer(request), request));
       }
     };
   }

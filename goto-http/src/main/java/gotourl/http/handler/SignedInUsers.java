@@ -83,7 +83,7 @@ final class SignedInUsers {
     return new User(
         access.allows(Scope.CREATE),
         access.mayRead()
-            ? Optional.of(new LinkSuggestions(access.links(), domain.domain()))
+            ? Optional.of(new LinkSuggestions(access.links(), domain))
             : Optional.empty());
   }
 }

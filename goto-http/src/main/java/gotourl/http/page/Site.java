@@ -93,6 +93,11 @@ public final class Site {
         : SingleLabelHosts.isSingleLabel(domain.name());
   }
 
+  /** Returns whether the users who make this request have their session on the main host. */
+  public boolean isSignedInElsewhere(Request request, NamedDomain domain) {
+    return isOnShortName(request, domain) || (domain.isPrivate() && !domain.isDefault());
+  }
+
   public BasePath basePath() {
     return urls.base().path();
   }

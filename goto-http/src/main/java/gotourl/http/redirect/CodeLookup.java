@@ -100,7 +100,7 @@ final class CodeLookup {
       NamedDomain domain,
       String path,
       Predicate<Match> isVisible,
-      Function<Result, Response> respond) {
+      Function<Result, HandlerResult> respond) {
     long waitNanos = guesses.waitNanos(request.client());
     if (waitNanos > 0) {
       return refusal(request, waitNanos);

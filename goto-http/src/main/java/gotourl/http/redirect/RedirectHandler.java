@@ -5,7 +5,6 @@ import gotourl.http.message.BrowserSignals;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.HandlerResult.ClickedLink;
 import gotourl.http.message.Request;
-import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
 import gotourl.http.message.Status;
 import gotourl.http.page.Site;
@@ -140,7 +139,7 @@ public final class RedirectHandler {
    * so the rate limit and the sign-in of a private domain apply as they do to a visit.
    */
   public HandlerResult resolve(
-      Request request, NamedDomain domain, String path, Function<Result, Response> respond) {
+      Request request, NamedDomain domain, String path, Function<Result, HandlerResult> respond) {
     Predicate<Match> isVisible = match -> isVisible(request, domain, match);
     return admitToDomain(
         request, domain, () -> lookup.resolve(request, domain, path, isVisible, respond));

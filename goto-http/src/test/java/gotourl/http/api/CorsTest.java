@@ -126,6 +126,49 @@ class CorsTest {
     }
   }
 
+  private void addLinks() throws IOException {
+    for (String fields :
+        List.of(
+            "'plain'",
+            "'once', 'maxVisits': 9",
+            "'staff', 'private': true",
+            "'locked', 'password': 'open sesame'")) {
+      accounts
+          .admin()
+          .post("links", "{'longUrl': 'https://example.org/', 'shortCode': " + fields + "}");
+    }
+  }
+
+  @Test
+  void onlyTheRedirectsOfPublicLinksAllowAnOrigin() throws IOException {
+    addLinks();
+    String origin = "Origin: " + APP;
+    assertThat(accounts.server().get("/plain", origin).head()).doesNotContain(ALLOW, "Vary");
+
+    allow(APP);
+    addLinks();
+    for (String path : List.of("/plain", "/PLAIN", "/once")) {
+      RawClient.Response response = accounts.server().get(path, origin);
+      assertThat(response.one("Location")).isEqualTo("https://example.org/");
+      assertThat(response.one(ALLOW)).isEqualTo(APP);
+      assertThat(response.head()).contains("Vary: Origin").doesNotContain("Credentials");
+      assertThat(accounts.server().get(path).head()).contains("Vary: Origin").doesNotContain(ALLOW);
+    }
+
+    allow("*");
+    addLinks();
+    assertThat(accounts.server().get("/plain").one(ALLOW)).isEqualTo("*");
+    accounts.server().remoteUsers().permit(TestScopes.of("* = read"));
+    String password = "Authorization: Basic Om9wZW4gc2VzYW1l";
+    for (RawClient.Response response :
+        List.of(
+            accounts.server().get("/staff", origin, "Remote-User: grace"),
+            accounts.server().get("/locked", origin, password))) {
+      assertThat(response.one("Location")).isEqualTo("https://example.org/");
+      assertThat(response.all(ALLOW)).isEmpty();
+    }
+  }
+
   @Test
   void anotherOriginCannotSignIn() throws IOException {
     allow(APP);

@@ -159,6 +159,10 @@ public class GoLinksTest {
 
     assertThat(getOn("go", "/a%20b/c").body())
         .contains("href=\"http://goto.example/-/missing/a%20b/c?domain=go\"");
+    Response typo = getOn("go", "/payrol");
+    assertThat(typo.status()).isEqualTo(404);
+    assertThat(typo.one("Refresh"))
+        .isEqualTo("0; url=http://goto.example/-/missing/payrol?domain=go");
     assertThat(getOn("goto:80", "/new").body())
         .contains("href=\"http://goto.example/-/missing/new\"");
     assertThat(getOn("goto.example", "/new").body()).doesNotContain("Sign in");

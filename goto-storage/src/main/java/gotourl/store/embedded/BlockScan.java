@@ -8,6 +8,7 @@ import gotourl.link.TextFilter;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,10 @@ final class BlockScan {
   private final LinkSource source;
   private final @Nullable Preselection preselection;
   private final TextSieve[] texts;
+  private final boolean ignoresAccents;
+
+  /** The numbers of the links that match a text whatever their frames contain. */
+  private final long[] resolved;
 
   private final long[] positions = new long[NUMBERS];
   private final long[] positionsNow = new long[NUMBERS];
@@ -52,6 +57,15 @@ final class BlockScan {
     this.preselection = source.preselection(filter);
     this.texts = texts(filter, source.tags());
     this.run = new FrameRun(source, positions);
+    this.ignoresAccents = filter.has(TextFilter.class);
+    this.resolved =
+        filter.conditions().stream()
+            .flatMap(each ->
+                each instanceof TextFilter text
+                    ? text.resolved().keySet().stream()
+                    : Stream.<Long>empty())
+            .mapToLong(Long::longValue)
+            .toArray();
   }
 
   private static TextSieve[] texts(LinkFilter filter, TagTable tags) {
@@ -97,6 +111,14 @@ final class BlockScan {
   /** Searches the frames at {@link #positions}. */
   private BitSet search(long first, int count, FrameFilter filter) {
     candidates.clear();
+    if (ignoresAccents) {
+      run.setAccented(source.accented(first, count));
+    }
+    for (long number : resolved) {
+      if (number >= first && number < first + count) {
+        candidates.set((int) (number - first));
+      }
+    }
     int begin = 0;
     while (begin < count) {
       if (positions[begin] == LinkSource.NOWHERE) {

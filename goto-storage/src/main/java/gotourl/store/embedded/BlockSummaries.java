@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Caches the link count and the range of creation times for each block of link numbers. With these,
  * counting all links reads none of them, and sorting by creation time reads only the blocks that
  * can contribute to the page. The cache takes about 60 bytes per block, or 6 MB for 100 million
- * links. Thread-safe.
+ * links, plus 170 bytes for each block that has links with accents. Thread-safe.
  *
  * <p>The writer never updates a summary. It only increments a revision when a link changes, and the
  * next reader summarizes that block again. Adding a link costs nothing, because it only makes the
@@ -50,6 +50,8 @@ final class BlockSummaries {
    * @param untrashed the number of links outside the trash
    * @param severalCodes a bit for each {@link #NUMBERS_PER_BIT} numbers, which is set if one of
    *     them belongs to a link with several codes
+   * @param accented the links that may have accents, relative to {@code first}. It is never
+   *     changed.
    */
   record Summary(
       long first,
@@ -58,7 +60,8 @@ final class BlockSummaries {
       int untrashed,
       long oldestMillis,
       long newestMillis,
-      long severalCodes) {
+      long severalCodes,
+      BitSet accented) {
 
     boolean isEmpty() {
       return oldestMillis > newestMillis;
@@ -68,6 +71,8 @@ final class BlockSummaries {
       return first + count - 1;
     }
   }
+
+  private static final BitSet NO_LINKS = new BitSet(0);
 
   private final NumberIndex numbers;
   private final Supplier<NumberedLinks> readers;
@@ -112,6 +117,37 @@ final class BlockSummaries {
       }
       return selected;
     };
+  }
+
+  /** Implements {@link LinkSource#accented}, and summarizes the blocks that have changed. */
+  BitSet accented(long first, int count) {
+    BitSet accented = new BitSet(0);
+    for (long block = first - first % NUMBERS; block < first + count; block += NUMBERS) {
+      Summary summary = summaryOf(block);
+      BitSet some = summary.accented;
+      for (int i = some.nextSetBit(0); i >= 0; i = some.nextSetBit(i + 1)) {
+        if (block + i >= first && block + i < first + count) {
+          accented.set((int) (block + i - first));
+        }
+      }
+    }
+    return accented;
+  }
+
+  private Summary summaryOf(long first) {
+    @Nullable Summary[] group =
+        groups.computeIfAbsent(first / NUMBERS / GROUP, _ -> new Summary[GROUP]);
+    int index = (int) (first / NUMBERS % GROUP);
+    int count = Math.clamp(numbers.end() - first, 0, NUMBERS);
+    int revision = revisions.get(revisionIndex(first));
+    Summary summary = group[index];
+    if (summary == null || summary.revision != revision || summary.count < count) {
+      Walk walk = new Walk(first, null);
+      walk.first = first;
+      summary = walk.summarize(count, revision, walk.wholeBlock);
+      group[index] = summary;
+    }
+    return summary;
   }
 
   /** Summarizes some blocks of a large store in advance. Only one thread may call this. */
@@ -184,6 +220,7 @@ final class BlockSummaries {
     private Summary summarize(int count, int revision, BitSet selected) {
       int untrashed = 0;
       long severalCodes = 0;
+      BitSet accented = new BitSet(0);
       long oldest = Long.MAX_VALUE;
       long newest = Long.MIN_VALUE;
       for (int i = selected.nextSetBit(0); i >= 0 && i < count; i = selected.nextSetBit(i + 1)) {
@@ -192,11 +229,22 @@ final class BlockSummaries {
         if (match == Match.YES || (match == Match.MAYBE && links.link(number) != null)) {
           untrashed += links.isTrashed() ? 0 : 1;
           severalCodes |= links.mayShareItsLink() ? 1L << (i / NUMBERS_PER_BIT) : 0;
+          if (links.mayHaveAccents()) {
+            accented.set(i);
+          }
           oldest = Math.min(oldest, links.createdMillis());
           newest = Math.max(newest, links.createdMillis());
         }
       }
-      return new Summary(first, count, revision, untrashed, oldest, newest, severalCodes);
+      return new Summary(
+          first,
+          count,
+          revision,
+          untrashed,
+          oldest,
+          newest,
+          severalCodes,
+          accented.isEmpty() ? NO_LINKS : accented);
     }
   }
 }

@@ -2,6 +2,7 @@ package gotourl.store.embedded;
 
 import gotourl.io.MalformedRecordException;
 import gotourl.io.Varint;
+import gotourl.link.code.Accents;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -138,6 +139,26 @@ final class FrameFields {
       }
     }
     return count;
+  }
+
+  /**
+   * Returns whether the frame may have a character for which {@link Accents#mayBeIn} is true, in
+   * UTF-8 or percent-encoded.
+   */
+  boolean mayHaveAccents() {
+    byte[] bytes = in.array();
+    for (int i = 1; i < in.limit() - 1; i++) {
+      int lead = bytes[i] & 0xff;
+      if (lead == '%' && i + 2 < in.limit()) {
+        lead = Character.digit(bytes[i + 1], 16) << 4 | Character.digit(bytes[i + 2], 16);
+      } else if (bytes[i + 1] >= 0) {
+        continue;
+      }
+      if ((lead >= 0xC3 && lead <= 0xD3) || lead == 0xE1) {
+        return true;
+      }
+    }
+    return false;
   }
 
   boolean hasAsciiCode() {

@@ -1,6 +1,10 @@
 package gotourl.store.embedded;
 
+import gotourl.link.code.Accents;
+import gotourl.link.url.ReadableUrl;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 
 /**
@@ -17,6 +21,7 @@ final class FrameRun {
   private MemorySegment bytes = MemorySegment.NULL;
   private int first;
   private int last;
+  private BitSet accented = new BitSet(0);
 
   FrameRun(LinkSource source, long[] positions) {
     this.source = source;
@@ -67,6 +72,25 @@ final class FrameRun {
       }
       frames.clear(frame);
       frame = frames.nextSetBit(frame + 1);
+    }
+  }
+
+  /** Sets the frames of the current block that may have accents. */
+  void setAccented(BitSet frames) {
+    accented = frames;
+  }
+
+  /** Removes the frames that have accents, and contain the text once those are removed. */
+  void removeContainingUnaccented(String text, BitSet frames) {
+    for (int i = accented.nextSetBit(first); i >= 0 && i <= last; i = accented.nextSetBit(i + 1)) {
+      if (frames.get(i)) {
+        MemorySegment frame = bytes.asSlice(offset(i), offset(following(i)) - offset(i));
+        String raw = new String(frame.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
+        if (Accents.fold(raw).contains(text)
+            || (raw.indexOf('%') >= 0 && Accents.fold(ReadableUrl.decode(raw)).contains(text))) {
+          frames.clear(i);
+        }
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import gotourl.journal.RawFrameReader;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
 import java.lang.foreign.MemorySegment;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,13 @@ interface LinkSource {
   /** Returns a preselection for the filter, or null if no index applies to it. */
   default @Nullable Preselection preselection(LinkFilter filter) {
     return null;
+  }
+
+  /** Returns the links of a range that may have accents, relative to {@code first}. */
+  default BitSet accented(long first, int count) {
+    BitSet all = new BitSet(count);
+    all.set(0, count);
+    return all;
   }
 
   /**

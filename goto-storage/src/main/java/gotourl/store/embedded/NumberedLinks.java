@@ -93,6 +93,11 @@ final class NumberedLinks {
     return !fields.read(frame, payloadBytes()) || fields.isOtherCode() || frame.hasSeveralCodes();
   }
 
+  /** Returns whether a text of the link that was read last may have accents. */
+  boolean mayHaveAccents() {
+    return !fields.read(frame, payloadBytes()) || fields.mayHaveAccents();
+  }
+
   private int payloadBytes() {
     return reader.payloadEnd() - reader.payloadAt();
   }

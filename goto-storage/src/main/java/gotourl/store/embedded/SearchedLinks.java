@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.foreign.MemorySegment;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 final class SearchedLinks implements LinkSource {
@@ -56,6 +57,11 @@ final class SearchedLinks implements LinkSource {
         .owners()
         .map(owners::select)
         .orElse(needsSeveralCodes ? summaries.severalCodes() : null);
+  }
+
+  @Override
+  public BitSet accented(long first, int count) {
+    return summaries.accented(first, count);
   }
 
   @Override

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Stored text may differ in case and Unicode composition. If all variants of a character have
  * the same length, one pattern covers them by ignoring the bits in which they differ. Other
- * variants are rare, so a frame that contains one is always decoded.
+ * variants are rare, so a frame that contains one is always decoded. The patterns do not find
+ * letters that have additional accents, which is left to {@link TextSieve}.
  *
  * @param needed a pattern that the frame must contain, or null if there is none
  * @param any patterns of which the frame must contain at least one; if empty, every frame may match
@@ -86,6 +87,9 @@ record TextPatterns(@Nullable TextSearch needed, List<TextSearch> any) {
       if (!address.equals(term.text())) {
         any.add(new TextSearch(address));
       }
+    }
+    if (!term.unaccented().equals(term.text())) {
+      any.add(new TextSearch(term.unaccented()));
     }
     for (String code : term.codes()) {
       any.add(TextSearch.ofCode(code));

@@ -1,18 +1,24 @@
 package gotourl.store.embedded;
 
+import gotourl.link.LinkFilter;
 import gotourl.link.SearchTerm;
 import gotourl.link.TextFilter;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Excludes the frames whose bytes cannot match a text condition.
  *
  * <p>Only the first word needs a pass over all bytes, and each further word is looked for only in
  * the frames that are left. The words are reordered by how many frames they have just excluded, so
- * a common word next to a rare one costs almost nothing. Not thread-safe.
+ * a common word next to a rare one costs almost nothing.
+ *
+ * <p>The block summaries know which frames may have accents. Only those are also searched with
+ * their accents removed, so other links cost nothing extra. Not thread-safe.
  */
 final class TextSieve {
 
@@ -30,16 +36,25 @@ final class TextSieve {
   }
 
   static TextSieve of(TextFilter text, TagTable tags) {
-    return new TextSieve(
-        text.alternatives().stream()
-            .map(terms -> terms(terms, text.coversOtherCodes(), tags))
-            .toArray(Term[][]::new));
+    Stream<Term[]> words =
+        text.alternatives().stream().map(terms -> terms(terms, text.coversOtherCodes(), tags));
+    Stream<Term[]> urls = text.urlStart().stream().map(start -> terms(start, tags));
+    return new TextSieve(Stream.concat(words, urls).toArray(Term[][]::new));
+  }
+
+  private static Term[] terms(TextFilter.UrlStart start, TagTable tags) {
+    if (!start.code().isEmpty()) {
+      return terms(List.of(SearchTerm.of(start.code())), false, tags);
+    }
+    FrameFilter ofDomain =
+        FrameFilter.of(LinkFilter.of(new LinkFilter.OfDomain(start.domain())), tags);
+    return new Term[] {new Term(null, null, ofDomain)};
   }
 
   /** Returns a sieve for a lowercase ASCII text that a matching frame contains literally. */
   static TextSieve ofLiteral(String text) {
     return new TextSieve(
-        new Term[] {new Term(TextPatterns.of(new TextSearch(text)), FrameFilter.NONE)});
+        new Term[] {new Term(TextPatterns.of(new TextSearch(text)), null, FrameFilter.NONE)});
   }
 
   /** Returns the longest term first, because it is likely to be the rarest. */
@@ -49,6 +64,7 @@ final class TextSieve {
         .map(term ->
             new Term(
                 TextPatterns.of(term, coversOtherCodes),
+                term.unaccented(),
                 FrameFilter.ofAnyTag(tags.numbers(term::isIn))))
         .toArray(Term[]::new);
   }
@@ -74,9 +90,12 @@ final class TextSieve {
 
   private static final class Term {
 
-    private final TextPatterns patterns;
+    /** The patterns, or null if only {@link #tagged} accepts frames. */
+    private final @Nullable TextPatterns patterns;
 
-    /** Accepts the links that match by tag name, which is not stored in their frames. */
+    private final @Nullable String unaccented;
+
+    /** Accepts the links that match by the name of a tag or domain, which frames do not store. */
     private final FrameFilter tagged;
 
     private final BitSet containing = new BitSet();
@@ -88,17 +107,24 @@ final class TextSieve {
     /** Whether the required pattern has matched too many frames to be worth searching for first. */
     private boolean isNeededCommon;
 
-    Term(TextPatterns patterns, FrameFilter tagged) {
+    Term(@Nullable TextPatterns patterns, @Nullable String unaccented, FrameFilter tagged) {
+      this.unaccented = unaccented;
       this.patterns = patterns;
       this.tagged = tagged;
     }
 
     void retainMatching(FrameRun run, BitSet frames) {
       int offered = frames.cardinality();
-      copy(frames, containing);
-      retainContaining(run);
+      containing.clear();
+      if (patterns != null) {
+        containing.or(frames);
+        retainContaining(run, patterns);
+      }
       copy(frames, missing);
       missing.andNot(containing);
+      if (unaccented != null) {
+        run.removeContainingUnaccented(unaccented, missing);
+      }
       if (!tagged.isNever()) {
         run.removePassing(tagged, missing);
       }
@@ -107,20 +133,20 @@ final class TextSieve {
     }
 
     /** Keeps the frames that contain the required pattern and at least one of the others. */
-    private void retainContaining(FrameRun run) {
+    private void retainContaining(FrameRun run, TextPatterns patterns) {
       if (patterns.any().isEmpty()) {
         return;
       }
       TextSearch needed = patterns.needed();
       if (needed == null) {
-        retainContainingAny(run);
+        retainContainingAny(run, patterns);
       } else if (isNeededCommon) {
-        retainContainingAny(run);
+        retainContainingAny(run, patterns);
         retainContaining(run, needed);
       } else {
         retainContaining(run, needed);
         isNeededCommon = !run.areFew(containing);
-        retainContainingAny(run);
+        retainContainingAny(run, patterns);
       }
     }
 
@@ -130,7 +156,7 @@ final class TextSieve {
       containing.andNot(missing);
     }
 
-    private void retainContainingAny(FrameRun run) {
+    private void retainContainingAny(FrameRun run, TextPatterns patterns) {
       copy(containing, missing);
       for (int i = 0; i < patterns.any().size(); i++) {
         run.removeContaining(patterns.any().get(i), missing);

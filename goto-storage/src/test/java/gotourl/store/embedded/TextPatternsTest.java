@@ -7,7 +7,9 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.TextFilter;
+import gotourl.link.code.Accents;
 import gotourl.link.url.PercentEncoding;
+import gotourl.link.url.ReadableUrl;
 import gotourl.support.Seed;
 import java.io.ByteArrayOutputStream;
 import java.lang.foreign.MemorySegment;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -184,9 +187,19 @@ class TextPatternsTest {
   }
 
   private static boolean isFound(TextFilter filter, byte[] frame) {
+    String raw = new String(frame, StandardCharsets.UTF_8);
+    // The sieve also searches the frames that have accents without them.
+    List<String> folded =
+        Stream.of(raw, ReadableUrl.decode(raw))
+            .filter(Accents::mayBeIn)
+            .map(Accents::fold)
+            .toList();
     return filter.alternatives().stream()
-        .anyMatch(
-            terms -> terms.stream().allMatch(term -> isFound(TextPatterns.of(term, false), frame)));
+        .anyMatch(terms ->
+            terms.stream()
+                .allMatch(term ->
+                    isFound(TextPatterns.of(term, false), frame)
+                        || folded.stream().anyMatch(text -> text.contains(term.unaccented()))));
   }
 
   private static boolean isFound(TextPatterns patterns, byte[] frame) {

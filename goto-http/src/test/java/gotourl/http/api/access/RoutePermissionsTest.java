@@ -85,6 +85,7 @@ class RoutePermissionsTest {
       POST /links/{shortCode}/qr.svg                      | read      | read-all
       POST /links/{shortCode}/qr.png                      | read      | read-all
       POST /simulations                                   | read-all
+      GET /lookup                                         | read
       GET /icons/{host}                                   | read
       GET /stats                                          | read      | read-all  | stats?code=LINK
       GET /stats/live                                     | read      | read-all  | stats/live?code=LINK
