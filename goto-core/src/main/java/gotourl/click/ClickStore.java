@@ -27,6 +27,9 @@ public interface ClickStore {
   /** The maximum number of links in one query of a cluster, which reads each link separately. */
   int MAX_CLUSTER_LINKS = 1_000;
 
+  /** The number of values of a dimension that a cluster's aggregate keeps for a day. */
+  int MAX_CLUSTER_VALUES = 256;
+
   /** A number of clicks. The total includes the bot clicks. */
   record Count(long total, long bots) {
 

@@ -16,6 +16,15 @@ public record LinkGroup(String label) implements ClickFilter.Links {
     return new LinkGroup("tag " + name);
   }
 
+  /** Returns the group of the clicks with a UTM campaign, which can be on any link. */
+  public static LinkGroup ofCampaign(String name) {
+    return new LinkGroup("campaign " + name);
+  }
+
+  public boolean isCampaign() {
+    return label.startsWith(ofCampaign("").label);
+  }
+
   public boolean isTag() {
     return label.startsWith(ofTag("").label);
   }

@@ -1,5 +1,6 @@
 package gotourl.store.cassandra.click;
 
+import gotourl.click.LinkGroup;
 import gotourl.journal.Disk;
 import gotourl.journal.Journal;
 import gotourl.store.clicks.ClickJournal;
@@ -10,8 +11,10 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -34,6 +37,7 @@ final class ClickLoader {
   private final BlockUploader blocks;
   private final GroupSums sums;
   private final ClickGrouper grouper;
+  private final CampaignGroups campaigns = new CampaignGroups();
 
   /** The uploaded journals of earlier processes. One with a damaged file stays on the disk. */
   private final Set<UUID> finished = new HashSet<>();
@@ -164,11 +168,13 @@ final class ClickLoader {
       addToTotals(journal, ofFile);
       clicks.addAll(ofFile);
     }
-    // A click can be in 51 groups, so grouping a whole batch at once could take too much memory.
+    // A click can be in 52 groups, so grouping a whole batch at once could take too much memory.
     for (int start = 0; start < clicks.size(); start += RecentClicks.MAX_ROWS) {
       List<JournalClick> part =
           clicks.subList(start, Math.min(start + RecentClicks.MAX_ROWS, clicks.size()));
-      sums.add(journal, end(part), grouper.byDomainAndTag(part));
+      Map<LinkGroup, List<JournalClick>> groups = new HashMap<>(grouper.byDomainAndTag(part));
+      groups.putAll(campaigns.group(part));
+      sums.add(journal, end(part), groups);
     }
     blocks.write(journal, clicks, sums.deletions());
   }

@@ -57,8 +57,8 @@ import org.jspecify.annotations.Nullable;
  * ClickLoader} uploads them, so a click becomes visible after a few seconds. Under heavy load, that
  * holds only for the overall totals, and the rest waits for up to a minute ({@link UploadPace}).
  *
- * <p>Queries about a few links read their blocks. Queries about all links, a domain or a tag read
- * aggregates. Other queries would have to read every click and are rejected.
+ * <p>Queries about a few links read their blocks. Queries about all links, a domain, a tag or a
+ * campaign read aggregates. Other queries would have to read every click and are rejected.
  */
 public final class ClusterClicks implements ServerClicks {
 
@@ -438,13 +438,25 @@ public final class ClusterClicks implements ServerClicks {
       LinkNumbers links = requireFewLinks(filter.links(), "Too many links are selected.");
       return ClusterStatisticsScan.statistics(query, blocks, links, first, last, budget);
     }
+    Optional<String> campaign = CampaignGroups.selectedBy(filter);
+    if (campaign.isPresent()) {
+      return SumScan.statistics(
+          query,
+          () -> sums.sums(LinkGroup.ofCampaign(campaign.get()).label(), first, last + 1),
+          CampaignGroups.totals(
+              campaign.get(), sums.sums(GroupSums.LINKS.label(), first, last + 1), budget),
+          this::areDetailsExpired,
+          budget);
+    }
     if (filter.selectsByDetails()) {
       throw new UnsupportedQueryException(
-          "Clicks cannot be filtered by their details across many links." + ONE_LINK);
+          "Clicks cannot be filtered by their details across many links, except all links by one campaign."
+              + ONE_LINK);
     }
     return SumScan.statistics(
         query,
         () -> sums.sums(group(filter.links()).label(), first, last + 1),
+        Map.of(),
         this::areDetailsExpired,
         budget);
   }

@@ -216,6 +216,11 @@ public final class DaySum {
     return clicks;
   }
 
+  /** Returns the clicks with a UTM campaign, if it is among the most frequent ones. */
+  HourCounts ofCampaign(String name) {
+    return table(Dimension.UTM_CAMPAIGN).clicks(List.of(name));
+  }
+
   /** Returns the imported clicks that are flagged as a visitor's first on their link. */
   public HourCounts firstOnLink() {
     return firstOnLink;

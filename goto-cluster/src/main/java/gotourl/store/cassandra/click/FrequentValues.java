@@ -3,6 +3,7 @@ package gotourl.store.cassandra.click;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Comparator.comparingLong;
 
+import gotourl.click.ClickStore;
 import gotourl.io.Varint;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ final class FrequentValues {
    * The number of values that are stored. A limit is needed because visitors can send any number of
    * referrers, and millions of links can be clicked in a day.
    */
-  static final int MAX_VALUES = 256;
+  static final int MAX_VALUES = ClickStore.MAX_CLUSTER_VALUES;
 
   /** The number of values held in memory before the rarest ones are dropped. */
   private static final int MAX_VALUES_HELD = 8 * MAX_VALUES;

@@ -73,7 +73,10 @@ final class GroupSums {
     }
     Map<SumKey, List<JournalClick>> byKey = new HashMap<>();
     groups.forEach((group, clicks) -> {
-      byKey.put(new SumKey(group.label(), SumStore.ALL_TIME, journal), clicks);
+      // Campaigns are limited only per day, and no query needs their all-time total.
+      if (!group.isCampaign()) {
+        byKey.put(new SumKey(group.label(), SumStore.ALL_TIME, journal), clicks);
+      }
       clicks.forEach(each ->
           byKey
               .computeIfAbsent(
@@ -122,7 +125,7 @@ final class GroupSums {
     evict();
   }
 
-  private static long day(Click click) {
+  static long day(Click click) {
     return Math.floorDiv(click.time().getEpochSecond(), DAY);
   }
 

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * regardless of clock skew. The timestamps between two positions are left for {@link #rewrite}.
  *
  * <p>A partition takes about 3 MB per running server. An upload writes two rows per clicked domain
- * and tag.
+ * and tag, and one per campaign.
  */
 final class SumRows {
 

@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -45,24 +47,32 @@ final class SumScan {
   private SumScan(StatisticsQuery query, Predicate<Instant> areDetailsExpired, Breakdowns values) {
     this.periods = StatisticsScan.within(query.filter(), query.periods());
     this.audience = query.filter().audience();
-    this.hasAllLinks = !(query.filter().links() instanceof LinkGroup);
+    this.hasAllLinks =
+        !(query.filter().links() instanceof LinkGroup) && !query.filter().selectsByDetails();
     this.areDetailsExpired = areDetailsExpired;
     this.counts = new PeriodCounts(periods.count());
     this.values = values;
     this.visitors = new double[periods.count()];
   }
 
-  /** Runs a query. {@code sums} must return the aggregates in day order, once for each pass. */
+  /**
+   * Runs a query.
+   *
+   * @param sums returns the aggregates in day order, once for each pass
+   * @param totals the clicks that some days are known to have. Those that the aggregates lack are
+   *     counted without any details
+   */
   static Statistics statistics(
       StatisticsQuery query,
       Supplier<Iterable<Sum>> sums,
+      Map<Long, HourCounts> totals,
       Predicate<Instant> areDetailsExpired,
       QueryBudget budget) {
     try (Breakdowns values = new Breakdowns(query, budget.bytes() / 2)) {
       SumScan first = new SumScan(query, areDetailsExpired, values);
-      first.scan(sums.get(), budget);
+      first.scan(sums.get(), totals, budget);
       while (!values.pending().isEmpty()) {
-        new SumScan(query, areDetailsExpired, values).scan(sums.get(), budget);
+        new SumScan(query, areDetailsExpired, values).scan(sums.get(), totals, budget);
       }
       Arrays.setAll(first.counts.visitors(), period -> Math.round(first.visitors[period]));
       first.counts.addReturningVisitors(Math.round(first.returning));
@@ -70,7 +80,8 @@ final class SumScan {
     }
   }
 
-  private void scan(Iterable<Sum> sums, QueryBudget budget) {
+  private void scan(Iterable<Sum> sums, Map<Long, HourCounts> totals, QueryBudget budget) {
+    Map<Long, HourCounts> missing = new HashMap<>(totals);
     Day day = new Day(0);
     for (Sum each : sums) {
       budget.checkCancelled();
@@ -83,8 +94,10 @@ final class SumScan {
         sum.expireDetails();
       }
       day.add(sum);
+      missing.computeIfPresent(each.key().day(), (_, clicks) -> clicks.minus(sum.clicks()));
     }
     day.countSamples();
+    missing.forEach((number, clicks) -> new Day(number * DAY).addWithoutDetails(clicks));
     values.endPass();
   }
 
@@ -125,6 +138,17 @@ final class SumScan {
 
     private boolean hasAny(HourCounts clicks, int hours) {
       return clicks.inHours(hours, audience) > 0;
+    }
+
+    void addWithoutDetails(HourCounts clicks) {
+      if (clicks.inHours(selected, Audience.ALL) > 0) {
+        DaySum sum = new DaySum();
+        sum.clicks().add(clicks);
+        add(sum);
+      }
+      if (hasAny(clicks, selected)) {
+        counts.markVisitorsEstimated();
+      }
     }
 
     void add(DaySum sum) {

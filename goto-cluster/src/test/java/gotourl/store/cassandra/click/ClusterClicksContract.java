@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -202,8 +203,46 @@ abstract class ClusterClicksContract {
             sum -> assertThat(new String(sum.values(), ISO_8859_1)).doesNotContain("private"));
   }
 
+  private static ClickFilter campaign(String name) {
+    return ClickFilter.ALL.with(Map.of(Dimension.UTM_CAMPAIGN, Set.of(name)));
+  }
+
+  private static Click clickOf(String campaign) {
+    return Click.at(3, FIRST).campaign(new Campaign("", "", campaign)).build();
+  }
+
+  @Test
+  void aCampaignCountsTheClicksOfEarlierVersionsWithoutTheirDetails() throws IOException {
+    DaySum earlier = new DaySum();
+    earlier.add(clickOf("fall"), false, Map.of());
+    earlier.add(clickOf("Fall"), false, Map.of());
+    var key =
+        new SumStore.SumKey(GroupSums.LINKS.label(), GroupSums.day(clickOf("")), new UUID(1, 1));
+    sums().write(List.of(new SumStore.Sum(key, 2, earlier.values(), earlier.details())));
+
+    Statistics fall = since(FIRST, share(clickOf("fall"), clickOf("fall")), campaign("fall"));
+
+    assertThat(fall)
+        .returns(3L, Statistics::clicks)
+        .returns(true, Statistics::areVisitorsEstimated);
+    assertThat(fall.by().get(Dimension.LINK))
+        .isEqualTo(new Statistics.Breakdown(List.of(new Value("3", 2)), 1));
+  }
+
+  @Test
+  void onlyTheLargestCampaignsOfADayGetAnAggregate() throws IOException {
+    List<Click> clicks = new ArrayList<>(List.of(clickOf("rare")));
+    for (int i = 0; i < 2 * CampaignGroups.MAX_PER_DAY; i++) {
+      clicks.add(clickOf("c" + i / 2));
+    }
+    share(clicks.toArray(Click[]::new));
+    long day = GroupSums.day(clickOf(""));
+    assertThat(sums().sums(LinkGroup.ofCampaign("rare").label(), day, day + 1)).isEmpty();
+    assertThat(sums().sums(LinkGroup.ofCampaign("c255").label(), day, day + 1)).hasSize(1);
+  }
+
   private static Click clickFrom(String page, long link, Instant time) {
-    return Click.at(link, time).referrerPage(page).build();
+    return Click.at(link, time).referrerPage(page).campaign(new Campaign("", "", "fall")).build();
   }
 
   @Test
@@ -224,8 +263,13 @@ abstract class ClusterClicksContract {
     one.record(clickFrom("public", 12, now[0]));
     one.clicks().share();
     Instant from = start.minus(Duration.ofHours(1));
-    for (Links links : List.of(Links.All.ALL, LinkGroup.ofDomain(2), LinkGroup.ofTag("news"))) {
-      Statistics statistics = since(from, other.clicks(), ClickFilter.of(links));
+    for (ClickFilter filter :
+        List.of(
+            ClickFilter.ALL,
+            ClickFilter.of(LinkGroup.ofDomain(2)),
+            ClickFilter.of(LinkGroup.ofTag("news")),
+            campaign("fall"))) {
+      Statistics statistics = since(from, other.clicks(), filter);
       assertThat(values(statistics, Dimension.LINK)).containsExactly(new Value("12", 2));
       assertThat(values(statistics, Dimension.REFERRER_PAGE))
           .containsExactly(new Value("public", 3));
@@ -319,6 +363,10 @@ abstract class ClusterClicksContract {
               expected.statistics(
                   new StatisticsQuery(ClickFilter.of(links).by(audience), periods, by, 20)));
     });
+    var ofCampaign =
+        new StatisticsQuery(
+            campaign("Frühling").by(audience), periods, EnumSet.allOf(Dimension.class), 20);
+    assertThat(clicks.statistics(ofCampaign)).isEqualTo(expected.statistics(ofCampaign));
     assertThat(clicks.count(LinkGroup.ofTag("news")))
         .isEqualTo(expected.count(LinkNumbers.of(0, 3, 6, 9)));
   }
