@@ -307,13 +307,15 @@ browserTest('an estimated number of visitors is marked', async ({ page }) => {
   await page.getByTitle('Visitor counts marked ≈ are estimates.').waitFor();
 });
 
-browserTest('in a cluster, the lists of several links are shown without filters', async ({ page }) => {
+browserTest('in a cluster, the lists of several links explain why they do not filter', async ({ page }) => {
   await override(page, /v1\/session$/, { cluster: true });
   await open(page, 'tag=shop');
   await page.reload();
   await tab(page, 'Channels').click();
   await hasRows(page, 'Channels', ['Social 2', 'Email 1', 'QR code 1']);
-  assert.equal(await row(page, 'Channels', 'Social').count(), 0);
+  await row(page, 'Channels', 'Social').click();
+  await page.getByRole('dialog').getByText('work for one link at a time').waitFor();
+  await page.getByRole('button', { name: 'OK', exact: true }).click();
   await eventually(
     () => page.getByRole('link', { name: 'Choose a link' }).getAttribute('href'),
     '#/links?tag=shop&order=clicks',

@@ -5,7 +5,6 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually, eventuallyMatches } from './support/browser.js';
-import { notInCluster } from './support/cluster.js';
 import { addCompany } from './support/company.js';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -22,8 +21,6 @@ const browserTest = browserTests({
     );
   },
 });
-
-const CAMPAIGNS = { skip: notInCluster('clicks on all links cannot be filtered by campaign') };
 
 /**
  * Starts counting the user's steps. A click, a selection from a list and typing into a field are one step each.
@@ -70,42 +67,34 @@ async function downloadLinks(/** @type {Page} */ page) {
 const sumOf = (/** @type {string[]} */ lines) =>
   lines.slice(1).reduce((sum, line) => sum + Number(line.split(',').at(-2)), 0);
 
-browserTest(
-  "a campaign's clicks are found in two steps",
-  async ({ page, server }) => {
-    const steps = await countSteps(page);
-    await openStatistics(page);
-    await card(page, 'Campaigns').getByRole('button', { name: 'Winter sale' }).click();
-    await eventually(() => shownClicks(page), await clicksOf(server, 'Winter sale'));
-    assert.equal(await steps(), 2);
-  },
-  CAMPAIGNS,
-);
+browserTest("a campaign's clicks are found in two steps", async ({ page, server }) => {
+  const steps = await countSteps(page);
+  await openStatistics(page);
+  await card(page, 'Campaigns').getByRole('button', { name: 'Winter sale' }).click();
+  await eventually(() => shownClicks(page), await clicksOf(server, 'Winter sale'));
+  assert.equal(await steps(), 2);
+});
 
-browserTest(
-  'two campaigns are compared in five steps',
-  async ({ page, server }) => {
-    const steps = await countSteps(page);
-    await openStatistics(page);
-    await card(page, 'Campaigns').getByRole('button', { name: 'Winter sale' }).click();
-    await page.getByRole('link', { name: 'Compare' }).click();
-    await page.locator('#link-picker:focus').waitFor();
-    await page.keyboard.insertText('trail f');
-    await page.getByRole('option', { name: 'Trail film Campaign' }).click();
-    const expected = [await clicksOf(server, 'Winter sale'), await clicksOf(server, 'Trail film')];
-    await eventually(
-      () => page.locator('.compared tbody td:first-of-type').allTextContents(),
-      expected.map((count) => count.toLocaleString('en')),
-    );
-    assert.equal(await steps(), 5);
+browserTest('two campaigns are compared in five steps', async ({ page, server }) => {
+  const steps = await countSteps(page);
+  await openStatistics(page);
+  await card(page, 'Campaigns').getByRole('button', { name: 'Winter sale' }).click();
+  await page.getByRole('link', { name: 'Compare' }).click();
+  await page.locator('#link-picker:focus').waitFor();
+  await page.keyboard.insertText('trail f');
+  await page.getByRole('option', { name: 'Trail film Campaign' }).click();
+  const expected = [await clicksOf(server, 'Winter sale'), await clicksOf(server, 'Trail film')];
+  await eventually(
+    () => page.locator('.compared tbody td:first-of-type').allTextContents(),
+    expected.map((count) => count.toLocaleString('en')),
+  );
+  assert.equal(await steps(), 5);
 
-    await page.getByRole('combobox', { name: 'Add a link' }).fill('partn');
-    await page.getByRole('option', { name: 'partners Tag' }).click();
-    await page.getByRole('row', { name: /^partners Tag \d/ }).waitFor();
-    assert.deepEqual(await axeViolations(page), []);
-  },
-  CAMPAIGNS,
-);
+  await page.getByRole('combobox', { name: 'Add a link' }).fill('partn');
+  await page.getByRole('option', { name: 'partners Tag' }).click();
+  await page.getByRole('row', { name: /^partners Tag \d/ }).waitFor();
+  assert.deepEqual(await axeViolations(page), []);
+});
 
 browserTest('the clicks per link of a period are downloaded in three steps', async ({ page }) => {
   const steps = await countSteps(page);
@@ -128,32 +117,28 @@ browserTest('the clicks per link of a period are downloaded in three steps', asy
   await eventually(() => shownClicks(page), 3);
 });
 
-browserTest(
-  'a campaign report is shared in six steps, and opens with the same numbers',
-  async ({ page, server }) => {
-    const steps = await countSteps(page);
-    await openStatistics(page);
-    await page.getByLabel('Period').selectOption('Last 90 days');
-    await card(page, 'Campaigns').getByRole('button', { name: 'Winter sale' }).click();
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    await page.getByRole('dialog').getByLabel('Name').fill('Winter sale for the board');
-    await page.getByRole('button', { name: 'Create URL' }).click();
-    const url = await page.getByLabel('Read-only URL').inputValue();
-    assert.equal(await steps(), 6);
-    assert.deepEqual(await axeViolations(page), []);
+browserTest('a campaign report is shared in six steps, and opens with the same numbers', async ({ page, server }) => {
+  const steps = await countSteps(page);
+  await openStatistics(page);
+  await page.getByLabel('Period').selectOption('Last 90 days');
+  await card(page, 'Campaigns').getByRole('button', { name: 'Winter sale' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByRole('dialog').getByLabel('Name').fill('Winter sale for the board');
+  await page.getByRole('button', { name: 'Create URL' }).click();
+  const url = await page.getByLabel('Read-only URL').inputValue();
+  assert.equal(await steps(), 6);
+  assert.deepEqual(await axeViolations(page), []);
 
-    await page.context().clearCookies();
-    await page.goto('about:blank');
-    await page.goto(url);
-    await page.getByRole('heading', { name: 'Winter sale for the board' }).waitFor();
-    const clicks = await clicksOf(server, 'Winter sale', 90);
-    await eventually(() => shownClicks(page), clicks);
-    assert.equal(sumOf(await downloadLinks(page)), clicks);
-    await page.getByLabel('Period').selectOption('Last 30 days');
-    await eventually(() => shownClicks(page), await clicksOf(server, 'Winter sale'));
-  },
-  CAMPAIGNS,
-);
+  await page.context().clearCookies();
+  await page.goto('about:blank');
+  await page.goto(url);
+  await page.getByRole('heading', { name: 'Winter sale for the board' }).waitFor();
+  const clicks = await clicksOf(server, 'Winter sale', 90);
+  await eventually(() => shownClicks(page), clicks);
+  assert.equal(sumOf(await downloadLinks(page)), clicks);
+  await page.getByLabel('Period').selectOption('Last 30 days');
+  await eventually(() => shownClicks(page), await clicksOf(server, 'Winter sale'));
+});
 
 browserTest('a link without recent clicks opens on all time, unless the user chooses a period', async ({ page }) => {
   await page.goto('/-/#/link?code=summer');

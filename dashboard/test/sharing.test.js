@@ -111,7 +111,7 @@ browserTest(
 );
 
 browserTest(
-  'Share asks for a tag when all links are shown, and is not offered to a read-only key',
+  'Share asks for a tag when all links are shown, and tells a read-only key why it cannot share',
   async ({ page, server }) => {
     const share = page.getByRole('button', { name: 'Share', exact: true });
     await page.goto('/-/#/statistics');
@@ -124,9 +124,59 @@ browserTest(
     await page.goto('/-/#/statistics?tag=food');
     await page.reload();
     await hasClicks(page, '2');
-    assert.equal(await share.count(), 0);
+    await share.click();
+    await page.getByRole('dialog').getByText('You have read-only access').waitFor();
   },
 );
+
+browserTest('a shared month keeps its dates, unless the user chooses a moving period', async ({ page, server }) => {
+  await server.add({ longUrl: 'https://example.org/', shortCode: 'monthly' });
+  await page.clock.setFixedTime('2025-12-15T12:00:00Z');
+  await page.goto('/-/#/link?code=monthly&period=month');
+  const url = await createUrl(page);
+  await page.getByLabel('Moving period: This month').check();
+  await page.getByRole('button', { name: 'Create another URL' }).click();
+  await page.getByText('This month (moving)').waitFor();
+
+  await page.clock.setFixedTime('2026-01-04T12:00:00Z');
+  await page.goto('about:blank');
+  await page.goto(url);
+  await eventually(() => page.getByLabel('Start date').inputValue(), '2025-12-01');
+  await eventually(() => page.getByLabel('End date').inputValue(), '2025-12-31');
+});
+
+browserTest('a domain is shared with a password, which the reader enters once', async ({ page }) => {
+  await page.goto('/-/#/statistics?domain=DEFAULT');
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByLabel('Password (optional)').fill('grün 100%');
+  await page.getByRole('button', { name: 'Create URL' }).click();
+  const url = await page.getByLabel('Read-only URL').inputValue();
+  await page.goto('/-/#/settings?part=shares');
+  await page.getByRole('listitem').getByText('Password protected').waitFor();
+
+  await page.context().clearCookies();
+  await page.goto('about:blank');
+  await page.goto(url);
+  await page.getByLabel('Password').fill('wrong');
+  await page.getByRole('button', { name: 'View statistics' }).click();
+  await page.getByText('The password is incorrect.').waitFor();
+  await page.getByLabel('Password').fill('grün 100%');
+  await page.getByRole('button', { name: 'View statistics' }).click();
+  await page.getByRole('heading', { name: 'Links on' }).waitFor();
+  await hasClicks(page, '3');
+  await page.getByLabel('Period').selectOption('Last 90 days');
+  await hasClicks(page, '4');
+});
+
+browserTest('a member is told why a campaign cannot be shared', async ({ page }) => {
+  await page.route(/v1\/session$/, async (route) =>
+    route.fulfill({ json: { ...(await (await route.fetch()).json()), changesOnlyOwnLinks: true } }),
+  );
+  await page.goto('/-/#/statistics?utmCampaign=spring');
+  await page.reload();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByRole('dialog').getByText('Members can share only their own links').waitFor();
+});
 
 browserTest('the settings show who created a share, and whether it is inactive', async ({ page, server }) => {
   await server.add({ longUrl: 'https://example.org/', shortCode: 'gone' });

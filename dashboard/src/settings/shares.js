@@ -3,6 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { link } from '../route.js';
 import { callJson, get, path } from '../api/client.js';
+import { domainName } from '../api/domains.js';
 import { copy } from '../ui/copy.js';
 import { confirm } from '../ui/dialogs.js';
 import { focusOn } from '../ui/focus.js';
@@ -11,7 +12,7 @@ import { iconTile, tagLabel } from '../ui/labels.js';
 import { SEPARATOR } from '../ui/menu.js';
 import { Remote } from '../api/remote.js';
 import { shortLinkText } from '../ui/short-link.js';
-import { periodName } from '../statistics/period.js';
+import { sharedPeriodName } from '../statistics/period.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
 import { emptyCard, facts, item, listCard, rowMenu } from './cards.js';
@@ -23,7 +24,13 @@ import { readableUrl } from '../urls/international.js';
 const shares = new Remote(async () => (await get('shares')).shares);
 
 const subjectOf = (/** @type {Share} */ { tag, utmCampaign, shortUrl, shortCode, domain }) =>
-  tag ?? utmCampaign ?? (shortUrl ? readable(readableUrl(shortUrl)) : shortLinkText(domain, shortCode ?? ''));
+  tag ??
+  utmCampaign ??
+  (shortUrl
+    ? readable(readableUrl(shortUrl))
+    : shortCode
+      ? shortLinkText(domain, shortCode)
+      : domainName(domain ?? ''));
 
 const nameOf = (/** @type {Share} */ share) => share.name ?? subjectOf(share);
 
@@ -47,16 +54,17 @@ function row(/** @type {Share} */ share, /** @type {number} */ index) {
   const { tag, utmCampaign, shortCode: code, domain } = share;
   const name = nameOf(share);
   const label = html`<bdi>${subjectOf(share)}</bdi>`;
-  const href = utmCampaign ? link('statistics', { utmCampaign }) : share.shortUrl && link('link', { code, domain });
+  const href = code ? share.shortUrl && link('link', { code, domain }) : link('statistics', { utmCampaign, domain });
   const linkTitle = href ? html`<a href=${href}>${label}</a>` : label;
   const creator = share.createdByName ?? (share.createdBy && texts.apiKey);
   return item({
-    picture: iconTile(tag ? 'tag' : utmCampaign ? 'campaign' : 'links'),
+    picture: iconTile(tag ? 'tag' : utmCampaign ? 'campaign' : code ? 'links' : 'globe'),
     title: html`${share.name ? html`<strong><bdi>${share.name}</bdi></strong>` : nothing}
       ${tag ? tagLabel(tag, link('statistics', { tag })) : linkTitle}
-      ${share.active ? nothing : html`<span class="badge warning" title=${utmCampaign ? t.statistics.cluster.noCampaigns : texts.inactiveHint}>${texts.inactive}</span>`}`,
+      ${share.active ? nothing : html`<span class="badge warning" title=${code ? texts.inactiveHint : t.statistics.limits.private}>${texts.inactive}</span>`}`,
     details: facts(
-      share.period && periodName(share.period),
+      share.period && sharedPeriodName(share.period),
+      share.hasPassword && t.statistics.sharing.hasPassword,
       texts.created(day(share.createdAt)),
       creator && texts.createdBy(creator),
       texts.zone(share.zone.replaceAll('_', ' ')),

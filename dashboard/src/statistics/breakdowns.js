@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { repeat } from '../lib/directives/repeat.js';
+import { translation } from '../api/client.js';
 import { icon } from '../ui/icons.js';
 import { change, link } from '../route.js';
 import { hasFeature, may } from '../api/session.js';
@@ -22,7 +23,7 @@ import { restRow, row } from './rows.js';
  * @property {URLSearchParams} query
  * @property {import('./query.js').Choice} choice
  * @property {import('./names.js').Rules} rules the rules of the selected link
- * @property {boolean} canFilter whether clicking a row filters the statistics
+ * @property {boolean} canFilter whether clicking the map filters the statistics
  * @property {boolean} isPublic whether this is a shared page, whose readers cannot use the dashboard
  */
 
@@ -72,7 +73,8 @@ function explanation({ report, statistics, query, isPublic }, dimension) {
   const note = (/** @type {import('../ui/icons.js').IconName} */ picture, /** @type {string} */ title, hint = '') =>
     empty(title, hint && !isPublic ? html`<p>${hint}</p>` : nothing, picture);
   if (dimension === 'tag' && report.tagsUnavailable) {
-    return note('tag', t.statistics.cluster.unsupported, report.tagsUnavailable);
+    const reason = translation ? t.statistics.cluster.noTags : report.tagsUnavailable;
+    return note('tag', t.statistics.cluster.unsupported, reason);
   }
   if (!statistics.by[dimension] || hasValue(statistics, dimension) || query.has(dimension)) {
     return undefined;

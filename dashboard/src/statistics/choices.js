@@ -3,7 +3,6 @@
 import { get } from '../api/client.js';
 import { allDomains } from '../api/domains.js';
 import { Remote } from '../api/remote.js';
-import { isInCluster } from '../api/session.js';
 import { FIRST_DAY } from './period.js';
 
 /**
@@ -13,13 +12,10 @@ import { FIRST_DAY } from './period.js';
 export const allTags = new Remote(async () => (await get('tags', { limit: 1000 })).tags);
 
 /**
- * The campaigns with the most clicks ever. A cluster offers none, because it cannot filter all links by campaign.
+ * The campaigns with the most clicks ever.
  * @type {Remote<string[]>}
  */
 export const allCampaigns = new Remote(async () => {
-  if (isInCluster()) {
-    return [];
-  }
   /** @type {Api.Statistics} */
   const { by } = await get('stats', { from: FIRST_DAY, interval: 'year', by: 'utmCampaign', top: 1000 });
   return (by.utmCampaign?.values ?? []).map(({ value }) => value).filter(Boolean);

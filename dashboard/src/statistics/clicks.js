@@ -5,14 +5,13 @@ import { callJson } from '../api/client.js';
 import { confirm } from '../ui/dialogs.js';
 import { day, moment } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
-import { mayChangeAll } from '../api/ownership.js';
 import { redraw } from '../ui/redraw.js';
-import { isInCluster, currentUser } from '../api/session.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { failed, loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
 import { getInZone } from '../api/zone.js';
+import { attempt, visitorDeletionLimit } from './limits.js';
 import { nameOf } from './names.js';
 import { dayOf } from './period.js';
 
@@ -80,14 +79,6 @@ function toggle(/** @type {Event} */ event) {
 }
 
 /**
- * Returns whether the user can delete a visitor's clicks. These clicks can be on any link, so the action is unavailable
- * to members, and to API keys that are restricted to domains or tags. It is also unavailable in a cluster, which
- * cannot search the clicks of all links.
- */
-const mayDeleteVisitor = () =>
-  mayChangeAll() && !currentUser()?.domains && !currentUser()?.tags.length && !isInCluster();
-
-/**
  * @param {Click} click
  * @param {() => void} whenDeleted
  */
@@ -130,9 +121,9 @@ const list = (/** @type {Click[]} */ shown, /** @type {() => void} */ whenDelete
           <span class="what">${what(click)}</span>
           <span class="soft">${about(click)}</span>
           ${
-            click.visitor && click.time && mayDeleteVisitor()
-              ? html`<button type="button" class="bare" title=${t.statistics.deleteVisitor} aria-label=${t.statistics.deleteVisitor}
-                @click=${() => deleteVisitor(click, whenDeleted)}>${icon('bin')}</button>`
+            click.visitor && click.time
+              ? html`<button type="button" class="bare" title=${visitorDeletionLimit() || t.statistics.deleteVisitor} aria-label=${t.statistics.deleteVisitor}
+                @click=${() => attempt(visitorDeletionLimit(), () => deleteVisitor(click, whenDeleted))}>${icon('bin')}</button>`
               : nothing
           }
         </li>`,

@@ -1,14 +1,15 @@
-// A cluster sums up the clicks of several links, and cannot filter those sums. These views explain that, and lead to a
+// A cluster sums up the clicks of several links, and can filter those sums only by campaign. These views explain that, and lead to a
 // selection that it can filter.
 
-import { html } from '../lib/lit-html.js';
+import { html, nothing } from '../lib/lit-html.js';
 import { allDomains, domainName } from '../api/domains.js';
 import { icon } from '../ui/icons.js';
 import { link } from '../route.js';
 import { empty } from '../ui/states.js';
 import { t } from '../texts.js';
 import { clearFiltersButton } from './filters.js';
-import { filtersOf } from './query.js';
+import { clickLimit } from './limits.js';
+import { campaignOf, filtersOf } from './query.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
 
@@ -28,12 +29,10 @@ function nextSteps({ orphans, domain, tag }, query) {
     : button(link('links', { domain, tag, order: 'clicks' }), t.statistics.cluster.chooseLink);
 }
 
-const filterHint = (/** @type {Choice} */ { orphans }) =>
-  orphans ? t.statistics.cluster.oneDomain : t.statistics.cluster.oneLink;
-
 /** Replaces the statistics if the server cannot answer the query. */
 export function unsupported(/** @type {Choice} */ choice, /** @type {URLSearchParams} */ query) {
-  const hint = filtersOf(query).length > 0 ? filterHint(choice) : t.statistics.cluster.oneGroup;
+  const hint =
+    filtersOf(query).length > 0 ? clickLimit(choice) || t.statistics.cluster.oneLink : t.statistics.cluster.oneGroup;
   return empty(
     t.statistics.cluster.unsupported,
     html`<p>${hint}</p>
@@ -43,4 +42,5 @@ export function unsupported(/** @type {Choice} */ choice, /** @type {URLSearchPa
 
 /** Replaces the click log. */
 export const howToFilter = (/** @type {Choice} */ choice, /** @type {URLSearchParams} */ query) =>
-  html`<div class="notice how-to-filter">${icon('info')}<p>${filterHint(choice)}</p><div class="next-steps">${nextSteps(choice, query)}</div></div>`;
+  html`<div class="notice how-to-filter">${icon('info')}<p>${clickLimit(choice)}
+    ${campaignOf(query) ? t.statistics.cluster.campaignDetails : nothing}</p><div class="next-steps">${nextSteps(choice, query)}</div></div>`;

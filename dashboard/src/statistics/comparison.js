@@ -7,7 +7,6 @@ import { icon } from '../ui/icons.js';
 import { SEPARATOR } from '../ui/menu.js';
 import { Remote } from '../api/remote.js';
 import { change, go, link } from '../route.js';
-import { isInCluster } from '../api/session.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { empty, loading } from '../ui/states.js';
 import { t } from '../texts.js';
@@ -142,10 +141,10 @@ function chart() {
   </div>`;
 }
 
-function cells(/** @type {Entry} */ { report, utmCampaign }) {
+function cells(/** @type {Entry} */ { report }) {
   const { statistics, before, failure } = report;
   if (failure instanceof Problem && failure.status === 501) {
-    return html`<td colspan="4" class="soft">${utmCampaign ? t.statistics.cluster.noCampaigns : t.statistics.cluster.oneLink}</td>`;
+    return html`<td colspan="4" class="soft">${t.statistics.cluster.oneLink}</td>`;
   }
   if (failure instanceof Problem && failure.status === 404) {
     return html`<td colspan="4" class="soft">${words.missing}</td>`;
@@ -249,7 +248,7 @@ export const comparison = {
       ${
         entries.length > 0
           ? html`${chart()} ${table()}`
-          : html`<div class="card placeholder">${empty(words.none, html`<p>${isInCluster() ? t.statistics.cluster.noCampaigns : words.noneHint(MAX_COMPARED)}</p>`, 'compare')}</div>`
+          : html`<div class="card placeholder">${empty(words.none, html`<p>${words.noneHint(MAX_COMPARED)}</p>`, 'compare')}</div>`
       }
     </div>
   </section>`,

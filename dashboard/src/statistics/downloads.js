@@ -8,6 +8,7 @@ import { save } from '../ui/files.js';
 import { number } from '../ui/format.js';
 import { t } from '../texts.js';
 import { toast, toastError } from '../ui/toasts.js';
+import { attempt } from './limits.js';
 import { dayOf, inDays } from './period.js';
 import { pointsOf } from './query.js';
 
@@ -91,11 +92,19 @@ async function chooseFormat(statistics, selection) {
 /**
  * @param {Api.Statistics} statistics
  * @param {Selection} selection the query for the clicks to download
- * @param {boolean} hasClicks whether individual clicks can be downloaded
+ * @param {string} limit why individual clicks cannot be downloaded, or an empty string
  * @returns {import('./toolbar.js').MenuEntry[]}
  */
-export const downloadItems = (statistics, selection, hasClicks) => [
+export const downloadItems = (statistics, selection, limit) => [
   { label: t.statistics.chartFile, icon: 'download', run: () => saveChart(statistics, selection) },
-  hasClicks && { label: t.statistics.clickFile, icon: 'download', run: () => saveClicks('csv', statistics, selection) },
-  hasClicks && { label: t.statistics.moreFormats, icon: 'more', run: () => chooseFormat(statistics, selection) },
+  {
+    label: t.statistics.clickFile,
+    icon: 'download',
+    run: () => attempt(limit, () => saveClicks('csv', statistics, selection)),
+  },
+  {
+    label: t.statistics.moreFormats,
+    icon: 'more',
+    run: () => attempt(limit, () => chooseFormat(statistics, selection)),
+  },
 ];

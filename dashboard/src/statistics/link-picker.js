@@ -6,7 +6,6 @@ import { get } from '../api/client.js';
 import { icon } from '../ui/icons.js';
 import { tagLabel } from '../ui/labels.js';
 import { redraw } from '../ui/redraw.js';
-import { isInCluster } from '../api/session.js';
 import { t } from '../texts.js';
 import { allCampaigns, allTags } from './choices.js';
 import { MAX_COMPARED, referenceText } from './compared.js';
@@ -151,7 +150,7 @@ export function linkPicker(chosen, pick) {
     /** @type {number} */ index,
   ) => html`<li role="option" id="link-offer-${index}"
     aria-selected=${index === active} @click=${() => choose(reference)}>${referenceLabel(reference)}</li>`;
-  const label = isInCluster() ? t.statistics.compare.addInCluster : t.statistics.compare.add;
+  const label = t.statistics.compare.add;
   return html`<div class="link-picker">${icon('search')}
     <input id="link-picker" role="combobox" autocomplete="off" aria-label=${label} placeholder=${label}
       aria-autocomplete="list" aria-expanded=${offered.length > 0} aria-controls="link-offers"

@@ -21,6 +21,7 @@ import { totalFigure } from './figures.js';
 import { filterChips } from './filters.js';
 import { keepFilters, restoreFilters } from './following.js';
 import { dimensionsOf, groupsOf } from './groups.js';
+import { clickLimit } from './limits.js';
 import { countOf, follow, unfollow } from './live.js';
 import { noClicks } from './no-clicks.js';
 import { overview } from './overview.js';
@@ -228,7 +229,7 @@ function content(/** @type {Rules} */ rules) {
 function menuItems() {
   const { code, domain = null } = choice;
   const downloads = report.statistics?.clicks
-    ? downloadItems(report.statistics, selection(choice, query), canListClicks(choice))
+    ? downloadItems(report.statistics, selection(choice, query), clickLimit(choice))
     : [];
   return [
     downloads.length > 0 && SEPARATOR,

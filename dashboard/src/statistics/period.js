@@ -114,11 +114,16 @@ export function periodOf(/** @type {URLSearchParams} */ query) {
   return { from: query.get('from') ?? daysBefore(new Date(`${dayOf(to)}T00:00`), DEFAULT_DAYS - 1), to };
 }
 
-/** Returns the URL's period as a share stores it: 90d, or 2026-01-01/2026-01-31. */
-export function sharedPeriod(/** @type {URLSearchParams} */ query) {
+/** Returns the dates of the URL's period as a share stores them. The current month or year is included in full. */
+export function fixedPeriod(/** @type {URLSearchParams} */ query) {
   const { from, to } = inDays(periodOf(query));
-  return relativePeriod(query) ?? `${from}/${to}`;
+  const relative = relativePeriod(query);
+  return `${from}/${relative === 'month' ? ofThisYear(month() + 1, 0) : relative === 'year' ? ofThisYear(12, 0) : to}`;
 }
+
+/** Returns whether a relative period names a day, month or year, and would later mean a different one. */
+export const isCalendarPeriod = (/** @type {string} */ period) =>
+  ['today', 'month', 'lastMonth', 'year'].includes(period);
 
 /** @returns {Record<string, string>} the URL parameters for the period of a share */
 export function periodParameters(/** @type {string} */ period) {
@@ -132,6 +137,10 @@ export function periodName(/** @type {string} */ period) {
   const relative = relativePeriod(query);
   return relative === ALL_TIME ? t.statistics.allTime : relative ? t.statistics.periods[relative] : datesOf(query);
 }
+
+/** Names the period of a share, and says if it moves. */
+export const sharedPeriodName = (/** @type {string} */ period) =>
+  period.includes('/') ? periodName(period) : t.statistics.sharing.moving(periodName(period));
 
 /** Formats the dates of the URL's period. */
 export function datesOf(/** @type {URLSearchParams} */ query) {

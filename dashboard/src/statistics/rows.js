@@ -5,10 +5,10 @@ import { number, share } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { tagLabel } from '../ui/labels.js';
 import { change, link } from '../route.js';
-import { may } from '../api/session.js';
 import { shortLink, shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
 import { following } from './following.js';
+import { attempt, createLimit, explain, filterLimit, titleOf } from './limits.js';
 import { nameOf } from './names.js';
 import { pictureOf } from './pictures.js';
 import { UNKNOWN } from './query.js';
@@ -32,6 +32,7 @@ import { readableHost } from '../urls/international.js';
  * @property {string | undefined} [shortUrl]
  * @property {string | null} [title] the title of a link
  * @property {Record<string, string>} [filter] the URL parameters that select the row's clicks
+ * @property {string} [limit] why the filter is not available
  * @property {unknown} [action] a button at the end of the row
  */
 
@@ -55,7 +56,7 @@ export const linkLabel = (
  * @returns {Row[]}
  */
 export function rowsOf(context, dimension, entry) {
-  const { choice, rules, report, canFilter } = context;
+  const { choice, rules, report, isPublic } = context;
   const { value, clicks, domain = null } = entry;
   const plain = {
     key: `${domain}/${value}`,
@@ -83,7 +84,7 @@ export function rowsOf(context, dimension, entry) {
   return [
     {
       ...plain,
-      ...(canFilter && { filter: { [dimension]: value || UNKNOWN } }),
+      ...(!isPublic && { filter: { [dimension]: value || UNKNOWN }, limit: filterLimit(choice, dimension, value) }),
       ...(dimension === 'path' && pathDetails(entry)),
     },
   ];
@@ -107,9 +108,13 @@ function reasonDetails(/** @type {Value} */ { value, domain }) {
 
 function pathDetails(/** @type {Value} */ { value: code, domain = null }) {
   const name = `${readableHost(domain ?? '')}/${code}`;
-  const action = html`<a class="button quiet" href=${link('links', { new: true, code, domain })}
-    aria-label="${t.statistics.createThisLink}: ${name}">${icon('add')}${t.statistics.create}</a>`;
-  return { name, ...(domain && { label: shortLink(domain, code) }), ...(may('create') && { action }) };
+  const label = `${t.statistics.createThisLink}: ${name}`;
+  const content = html`${icon('add')}${t.statistics.create}`;
+  const limit = createLimit();
+  const action = limit
+    ? html`<button type="button" class="button quiet" aria-label=${label} title=${limit} @click=${() => explain(limit)}>${content}</button>`
+    : html`<a class="button quiet" href=${link('links', { new: true, code, domain })} aria-label=${label}>${content}</a>`;
+  return { name, ...(domain && { label: shortLink(domain, code) }), action };
 }
 
 const counts = (/** @type {number} */ clicks, /** @type {number} */ all) =>
@@ -136,7 +141,7 @@ export function row(context, entry, most) {
  *
  * @param {unknown} content
  */
-export function control({ query }, { href, filter }, content) {
+export function control({ query }, { href, filter, limit = '' }, content) {
   if (!filter) {
     return href ? html`<a class="value" href=${href}>${content}</a>` : html`<span class="value">${content}</span>`;
   }
@@ -147,7 +152,8 @@ export function control({ query }, { href, filter }, content) {
     }
     change(isChosen ? Object.fromEntries(Object.keys(filter).map((parameter) => [parameter, null])) : filter);
   };
-  return html`<button type="button" class="value" aria-pressed=${isChosen} @click=${toggle}>${content}</button>`;
+  return html`<button type="button" class="value" aria-pressed=${isChosen} title=${titleOf(limit)}
+    @click=${() => attempt(limit, toggle)}>${content}</button>`;
 }
 
 /** Renders the sum of the rows that are not listed. */

@@ -1,24 +1,23 @@
-// The dialog that creates, copies and revokes the read-only URLs for the statistics of a link, a tag or a campaign.
+// The dialog that creates, copies and revokes the read-only URLs for the statistics of a link, tag, campaign or domain.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { callJson, get, path } from '../api/client.js';
 import { copy } from '../ui/copy.js';
 import { confirm, openDialog } from '../ui/dialogs.js';
-import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
+import { allDomains, DEFAULT_DOMAIN, defaultHost, domainName } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
 import { day } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
-import { mayChange, mayChangeAll } from '../api/ownership.js';
 import { redraw } from '../ui/redraw.js';
 import { Remote } from '../api/remote.js';
 import { link } from '../route.js';
-import { currentUser, isInCluster } from '../api/session.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
 import { allCampaigns, allTags, hasNoLinks } from './choices.js';
 import { parametersOf } from './compared.js';
-import { periodName, sharedPeriod } from './period.js';
+import { attempt, groupSharingLimit, linkSharingLimit, titleOf, writeLimit } from './limits.js';
+import { fixedPeriod, isCalendarPeriod, periodName, relativePeriod, sharedPeriodName } from './period.js';
 import { campaignOf, filtersOf } from './query.js';
 
 /**
@@ -29,27 +28,23 @@ import { campaignOf, filtersOf } from './query.js';
 
 const words = t.statistics.sharing;
 
-const isPrivate = (/** @type {Api.Link} */ shown) =>
-  shown.private || !!allDomains.value?.find(({ name }) => name === (shown.domain ?? DEFAULT_DOMAIN))?.private;
-
-/** A campaign can have clicks on any link, so sharing it needs access to all of them. */
-const mayShareCampaigns = () => !isInCluster() && !currentUser()?.domains?.length && !currentUser()?.tags.length;
-
 /**
- * Renders the Share button, if the user may share statistics. Members can share only their own links, and nobody can
- * share a private link or a link on a private domain.
+ * Renders the Share button.
  *
  * @param {Choice} choice
  * @param {Api.Link | null} shown the chosen link, once it has loaded
  * @param {URLSearchParams} query provides the period and the campaign
  */
 export function shareButton(choice, shown, query) {
-  const isAllowed = shown ? mayChange(shown) && !isPrivate(shown) : mayChangeAll();
   const subject = subjectOf(choice, query);
-  return isAllowed && !choice.orphans && (subject || !hasNoLinks())
-    ? html`<button type="button" class="quiet" @click=${() => (subject ? openShareDialog(subject, query) : askForSubject(query))}
-        >${icon('share')}<span class="optional">${words.button}</span></button>`
-    : nothing;
+  if (choice.code ? !shown : !subject && hasNoLinks()) {
+    return nothing;
+  }
+  const ofSubject = shown ? linkSharingLimit(shown) : subject ? groupSharingLimit(subject) : writeLimit();
+  const limit = choice.orphans ? t.statistics.limits.shareOrphans : ofSubject;
+  const open = () => (subject ? openShareDialog(subject, query) : askForSubject(query));
+  return html`<button type="button" class="quiet" title=${titleOf(limit)} @click=${() => attempt(limit, open)}
+    >${icon('share')}<span class="optional">${words.button}</span></button>`;
 }
 
 /**
@@ -58,40 +53,47 @@ export function shareButton(choice, shown, query) {
  * @param {Choice} choice
  *
  * @param {URLSearchParams} query
+ * @returns {Reference | null}
  */
 function subjectOf(choice, query) {
+  const { code, domain, tag } = choice;
   const utmCampaign = campaignOf(query);
-  if (choice.code || (choice.tag && !choice.domain)) {
+  if (code) {
     return choice;
   }
-  return utmCampaign && !choice.domain && mayShareCampaigns() ? { utmCampaign } : null;
+  if (domain) {
+    return tag ? null : { domain };
+  }
+  return tag ? { tag } : utmCampaign ? { utmCampaign } : null;
 }
 
-/** Explains what can be shared, and offers the tags and campaigns. */
+/** Explains what can be shared, and offers the tags, campaigns and domains. */
 async function askForSubject(/** @type {URLSearchParams} */ query) {
-  if (mayShareCampaigns()) {
+  const limit = groupSharingLimit({});
+  if (!limit) {
     allCampaigns.refresh();
   }
   /** @type {Reference | null} */
   const subject = await openDialog(words.title, (close) => {
     const tags = (allTags.value ?? []).map(({ name }) => name);
-    const campaigns = (mayShareCampaigns() && allCampaigns.value) || [];
-    const hasChoices = tags.length + campaigns.length > 0;
+    const campaigns = allCampaigns.value ?? [];
+    const domains = (allDomains.value ?? []).map(({ name }) => name);
+    const hasChoices = !limit && tags.length + campaigns.length + domains.length > 0;
     const group = (/** @type {string} */ label, /** @type {string} */ kind, /** @type {string[]} */ names) =>
       names.length > 0
-        ? html`<optgroup label=${label}>${names.map((name) => html`<option value=${JSON.stringify({ [kind]: name })}>${name}</option>`)}</optgroup>`
+        ? html`<optgroup label=${label}>${names.map((name) => html`<option value=${JSON.stringify({ [kind]: name })}>${kind === 'domain' ? domainName(name) : name}</option>`)}</optgroup>`
         : nothing;
     const submit = (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
       close(JSON.parse(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('subject'))));
     };
     return html`<form class="share-dialog" @submit=${submit}>
-      <p>${words.chooseHint} ${isInCluster() ? t.statistics.cluster.noCampaigns : nothing}</p>
+      <p>${limit || words.chooseHint}</p>
       ${
         hasChoices
           ? html`<div class="field"><label for="shared-subject">${words.subject}</label>
             <select id="shared-subject" name="subject"
-              >${group(t.statistics.tags, 'tag', tags)}${group(t.statistics.by.utmCampaign, 'utmCampaign', campaigns)}</select></div>`
+              >${group(t.statistics.tags, 'tag', tags)}${group(t.statistics.by.utmCampaign, 'utmCampaign', campaigns)}${group(t.statistics.domains, 'domain', domains)}</select></div>`
           : nothing
       }
       <div class="actions">
@@ -101,20 +103,49 @@ async function askForSubject(/** @type {URLSearchParams} */ query) {
     </form>`;
   });
   if (subject) {
-    openShareDialog(subject, query);
+    attempt(groupSharingLimit(subject), () => openShareDialog(subject, query));
   }
+}
+
+/** Says what a share covers, and which links its readers see. */
+function describe(/** @type {Reference} */ { code, domain, tag, utmCampaign }) {
+  if (code) {
+    return [words.ofLink(shortLinkText(domain, code)), words.revealsLink];
+  }
+  if (domain) {
+    return [words.ofDomain(domain === DEFAULT_DOMAIN ? defaultHost() : domainName(domain)), words.revealsDomain];
+  }
+  return utmCampaign
+    ? [words.ofCampaign(utmCampaign), words.revealsCampaign]
+    : [words.ofTag(tag ?? ''), words.revealsLinks];
+}
+
+/** Offers the URL's period as fixed dates, and as a moving period if it is relative to today. */
+function periodChoice(/** @type {URLSearchParams} */ query) {
+  const relative = relativePeriod(query);
+  const fixed = fixedPeriod(query);
+  const isFixed = !relative || isCalendarPeriod(relative);
+  const radio = (/** @type {string} */ value, /** @type {string} */ label, /** @type {boolean} */ isDefault) =>
+    html`<label><input type="radio" name="period" value=${value} ?checked=${isDefault}> ${label}</label>`;
+  return html`<fieldset class="field period-choice"><legend>${words.opensOn}</legend>
+    ${radio(fixed, words.fixedDates(periodName(fixed)), isFixed)}
+    ${relative ? radio(relative, words.movingPeriod(periodName(relative)), !isFixed) : nothing}
+    <p class="hint">${relative ? words.movingHint : nothing} ${words.anyPeriod}</p>
+  </fieldset>`;
 }
 
 /** @param {Reference} subject @param {URLSearchParams} query */
 function openShareDialog(subject, query) {
-  const { code, domain, tag = '', utmCampaign } = subject;
-  const period = sharedPeriod(query);
+  const { code, domain, tag, utmCampaign } = subject;
+  const selected = !code && domain ? { domain } : parametersOf(subject);
+  const [covers, revealsLinks] = describe(subject);
   const dropsFilters =
     query.has('bots') ||
-    (!code && query.has('domain')) ||
+    (!code && !domain && query.has('domain')) ||
+    (!code && !tag && query.has('tag')) ||
     filtersOf(query).some(([dimension, value]) => dimension !== 'utmCampaign' || value !== utmCampaign);
   /** @type {Remote<Share[]>} */
-  const shares = new Remote(async () => (await get('shares', parametersOf(subject))).shares);
+  const shares = new Remote(async () => (await get('shares', selected)).shares);
   // Toasts appear behind a modal dialog, so the dialog reports results itself.
   let status = '';
   let error = '';
@@ -145,10 +176,12 @@ function openShareDialog(subject, query) {
   function create(/** @type {SubmitEvent} */ event) {
     event.preventDefault();
     const form = /** @type {HTMLFormElement} */ (event.target);
+    const fields = new FormData(form);
     const body = {
-      ...(code ? { shortCode: code, domain } : parametersOf(subject)),
-      name: new FormData(form).get('name'),
-      period,
+      ...(code ? { shortCode: code, domain } : selected),
+      name: fields.get('name'),
+      period: fields.get('period'),
+      password: fields.get('password') || null,
       zone,
     };
     void run(async () => {
@@ -177,7 +210,7 @@ function openShareDialog(subject, query) {
     <input readonly aria-label=${words.url} .value=${share.url}
       @focus=${(/** @type {Event} */ event) => /** @type {HTMLInputElement} */ (event.target).select()}>
     <button type="button" id="copy-share-${share.id}" @click=${() => copyUrl(share)}>${icon('copy')} ${t.common.copy}</button>
-    <span class="hint">${share.period ? `${periodName(share.period)} · ` : nothing}${words.createdOn(day(share.createdAt))}
+    <span class="hint">${share.period ? `${sharedPeriodName(share.period)} · ` : nothing}${share.hasPassword ? `${words.hasPassword} · ` : nothing}${words.createdOn(day(share.createdAt))}
       ${share.active ? nothing : html`<span class="badge warning">${t.settings.shares.inactive}</span>`}</span>
     <button type="button" class="bare revoke" @click=${() => revoke(share)}>${words.revoke}</button>
   </li>`;
@@ -189,17 +222,21 @@ function openShareDialog(subject, query) {
   void openDialog(
     words.title,
     () => html`<div class="share-dialog">
-    <p>${code ? words.ofLink(shortLinkText(domain, code)) : utmCampaign ? words.ofCampaign(utmCampaign) : words.ofTag(tag)}</p>
+    <p>${covers}</p>
     <ul class="reveals">
-      <li>${icon('calendar')} ${words.opensOn(periodName(period))}</li>
       <li>${icon('check')} ${words.reveals}</li>
-      <li>${icon('check')} ${code ? words.revealsLink : utmCampaign ? words.revealsCampaign : words.revealsLinks}</li>
+      <li>${icon('check')} ${revealsLinks}</li>
       <li>${icon('lock')} ${words.hides}</li>
     </ul>
     ${dropsFilters ? html`<p class="notice warning">${icon('warning')} ${words.withoutFilters}</p>` : nothing}
     <form @submit=${create}>
       <div class="field"><label for="share-name">${words.name}</label>
         <input id="share-name" name="name" maxlength="100" autocomplete="off" placeholder=${words.nameHint}></div>
+      ${periodChoice(query)}
+      <div class="field"><label for="share-password">${words.password}</label>
+        <input id="share-password" name="password" type="password" maxlength="256" autocomplete="new-password"
+          aria-describedby="share-password-hint">
+        <p id="share-password-hint" class="hint">${words.passwordHint}</p></div>
       <p class="error" role="alert">${error}</p>
       <div class="actions">
         <span class="soft" role="status">${status}</span>

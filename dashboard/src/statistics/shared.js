@@ -3,6 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { callJson, Problem } from '../api/client.js';
 import { brand, brandText } from '../ui/brand.js';
+import { focusOn } from '../ui/focus.js';
 import { readable } from '../ui/format.js';
 import { iconTile } from '../ui/labels.js';
 import { Remote } from '../api/remote.js';
@@ -17,7 +18,7 @@ import { followZoneOf, hasPeriod, inDays, periodOf, periodParameters, today } fr
 import { intervalOf } from './query.js';
 import { Report } from './report.js';
 import { intervalField, periodFields, printedSelection, resetToolbar } from './toolbar.js';
-import { readableUrl } from '../urls/international.js';
+import { readableHost, readableUrl } from '../urls/international.js';
 
 /** @typedef {NonNullable<Api.Statistics['subject']>} Subject */
 
@@ -33,6 +34,10 @@ const PARAMETERS = ['period', 'from', 'to', 'interval', 'metric', 'tabs'];
 const words = t.statistics.shared;
 
 let token = '';
+
+/** The password that the reader has entered. It is kept only while the page is open. */
+let password = '';
+
 let query = new URLSearchParams();
 
 /** @type {Remote<Subject> | null} */
@@ -43,7 +48,10 @@ let report = new Report(request);
 /** @param {import('../api/client.js').Parameters} parameters @param {AbortSignal} [signal] */
 function request(parameters, signal) {
   const days = inDays({ from: String(parameters['from']), to: String(parameters['to']) });
-  const headers = { 'Share-Token': encodeURIComponent(token) };
+  const headers = {
+    'Share-Token': encodeURIComponent(token),
+    ...(password && { 'Share-Password': encodeURIComponent(password) }),
+  };
   return callJson('GET', 'shared-stats', { query: { ...parameters, ...days }, headers, ...(signal && { signal }) });
 }
 
@@ -55,8 +63,14 @@ const sharedGroups = (/** @type {Subject} */ shown) =>
     .map((group) => group.filter((dimension) => DIMENSIONS.includes(dimension)))
     .filter((group) => group.length > 0);
 
-const describe = (/** @type {Subject} */ { shortUrl, tag, utmCampaign }) =>
-  tag ? words.tag(tag) : utmCampaign ? words.campaign(utmCampaign) : readable(readableUrl(shortUrl ?? ''));
+const describe = (/** @type {Subject} */ { shortUrl, tag, utmCampaign, domain }) =>
+  tag
+    ? words.tag(tag)
+    : utmCampaign
+      ? words.campaign(utmCampaign)
+      : domain
+        ? words.domain(readableHost(domain))
+        : readable(readableUrl(shortUrl ?? ''));
 
 const nameOf = (/** @type {Subject} */ shown) => shown.name ?? shown.title ?? describe(shown);
 
@@ -72,6 +86,9 @@ async function loadSubject() {
   });
   subject = remote;
   await remote.load();
+  if (isLocked()) {
+    focusOn('#password');
+  }
   loadReport();
 }
 
@@ -81,7 +98,11 @@ function loadReport() {
     return;
   }
   if (shown.period && !hasPeriod(query)) {
-    query = new URLSearchParams([...query, ...Object.entries(periodParameters(shown.period))]);
+    const period = periodParameters(shown.period);
+    const { from = '', to = '' } = period;
+    // A month that has not ended yet is shown up to today.
+    const elapsed = from <= today() && today() < to ? { from, to: today() } : period;
+    query = new URLSearchParams([...query, ...Object.entries(elapsed)]);
   }
   const load = () =>
     report.show({ ...periodOf(query), interval: intervalOf(query, false) }, dimensionsOf(sharedGroups(shown), query));
@@ -105,10 +126,35 @@ function numbers(/** @type {Subject} */ shown) {
   </div>`;
 }
 
+const isLocked = () =>
+  subject?.error instanceof Problem && ['password-required', 'too-many-attempts'].includes(subject.error.type);
+
+function unlock(/** @type {SubmitEvent} */ event) {
+  event.preventDefault();
+  const form = /** @type {HTMLFormElement} */ (event.target);
+  password = String(new FormData(form).get('password'));
+  form.reset();
+  void loadSubject();
+}
+
+function passwordForm(/** @type {Problem} */ problem) {
+  const error = problem.status === 429 ? problem.message : password && words.wrongPassword;
+  return html`<div class="state">${iconTile('lock')}<h1>${words.locked}</h1>
+    <form class="share-password" @submit=${unlock}>
+      <div class="field"><label for="password">${words.password}</label>
+        <input id="password" name="password" type="password" required autocomplete="off" aria-describedby="password-error">
+        <p id="password-error" class="error" role="alert">${error}</p></div>
+      <button type="submit">${words.unlock}</button>
+    </form></div>`;
+}
+
 function content() {
   const shown = subject?.value;
   if (!token || subject?.isMissing || (report.failure instanceof Problem && report.failure.status === 404)) {
     return html`<div class="state">${iconTile('lock')}<h1>${words.revoked}</h1><p>${words.revokedHint}</p></div>`;
+  }
+  if (isLocked()) {
+    return passwordForm(/** @type {Problem} */ (subject?.error));
   }
   if (!shown) {
     return subject?.error ? failed(subject.error, loadSubject) : loading();
@@ -131,6 +177,7 @@ function reset() {
   followZoneOf(null);
   subject = null;
   token = '';
+  password = '';
 }
 
 /** @type {import('../main.js').View} */

@@ -4,8 +4,9 @@ import { html, nothing } from '../lib/lit-html.js';
 import { allDomains, domainName } from '../api/domains.js';
 import { icon } from '../ui/icons.js';
 import { tint } from '../ui/labels.js';
+import { redraw } from '../ui/redraw.js';
 import { change, link } from '../route.js';
-import { currentUser, may } from '../api/session.js';
+import { may } from '../api/session.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
 import { allTags, hasNoLinks, loadChoices } from './choices.js';
@@ -13,6 +14,7 @@ import { comparisonUrl } from './compared.js';
 import { comparison } from './comparison.js';
 import { withoutFilters } from './filters.js';
 import { following } from './following.js';
+import { explain, orphansLimit } from './limits.js';
 import { statisticsPanel } from './panel.js';
 import { campaignOf, canListClicks } from './query.js';
 import { compactSelect, option } from './toolbar.js';
@@ -49,6 +51,11 @@ const optionValue = (/** @type {Choice} */ { tag, domain, orphans }) =>
 /** Selects other links, and keeps the filters that apply to them. */
 function choose(/** @type {string} */ value) {
   const selected = new URLSearchParams(value);
+  if (selected.has('orphans') && orphansLimit()) {
+    explain(orphansLimit());
+    redraw(); // The list returns to the current selection.
+    return;
+  }
   const kept = canListClicks(choiceOf(selected)) ? following(query) : {};
   change({
     ...withoutFilters(query),
@@ -69,7 +76,7 @@ function scopeField() {
     option(optionValue(each), name, optionValue(choice));
   const tagNames = withChosen(allTags.value, choice.tag);
   const domains = withChosen(allDomains.value, choice.domain);
-  const options = html`${scope({}, t.statistics.everything)} ${currentUser()?.seesOnlyOwnLinks ? nothing : scope({ orphans: true }, t.statistics.orphansTitle)}
+  const options = html`${scope({}, t.statistics.everything)} ${scope({ orphans: true }, t.statistics.orphansTitle)}
     ${
       domains.length > 1 || choice.domain
         ? html`<optgroup label=${t.statistics.domains}>${domains.map((domain) => scope({ domain }, domainName(domain)))}</optgroup>`

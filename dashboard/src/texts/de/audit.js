@@ -112,6 +112,7 @@ export const audit = {
       tags: 'Tags',
       tag: 'Tag',
       shortUrl: 'Kurzlink',
+      domain: 'Domain',
       creationsPerHour: 'Links pro Stunde',
       expiresAt: 'Läuft ab',
       caseSensitive: 'Groß- und Kleinschreibung beachten',

@@ -32,6 +32,7 @@ export const TYPES = {
   'two-factor-setup-required':
     'Dieser Server verlangt Zwei-Faktor-Authentifizierung. Richten Sie sie ein, um sich anzumelden.',
   'sso-only': 'Passwörter und Passkeys sind auf diesem Server deaktiviert. Verwenden Sie Single Sign-on.',
+  'password-required': 'Das Passwort fehlt oder ist falsch.',
   'last-factor':
     'Dieser Server verlangt eine Authenticator-App oder einen Passkey. Fügen Sie zuerst einen weiteren Faktor hinzu.',
   'too-many-passkeys': 'Die Höchstzahl an Passkeys ist erreicht. Entfernen Sie zuerst einen Passkey.',

@@ -427,7 +427,8 @@ export const settings = {
     },
     shares: {
       none: 'Noch keine geteilten Statistiken',
-      noneText: 'Öffnen Sie die Statistik eines Links, eines Tags oder einer Kampagne und wählen Sie „Teilen“.',
+      noneText:
+        'Öffnen Sie die Statistik eines Links, eines Tags, einer Kampagne oder einer Domain und wählen Sie „Teilen“.',
       created: (day) => `Geteilt am ${day}`,
       createdBy: (name) => `Erstellt von: ${name}`,
       apiKey: 'API-Schlüssel',

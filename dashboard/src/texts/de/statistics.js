@@ -194,14 +194,39 @@ export const statistics = {
 
     cluster: {
       unsupported: 'Im Cluster nicht verfügbar',
-      oneLink: 'Im Cluster gibt es Filter und einzelne Klicks nur für jeweils einen Link.',
+      oneLink:
+        'Im Cluster gibt es Filter und einzelne Klicks nur für jeweils einen Link. Alle Links lassen sich außerdem nach einer Kampagne filtern.',
       oneDomain:
         'Im Cluster gibt es Filter und einzelne Klicks nur für jeweils eine Domain. Wählen Sie eine Domain aus.',
       oneGroup:
         'Ein Cluster kann Tags und Domains nicht kombinieren. Wählen Sie oben einen Tag oder eine Domain aus, oder einen einzelnen Link.',
-      noCampaigns:
-        'Ein Cluster kann Kampagnen weder vergleichen noch teilen. Geben Sie den Links einer Kampagne einen Tag, und verwenden Sie diesen.',
+      campaignDetails:
+        'Klicks aus der Zeit vor dem Upgrade des Clusters auf Version 0.5.0 zählen in Summe und Diagramm, aber ohne Besucher und ohne Aufschlüsselung. Dasselbe gilt bei mehr als 256 Kampagnen pro Tag.',
+      noTags: 'Ein Cluster zählt Klicks nach Tag nur ohne Domain oder Kampagne und für bis zu 500 Tags.',
       chooseLink: 'Link auswählen',
+    },
+
+    limits: {
+      title: 'Nicht verfügbar',
+      ok: 'OK',
+      readOnly:
+        'Sie haben nur Lesezugriff und können keine Statistiken teilen. Bitten Sie einen Bearbeiter oder Administrator darum.',
+      noCreate: 'Sie dürfen keine Links erstellen. Bitten Sie einen Administrator um die Berechtigung.',
+      member:
+        'Mitglieder können nur eigene Links teilen, weil Tags, Kampagnen und Domains auch Links anderer Personen umfassen. Teilen Sie einen Ihrer Links, oder fragen Sie einen Bearbeiter oder Administrator.',
+      notOwner:
+        'Mitglieder können nur eigene Links teilen. Fragen Sie den Eigentümer dieses Links, einen Bearbeiter oder einen Administrator.',
+      limitedKey:
+        'Ihr API-Schlüssel ist auf bestimmte Tags oder Domains beschränkt, und diese Freigabe würde weitere Links umfassen.',
+      private: 'Die Statistik privater Links und privater Domains lässt sich nicht teilen.',
+      shareOrphans:
+        'Aufrufe ohne passenden Link lassen sich nicht teilen. Wählen Sie einen Link, einen Tag, eine Kampagne oder eine Domain.',
+      orphans:
+        'Aufrufe ohne passenden Link haben weder Eigentümer noch Tag, und Ihr Zugriff ist auf bestimmte Links beschränkt. Fragen Sie einen Bearbeiter oder Administrator.',
+      visitor:
+        'Nur Bearbeiter und Administratoren mit Zugriff auf alle Links können die Klicks eines Besuchers löschen.',
+      visitorInCluster:
+        'Ein Cluster kann die Klicks eines einzelnen Besuchers nicht löschen. Sie können alle Klicks eines Links löschen.',
     },
 
     compare: {
@@ -210,7 +235,6 @@ export const statistics = {
       title: 'Vergleich',
       name: 'Name',
       add: 'Link, Tag oder Kampagne hinzufügen',
-      addInCluster: 'Link oder Tag hinzufügen',
       results: 'Treffer',
       noResults: 'Keine Treffer',
       links: 'Verglichene Einträge',
@@ -229,13 +253,24 @@ export const statistics = {
       title: 'Statistik teilen',
       chooseHint:
         'Wählen Sie, was Sie teilen möchten. Um einen einzelnen Link zu teilen, öffnen Sie ihn und wählen Sie „Teilen“.',
-      subject: 'Tag oder Kampagne',
+      subject: 'Tag, Kampagne oder Domain',
       chooseLink: 'Link auswählen',
       chooseTag: 'Weiter',
       ofLink: (name) => `Alle mit der URL können die Statistik von „${name}“ ohne Anmeldung ansehen.`,
       ofTag: (tag) => `Alle mit der URL können die Statistik aller Links mit dem Tag „${tag}“ ohne Anmeldung ansehen.`,
       ofCampaign: (name) => `Alle mit der URL können die Statistik der Kampagne „${name}“ ohne Anmeldung ansehen.`,
-      opensOn: (name) => `Die Seite öffnet sich mit Ihrem Zeitraum (${name}). Jeder andere Zeitraum ist wählbar.`,
+      ofDomain: (name) => `Alle mit der URL können die Statistik aller Links auf ${name} ohne Anmeldung ansehen.`,
+      revealsDomain:
+        'Sichtbar sind die Kurzlinks und ihre Titel, auch bei später erstellten Links. Private Links sind ausgenommen.',
+      opensOn: 'Zeitraum beim Öffnen',
+      fixedDates: (dates) => `Fester Zeitraum: ${dates}`,
+      movingPeriod: (name) => `Gleitender Zeitraum: ${name}`,
+      moving: (name) => `${name} (gleitend)`,
+      movingHint: 'Ein gleitender Zeitraum richtet sich nach dem Tag, an dem der Bericht geöffnet wird.',
+      anyPeriod: 'Jeder andere Zeitraum ist wählbar.',
+      password: 'Passwort (optional)',
+      passwordHint: 'Zum Ansehen sind dann URL und Passwort nötig. Es kann nicht wieder angezeigt werden.',
+      hasPassword: 'Passwortgeschützt',
       reveals: 'Sichtbar sind Klicks und Besucher, mit Summen nach Quelle, Kampagne, Land, Gerät und Sprache.',
       revealsLink: 'Sichtbar sind der Kurzlink und sein Titel.',
       revealsLinks:
@@ -265,6 +300,11 @@ export const statistics = {
       campaign: (name) => `Kampagne „${name}“`,
       print: 'Drucken',
       zone: (zone) => `Die Datumsangaben gelten in der Zeitzone ${zone}.`,
+      domain: (name) => `Links auf ${name}`,
+      locked: 'Diese Statistik ist passwortgeschützt',
+      password: 'Passwort',
+      unlock: 'Statistik ansehen',
+      wrongPassword: 'Das Passwort ist falsch.',
       revoked: 'Diese Statistik ist nicht verfügbar',
       revokedHint: 'Die URL wurde widerrufen oder ist unvollständig. Bitten Sie den Absender um eine neue.',
     },

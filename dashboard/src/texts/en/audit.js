@@ -111,6 +111,7 @@ export const audit = {
       tags: 'Tags',
       tag: 'Tag',
       shortUrl: 'Short link',
+      domain: 'Domain',
       creationsPerHour: 'Links per hour',
       expiresAt: 'Expires',
       caseSensitive: 'Case-sensitive',

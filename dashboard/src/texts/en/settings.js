@@ -413,7 +413,7 @@ export const settings = {
     },
     shares: {
       none: 'No shared statistics yet',
-      noneText: 'Open the statistics of a link, a tag or a campaign, and select Share.',
+      noneText: 'Open the statistics of a link, tag, campaign or domain, and select Share.',
       created: (/** @type {string} */ day) => `Shared on ${day}`,
       createdBy: (/** @type {string} */ name) => `Created by: ${name}`,
       apiKey: 'API key',

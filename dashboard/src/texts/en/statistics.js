@@ -201,11 +201,31 @@ export const statistics = {
 
     cluster: {
       unsupported: 'Not available in a cluster',
-      oneLink: 'In a cluster, filters and the click log work for one link at a time.',
+      oneLink:
+        'In a cluster, filters and the click log work for one link at a time. All links can also be filtered by one campaign.',
       oneDomain: 'In a cluster, filters and the click log work for one domain at a time. Choose a domain.',
       oneGroup: 'A cluster cannot combine tags and domains. Select one tag or one domain above, or choose a link.',
-      noCampaigns: 'A cluster cannot compare or share campaigns. Give the links of a campaign a tag, and use that tag.',
+      campaignDetails:
+        'Clicks from before the cluster’s upgrade to version 0.5.0 are in the total and the chart, but have no visitors and are listed as Other. The same applies above 256 campaigns a day.',
+      noTags: 'A cluster counts clicks by tag only without a domain or a campaign, and for up to 500 tags.',
       chooseLink: 'Choose a link',
+    },
+
+    limits: {
+      title: 'Not available',
+      ok: 'OK',
+      readOnly: 'You have read-only access, so you cannot share statistics. Ask an editor or an admin to share them.',
+      noCreate: 'You do not have permission to create links. Ask an admin for it.',
+      member:
+        'Members can share only their own links, because a tag, campaign or domain includes other people’s links. Share one of your links, or ask an editor or an admin.',
+      notOwner: 'Members can share only their own links. Ask the owner of this link, an editor or an admin.',
+      limitedKey: 'Your API key is limited to some tags or domains, and this share would include other links.',
+      private: 'The statistics of private links and private domains cannot be shared.',
+      shareOrphans: 'Unmatched visits cannot be shared. Select a link, tag, campaign or domain.',
+      orphans:
+        'Unmatched visits have no owner or tag, and your access is limited to some links. Ask an editor or an admin.',
+      visitor: 'Only editors and admins with access to all links can delete a visitor’s clicks.',
+      visitorInCluster: 'A cluster cannot delete the clicks of one visitor. You can delete all clicks of a link.',
     },
 
     compare: {
@@ -214,7 +234,6 @@ export const statistics = {
       title: 'Comparison',
       name: 'Name',
       add: 'Add a link, tag or campaign',
-      addInCluster: 'Add a link or tag',
       results: 'Matches',
       noResults: 'No matches',
       links: 'Compared items',
@@ -233,7 +252,7 @@ export const statistics = {
       button: 'Share',
       title: 'Share statistics',
       chooseHint: 'Choose what to share. To share one link, open it and select Share.',
-      subject: 'Tag or campaign',
+      subject: 'Tag, campaign or domain',
       chooseLink: 'Choose a link',
       chooseTag: 'Continue',
       ofLink: (/** @type {string} */ name) =>
@@ -242,8 +261,19 @@ export const statistics = {
         `Anyone with the URL can view the statistics of all links tagged “${tag}” without signing in.`,
       ofCampaign: (/** @type {string} */ name) =>
         `Anyone with the URL can view the statistics of the campaign “${name}” without signing in.`,
-      opensOn: (/** @type {string} */ name) =>
-        `The page opens on your period (${name}). They can choose any other period.`,
+      ofDomain: (/** @type {string} */ name) =>
+        `Anyone with the URL can view the statistics of all links on ${name} without signing in.`,
+      revealsDomain:
+        'They see the short links and their titles, including links that are created later. Private links are left out.',
+      opensOn: 'The report opens on',
+      fixedDates: (/** @type {string} */ dates) => `Fixed dates: ${dates}`,
+      movingPeriod: (/** @type {string} */ name) => `Moving period: ${name}`,
+      moving: (/** @type {string} */ name) => `${name} (moving)`,
+      movingHint: 'A moving period depends on the day on which the report is opened.',
+      anyPeriod: 'Readers can choose any other period.',
+      password: 'Password (optional)',
+      passwordHint: 'Readers then need both the URL and the password. It cannot be shown again.',
+      hasPassword: 'Password protected',
       reveals: 'They see clicks and visitors, with totals by source, campaign, country, device and language.',
       revealsLink: 'They see the short link and its title.',
       revealsLinks:
@@ -272,6 +302,11 @@ export const statistics = {
       campaign: (/** @type {string} */ name) => `Campaign “${name}”`,
       print: 'Print',
       zone: (/** @type {string} */ zone) => `Dates are in the time zone ${zone}.`,
+      domain: (/** @type {string} */ name) => `Links on ${name}`,
+      locked: 'These statistics are password protected',
+      password: 'Password',
+      unlock: 'View statistics',
+      wrongPassword: 'The password is incorrect.',
       revoked: 'These statistics are not available',
       revokedHint: 'The URL has been revoked or is incomplete. Ask the person who sent it for a new one.',
     },

@@ -21,7 +21,7 @@ final class SharesCommand extends RemoteCommandGroup {
 
   private static final String PATH = "shares";
   private static final String USAGE =
-      "\"goto shares\" expects \"list\", \"add LINK\", \"add -tag TAG\", \"add -campaign NAME\" or \"revoke ID\"";
+      "\"goto shares\" expects \"list\", \"add LINK\", \"add -tag TAG\", \"add -campaign NAME\", \"add -domain HOST\" or \"revoke ID\"";
 
   private static final CommandOption TAG =
       new CommandOption("tag", "TAG", "share all links with this tag instead of one link");
@@ -29,6 +29,15 @@ final class SharesCommand extends RemoteCommandGroup {
   private static final CommandOption CAMPAIGN =
       new CommandOption(
           "campaign", "NAME", "share the clicks with this UTM campaign instead of one link");
+
+  private static final CommandOption DOMAIN =
+      new CommandOption(
+          "domain",
+          "HOST",
+          "share all links of this domain instead of one link; DEFAULT is the default domain");
+
+  private static final CommandOption PASSWORD =
+      CommandOption.flag("password", "require a password from readers; the command prompts for it");
 
   private static final CommandOption TITLE =
       new CommandOption("title", "TEXT", "name of the share, and heading of its page");
@@ -39,7 +48,7 @@ final class SharesCommand extends RemoteCommandGroup {
           "PERIOD",
           "period on which the page opens: "
               + String.join(", ", Presentation.RELATIVE_PERIODS)
-              + " or 2027-06-01/2027-06-30");
+              + ", which move with the calendar, or fixed dates such as 2027-06-01/2027-06-30");
 
   private static final CommandOption DETAILS =
       CommandOption.flag("details", "add columns with the period and the name, as in a terminal");
@@ -50,7 +59,7 @@ final class SharesCommand extends RemoteCommandGroup {
   @Override
   public boolean accepts(CommandInput input) {
     return super.accepts(input)
-        && (input.at(1).isEmpty() || !(input.has(TAG) || input.has(CAMPAIGN)));
+        && (input.at(1).isEmpty() || !(input.has(TAG) || input.has(CAMPAIGN) || input.has(DOMAIN)));
   }
 
   @Override
@@ -60,21 +69,21 @@ final class SharesCommand extends RemoteCommandGroup {
 
   @Override
   public List<CommandOption> ownOptions() {
-    return List.of(TAG, CAMPAIGN, TITLE, PERIOD, CREATORS, DETAILS);
+    return List.of(TAG, CAMPAIGN, DOMAIN, TITLE, PERIOD, PASSWORD, CREATORS, DETAILS);
   }
 
   @Override
   Subcommands<RemoteAction> declare(Subcommands<RemoteAction> table) {
     return table
         .add(
-            "[list]: prints the ID, the link, tag or campaign, and the URL of each share.",
+            "[list]: prints the ID, the link, tag, campaign or domain, and the URL of each share.",
             this::list)
         .accepting(List.of(CREATORS, DETAILS))
         .add(
             "add [LINK]: prints a new URL at which anyone can see the click totals. Days use the local time zone (TZ).",
             this::add)
-        .accepting(List.of(TAG, CAMPAIGN, TITLE, PERIOD))
-        .shownAs("add LINK, add -tag TAG, or add -campaign NAME")
+        .accepting(List.of(TAG, CAMPAIGN, DOMAIN, TITLE, PERIOD, PASSWORD))
+        .shownAs("add LINK, add -tag TAG, add -campaign NAME, or add -domain HOST")
         .add("revoke ID: makes the URL of a share invalid.", this::revoke)
         .withUsageError(_ -> USAGE);
   }
@@ -94,6 +103,7 @@ final class SharesCommand extends RemoteCommandGroup {
     Map<String, Object> body = new LinkedHashMap<>();
     input.last(TAG).ifPresent(tag -> body.put("tag", tag));
     input.last(CAMPAIGN).ifPresent(campaign -> body.put("utmCampaign", campaign));
+    input.last(DOMAIN).ifPresent(domain -> body.put("domain", domain));
     boolean hasLink = !input.at(1).isEmpty();
     if (body.size() != (hasLink ? 0 : 1)) {
       throw CommandException.usageError(USAGE);
@@ -104,6 +114,9 @@ final class SharesCommand extends RemoteCommandGroup {
       LinkPath link = LinkResolver.resolve(api, input.at(1));
       body.put("shortCode", link.code());
       link.domain().ifPresent(domain -> body.put("domain", domain));
+    }
+    if (input.isOn(PASSWORD)) {
+      body.put("password", results.terminal().readHidden(PASSWORD.name()));
     }
     body.put("zone", ZoneId.systemDefault().getId());
     results.print(
@@ -136,11 +149,15 @@ final class SharesCommand extends RemoteCommandGroup {
   }
 
   private static String subject(Map<String, @Nullable Object> share) {
-    String tag = JsonTree.text(share, "tag");
-    String subject =
-        share.get("utmCampaign") instanceof String campaign
-            ? "campaign " + campaign
-            : tag.isEmpty() ? first(share, "shortUrl", "shortCode") : "tag " + tag;
+    String subject = first(share, "shortUrl", "shortCode");
+    if (share.get("utmCampaign") instanceof String campaign) {
+      subject = "campaign " + campaign;
+    } else if (share.get("tag") instanceof String tag) {
+      subject = "tag " + tag;
+    } else if (subject.isEmpty()) {
+      subject = "domain " + JsonTree.text(share, "domain");
+    }
+    subject += Boolean.TRUE.equals(share.get("hasPassword")) ? " (password)" : "";
     return Boolean.FALSE.equals(share.get("active")) ? subject + " (inactive)" : subject;
   }
 

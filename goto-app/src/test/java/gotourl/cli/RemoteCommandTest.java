@@ -524,6 +524,13 @@ class RemoteCommandTest {
   }
 
   @Test
+  void aDomainIsSharedWithAPasswordFromStandardInput() throws CommandException {
+    String url =
+        server.runWithInput("right\n", "shares", "add", "-domain=DEFAULT", "-password").line();
+    assertThat(server.run("shares").line()).endsWith("  domain DEFAULT (password)  " + url);
+  }
+
+  @Test
   void sharesAreCreatedListedAndRevoked() throws CommandException {
     server.run("add", URL, "-code=a", "-tags=shop");
     String ofLink = server.run("shares", "add", "a").line();

@@ -13,6 +13,7 @@ import gotourl.access.User;
 import gotourl.access.UserStore;
 import gotourl.api.job.BackupResource;
 import gotourl.click.Click;
+import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.http.fixture.ApiClient;
 import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.ApiDescription;
@@ -493,8 +494,20 @@ class OpenApiTest {
       String several = "?tag=x&domain=DEFAULT";
       all.get("/-/api/v1/stats" + several);
       all.get("/-/api/v1/stats/live" + several);
-      all.send(
-          "POST", "/-/api/v1/shares", "{\"utmCampaign\":\"x\"}", "Content-Type: application/json");
+      String locked = "{\"utmCampaign\":\"x\",\"password\":\"right\"}";
+      Object url =
+          all.send("POST", "/-/api/v1/shares", locked, "Content-Type: application/json")
+              .field("url");
+      String token = "Share-Token: " + String.valueOf(url).replaceAll(".*=", "");
+      shared
+          .clicks()
+          .beforeQuery(_ -> {
+            throw new UnsupportedQueryException("The campaign has too many links.");
+          });
+      for (int i = 0; i < 25; i++) {
+        all.get("/-/api/v1/shared-stats", token, "Share-Password: " + (i == 0 ? "right" : "wrong"));
+      }
+      shared.clicks().beforeQuery(_ -> {});
       all.get("/-/api/v1/clicks" + several);
       all.delete("/-/api/v1/clicks?visitor=1&day=2026-01-01");
     } finally {

@@ -3,6 +3,7 @@ package gotourl.reference;
 import gotourl.access.ApiKeyService;
 import gotourl.link.DocumentStore;
 import gotourl.link.TagName;
+import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.webhook.Webhooks;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ public record TagReferences(Shares shares, Webhooks webhooks, ApiKeyService keys
    * because they would cover all links without it.
    */
   public DocumentStore.Outcome release(TagName tag) {
-    return shares.revokeAll(tag);
+    return shares.revokeAll(new Share.OfTag(tag));
   }
 
   /** Returns the warnings for a rename. Keys do not follow it, because their limits are fixed. */

@@ -17,6 +17,7 @@ import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.ClickCursor;
 import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.Dimension;
+import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
@@ -39,6 +40,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -53,6 +55,7 @@ public final class MemoryClicks implements ClickStore {
       comparingLong((Value value) -> Long.parseLong(value.value())).reversed();
 
   private final List<Click> clicks = Collections.synchronizedList(new ArrayList<>());
+  private final Map<LinkGroup, Set<Long>> groups = new ConcurrentHashMap<>();
   private final boolean isShared;
   private volatile boolean full;
   private volatile Consumer<QueryBudget> beforeQuery = _ -> {};
@@ -74,6 +77,19 @@ public final class MemoryClicks implements ClickStore {
   @Override
   public boolean hasGroups() {
     return isShared;
+  }
+
+  /** Makes the aggregate of a group include all clicks on a link. */
+  public void addToGroup(LinkGroup group, long link) {
+    groups.computeIfAbsent(group, _ -> ConcurrentHashMap.newKeySet()).add(link);
+  }
+
+  private ClickFilter withoutGroup(ClickFilter filter) {
+    if (!(filter.links() instanceof LinkGroup group)) {
+      return filter;
+    }
+    Set<Long> links = groups.getOrDefault(group, Set.of());
+    return filter.on(LinkNumbers.of(links.stream().mapToLong(Long::longValue).toArray()));
   }
 
   public MemoryClicks add(Click... more) {
@@ -163,7 +179,7 @@ public final class MemoryClicks implements ClickStore {
   @Override
   public Statistics statistics(StatisticsQuery query, QueryBudget budget) {
     beforeQuery.accept(budget);
-    ClickFilter filter = query.filter();
+    ClickFilter filter = withoutGroup(query.filter());
     Periods periods = query.periods();
     List<Click> counted = within(periods, filter);
     long[] clicksOf = new long[periods.count()];

@@ -17,6 +17,7 @@ import gotourl.http.api.link.SearchSpellingsTest;
 import gotourl.http.api.transfer.ApiImportHostsTest;
 import gotourl.http.click.ApiReportsTest;
 import gotourl.http.click.ApiSharesTest;
+import gotourl.http.click.SharePrivacyTest;
 import gotourl.http.compat.ShlinkAccessTest;
 import gotourl.http.compat.YourlsActionsTest;
 import gotourl.http.fixture.TestServer;
@@ -160,6 +161,11 @@ abstract class HttpSuites {
   @Nested
   class Shares extends ApiSharesTest {
     Shares() throws IOException {}
+  }
+
+  @Nested
+  class SharePrivacy extends SharePrivacyTest {
+    SharePrivacy() throws IOException {}
   }
 
   @Nested

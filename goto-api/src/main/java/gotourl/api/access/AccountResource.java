@@ -32,7 +32,6 @@ import gotourl.json.InvalidValueException;
 import gotourl.json.RequestValues;
 import gotourl.visitor.UserAgent;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -116,14 +115,7 @@ record AccountResource(UserService users, UserSessions sessions, CodeCheck codes
   private static User limited(ApiRequest call, long account, UserProblems.Action<User> check)
       throws UserException, ApiException {
     PasswordAttempts attempts = call.passwordAttempts();
-    Duration wait = attempts.spend(account);
-    if (wait.isPositive()) {
-      throw new ApiException(
-          Problem.later(
-              Problem.TOO_MANY_ATTEMPTS,
-              "Too many wrong passwords were entered. Try again in a few minutes.",
-              wait.toSeconds() + 1));
-    }
+    attempts.spendOrRefuse(account);
     boolean isWrong = false;
     try {
       return check.run();

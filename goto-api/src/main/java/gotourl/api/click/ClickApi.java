@@ -14,13 +14,13 @@ import gotourl.api.message.Problem;
 import gotourl.api.openapi.Operation.Content;
 import gotourl.audit.AuditAction;
 import gotourl.json.JsonType;
+import gotourl.link.Passwords;
 import gotourl.link.ShortUrls;
-import gotourl.link.TagName;
+import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.link.ranking.LinkClicks;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -33,14 +33,17 @@ public final class ClickApi {
 
   /** Creates the API. {@code shareReaders} returns the access of a visitor to a share. */
   public ClickApi(
-      Function<Optional<TagName>, CallerAccess> shareReaders,
+      Function<Share.Subject, CallerAccess> shareReaders,
       LinkClicks totals,
       Shares shared,
+      Passwords passwords,
       ShortUrls urls,
       QueryPool queries) {
     this.clicks = new ClicksResource(totals, urls, queries);
-    this.shares = new SharesResource(shared, urls, clicks.isCluster());
-    this.sharedStatistics = new SharedStatisticsResource(shared, shareReaders, clicks, urls);
+    SharePasswords sharePasswords = new SharePasswords(passwords);
+    this.shares = new SharesResource(shared, sharePasswords, urls);
+    this.sharedStatistics =
+        new SharedStatisticsResource(shared, sharePasswords, shareReaders, clicks, urls);
   }
 
   public static final class Routes extends RouteGroup<ClickApi> {
@@ -144,22 +147,33 @@ public final class ClickApi {
           .query(SharesResource.PARAMETERS)
           .returns(200, "ShareList")
           .handler((api, call) -> api.shares.list(call));
-      route("POST", "/shares", "createShare", "Share the statistics of a link, tag or campaign")
+      route(
+              "POST",
+              "/shares",
+              "createShare",
+              "Share the statistics of a link, tag, campaign or domain")
           .describe(
               """
               This also needs the read scope, and access to every link that the share covers. The \
               share stays valid until it is revoked, even if its creator's key is revoked. It \
               follows a link to a new code and a tag to a new name, and deleting the tag revokes \
               it. A campaign share counts the clicks with exactly that utm_campaign, except on \
-              private or permanently deleted links.\
+              private or permanently deleted links. A domain without a short code shares all links \
+              of that domain that are not private, and deleting the domain revokes the share.\
               """)
           .needs(WRITE)
           .guard(CAN_READ)
           .body(Content.json("NewShare"))
           .returns(201, "Share")
-          .problems(
-              Problem.NO_ROOM, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN, Problem.NOT_SUPPORTED)
-          .audit(AuditAction.SHARE_CREATED, "id", "shortUrl", "tag", "utmCampaign")
+          .problems(Problem.NO_ROOM, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN, Problem.BUSY)
+          .audit(
+              AuditAction.SHARE_CREATED,
+              "id",
+              "shortUrl",
+              "tag",
+              "utmCampaign",
+              "domain",
+              "hasPassword")
           .handler((api, call) -> api.shares.create(call));
       route("DELETE", "/shares/{id}", "revokeShare", "Revoke a share")
           .describe("This also needs the read scope.")
@@ -178,10 +192,16 @@ public final class ClickApi {
               language and link.\
               """)
           .anonymous()
-          .headers(SharedStatisticsResource.TOKEN)
+          .headers(SharedStatisticsResource.TOKEN, SharePasswords.HEADER)
           .query(SharedStatisticsResource.PARAMETERS)
           .returns(200, "Statistics")
-          .problems(Problem.NOT_FOUND, Problem.REFUSED, Problem.BUSY)
+          .problems(
+              Problem.PASSWORD_REQUIRED,
+              Problem.NOT_FOUND,
+              Problem.REFUSED,
+              Problem.TOO_MANY_ATTEMPTS,
+              Problem.BUSY,
+              Problem.NOT_SUPPORTED)
           .handler((api, call) -> api.sharedStatistics.show(call));
     }
   }

@@ -42,8 +42,10 @@ import java.util.stream.IntStream;
 
 /**
  * Selects the links whose clicks a request covers, restricted to those that its caller can access.
+ *
+ * @param isShown rejects the links that a share must not reveal
  */
-record ClickScope(CallerAccess access, LinkClicks totals) {
+record ClickScope(CallerAccess access, LinkClicks totals, Predicate<Link> isShown) {
 
   /** Adds an error if the request names a domain that is unknown or inaccessible. */
   void check(Selection choice, FieldErrors faults) {
@@ -57,7 +59,7 @@ record ClickScope(CallerAccess access, LinkClicks totals) {
   }
 
   LinkLabels labels(ShortUrls urls) {
-    return new LinkLabels(new LinkClicks(access.links(), totals.clicks()), totals, urls);
+    return new LinkLabels(new LinkClicks(access.links(), totals.clicks()), totals, urls, isShown);
   }
 
   TagClicks tags() {
@@ -76,20 +78,23 @@ record ClickScope(CallerAccess access, LinkClicks totals) {
   }
 
   /**
-   * Selects the existing links that pass a test. A cluster uses its totals for a tag only if all of
-   * its links pass.
+   * Selects the existing links that are {@link #isShown}.
+   *
+   * @param mayUseAggregate whether a cluster may use its aggregate if all selected links are shown
    */
-  Links passing(ApiRequest call, Selection choice, Predicate<Link> test, Reservation memory)
+  Links shown(ApiRequest call, Selection choice, boolean mayUseAggregate, Reservation memory)
       throws ApiException {
     LinkSelection selection =
         new LinkSelection(access.links(), totals, StepCancellation.ofSearches(call), memory::tryAdd)
-            .only(test);
+            .only(isShown);
     LinkFilter filter = filter(choice);
-    if (!totals.clicks().hasGroups() || choice.tag().isEmpty()) {
+    if (!totals.clicks().hasGroups()) {
       return selected(selection.clicked(filter), memory);
     }
-    Links passing = selected(selection.all(filter), memory);
-    return selection.hasExcluded() ? passing : LinkGroup.ofTag(choice.tag().get().folded());
+    Links shown = selected(selection.all(filter), memory);
+    return mayUseAggregate && !selection.hasExcluded()
+        ? group(choice.tag(), domain(choice))
+        : shown;
   }
 
   /** Finds all selected links, for a live stream that has to notice a link's first click. */

@@ -21,12 +21,13 @@ import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
 import gotourl.click.LinkNumbers;
+import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.json.JsonObject;
-import gotourl.link.Link;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.UnreachableException;
+import gotourl.link.document.Shares;
 import gotourl.link.ranking.LinkClicks;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,7 +35,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +62,7 @@ final class ClicksResource {
   }
 
   private ClickScope scope(RoutedCall call) {
-    return new ClickScope(call.access(), totals);
+    return new ClickScope(call.access(), totals, _ -> true);
   }
 
   private Selection choice(ClickQuery query, RoutedCall call, FieldErrors faults) {
@@ -94,26 +94,22 @@ final class ClicksResource {
         ImportedVisits.sum(call, call.access().links(), scope(call).filter(choice)));
   }
 
-  boolean isCluster() {
-    return clicks.hasGroups();
-  }
-
   /** Runs the validated query of a share. */
   ApiResponse sharedStatistics(
       ApiRequest call,
       CallerAccess reader,
       Selection choice,
-      Predicate<Link> isShareable,
+      Shares shares,
       ClickFilter filter,
       StatisticsOptions options,
       StatisticsResponse.Subject subject)
       throws ApiException {
-    ClickScope scope = new ClickScope(reader, totals);
+    ClickScope scope = new ClickScope(reader, totals, shares::isShareable);
+    Timespan time = options.time();
+    Periods both = Periods.one(time.previous().from().toInstant(), time.until().toInstant());
     try (Reservation memory = queries.reservation(call)) {
       Links chosen =
-          choice.code().isPresent()
-              ? scope.links(call, choice, memory)
-              : scope.passing(call, choice, isShareable, memory);
+          new SharedLinks(call, scope, shares, queries, both).select(choice, filter, memory);
       return statistics(call, scope, filter.on(chosen), options, subject);
     }
   }

@@ -9,6 +9,7 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.LinkClicks;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Looks up the short code and domain for the link number that is stored with each click.
@@ -16,8 +17,9 @@ import java.util.function.Function;
  * @param totals restricted to the caller's links, so that any other link appears to be deleted
  * @param all unrestricted, to find the link of a previous code in a domain that the caller cannot
  *     see
+ * @param isShown rejects further links in {@link #ofCurrentCode}, which then appear to be deleted
  */
-record LinkLabels(LinkClicks totals, LinkClicks all, ShortUrls urls) {
+record LinkLabels(LinkClicks totals, LinkClicks all, ShortUrls urls, Predicate<Link> isShown) {
 
   /**
    * The label of a link or of an orphan visit (a visit that matched no link). All fields are empty
@@ -39,7 +41,7 @@ record LinkLabels(LinkClicks totals, LinkClicks all, ShortUrls urls) {
         number,
         visited -> {
           Link current = totals.currentLink(visited);
-          return label(current, current.metadata().title());
+          return isShown.test(current) ? label(current, current.metadata().title()) : Label.REMOVED;
         });
   }
 

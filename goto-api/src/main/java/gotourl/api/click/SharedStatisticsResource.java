@@ -18,6 +18,7 @@ import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
+import gotourl.link.domain.NamedDomain;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Map;
@@ -60,17 +61,20 @@ final class SharedStatisticsResource {
   private static final int MAX_QUERIES = 8;
 
   private final Shares shares;
-  private final Function<Optional<TagName>, CallerAccess> readers;
+  private final SharePasswords passwords;
+  private final Function<Share.Subject, CallerAccess> readers;
   private final ClicksResource clicks;
   private final ShortUrls urls;
   private final Semaphore queries = new Semaphore(MAX_QUERIES);
 
   SharedStatisticsResource(
       Shares shares,
-      Function<Optional<TagName>, CallerAccess> readers,
+      SharePasswords passwords,
+      Function<Share.Subject, CallerAccess> readers,
       ClicksResource clicks,
       ShortUrls urls) {
     this.shares = shares;
+    this.passwords = passwords;
     this.readers = readers;
     this.clicks = clicks;
     this.urls = urls;
@@ -89,12 +93,13 @@ final class SharedStatisticsResource {
       throw QueryPool.busy();
     }
     try {
+      passwords.require(call, share);
       Shared shared = select(share, query.filter());
       return clicks.sharedStatistics(
           call,
-          readers.apply(shared.clicks.tag()),
+          readers.apply(share.subject()),
           shared.clicks,
-          shares::isShareable,
+          shares,
           shared.filter,
           options,
           shared.subject);
@@ -108,17 +113,26 @@ final class SharedStatisticsResource {
 
   private Shared select(Share share, ClickFilter filter) throws ApiException {
     return switch (share.subject()) {
-      case Share.OfCampaign _ when clicks.isCluster() -> throw notShared();
+      case Share.OfDomain shared -> {
+        NamedDomain domain =
+            shares.publicDomain(shared).orElseThrow(SharedStatisticsResource::notShared);
+        String host = domain.isDefault() ? urls.base().host() : domain.name();
+        yield new Shared(
+            new Selection(Optional.empty(), Optional.of(domain.name()), Optional.empty(), false),
+            filter,
+            new StatisticsResponse.Subject(null, "", null, null, host, share.presentation()));
+      }
       case Share.OfCampaign(String name) ->
           new Shared(
               new Selection(Optional.empty(), Optional.empty(), Optional.empty(), false),
               filter.with(Map.of(Dimension.UTM_CAMPAIGN, Set.of(name))),
-              new StatisticsResponse.Subject(null, "", null, name, share.presentation()));
+              new StatisticsResponse.Subject(null, "", null, name, null, share.presentation()));
       case Share.OfTag(TagName tag) ->
           new Shared(
               new Selection(Optional.empty(), Optional.empty(), Optional.of(tag), false),
               filter,
-              new StatisticsResponse.Subject(null, "", tag.text(), null, share.presentation()));
+              new StatisticsResponse.Subject(
+                  null, "", tag.text(), null, null, share.presentation()));
       case Share.OfLink shared -> {
         Link link =
             shares
@@ -135,6 +149,7 @@ final class SharedStatisticsResource {
             new StatisticsResponse.Subject(
                 urls.shortUrl(link.key()),
                 link.metadata().title(),
+                null,
                 null,
                 null,
                 share.presentation()));

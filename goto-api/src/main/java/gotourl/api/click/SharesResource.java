@@ -27,6 +27,7 @@ import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
 import gotourl.link.Link;
+import gotourl.link.PasswordHash;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
@@ -35,6 +36,7 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.document.Presentation;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
+import gotourl.link.domain.NamedDomain;
 import gotourl.owner.Owner;
 import java.security.SecureRandom;
 import java.time.ZoneId;
@@ -60,15 +62,15 @@ final class SharesResource {
   static final List<Spec> PARAMETERS =
       List.of(CODE, RoutedCall.DOMAIN, TAG_PARAMETER, CAMPAIGN_PARAMETER);
 
-  /** The limit on the shares of one link, tag or campaign that have the same creator. */
+  /** The limit on the shares of one subject that have the same creator. */
   private static final int MAX_PER_SUBJECT = 20;
 
   private final Shares shares;
   private final ShortUrls urls;
-  private final boolean isCluster;
+  private final SharePasswords passwords;
 
-  SharesResource(Shares shares, ShortUrls urls, boolean isCluster) {
-    this.isCluster = isCluster;
+  SharesResource(Shares shares, SharePasswords passwords, ShortUrls urls) {
+    this.passwords = passwords;
     this.shares = shares;
     this.urls = urls;
   }
@@ -120,6 +122,13 @@ final class SharesResource {
             ContentTypes.read(call, ContentTypes.JSON, faults), new RequestValues(), faults);
     ZoneId zone = zone(body.find(Json.ZONE).orElse(null), faults);
     Presentation presentation = presentation(body, faults);
+    Optional<String> password = body.find(Json.PASSWORD);
+    if (password.isPresent() && !PasswordHash.isPassword(password.get())) {
+      faults.add(
+          FieldError.value(
+              Json.PASSWORD.name(),
+              "must be 1 to " + PasswordHash.MAX_PASSWORD_CHARS + " characters long"));
+    }
     faults.throwIfAny();
     Share.Subject subject =
         subject(
@@ -129,10 +138,11 @@ final class SharesResource {
             body.find(Json.DOMAIN).orElse(null),
             body.find(Json.TAG).orElse(null),
             body.find(Json.CAMPAIGN).orElse(null));
-    if (subject instanceof Share.OfCampaign && isCluster) {
+    if (subject instanceof Share.OfDomain shared && shares.publicDomain(shared).isEmpty()) {
       throw new ApiException(
-          Problem.NOT_SUPPORTED,
-          "A cluster cannot filter the clicks of all links by campaign. Give the campaign's links a tag, and share that tag.");
+          FieldError.value(
+                  Json.DOMAIN.name(), "is a private domain, whose statistics cannot be shared")
+              .response());
     }
     if (subject instanceof Share.OfLink shared
         && shares.link(shared).filter(link -> !call.access().links().mayChange(link)).isPresent()) {
@@ -148,9 +158,17 @@ final class SharesResource {
     CallerAccess access = call.access();
     Share.Creator creator =
         Share.Creator.of(access.user(), access.author(), call.credential().name());
+    Optional<PasswordHash> hash =
+        password.isEmpty() ? Optional.empty() : Optional.of(passwords.hash(password.get()));
     Share share =
         Share.create(
-            subject, zone, presentation, creator, access.links().states().at(), new SecureRandom());
+            subject,
+            zone,
+            presentation,
+            hash,
+            creator,
+            access.links().states().at(),
+            new SecureRandom());
     if (shares.all().stream()
             .filter(share::hasSameCreatorAs)
             .filter(each -> isSame(subject, each.subject()))
@@ -160,7 +178,7 @@ final class SharesResource {
           Problem.NO_ROOM,
           "You can create at most "
               + MAX_PER_SUBJECT
-              + " shares of a link, tag or campaign. Revoke one first.");
+              + " shares of a link, tag, campaign or domain. Revoke one first.");
     }
     StoreFailures.requireDone(shares.save(share, access.allowance()));
     return ApiResponse.json(
@@ -222,6 +240,9 @@ final class SharesResource {
       }
       return campaign(access, campaign);
     }
+    if (domain != null && code == null && tag == null) {
+      return domain(access, domain);
+    }
     if (code != null && tag == null) {
       Link link =
           shares
@@ -233,7 +254,9 @@ final class SharesResource {
     }
     if (tag == null || code != null || domain != null) {
       throw new ApiException(
-          FieldError.shape(codeField, "or tag is required, but not both, and a tag takes no domain")
+          FieldError.shape(
+                  codeField,
+                  "or a tag, campaign or domain is required, and a tag takes no short code or domain")
               .response());
     }
     if (!(TagName.parse(tag) instanceof TagName.Valid(TagName name))) {
@@ -265,6 +288,25 @@ final class SharesResource {
     return new Share.OfCampaign(name);
   }
 
+  private static Share.OfDomain domain(CallerAccess access, String name) throws ApiException {
+    access.requireAllOwners();
+    if (!access.tags().isEmpty()) {
+      throw AccessDenied.limited();
+    }
+    return access
+        .findDomain(name)
+        .map(NamedDomain::name)
+        .map(Share.OfDomain::new)
+        .orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such domain."));
+  }
+
+  private static boolean canSee(CallerAccess access, Share.OfDomain shared) {
+    return access.changesAllLinks()
+        || (!access.changesOnlyOwnLinks()
+            && access.tags().isEmpty()
+            && access.findDomain(shared.name()).isPresent());
+  }
+
   private static ApiException noSuchTag() {
     return new ApiException(Problem.NOT_FOUND, "There is no such tag.");
   }
@@ -283,8 +325,18 @@ final class SharesResource {
           Optional.of(new View(share, urls, null, tag.text(), true, creatorName))
               .filter(_ -> canSee(access, tag));
       case Share.OfCampaign _ ->
-          Optional.of(new View(share, urls, null, null, !isCluster, creatorName))
+          Optional.of(new View(share, urls, null, null, true, creatorName))
               .filter(_ -> access.changesAllLinks());
+      case Share.OfDomain shared ->
+          Optional.of(
+                  new View(
+                      share,
+                      urls,
+                      null,
+                      null,
+                      shares.publicDomain(shared).isPresent(),
+                      creatorName))
+              .filter(_ -> canSee(access, shared));
       case Share.OfLink shared -> {
         Optional<Link> link =
             access.changesAllLinks() ? shares.linkOfAnyOwner(shared) : shares.link(shared);
@@ -299,8 +351,8 @@ final class SharesResource {
   }
 
   /**
-   * A share, with the current key of its link or the name of its tag. It has neither for a
-   * campaign, or if its link has been deleted.
+   * A share, with the current key of its link or the name of its tag. It has neither for a campaign
+   * or a domain, or if its link has been deleted.
    */
   record View(
       Share share,
@@ -312,10 +364,12 @@ final class SharesResource {
 
     /** The token is in the fragment, which browsers send neither to servers nor in a Referer. */
     String url() {
-      String brand =
-          key == null
-              ? ""
-              : urls.domains().current().of(key.domain()).map(ShortUrls::brandQuery).orElse("");
+      var domains = urls.domains().current();
+      Optional<NamedDomain> domain =
+          share.subject() instanceof Share.OfDomain(String name)
+              ? domains.named(name)
+              : Optional.ofNullable(key).flatMap(link -> domains.of(link.domain()));
+      String brand = domain.map(ShortUrls::brandQuery).orElse("");
       return urls.base().url() + "/-/" + brand + "#/shared?token=" + share.token();
     }
 
@@ -332,7 +386,7 @@ final class SharesResource {
 
     @Nullable String domain() {
       if (!(share.subject() instanceof Share.OfLink shared)) {
-        return null;
+        return share.subject() instanceof Share.OfDomain(String name) ? name : null;
       }
       String name = key == null ? shared.domain() : urls.domainName(key);
       return name.equals(DomainKey.DEFAULT_NAME) ? null : name;
@@ -343,7 +397,9 @@ final class SharesResource {
     private static final JsonField<String> SHORT_CODE =
         text("shortCode", "The short code of the link.");
     private static final JsonField<String> DOMAIN =
-        text("domain", "The domain of the link. Null means the default domain.");
+        text(
+            "domain",
+            "The domain of the link, where null means the default domain. Without a short code, it is the shared domain, and DEFAULT names the default domain.");
     private static final JsonField<String> TAG = text("tag", "The tag, if no link is shared.");
     private static final JsonField<String> CAMPAIGN =
         text("utmCampaign", "The UTM campaign, if no link or tag is shared.");
@@ -355,25 +411,28 @@ final class SharesResource {
         text(
             "period",
             "The period on which the page opens: " + PERIODS + ". Readers can choose another one.");
+    private static final JsonField<String> PASSWORD =
+        text("password", "The password that readers must enter. It is never returned.");
     private static final JsonField<String> ZONE =
         text("zone", "The IANA time zone of the shared days. Defaults to UTC.");
 
     static final JsonObject<RequestValues> NEW_SHARE =
-        JsonObject.request(AS_SENT, SHORT_CODE, DOMAIN, TAG, ZONE, CAMPAIGN, NAME, PERIOD)
+        JsonObject.request(AS_SENT, SHORT_CODE, DOMAIN, TAG, ZONE, CAMPAIGN, NAME, PERIOD, PASSWORD)
             .named("NewShare");
 
     static final JsonObject<View> SHARE =
         new JsonObject<View>()
             .field("id", TEXT, view -> view.share.id())
             .field("url", URL, View::url)
-            .doc("The public page. Anyone who has this URL can see the statistics.")
+            .doc(
+                "The public page. Anyone who has this URL, and the password if there is one, can see the statistics.")
             .field(SHORT_CODE, View::code)
             .field(DOMAIN, View::domain)
             .field(
                 "shortUrl",
                 TEXT.orNull(),
                 view -> view.key == null ? null : view.urls.shortUrl(view.key))
-            .doc("The short URL of the link. It is null for a tag, a campaign or a deleted link.")
+            .doc("The short URL of the link. It is null unless an existing link is shared.")
             .field(TAG, View::tag)
             .field(ZONE.name(), TEXT, view -> view.share.zone().getId())
             .field("createdAt", TIME, view -> view.share.created())
@@ -383,10 +442,11 @@ final class SharesResource {
             .doc("The creator's name at that time. Only admins get the name of an API key.")
             .field("active", JsonType.FLAG, View::isActive)
             .doc(
-                "False while the link is private, in the trash, deleted or given away, and for a campaign in a cluster.")
+                "False while the link is private, in the trash, deleted or given away, and while a shared domain is private.")
             .field(CAMPAIGN, View::campaign)
             .field(NAME, view -> unlessEmpty(view.share.presentation().name()))
             .field(PERIOD, view -> unlessEmpty(view.share.presentation().period()))
+            .field("hasPassword", JsonType.FLAG, view -> view.share.password().isPresent())
             .named("Share");
 
     static final JsonObject<List<View>> LIST =

@@ -40,12 +40,13 @@ record StatisticsResponse(
     Timespan previous,
     Statistics before) {
 
-  /** The link, tag or campaign of shared statistics. */
+  /** The link, tag, campaign or domain of shared statistics. */
   record Subject(
       @Nullable String shortUrl,
       String title,
       @Nullable String tag,
       @Nullable String campaign,
+      @Nullable String domain,
       Presentation presentation) {}
 
   private record View(StatisticsResponse result, LinkLabels labels, @Nullable Subject subject) {}
@@ -79,7 +80,9 @@ record StatisticsResponse(
           .field("tag", TEXT.orNull(), Subject::tag)
           .field("utmCampaign", TEXT.orNull(), Subject::campaign)
           .field("name", TEXT.nullFor(""), subject -> subject.presentation.name())
-          .field("period", TEXT.nullFor(""), subject -> subject.presentation.period());
+          .field("period", TEXT.nullFor(""), subject -> subject.presentation.period())
+          .field("domain", TEXT.orNull(), Subject::domain)
+          .doc("The host, if a whole domain is shared.");
 
   private static final JsonObject<Row> ROW =
       new JsonObject<Row>()
@@ -119,7 +122,7 @@ record StatisticsResponse(
   private static final JsonObject<View> RESPONSE =
       new JsonObject<View>()
           .optional("subject", SUBJECT, View::subject)
-          .doc("The shared link, tag or campaign. Only in shared statistics.")
+          .doc("The shared link, tag, campaign or domain. Only in shared statistics.")
           .field("from", LOCAL_TIME, view -> view.result.query.time().from())
           .doc("The start of the time range.")
           .field("to", LOCAL_TIME, view -> view.result.query.time().until())

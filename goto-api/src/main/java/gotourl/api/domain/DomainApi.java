@@ -13,6 +13,7 @@ import gotourl.api.openapi.Operation.Content;
 import gotourl.audit.AuditAction;
 import gotourl.json.JsonType;
 import gotourl.link.ShortUrls;
+import gotourl.link.document.Shares;
 import java.util.List;
 
 /** The API of domains. */
@@ -20,8 +21,8 @@ public final class DomainApi {
 
   private final DomainsResource domains;
 
-  public DomainApi(ShortUrls urls) {
-    this.domains = new DomainsResource(urls);
+  public DomainApi(ShortUrls urls, Shares shares) {
+    this.domains = new DomainsResource(urls, shares);
   }
 
   /** Returns the example of a domain for the OpenAPI document. */

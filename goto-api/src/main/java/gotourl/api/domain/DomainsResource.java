@@ -17,6 +17,8 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.code.DomainKey;
+import gotourl.link.document.Share;
+import gotourl.link.document.Shares;
 import gotourl.link.domain.DomainOption;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
@@ -37,8 +39,10 @@ final class DomainsResource {
 
   private final ShortUrls urls;
   private final Domains domains;
+  private final Shares shares;
 
-  DomainsResource(ShortUrls urls) {
+  DomainsResource(ShortUrls urls, Shares shares) {
+    this.shares = shares;
     this.urls = urls;
     this.domains = urls.domains();
   }
@@ -72,6 +76,10 @@ final class DomainsResource {
       rejectLoops(requested, urls.base().at(input.name()), faults);
     }
     faults.throwIfAny();
+    if (domains.current().named(input.name()).isEmpty()) {
+      // A deleted domain with this name may have left shares behind.
+      StoreFailures.requireDone(shares.revokeAll(new Share.OfDomain(input.name())));
+    }
     boolean folds =
         input
             .caseSensitive()
@@ -176,8 +184,11 @@ final class DomainsResource {
       return Problem.of(Problem.DOMAIN_IN_USE, "The default domain cannot be deleted.");
     }
     return switch (domains.remove(domain.number()).toCompletableFuture().join()) {
-      case Domains.Gone _ ->
-          warn(ApiResponse.empty(204).uncached(), DomainWarnings.ofDeleting(domain));
+      case Domains.Gone _ -> {
+        // If this fails, the shares are inactive, and adding the domain again revokes them.
+        var _ = shares.revokeAll(new Share.OfDomain(domain.name()));
+        yield warn(ApiResponse.empty(204).uncached(), DomainWarnings.ofDeleting(domain));
+      }
       case Domains.Missing _ -> noSuchDomain();
       case Domains.InUse _ ->
           Problem.of(

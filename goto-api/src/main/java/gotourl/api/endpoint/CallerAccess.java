@@ -28,6 +28,7 @@ import gotourl.link.UrlGuard;
 import gotourl.link.code.CodeFormat;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
+import gotourl.link.document.Share;
 import gotourl.link.domain.NamedDomain;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerRules;
@@ -55,10 +56,13 @@ public final class CallerAccess {
       return new CallerAccess(credential, links, shortener);
     }
 
-    /** Returns the access of a share's anonymous visitor, who reads like a key for its tag. */
-    public CallerAccess ofShare(Optional<TagName> tag) {
-      Set<String> tags = tag.map(name -> Set.of(name.text())).orElse(Set.of());
-      var limits = new CredentialLimits(Set.of(), tags, CredentialLimits.NO_QUOTA);
+    /** Returns the access of a share's visitor, who reads like a key for its tag or domain. */
+    public CallerAccess ofShare(Share.Subject subject) {
+      var limits =
+          new CredentialLimits(
+              subject instanceof Share.OfDomain(String name) ? Set.of(name) : Set.of(),
+              subject instanceof Share.OfTag(TagName tag) ? Set.of(tag.text()) : Set.of(),
+              CredentialLimits.NO_QUOTA);
       return of(new Credential(LinkContent.NO_AUTHOR, "share", Set.of(Scope.READ), limits));
     }
   }

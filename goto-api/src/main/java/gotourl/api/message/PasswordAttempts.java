@@ -13,4 +13,16 @@ public interface PasswordAttempts {
 
   /** Refunds an attempt whose password was correct or was not checked. */
   void refund(long account);
+
+  /** Counts an attempt before it is checked, and throws 429 at a limit. */
+  default void spendOrRefuse(long account) throws ApiException {
+    Duration wait = spend(account);
+    if (wait.isPositive()) {
+      throw new ApiException(
+          Problem.later(
+              Problem.TOO_MANY_ATTEMPTS,
+              "Too many wrong passwords were entered. Try again in a few minutes.",
+              wait.toSeconds() + 1));
+    }
+  }
 }

@@ -24,6 +24,7 @@ public enum Problem {
   PASSKEY_REQUIRED(403, "A passkey is required"),
   TWO_FACTOR_SETUP_REQUIRED(403, "Two-factor authentication must be set up"),
   SSO_ONLY(403, "Only single sign-on is allowed"),
+  PASSWORD_REQUIRED(403, "The password is missing or wrong"),
   NOT_FOUND(404, "Not found"),
   METHOD_NOT_ALLOWED(405, "The method is not allowed"),
   TOO_SLOW(408, "The request timed out"),

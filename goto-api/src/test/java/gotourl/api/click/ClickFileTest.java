@@ -53,7 +53,8 @@ class ClickFileTest {
         new LinkLabels(
             new LinkClicks(links, new MemoryClicks()),
             new LinkClicks(links, new MemoryClicks()),
-            new ShortUrls(base, store.domains())),
+            new ShortUrls(base, store.domains()),
+            _ -> true),
         out,
         QueryBudget.DEFAULT);
     assertThat(out.toString(UTF_8))

@@ -3,6 +3,7 @@ package gotourl.link.document;
 import gotourl.json.JsonReader;
 import gotourl.json.JsonTree;
 import gotourl.link.DocumentStore;
+import gotourl.link.PasswordHash;
 import gotourl.link.SharedCode;
 import gotourl.link.TagName;
 import gotourl.owner.Owner;
@@ -22,11 +23,12 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 /**
- * Public, read-only access to the click totals of one link, tag or campaign.
+ * Public, read-only access to the click totals of one link, tag, campaign or domain.
  *
  * @param token the secret part of the share's URL, in hexadecimal. It starts with the {@link #id}.
  * @param zone the time zone of the days. It is fixed, because comparing the days of two zones would
  *     reveal the time of a click.
+ * @param password the password that readers need in addition to the token
  */
 public record Share(
     String token,
@@ -34,9 +36,16 @@ public record Share(
     ZoneId zone,
     Instant created,
     Creator creator,
-    Presentation presentation) {
+    Presentation presentation,
+    Optional<PasswordHash> password) {
 
   static final String PREFIX = SharedCode.PREFIX;
+
+  /**
+   * Replaces the member {@code token} in a share with a password or of a domain. Versions up to
+   * 0.4.0 do not know these features, and ignore a document without {@code token}.
+   */
+  private static final String NEWER_TOKEN = "token2";
 
   private static final int ID_BYTES = 6;
   private static final int SECRET_BYTES = 16;
@@ -63,6 +72,9 @@ public record Share(
    * neither a tag nor a link, so version 0.3.0 ignores it.
    */
   public record OfCampaign(String name) implements Subject {}
+
+  /** The links of a domain that are not private. It has a name, because imports change numbers. */
+  public record OfDomain(String name) implements Subject {}
 
   /** Returns all shares, newest first, including those whose link has been deleted. */
   public static List<Share> all(DocumentStore documents) {
@@ -99,6 +111,7 @@ public record Share(
       Subject subject,
       ZoneId zone,
       Presentation presentation,
+      Optional<PasswordHash> password,
       Creator creator,
       Instant now,
       RandomGenerator random) {
@@ -110,11 +123,12 @@ public record Share(
         zone,
         now.truncatedTo(ChronoUnit.MILLIS),
         creator,
-        presentation);
+        presentation,
+        password);
   }
 
   Share withSubject(Subject other) {
-    return new Share(token, other, zone, created, creator, presentation);
+    return new Share(token, other, zone, created, creator, presentation, password);
   }
 
   public boolean hasSameCreatorAs(Share other) {
@@ -142,7 +156,8 @@ public record Share(
 
   String body() {
     Map<String, Object> members = new LinkedHashMap<>();
-    members.put("token", token);
+    members.put(password.isPresent() || subject instanceof OfDomain ? NEWER_TOKEN : "token", token);
+    password.ifPresent(hash -> members.put("passwordHash", hash.text()));
     switch (subject) {
       case OfLink link -> {
         members.put(SharedCode.DOMAIN, link.domain());
@@ -154,6 +169,7 @@ public record Share(
       }
       case OfTag(TagName tag) -> members.put("tag", tag.text());
       case OfCampaign(String name) -> members.put("utmCampaign", name);
+      case OfDomain(String name) -> members.put("wholeDomain", name);
     }
     if (!presentation.name().isEmpty()) {
       members.put("name", presentation.name());
@@ -172,7 +188,7 @@ public record Share(
 
   static Optional<Share> parse(String body) {
     Map<String, String> texts = JsonReader.stringMembers(body);
-    String token = texts.getOrDefault("token", "");
+    String token = texts.getOrDefault("token", texts.getOrDefault(NEWER_TOKEN, ""));
     try {
       Subject subject = subject(texts);
       ZoneId zone = ZoneId.of(texts.getOrDefault("zone", ""));
@@ -181,8 +197,9 @@ public record Share(
           new Creator(texts.getOrDefault("createdBy", ""), texts.getOrDefault("createdByName", ""));
       var presentation =
           new Presentation(texts.getOrDefault("name", ""), texts.getOrDefault("period", ""));
+      var password = Optional.ofNullable(texts.get("passwordHash")).map(PasswordHash::new);
       return TOKEN.matcher(token).matches()
-          ? Optional.of(new Share(token, subject, zone, created, creator, presentation))
+          ? Optional.of(new Share(token, subject, zone, created, creator, presentation, password))
           : Optional.empty();
     } catch (DateTimeException | IllegalArgumentException invalid) {
       return Optional.empty();
@@ -193,6 +210,10 @@ public record Share(
     String campaign = texts.getOrDefault("utmCampaign", "");
     if (!campaign.isEmpty()) {
       return new OfCampaign(campaign);
+    }
+    String domain = texts.getOrDefault("wholeDomain", "");
+    if (!domain.isEmpty()) {
+      return new OfDomain(domain);
     }
     return TagName.parse(texts.getOrDefault("tag", "")) instanceof TagName.Valid(TagName tag)
         ? new OfTag(tag)

@@ -9,6 +9,7 @@ import gotourl.link.LinkService;
 import gotourl.link.SharedCode;
 import gotourl.link.TagName;
 import gotourl.link.code.LinkKey;
+import gotourl.link.domain.NamedDomain;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -62,13 +63,27 @@ public record Shares(LinkService links) {
 
   /** Returns the record that now has the shared code. */
   private Optional<Link> holder(Share.OfLink shared) {
-    return links.domains().current().all().stream()
-        .filter(domain -> domain.name().equals(shared.domain()))
-        .findFirst()
+    return domain(shared.domain())
         .flatMap(domain ->
             LinkKey.parse(domain.domain(), shared.code()) instanceof LinkKey.Valid(LinkKey key)
                 ? join(links.find(key))
                 : Optional.empty());
+  }
+
+  private Optional<NamedDomain> domain(String name) {
+    return links.domains().current().all().stream()
+        .filter(domain -> domain.name().equals(name))
+        .findFirst();
+  }
+
+  /** Returns a shared domain, or empty if it is private or does not exist. */
+  public Optional<NamedDomain> publicDomain(Share.OfDomain shared) {
+    return domain(shared.name()).filter(domain -> !domain.isPrivate());
+  }
+
+  /** Returns the link that a click with this number counts for, or empty if it is deleted. */
+  public Optional<Link> clickedLink(long number) {
+    return join(links.find(number)).map(code -> join(links.linkOf(code)));
   }
 
   /** Returns whether a link's clicks may appear in shared statistics. */
@@ -111,16 +126,16 @@ public record Shares(LinkService links) {
     return join(links.documents().delete(Share.documentName(share.id())));
   }
 
-  /** Revokes the shares of a tag, so that they cannot reveal a later tag with the same name. */
-  public Outcome revokeAll(TagName tag) {
-    return forEach(ofTag(tag), this::revoke);
+  /** Revokes the shares of a tag or domain, so that they cannot reveal a later one of that name. */
+  public Outcome revokeAll(Share.Subject subject) {
+    return forEach(of(subject), this::revoke);
   }
 
   /** Makes the shares of a renamed tag follow it. Those that cannot be saved are revoked. */
   public Outcome rename(TagName from, TagName to) {
-    Outcome outcome = forEach(ofTag(from), share -> moveTo(to, share));
+    Outcome outcome = forEach(of(new Share.OfTag(from)), share -> moveTo(to, share));
     if (!outcome.equals(DONE) && !from.equals(to)) {
-      var _ = revokeAll(from); // The caller reports the first failure.
+      var _ = revokeAll(new Share.OfTag(from)); // The caller reports the first failure.
     }
     return outcome;
   }
@@ -130,8 +145,8 @@ public record Shares(LinkService links) {
     return isRevoked ? DONE : put(share.withSubject(new Share.OfTag(tag)));
   }
 
-  private List<Share> ofTag(TagName tag) {
-    return all().stream().filter(share -> share.subject().equals(new Share.OfTag(tag))).toList();
+  private List<Share> of(Share.Subject subject) {
+    return all().stream().filter(share -> share.subject().equals(subject)).toList();
   }
 
   /** Changes each share, and stops at the first failure. */

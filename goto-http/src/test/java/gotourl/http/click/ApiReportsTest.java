@@ -1,7 +1,6 @@
 package gotourl.http.click;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import gotourl.access.Scope;
 import gotourl.click.Click;
@@ -67,7 +66,6 @@ public class ApiReportsTest {
 
   @Test
   void aCampaignShareCountsOnlyItsClicksOnPublicLinks() throws IOException {
-    assumeFalse(server.store().isShared());
     create("flyer", "sale, autumn", "sale, autumn", "hiring");
     create("jobs", "hiring");
     create("plans", "sale, autumn");
@@ -90,13 +88,7 @@ public class ApiReportsTest {
   }
 
   @Test
-  void onlyAClusterRefusesToShareACampaign() throws IOException {
-    assertThat(share(admin, CAMPAIGN).status()).isEqualTo(server.store().isShared() ? 501 : 201);
-  }
-
-  @Test
   void onlyACallerWithAccessToAllLinksManagesCampaignShares() throws IOException {
-    assumeFalse(server.store().isShared());
     Reply share = share(admin, CAMPAIGN);
     assertThat(share.status()).isEqualTo(201);
     for (String key :

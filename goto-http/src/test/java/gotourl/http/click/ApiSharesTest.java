@@ -56,6 +56,11 @@ public class ApiSharesTest {
     return client.send("POST", SHARES, body.replace('\'', '"'), "Content-Type: application/json");
   }
 
+  private Reply unlock(Reply share, String password) throws IOException {
+    String token = "Share-Token: " + String.valueOf(share.field("url")).replaceAll(".*=", "");
+    return anybody.get(STATS, token, "Share-Password: " + password);
+  }
+
   private Reply statistics(Reply share, String more) throws IOException {
     String url = String.valueOf(share.field("url"));
     return anybody.get(STATS + more, "Share-Token: " + url.substring(url.indexOf("token=") + 6));
@@ -303,6 +308,86 @@ public class ApiSharesTest {
       there.delete(SHARES + "/" + share.field("id"));
       there.send("POST", API + "import", export, "Content-Type: " + ApiClient.ROWS);
       assertThat(there.get(SHARES).list("shares")).isEmpty();
+    }
+  }
+
+  @Test
+  void aPasswordIsRequiredAndNeverReturned() throws IOException {
+    Reply share = share(admin, "{'tag': 'shop', 'password': 'grün +1'}");
+    admin.patch(API + "tags/shop", "{\"name\": \"store\"}");
+
+    assertThat(share.field("hasPassword")).isEqualTo(true);
+    assertThat(share.response().body() + admin.get(SHARES).response().body())
+        .doesNotContain("+1", "pbkdf2");
+    for (Reply refused : List.of(statistics(share, ""), unlock(share, "x"), unlock(share, "%"))) {
+      assertThat(refused.problem()).isEqualTo("password-required");
+      assertThat(refused.response().body()).doesNotContain("store");
+    }
+    assertThat(unlock(share, "gr%C3%BCn%20+1").field("clicks")).isEqualTo(3L);
+    assertThat(share(admin, "{'tag': 'store', 'password': ''}").status()).isEqualTo(422);
+  }
+
+  @Test
+  void onlyWrongPasswordsAreLimited() throws IOException {
+    Reply share = share(admin, "{'tag': 'shop', 'password': 'right'}");
+    for (int i = 0; i < 25; i++) {
+      assertThat(unlock(share, "right").status()).isEqualTo(200);
+    }
+    for (int i = 0; i < 25; i++) {
+      unlock(share, "wrong");
+    }
+    assertThat(unlock(share, "right").problem()).isEqualTo("too-many-attempts");
+  }
+
+  @Test
+  void aDomainShareEndsWithItsDomain() throws IOException {
+    String shop = "{\"name\": \"shop.example\"}";
+    admin.send("POST", API + "domains", shop, "Content-Type: application/json");
+    Reply ofDefault = share(admin, "{'domain': 'DEFAULT'}");
+    Reply ofShop = share(admin, "{'domain': 'SHOP.example'}");
+    assertThat(statistics(ofDefault, "").field("clicks")).isEqualTo(5L);
+    assertThat(statistics(ofShop, "").field("clicks")).isEqualTo(0L);
+
+    var limited =
+        new ApiClient(server, secrets.ofDomains(List.of("shop.example"), Scope.READ, Scope.WRITE));
+    assertThat(limited.get(SHARES).list("shares"))
+        .map(each -> each.get("id"))
+        .containsExactly(ofShop.field("id"));
+    assertThat(share(limited, "{'domain': 'DEFAULT'}").status()).isEqualTo(404);
+    var ofTag = new ApiClient(server, secrets.ofTags(Set.of("shop"), Scope.READ, Scope.WRITE));
+    assertThat(ofTag.get(SHARES).list("shares")).isEmpty();
+    assertThat(share(ofTag, "{'domain': 'DEFAULT'}").status()).isEqualTo(403);
+
+    admin.patch(API + "domains/DEFAULT", "{\"private\": true}");
+    assertThat(statistics(ofDefault, "").status()).isEqualTo(404);
+    assertThat(share(admin, "{'domain': 'DEFAULT'}").status()).isEqualTo(422);
+
+    admin.delete(API + "domains/shop.example");
+    assertThat(admin.get(SHARES).list("shares")).hasSize(1);
+    admin.send("POST", API + "domains", shop, "Content-Type: application/json");
+    assertThat(statistics(ofShop, "").status()).isEqualTo(404);
+  }
+
+  @Test
+  void passwordAndDomainSharesSurviveAnExportButLackTheTokenThatOlderVersionsRead()
+      throws IOException {
+    share(admin, "{'domain': 'DEFAULT'}");
+    Reply locked = share(admin, "{'shortCode': 'docs', 'password': 'right'}");
+    admin.patch(API + "links/docs", "{\"shortCode\": \"manual\"}");
+    admin.delete(API + "links/docs?release=true");
+    assertThat(server.store().documents().withPrefix("share/").values())
+        .hasSize(2)
+        .noneMatch(body -> body.contains("\"token\""));
+    String export = admin.get(API + "export?sensitive=true").response().body();
+
+    try (TestServer other = new TestServer(Setup.USUAL, secrets)) {
+      var there = new ApiClient(other, admin.secret());
+      there.send("POST", API + "import", export, "Content-Type: " + ApiClient.ROWS);
+      assertThat(there.get(SHARES).list("shares"))
+          .containsExactlyInAnyOrderElementsOf(admin.get(SHARES).list("shares"));
+      String token = "Share-Token: " + String.valueOf(locked.field("url")).replaceAll(".*=", "");
+      assertThat(there.get(STATS, token).status()).isEqualTo(403);
+      assertThat(there.get(STATS, token, "Share-Password: right").status()).isEqualTo(200);
     }
   }
 }

@@ -1,0 +1,77 @@
+// What the user's role or a cluster does not allow in the statistics. Each function returns the reason, or an empty
+// string if there is no limit. The control stays on the page, and shows the reason when it is used.
+
+import { html, nothing } from '../lib/lit-html.js';
+import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
+import { mayChange, mayChangeAll } from '../api/ownership.js';
+import { currentUser, isInCluster, may } from '../api/session.js';
+import { openDialog } from '../ui/dialogs.js';
+import { t } from '../texts.js';
+import { canListClicks } from './query.js';
+
+/** @typedef {import('./query.js').Choice} Choice */
+
+const words = t.statistics.limits;
+
+export function explain(/** @type {string} */ limit) {
+  void openDialog(
+    words.title,
+    (close) => html`<p>${limit}</p>
+      <div class="actions"><button type="button" @click=${() => close(null)}>${words.ok}</button></div>`,
+  );
+}
+
+/** Runs an action, or says why it is not available. */
+export const attempt = (/** @type {string} */ limit, /** @type {() => unknown} */ action) =>
+  limit ? explain(limit) : action();
+
+/** Returns the value of a control's title attribute. */
+export const titleOf = (/** @type {string} */ limit) => limit || nothing;
+
+const isLimitedToTags = () => !!currentUser()?.tags.length;
+const isLimitedToDomains = () => !!currentUser()?.domains?.length;
+
+const isPrivateDomain = (/** @type {string | null | undefined} */ domain) =>
+  !!allDomains.value?.find(({ name }) => name === (domain ?? DEFAULT_DOMAIN))?.private;
+
+export const writeLimit = () => (may('write') ? '' : words.readOnly);
+
+export const createLimit = () => (may('create') ? '' : words.noCreate);
+
+/** Limits filters, the click log and click downloads. */
+export const clickLimit = (/** @type {Choice} */ choice) =>
+  canListClicks(choice) ? '' : choice.orphans ? t.statistics.cluster.oneDomain : t.statistics.cluster.oneLink;
+
+/** @param {Choice} choice @param {string} dimension @param {string} value empty for the clicks without a value */
+export function filterLimit(choice, dimension, value) {
+  const isCampaign = dimension === 'utmCampaign' && value && !choice.tag && !choice.domain && !choice.orphans;
+  return isCampaign ? '' : clickLimit(choice);
+}
+
+export const orphansLimit = () => (currentUser()?.seesOnlyOwnLinks || isLimitedToTags() ? words.orphans : '');
+
+/** A visitor's clicks can be on any link, so deleting them needs a search of all clicks, and access to all links. */
+export function visitorDeletionLimit() {
+  if (isInCluster()) {
+    return words.visitorInCluster;
+  }
+  return mayChangeAll() && !isLimitedToDomains() && !isLimitedToTags() ? '' : words.visitor;
+}
+
+export function linkSharingLimit(/** @type {Api.Link} */ link) {
+  if (link.private || isPrivateDomain(link.domain)) {
+    return words.private;
+  }
+  return writeLimit() || (mayChange(link) ? '' : words.notOwner);
+}
+
+/** Limits sharing a tag, a campaign or a domain. A campaign can have clicks on any link. */
+export function groupSharingLimit(/** @type {import('./compared.js').Reference} */ { tag, utmCampaign, domain }) {
+  if (!mayChangeAll()) {
+    return writeLimit() || words.member;
+  }
+  if (((tag || utmCampaign) && isLimitedToDomains()) || ((domain || utmCampaign) && isLimitedToTags())) {
+    return words.limitedKey;
+  }
+  return domain && isPrivateDomain(domain) ? words.private : '';
+}

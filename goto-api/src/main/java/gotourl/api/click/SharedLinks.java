@@ -1,0 +1,104 @@
+package gotourl.api.click;
+
+import gotourl.api.click.ClickQuery.Selection;
+import gotourl.api.endpoint.QueryMemory.Reservation;
+import gotourl.api.endpoint.QueryPool;
+import gotourl.api.message.ApiException;
+import gotourl.api.message.ApiRequest;
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickFilter.Links;
+import gotourl.click.ClickStore;
+import gotourl.click.ClickStore.UnsupportedQueryException;
+import gotourl.click.Dimension;
+import gotourl.click.LinkNumbers;
+import gotourl.click.Periods;
+import gotourl.click.Statistics;
+import gotourl.click.Statistics.Breakdown;
+import gotourl.click.Statistics.Value;
+import gotourl.click.StatisticsQuery;
+import gotourl.link.Link;
+import gotourl.link.document.Shares;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Selects the links whose clicks a share counts, which leaves out private links.
+ *
+ * <p>A cluster cannot subtract a link from an aggregate. It therefore checks the links that the
+ * aggregate names, and reads the clicks of the public ones instead if necessary.
+ *
+ * @param periods the whole time range that the response covers
+ */
+record SharedLinks(
+    ApiRequest call, ClickScope scope, Shares shares, QueryPool queries, Periods periods) {
+
+  /**
+   * The links that an aggregate names.
+   *
+   * @param shareable those that exist and are not private
+   * @param hasAllClicks whether they account for all clicks of the aggregate
+   */
+  private record Named(int count, LinkNumbers shareable, boolean hasPrivate, boolean hasAllClicks) {
+
+    /** Returns whether no link is missing because too many were clicked. */
+    boolean isComplete() {
+      return hasAllClicks || count < ClickStore.MAX_CLUSTER_VALUES;
+    }
+  }
+
+  /** Selects the links. An empty selection stands for the campaign in the filter. */
+  Links select(Selection choice, ClickFilter filter, Reservation memory) throws ApiException {
+    if (choice.code().isPresent()) {
+      return scope.links(call, choice, memory);
+    }
+    if (!scope.totals().clicks().hasGroups()) {
+      return scope.shown(call, choice, false, memory);
+    }
+    Links aggregate = scope.links(call, choice, memory);
+    Named named = named(filter.on(aggregate));
+    boolean isCampaign = choice.isEverything();
+    if (choice.tag().isEmpty()) {
+      if (named.hasAllClicks && named.shareable.size() == named.count) {
+        return aggregate;
+      }
+      // The clicks that a campaign's aggregate lacks can be on any link that was clicked.
+      Named candidates = isCampaign && !named.hasAllClicks ? named(ClickFilter.ALL) : named;
+      if (candidates.isComplete()) {
+        return candidates.shareable;
+      }
+    }
+    if (!isCampaign) {
+      return scope.shown(call, choice, !named.hasPrivate, memory);
+    }
+    if (named.hasPrivate && !named.isComplete()) {
+      throw new UnsupportedQueryException(
+          "A cluster cannot show this campaign, because it has too many links. Select a shorter period.");
+    }
+    return named.hasPrivate ? named.shareable : aggregate;
+  }
+
+  private Named named(ClickFilter filter) throws ApiException {
+    var query =
+        new StatisticsQuery(
+            filter.by(ClickFilter.Audience.ALL),
+            periods,
+            Set.of(Dimension.LINK),
+            ClickStore.MAX_CLUSTER_LINKS);
+    Statistics statistics =
+        queries.query(call, budget -> scope.totals().clicks().statistics(query, budget));
+    Breakdown links = Objects.requireNonNull(statistics.by().get(Dimension.LINK));
+    LinkNumbers.Builder shareable = new LinkNumbers.Builder();
+    boolean hasPrivate = false;
+    for (Value value : links.values()) {
+      long number = Long.parseLong(value.value());
+      Optional<Link> link = shares.clickedLink(number);
+      if (link.filter(shares::isShareable).isPresent()) {
+        shareable.add(number);
+      } else {
+        hasPrivate |= link.isPresent();
+      }
+    }
+    return new Named(links.values().size(), shareable.build(), hasPrivate, links.others() == 0);
+  }
+}
