@@ -38,12 +38,11 @@ const found = new Remote(async () => {
     get('links', { search, domain, state: 'active', order: 'visits', limit: LIMIT, groupCodes: true }),
   ]);
   const matches = lookup?.matches ?? [];
-  const others = without(
-    page.links.map((each) => ({ url: each.shortUrl, link: each })),
-    matches,
-  );
+  const listed = page.links.map((each) => ({ url: each.shortUrl, link: each }));
   // What redirects comes first, however few clicks it has. Several words are more likely a title than a path.
-  const links = /\s/.test(search) ? [...others, ...matches] : [...matches, ...others];
+  const links = /\s/.test(search)
+    ? [...listed, ...without(matches, listed)]
+    : [...matches, ...without(listed, matches)];
   return { search, links, similar: without(lookup?.suggestions ?? [], links), freeCode: lookup?.freeCode };
 });
 

@@ -1,6 +1,7 @@
 // The searches behind the pickers for owners and authors.
 
 import { get } from '../api/client.js';
+import { unaccented } from '../ui/accents.js';
 import { otherPeople } from '../fields/choices.js';
 import { pages } from '../link-list/pages.js';
 import { groupOf, mayChange, maySearchOwners, ownerIcon, ownerLabel } from '../api/ownership.js';
@@ -24,7 +25,7 @@ function unique(/** @type {Option[]} */ options) {
 /** @type {(options: () => Option[]) => Search} */
 export const among = (options) => async (text) =>
   unique(options())
-    .filter(({ name }) => name.toLowerCase().includes(text.toLowerCase()))
+    .filter(({ name }) => unaccented(name).includes(unaccented(text)))
     .slice(0, LIMIT);
 
 /** @type {(...searches: Search[]) => Search} */

@@ -1,6 +1,7 @@
 // A search field that picks a link, a tag or a campaign. It follows the ARIA combobox pattern.
 
 import { html, nothing } from '../lib/lit-html.js';
+import { unaccented } from '../ui/accents.js';
 import { live } from '../lib/directives/live.js';
 import { get } from '../api/client.js';
 import { icon } from '../ui/icons.js';
@@ -44,17 +45,6 @@ export function referenceLabel({ code, domain = null, tag, utmCampaign, title = 
     : html`<span class="link-label"><bdi class="link-title">${tag ? tagLabel(tag) : utmCampaign}</bdi> <span
         >${tag ? t.statistics.of.tag : t.statistics.of.utmCampaign}</span></span>`;
 }
-
-/** @type {Record<string, string>} */
-const SPELLED_OUT = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ð: 'd', þ: 'th', ħ: 'h', ı: 'i' };
-
-/** Removes case and accents, as the server's search does. */
-const unaccented = (/** @type {string} */ text) =>
-  text
-    .toLowerCase()
-    .normalize('NFD')
-    .replace(/[\u0300-\u036f]/g, '')
-    .replace(/./g, (letter) => SPELLED_OUT[letter] ?? letter);
 
 /** @returns {Reference[]} the matching campaigns, tags and links, without those that are chosen */
 function offers(/** @type {Link[]} */ links, /** @type {Reference[]} */ chosen) {

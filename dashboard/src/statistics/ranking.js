@@ -1,6 +1,7 @@
 // A complete ranking, as a searchable table and as a CSV file. Both have the rows and numbers of its card.
 
 import { html, nothing } from '../lib/lit-html.js';
+import { unaccented } from '../ui/accents.js';
 import { openDialog } from '../ui/dialogs.js';
 import { number, share } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
@@ -84,8 +85,8 @@ export function showRanking(context, dimension, title) {
     search = /** @type {HTMLInputElement} */ (event.target).value;
     redraw();
   };
-  const words = () => search.toLowerCase().split(/\s+/);
-  const matches = (/** @type {Row} */ { name }) => words().every((word) => name.toLowerCase().includes(word));
+  const words = () => unaccented(search).split(/\s+/);
+  const matches = (/** @type {Row} */ { name }) => words().every((word) => unaccented(name).includes(word));
 
   void report.complete(dimension);
   void openDialog(

@@ -9,9 +9,11 @@ import gotourl.link.domain.NamedDomain;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +24,8 @@ public final class LinkLookup {
 
   /** The limit on paths that one search resolves in a cluster's database, at a few queries each. */
   private static final int MAX_FETCHES = 32;
+
+  private static final Pattern SEVERAL_WORDS = Pattern.compile("(?U)[^/\\s]+\\s+\\S");
 
   /** A link, in any state, and the request that leads to it. */
   public record Found(TypedPath request, Link link) {
@@ -44,12 +48,29 @@ public final class LinkLookup {
 
   /** Returns a filter that also matches the links that its text leads to, as an address. */
   public TextFilter extend(TextFilter text, Optional<NamedDomain> domain) {
+    // The address bar does not read a space as a slash, and each word of a search must match.
+    if (SEVERAL_WORDS.matcher(text.given()).lookingAt()) {
+      return text;
+    }
     List<Link> found = resolve(text.given(), domain).stream().map(Found::link).toList();
     TextFilter withCodes = text.withOtherCodes(links.restrictions());
     // A list that has a row for each code already shows the alias that matches.
     List<Link> listed =
         found.stream().filter(link -> text.isMetBy(link) || !withCodes.isMetBy(link)).toList();
-    return text.withResolved(listed, found.isEmpty() ? asUrl(text.given()) : Optional.empty());
+    return text.withResolved(listed, found.isEmpty() ? asUrlStart(text) : Optional.empty());
+  }
+
+  /**
+   * Reads the text as the beginning of short URLs. A script that searches for a whole URL must not
+   * get other links, and a host with {@code www.} is usually the website that links point to.
+   */
+  private Optional<TypedPath> asUrlStart(TextFilter text) {
+    String typed = text.given().toLowerCase(Locale.ROOT);
+    String address = typed.replaceFirst("^https?://", "");
+    return asUrl(text.given())
+        .filter(_ -> text.coversOtherCodes() || address.equals(typed))
+        .filter(path ->
+            !address.startsWith("www.") || urls.baseOf(path.domain()).host().startsWith("www."));
   }
 
   /**

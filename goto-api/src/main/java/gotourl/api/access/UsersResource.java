@@ -21,6 +21,7 @@ import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
+import gotourl.link.code.Accents;
 import gotourl.link.url.BaseUrl;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +89,7 @@ record UsersResource(UserService users, BaseUrl base) {
           FieldError.shape(CURSOR.name(), "must be the value of next in a previous response"));
     }
     faults.throwIfAny();
-    String search = query.getOrDefault(SEARCH, "").strip().toLowerCase(Locale.ROOT);
+    String search = fold(query.getOrDefault(SEARCH, "").strip());
     String group = query.get(GROUP);
     List<User> found =
         users
@@ -113,8 +114,12 @@ record UsersResource(UserService users, BaseUrl base) {
         || user.id().text().equals(search);
   }
 
-  private static boolean contains(String text, String lowerCase) {
-    return text.toLowerCase(Locale.ROOT).contains(lowerCase);
+  private static boolean contains(String text, String folded) {
+    return fold(text).contains(folded);
+  }
+
+  private static String fold(String text) {
+    return Accents.fold(text.toLowerCase(Locale.ROOT));
   }
 
   ApiResponse signInMethods() {
@@ -126,7 +131,7 @@ record UsersResource(UserService users, BaseUrl base) {
     FieldErrors faults = new FieldErrors();
     Map<Spec, String> query = RequestField.texts(call, GROUP_PARAMETERS, faults);
     faults.throwIfAny();
-    String search = query.getOrDefault(GROUP_SEARCH, "").strip().toLowerCase(Locale.ROOT);
+    String search = fold(query.getOrDefault(GROUP_SEARCH, "").strip());
     NavigableMap<String, Integer> sizes = new TreeMap<>();
     users
         .all()

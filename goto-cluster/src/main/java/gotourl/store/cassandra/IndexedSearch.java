@@ -68,10 +68,11 @@ record IndexedSearch(
 
   /** Also accepts the links whose short URL has this beginning, if they have a common label. */
   private static Requirement or(Requirement words, TextFilter.UrlStart start) {
+    String prefix = Labels.prefix(start.code());
     String label =
-        start.domain() == DomainKey.DEFAULT_NUMBER
-            ? Labels.prefix(start.code())
-            : Labels.domain(start.domain());
+        prefix.isEmpty() && start.domain() != DomainKey.DEFAULT_NUMBER
+            ? Labels.domain(start.domain())
+            : prefix;
     if (label.isEmpty()) {
       return words;
     }

@@ -79,13 +79,24 @@ public class SearchSpellingsTest {
   void everySpellingFindsItsLink() throws IOException {
     for (String line : SPELLINGS.lines().toList()) {
       String[] row = line.split(" *\\| *", -1);
-      assertThat(found(admin, row[0])).as(row[0]).containsExactly(row[1]);
+      // Only the keyword and the home page read a space as a slash.
+      boolean isKeyword = row[0].contains(" ") && !row[2].isEmpty();
+      assertThat(found(admin, row[0]))
+          .as(row[0])
+          .isEqualTo(isKeyword ? List.of() : List.of(row[1]));
       if (!row[2].isEmpty()) {
         assertThat(server.get("/-/search?q=" + encode(row[0])).one("Location"))
             .isEqualTo("http://" + row[2]);
         assertThat(lookUp(admin, row[0]).list("matches")).as(row[0]).hasSize(1);
       }
     }
+  }
+
+  @Test
+  void aWholeUrlOrTheWebsitesHostDoesNotMatchOtherLinks() throws IOException {
+    assertThat(admin.get(LINKS + "?search=" + encode("http://goto.example/org-c")).list("links"))
+        .isEmpty();
+    assertThat(found(admin, "www.goto.example")).isEmpty();
   }
 
   @Test
