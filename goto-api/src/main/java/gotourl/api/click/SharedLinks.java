@@ -8,7 +8,6 @@ import gotourl.api.message.ApiRequest;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
-import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.Dimension;
 import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
@@ -43,7 +42,8 @@ record SharedLinks(
 
     /** Returns whether no link is missing because too many were clicked. */
     boolean isComplete() {
-      return hasAllClicks || count < ClickStore.MAX_CLUSTER_VALUES;
+      // Purges remove links from a table that was full, so a nearly full one proves nothing.
+      return hasAllClicks || count < ClickStore.MAX_CLUSTER_VALUES / 2;
     }
   }
 
@@ -68,14 +68,7 @@ record SharedLinks(
         return candidates.shareable;
       }
     }
-    if (!isCampaign) {
-      return scope.shown(call, choice, !named.hasPrivate, memory);
-    }
-    if (named.hasPrivate && !named.isComplete()) {
-      throw new UnsupportedQueryException(
-          "A cluster cannot show this campaign, because it has too many links. Select a shorter period.");
-    }
-    return named.hasPrivate ? named.shareable : aggregate;
+    return scope.shown(call, choice, !named.hasPrivate, memory);
   }
 
   private Named named(ClickFilter filter) throws ApiException {
