@@ -226,8 +226,7 @@ browserTest(
   { skip: notInCluster(NO_FILTERS) },
 );
 
-browserTest('a rule keeps its clicks when it moves, and an edited rule is labelled', async ({ page, server }) => {
-  const [, french] = (await server.call('GET', 'links/rules')).ruleIds;
+browserTest('a rule keeps its clicks when it moves, and an edited rule keeps its URL', async ({ page, server }) => {
   await page.goto('/-/#/link?code=rules');
   await hasRows(page, 'Destinations', [
     'Rule 1: example.org/de 3',
@@ -240,7 +239,7 @@ browserTest('a rule keeps its clicks when it moves, and an edited rule is labell
   await page.reload();
   await hasRows(page, 'Destinations', [
     'Rule 2: example.org/de 3',
-    `Edited or deleted rule (${french}) 2`,
+    'Earlier rule: example.org/fr 2',
     'Default destination 1',
   ]);
   await row(page, 'Destinations', 'Rule 2').click();

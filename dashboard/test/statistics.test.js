@@ -170,7 +170,7 @@ browserTest(
 );
 
 browserTest(
-  'the period and filters follow to a link and back, until they are removed',
+  'filters follow from a report to a link, but only the period follows by way of the list',
   async ({ page }) => {
     const chip = page.getByRole('button', { name: 'Remove filter Source: news.example' });
     const section = (/** @type {string} */ name) =>
@@ -183,14 +183,10 @@ browserTest(
     await page.getByRole('heading', { name: 'Statistics', level: 1 }).waitFor({ state: 'detached' });
     await figure(page, 'Clicks', '2');
     await section('Links');
-    await section('Statistics');
-    await list(page, 'Top links').waitFor();
-    await eventually(() => page.getByLabel('Period').inputValue(), '7d');
-    await chip.click();
-    await page.goto('/-/#/link?code=menu');
-    await list(page, 'Top links').waitFor({ state: 'detached' });
+    await page.getByRole('link', { name: 'menu', exact: true }).click();
     await figure(page, 'Clicks', '3');
     await eventually(() => page.getByLabel('Period').inputValue(), '7d');
+    assert.equal(await chip.count(), 0);
   },
   { skip: notInCluster(NO_FILTERS) },
 );

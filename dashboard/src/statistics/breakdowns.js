@@ -30,6 +30,9 @@ import { restRow, row } from './rows.js';
 /** The number of rows on a card. */
 const ROWS = 7;
 
+/** The number of rows on paper, where the reader cannot select "Show all". */
+const printedRows = (/** @type {Dimension} */ dimension) => (dimension === 'link' ? 50 : 25);
+
 const geoipHelp = () =>
   html`<p>${may('admin') ? html`<a href=${link('settings', { part: 'server' })}>${t.statistics.setUpCountries}</a>` : t.statistics.askForCountries}</p>`;
 
@@ -100,19 +103,22 @@ function ranking(context, dimension, title) {
     return reason ?? loading();
   }
   const rows = rankedRows(context, dimension);
-  const shown = rows.slice(0, ROWS);
-  const rest = rows.slice(ROWS).reduce((sum, { clicks }) => sum + clicks, breakdown.others);
+  const shown = rows.slice(0, printedRows(dimension));
+  const restAfter = (/** @type {number} */ count) =>
+    rows.slice(count).reduce((sum, { clicks }) => sum + clicks, breakdown.others);
+  const rest = restAfter(ROWS);
   // A click counts for each tag of its link, so the sum of the other tags is not a number of clicks.
-  const hasRestRow = rest > 0 && dimension !== 'tag';
+  const others = (/** @type {number} */ clicks, /** @type {string} */ medium) =>
+    clicks > 0 && dimension !== 'tag' ? restRow(clicks, statistics.clicks, medium) : nothing;
   const action = (/** @type {string} */ label, /** @type {unknown} */ content, /** @type {() => unknown} */ run) =>
     html`<button type="button" class="bare" aria-label="${label}: ${title}" @click=${run}>${content}</button>`;
   return html`<ul>
       ${repeat(
         shown,
         ({ key }) => key,
-        (each) => row(context, each, rows[0]?.clicks ?? 1),
+        (each, index) => row(context, each, rows[0]?.clicks ?? 1, index < ROWS ? '' : 'print-only'),
       )}
-      ${hasRestRow ? restRow(rest, statistics.clicks) : nothing}
+      ${others(rest, 'screen-only')} ${others(restAfter(shown.length), 'print-only')}
     </ul>
     <div class="ranking-actions">
       ${rest > 0 ? action(t.common.showAll, t.common.showAll, () => showRanking(context, dimension, title)) : nothing}

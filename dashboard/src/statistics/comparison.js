@@ -14,9 +14,9 @@ import { firstDay, unfiltered, whenDatesAreKnown } from './all-time.js';
 import { allCampaigns } from './choices.js';
 import { comparedItems, comparisonUrl, MAX_COMPARED, parametersOf, referenceText } from './compared.js';
 import { saveTable } from './downloads.js';
-import { previousTotal, totalText, trend } from './figures.js';
+import { totalText, trend, trendNote } from './figures.js';
 import { filterChips } from './filters.js';
-import { following, keepFilters, restoreFilters } from './following.js';
+import { following, keepPeriod, restorePeriod } from './following.js';
 import { linkPicker, referenceLabel } from './link-picker.js';
 import { nameOf } from './names.js';
 import { chartTable, lineChart, lineOf, pointName, swatch, tooltipRow } from './over-time.js';
@@ -142,7 +142,7 @@ function chart() {
 }
 
 function cells(/** @type {Entry} */ { report }) {
-  const { statistics, before, failure } = report;
+  const { statistics, failure } = report;
   if (failure instanceof Problem && failure.status === 501) {
     return html`<td colspan="4" class="soft">${t.statistics.cluster.oneLink}</td>`;
   }
@@ -156,10 +156,10 @@ function cells(/** @type {Entry} */ { report }) {
   if (!statistics) {
     return html`<td colspan="4" class="soft">${t.common.loading}</td>`;
   }
-  const previous = previousTotal(statistics, before, 'clicks');
+  const badge = trend(statistics, 'clicks');
   const source = statistics.by.source?.values[0]?.value;
   return html`<td>${totalText(statistics, 'clicks')}</td> <td>${totalText(statistics, 'visitors')}</td>
-    <td>${previous > 0 ? trend(statistics.clicks, previous) : '–'}</td>
+    <td title=${trendNote(statistics, 'clicks')}>${badge === nothing ? '–' : badge}</td>
     <td>${source === undefined ? '–' : html`<span class="pictured">${pictureOf('source', source)}<bdi>${nameOf('source', source)}</bdi></span>`}</td>`;
 }
 
@@ -211,7 +211,7 @@ function load() {
 export const comparison = {
   /** @param {URLSearchParams} parameters the URL's parameters */
   show(parameters) {
-    if (restoreFilters(parameters, true)) {
+    if (restorePeriod(parameters)) {
       return;
     }
     const references = comparedItems(parameters);
@@ -257,6 +257,6 @@ export const comparison = {
     isShown = false;
     select([]);
     resetToolbar();
-    keepFilters();
+    keepPeriod();
   },
 };

@@ -5,12 +5,12 @@ import { number, percentChange } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { change } from '../route.js';
 import { t } from '../texts.js';
-import { METRICS, pointsOf } from './query.js';
+import { names } from './period.js';
+import { METRICS } from './query.js';
 
 /**
  * @typedef {Api.Statistics} Statistics
  * @typedef {import('./query.js').Totals} Totals
- * @typedef {import('./query.js').Point} Point
  * @typedef {import('./query.js').Metric} Metric
  * @typedef {Api.ImportedVisits} Imported the visits before the import, or a lower bound
  */
@@ -19,25 +19,36 @@ const totalOf = (/** @type {Totals} */ totals, /** @type {Metric} */ metric) =>
   metric === 'clicks' ? totals.clicks : totals.uniqueVisitors;
 
 /** Formats a total, and marks it if it is an estimate. @param {Totals} totals @param {Metric} metric */
-export const totalText = (totals, metric, count = totalOf(totals, metric)) =>
-  `${metric === 'visitors' && totals.visitorsEstimated ? '≈' : ''}${number(count)}`;
+export const totalText = (totals, metric) =>
+  `${metric === 'visitors' && totals.visitorsEstimated ? '≈' : ''}${number(totalOf(totals, metric))}`;
 
 /**
- * Returns the total of the previous period. While the current period is in progress, only the same portion of the
- * previous one counts, so that a morning is not compared with a whole day.
+ * Returns the totals that a trend compares. While the period is in progress, they cover equal elapsed times.
  *
  * @param {Statistics} statistics
- * @param {Point[]} before
- * @param {Metric} metric
+ * @returns {{current: Totals, previous: Totals}}
  */
-export function previousTotal(statistics, before, metric) {
-  const begun = pointsOf(statistics).length;
-  const later = begun < statistics.periods.length ? before.slice(begun) : [];
-  return later.reduce((left, point) => left - point[metric], totalOf(statistics.previous, metric));
+const comparedTotals = (statistics) => statistics.trend ?? { current: statistics, previous: statistics.previous };
+
+/** Says which numbers a trend compares. @param {Statistics} statistics @param {Metric} metric */
+export function trendNote(statistics, metric) {
+  const { current, previous } = comparedTotals(statistics);
+  const then = totalText(previous, metric);
+  if (totalOf(current, metric) !== totalOf(statistics, metric)) {
+    return t.statistics.comparedUntil(totalText(current, metric), then, names.hour(current.to));
+  }
+  return statistics.trend ? t.statistics.previouslySoFar(then) : t.statistics.previously(then);
 }
 
-/** Renders a relative change with an arrow and a colour. There is none if the earlier value is 0. */
-export function trend(/** @type {number} */ now, /** @type {number} */ then) {
+/**
+ * Renders the change from the previous period with an arrow and a colour. There is none if the earlier value is 0.
+ *
+ * @param {Statistics} statistics
+ * @param {Metric} metric
+ */
+export function trend(statistics, metric) {
+  const { current, previous } = comparedTotals(statistics);
+  const [now, then] = [totalOf(current, metric), totalOf(previous, metric)];
   if (then === 0) {
     return nothing;
   }
@@ -63,19 +74,17 @@ export const totalFigure = (recorded, { importedVisits: imported, exact }, isLiv
  * Renders the figures. Each one is also a button that shows it in the chart.
  *
  * @param {Statistics} statistics
- * @param {Point[]} before the points of the previous period, if they are loaded
  * @param {Metric} charted
  * @param {unknown} allTime the result of {@link totalFigure}
  */
-export function figures(statistics, before, charted, allTime) {
+export function figures(statistics, charted, allTime) {
   const figure = (/** @type {Metric} */ metric) => {
-    const then = previousTotal(statistics, before, metric);
     const choose = () => change({ metric: metric === METRICS[0] ? null : metric }, { replace: true });
     return html`<div>
       <dt><button type="button" aria-pressed=${metric === charted} title=${metric === 'visitors' ? visitorNotes(statistics) : nothing} @click=${choose}
         >${t.statistics.metrics[metric]}${metric === 'visitors' ? icon('info') : nothing}</button></dt>
-      <dd><strong>${totalText(statistics, metric)}</strong> ${trend(totalOf(statistics, metric), then)}
-        <small class="previous">${t.statistics.previously(totalText(statistics.previous, metric, then))}</small></dd>
+      <dd><strong>${totalText(statistics, metric)}</strong> ${trend(statistics, metric)}
+        <small class="previous">${trendNote(statistics, metric)}</small></dd>
     </div>`;
   };
   return html`<dl class="figures">${METRICS.map(figure)} ${allTime}</dl>`;

@@ -4,7 +4,10 @@ import { countryName, languageName, products } from '../ui/names.js';
 import { t } from '../texts.js';
 import { UNKNOWN } from './query.js';
 
-/** @typedef {Pick<Api.Link, 'rules' | 'ruleIds'> | null} Rules the selected link's rules, if there is a link */
+/**
+ * @typedef {Pick<Api.Link, 'rules' | 'ruleIds'> & {ruleTargets?: Record<string, string>} | null} Rules the selected
+ *   link's rules, if there is a link, and the URLs of its earlier rules by ID
+ */
 
 /** The API's source for scans of a QR code. It is the only source that is not a proper name. */
 export const QR_SOURCE = 'QR code';
@@ -47,14 +50,19 @@ export function nameOf(dimension, value, rules = null) {
   }
 }
 
+export const targetName = (/** @type {string} */ url) => url.replace(/^https?:\/\//, '');
+
 /** Names a rule by its current position and destination. Editing a rule changes its ID. */
 function ruleName(/** @type {string} */ id, /** @type {Rules} */ link) {
   if (id === 'default') {
     return t.statistics.defaultTarget;
   }
   const place = link?.ruleIds?.indexOf(id) ?? -1;
-  const target = link?.rules[place]?.longUrl.replace(/^https?:\/\//, '');
-  return target ? `${t.rules.rule(place + 1)}: ${target}` : t.statistics.formerRule(id);
+  const [current, earlier] = [link?.rules[place]?.longUrl, link?.ruleTargets?.[id]];
+  if (current) {
+    return `${t.rules.rule(place + 1)}: ${targetName(current)}`;
+  }
+  return earlier ? `${t.statistics.earlierRule}: ${targetName(earlier)}` : t.statistics.formerRule(id);
 }
 
 /**

@@ -67,7 +67,7 @@ export function overview(statistics, before, query, intervalField, allTime = not
   const metric = metricOf(query);
   const { from, to, previous, periods } = statistics;
   return html`<div class="card overview">
-    ${figures(statistics, before, metric, allTime)} ${chart(statistics, before, metric)}
+    ${figures(statistics, metric, allTime)} ${chart(statistics, before, metric)}
     <div class="chart-foot">
       <p class="legend"><span>${swatch(CURRENT)}${rangeName(from, to)}</span>
         ${before.length > 0 ? html`<span>${swatch(PREVIOUS)}${rangeName(previous.from, previous.to)}</span>` : nothing}</p>

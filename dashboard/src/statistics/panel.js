@@ -19,7 +19,7 @@ import { comparisonUrl } from './compared.js';
 import { downloadItems } from './downloads.js';
 import { totalFigure } from './figures.js';
 import { filterChips } from './filters.js';
-import { keepFilters, restoreFilters } from './following.js';
+import { keepPeriod, restorePeriod } from './following.js';
 import { dimensionsOf, groupsOf } from './groups.js';
 import { clickLimit } from './limits.js';
 import { countOf, follow, unfollow } from './live.js';
@@ -187,6 +187,10 @@ function scopeNames() {
   ];
 }
 
+/** @returns {Rules} */
+const rulesOf = (/** @type {Api.Link | null} */ saved) =>
+  saved && { ...saved, ruleTargets: report.destinations.ruleTargets };
+
 function failure() {
   if (report.failure instanceof Problem && report.failure.status === 501) {
     return unsupported(choice, query);
@@ -253,7 +257,7 @@ export const statisticsPanel = {
    * @param {URLSearchParams} parameters the URL's parameters
    */
   show(scope, parameters) {
-    if (!may('read') || restoreFilters(parameters, canListClicks(scope))) {
+    if (!may('read') || restorePeriod(parameters)) {
       return;
     }
     if (!isShown || JSON.stringify(scope) !== JSON.stringify(choice)) {
@@ -281,16 +285,16 @@ export const statisticsPanel = {
               ${scopeField} ${periodFields(query)}
               <div class="toolbar-actions">${shareButton(choice, saved, query)} ${optionsMenu(query, menuItems)}</div>
             </div>
-            ${printedSelection(query, scopeNames())} ${filterChips(query, choice, saved)}
+            ${printedSelection(query, scopeNames())} ${filterChips(query, choice, rulesOf(saved))}
           </div>
           ${choice.orphans ? html`<p class="notice">${icon('info')} ${t.statistics.orphansHint}</p>` : nothing}
           ${hasFeature('clicks') ? nothing : html`<p class="notice warning">${icon('warning')} ${t.statistics.off}</p>`}
-          ${content(saved)}
+          ${content(rulesOf(saved))}
         </section>`
       : empty(t.common.forbidden, nothing, 'lock'),
 
   leave() {
     stop();
-    keepFilters();
+    keepPeriod();
   },
 };

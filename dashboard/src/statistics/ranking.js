@@ -69,7 +69,7 @@ export async function saveRanking(context, dimension) {
     ...rows.map(({ name, shortUrl, title, clicks }) => [
       ...(hasLinks ? [shortUrl ?? name, title ?? ''] : [name]),
       clicks,
-      share(clicks, statistics.clicks),
+      Number(((100 * clicks) / Math.max(1, statistics.clicks)).toFixed(4)),
     ]),
   ]);
   if (limitNote) {

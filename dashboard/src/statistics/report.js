@@ -4,6 +4,7 @@ import { EMPTY, Problem } from '../api/client.js';
 import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { redraw } from '../ui/redraw.js';
 import { getInZone } from '../api/zone.js';
+import { loadDestinations, NO_DESTINATIONS } from './destinations.js';
 
 /**
  * @typedef {import('../api/client.js').Parameters} Selection
@@ -32,6 +33,9 @@ export class Report {
 
   /** The clicks without a rule ID, by the position of their rule. @type {Value[]} */
   unrecorded = [];
+
+  /** Where the link's clicks went, according to its history. */
+  destinations = NO_DESTINATIONS;
 
   /** The server's reason if it cannot count the clicks by tag, or else empty. */
   tagsUnavailable = '';
@@ -127,6 +131,7 @@ export class Report {
     try {
       const { statistics, reason } = await loadBreakdowns(request, this.#dimensions);
       const unrecorded = await loadPositions(request, statistics, 'target' in selection);
+      const destinations = await loadDestinations(this.#selection, statistics, signal);
       if (statistics.by.path) {
         statistics.by.path = await loadPathsByDomain(request, statistics.by.path, statistics.by.link);
       }
@@ -137,6 +142,7 @@ export class Report {
       }
       this.statistics = statistics;
       this.unrecorded = unrecorded;
+      this.destinations = destinations;
       this.tagsUnavailable = reason;
       this.failure = null;
     } catch (error) {

@@ -9,7 +9,7 @@ import { shortLink, shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
 import { following } from './following.js';
 import { attempt, createLimit, explain, filterLimit, titleOf } from './limits.js';
-import { nameOf } from './names.js';
+import { nameOf, targetName } from './names.js';
 import { pictureOf } from './pictures.js';
 import { UNKNOWN } from './query.js';
 import { keepFocus } from './toolbar.js';
@@ -73,6 +73,14 @@ export function rowsOf(context, dimension, entry) {
     const isSelectable = value && (choice.tag ?? value) === value;
     return [{ ...plain, ...(value && { label: tagLabel(value) }), ...(isSelectable && { filter: { tag: value } }) }];
   }
+  if (dimension === 'rule' && value === 'default' && report.destinations.defaults.length > 0) {
+    // These rows are no filters, because the API can only select all of them together.
+    return report.destinations.defaults.map((each) => ({
+      key: `default ${each.url}`,
+      name: `${each.isCurrent ? t.statistics.defaultTarget : t.statistics.earlierDefault}: ${targetName(each.url)}`,
+      clicks: each.clicks,
+    }));
+  }
   if (dimension === 'rule' && !value && report.unrecorded.length > 0) {
     return report.unrecorded.map((target) => ({
       key: `position ${target.value}`,
@@ -124,12 +132,13 @@ const counts = (/** @type {number} */ clicks, /** @type {number} */ all) =>
  * @param {Context} context
  * @param {Row} entry
  * @param {number} most the clicks of the first row, whose bar has the full width
+ * @param {string} medium the class that limits the row to the screen or to paper, if any
  */
-export function row(context, entry, most) {
+export function row(context, entry, most, medium) {
   const { name, clicks, isRemainder, label, picture, action } = entry;
   const content = html`<span class="meter" .style=${`--part:${isRemainder ? 0 : clicks / most}`}>${picture}<span class="name" title=${name}
     >${label ?? html`<bdi>${name}</bdi>`}</span></span> ${counts(clicks, context.statistics.clicks)}`;
-  return html`<li class=${isRemainder ? 'remainder' : nothing}>${control(context, entry, content)}${action}</li>`;
+  return html`<li class="${isRemainder ? 'remainder' : ''} ${medium}">${control(context, entry, content)}${action}</li>`;
 }
 
 /**
@@ -157,5 +166,5 @@ export function control({ query }, { href, filter, limit = '' }, content) {
 }
 
 /** Renders the sum of the rows that are not listed. */
-export const restRow = (/** @type {number} */ clicks, /** @type {number} */ all) =>
-  html`<li class="remainder"><span class="value"><span class="meter">${t.statistics.others}</span> ${counts(clicks, all)}</span></li>`;
+export const restRow = (/** @type {number} */ clicks, /** @type {number} */ all, /** @type {string} */ medium) =>
+  html`<li class="remainder ${medium}"><span class="value"><span class="meter">${t.statistics.others}</span> ${counts(clicks, all)}</span></li>`;

@@ -48,6 +48,8 @@ export const statistics = {
     visitorsEstimated: 'Besucherzahlen mit ≈ sind geschätzt.',
     withoutVisitor: (count) =>
       `${many(count, ['Klick ist', 'Klicks sind'])} keinem Besucher zugeordnet, etwa wegen „Do Not Track“.`,
+    previouslySoFar: (count) => `${count} zum selben Zeitpunkt im Zeitraum davor`,
+    comparedUntil: (now, then, time) => `${now} bis ${time}, ${then} zum selben Zeitpunkt im Zeitraum davor`,
     previously: (count) => `${count} im Zeitraum davor`,
     total: 'Klicks insgesamt',
     live: 'Live',
@@ -115,6 +117,8 @@ export const statistics = {
     },
     qrCode: 'QR-Code',
     defaultTarget: 'Standardziel',
+    earlierRule: 'Frühere Regel',
+    earlierDefault: 'Früheres Standardziel',
     formerRule: (id) => `Geänderte oder gelöschte Regel (${id})`,
     byPosition: (name) => `Ältere Klicks: ${name}`,
     unknown: 'Unbekannt',

@@ -47,6 +47,9 @@ export const statistics = {
     visitorsEstimated: 'Visitor counts marked ≈ are estimates.',
     withoutVisitor: (/** @type {number} */ count) =>
       `${many(count, ['click has', 'clicks have'])} no visitor, for example because of Do Not Track.`,
+    previouslySoFar: (/** @type {string} */ count) => `${count} at this point in the previous period`,
+    comparedUntil: (/** @type {string} */ now, /** @type {string} */ then, /** @type {string} */ time) =>
+      `${now} as of ${time}, and ${then} at that point in the previous period`,
     previously: (/** @type {string} */ count) => `${count} in the previous period`,
     total: 'All-time clicks',
     live: 'Live',
@@ -124,6 +127,8 @@ export const statistics = {
     }),
     qrCode: 'QR code',
     defaultTarget: 'Default destination',
+    earlierRule: 'Earlier rule',
+    earlierDefault: 'Earlier default destination',
     formerRule: (/** @type {string} */ id) => `Edited or deleted rule (${id})`,
     byPosition: (/** @type {string} */ name) => `Older clicks: ${name}`,
     unknown: 'Unknown',

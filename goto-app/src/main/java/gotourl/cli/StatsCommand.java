@@ -6,6 +6,7 @@ import gotourl.cli.client.HttpReply;
 import gotourl.cli.command.CommandInfo;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
+import gotourl.click.Click;
 import gotourl.click.Dimension;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
@@ -84,7 +85,8 @@ final class StatsCommand extends RemoteCommand {
         GetCommand.LINK,
         "Without LINK, it shows the clicks on all links and lists the top links.",
         "Days use the local time zone (TZ). \"Before\" refers to the previous "
-            + "period of the same length. Each visitor is counted once per UTC day.");
+            + "period, up to the same point if this one has not ended. "
+            + "Each visitor is counted once per UTC day.");
   }
 
   @Override
@@ -109,8 +111,9 @@ final class StatsCommand extends RemoteCommand {
         reply -> {
           StatsResponse response = StatsResponse.of(reply);
           Map<String, @Nullable Object> link = link(api, parameters);
+          StatsLabels labels = new StatsLabels(ruleTargets(api, parameters, link, response));
           List<String> lines =
-              new ArrayList<>(report(subject, link, input, results.terminal()).lines(response));
+              new ArrayList<>(report(subject, labels, input, results.terminal()).lines(response));
           // Imported visits have no dates, so they cannot be part of any time range.
           long imported = ListCommand.importedVisits(link);
           if (imported > 0) {
@@ -125,13 +128,15 @@ final class StatsCommand extends RemoteCommand {
   /** Returns the fields of the selected link, or none if the selection is not a single link. */
   private static Map<String, @Nullable Object> link(
       ApiClient api, Map<String, List<String>> parameters) throws CommandException {
-    List<String> code = parameters.get("code");
-    if (code == null) {
-      return new LinkedHashMap<>();
-    }
-    Optional<String> domain =
-        Optional.ofNullable(parameters.get(DOMAIN.name())).map(List::getFirst);
-    return api.get(new LinkPath(code.getFirst(), domain).path()).object();
+    return parameters.containsKey("code")
+        ? api.get(linkPath(parameters).path()).object()
+        : new LinkedHashMap<>();
+  }
+
+  private static LinkPath linkPath(Map<String, List<String>> parameters) {
+    return new LinkPath(
+        parameters.getOrDefault("code", List.of()).getFirst(),
+        Optional.ofNullable(parameters.get(DOMAIN.name())).map(List::getFirst));
   }
 
   /**
@@ -235,6 +240,29 @@ final class StatsCommand extends RemoteCommand {
         && paths.containsKey("/" + ApiClient.STATS);
   }
 
+  /** Returns the target of each rule. Edited and deleted rules are found in the link's history. */
+  private static Map<String, String> ruleTargets(
+      ApiClient api,
+      Map<String, List<String>> parameters,
+      Map<String, @Nullable Object> link,
+      StatsResponse response)
+      throws CommandException {
+    Map<String, String> targets = ruleTargets(link);
+    StatsResponse.Breakdown rules = response.by().get(Dimension.RULE.apiName());
+    if (rules != null
+        && !link.isEmpty()
+        && rules.values().stream()
+            .map(StatsResponse.Value::value)
+            .anyMatch(
+                id -> !id.isEmpty() && !id.equals(Click.OWN_TARGET) && !targets.containsKey(id))) {
+      for (var version : api.get(linkPath(parameters).path("/history")).list("versions")) {
+        ruleTargets(version)
+            .forEach((id, target) -> targets.putIfAbsent(id, "(earlier) " + target));
+      }
+    }
+    return targets;
+  }
+
   /** Returns the target of each rule by its ID. Older servers do not send IDs. */
   private static Map<String, String> ruleTargets(Map<String, @Nullable Object> link) {
     List<Map<String, @Nullable Object>> rules = JsonTree.objects(link.get("rules"));
@@ -247,7 +275,7 @@ final class StatsCommand extends RemoteCommand {
   }
 
   private static StatsReport report(
-      String subject, Map<String, @Nullable Object> link, CommandInput input, Terminal terminal) {
+      String subject, StatsLabels labels, CommandInput input, Terminal terminal) {
     String bots = input.last(BOTS).orElse("");
     boolean isDetailed = input.has(BY) || input.has(TOP);
     int columns = terminal.columns().getAsInt();
@@ -261,7 +289,7 @@ final class StatsCommand extends RemoteCommand {
         subject,
         counted,
         !bots.equals("only"),
-        new StatsLabels(ruleTargets(link)),
+        labels,
         !input.has(BY),
         isDetailed ? Integer.MAX_VALUE : DEFAULT_ROWS,
         columns == 0 ? DEFAULT_WIDTH : Math.max(MIN_WIDTH, columns),

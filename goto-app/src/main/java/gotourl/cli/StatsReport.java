@@ -104,7 +104,10 @@ record StatsReport(
     List<String> lines = new ArrayList<>();
     lines.add(subject + ", " + period(response) + " (" + response.zone() + ")");
     lines.add("");
-    lines.addAll(totals(response.counts(), response.before()));
+    lines.addAll(totals(response.counts(), response.compared(), response.before()));
+    response
+        .comparedUntil()
+        .ifPresent(end -> lines.add("Changes are as of " + TIME.format(end) + "."));
     if (response.counts().clicks() > 0) {
       chart(response, lines);
       tables(response, lines);
@@ -125,12 +128,14 @@ record StatsReport(
     return first.equals(last) ? first : first + " to " + last;
   }
 
-  private List<String> totals(Counts now, Optional<Counts> before) {
+  private List<String> totals(Counts now, Counts compared, Optional<Counts> before) {
     List<Total> totals = new ArrayList<>();
-    totals.add(new Total(counted, now.clicks(), before.map(Counts::clicks)));
-    totals.add(new Total("visitors", now.visitors(), before.map(Counts::visitors)));
+    totals.add(new Total(counted, now.clicks(), compared.clicks(), before.map(Counts::clicks)));
+    totals.add(
+        new Total("visitors", now.visitors(), compared.visitors(), before.map(Counts::visitors)));
     if (hasBots) {
-      totals.add(new Total("clicks by bots", now.bots(), before.map(Counts::bots)));
+      totals.add(
+          new Total("clicks by bots", now.bots(), compared.bots(), before.map(Counts::bots)));
     }
     List<String> lines = table(totals, Total::wasBefore);
     // If the table is too wide, omit the counts for the previous time range.
@@ -152,7 +157,7 @@ record StatsReport(
     return columns.lines();
   }
 
-  private record Total(String name, long now, Optional<Long> before) {
+  private record Total(String name, long now, long compared, Optional<Long> before) {
 
     String wasBefore() {
       return before.map(count -> grouped(count) + " before").orElse("");
@@ -162,7 +167,7 @@ record StatsReport(
     String change() {
       return before
           .filter(count -> count > 0)
-          .map(count -> Math.round(100.0 * (now - count) / count))
+          .map(count -> Math.round(100.0 * (compared - count) / count))
           .map(percent -> (percent < 0 ? "" : "+") + grouped(percent) + "%")
           .orElse("");
     }

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param from the start of the range, inclusive
  * @param to the end of the range, exclusive
  * @param interval the API name of the period length
- * @param before the counts for the previous range of the same length
+ * @param compared the counts to compare with the previous range
+ * @param comparedUntil the end of the compared part, if it omits some of the clicks
+ * @param before the counts for the previous range, or for the same part of it if this range has not
+ *     ended
  * @param visitors empty if the server is too old to report them
  * @param by the most frequent values of each dimension, keyed by its API name
  */
@@ -28,6 +31,8 @@ record StatsResponse(
     String zone,
     String interval,
     Counts counts,
+    Counts compared,
+    Optional<OffsetDateTime> comparedUntil,
     Optional<Counts> before,
     Optional<Visitors> visitors,
     List<Period> periods,
@@ -62,6 +67,11 @@ record StatsResponse(
 
   static StatsResponse of(HttpReply reply) throws CommandException {
     Map<String, @Nullable Object> response = reply.object();
+    // Ranges that have ended have no trend, and neither do the responses of older servers.
+    Map<String, @Nullable Object> trend =
+        response.get("trend") instanceof Map<?, ?> both ? JsonTree.members(both) : response;
+    Map<String, @Nullable Object> compared =
+        trend.get("current") instanceof Map<?, ?> part ? JsonTree.members(part) : response;
     try {
       return new StatsResponse(
           time(response, "from"),
@@ -69,7 +79,11 @@ record StatsResponse(
           JsonTree.text(response, "zone"),
           JsonTree.text(response, "interval"),
           counts(response),
-          response.get("previous") instanceof Map<?, ?> previous
+          counts(compared),
+          counts(compared).equals(counts(response))
+              ? Optional.empty()
+              : Optional.of(time(compared, "to")),
+          trend.get("previous") instanceof Map<?, ?> previous
               ? Optional.of(counts(JsonTree.members(previous)))
               : Optional.empty(),
           visitors(response),

@@ -186,6 +186,39 @@ class StatsCommandTest {
   }
 
   @Test
+  void aDeletedRuleIsNamedFromTheHistory() {
+    String history =
+        """
+        {"versions":[{"rules":[]},{"rules":[{"longUrl":"tel:12"}],"ruleIds":["0a1b2c3d"]}]}\
+        """;
+    Map<String, String> answers =
+        Map.of(
+            "/stats",
+            answerWith(by("rule", "0a1b2c3d")),
+            "/links/docs",
+            "{\"rules\":[]}",
+            "/links/docs/history",
+            history);
+    try (FakeStatistics server = FakeStatistics.start(SECRET, answers)) {
+      assertThat(String.join("\n", exchange(server, "stats", "docs", "-by=rule").out()))
+          .contains("0a1b2c3d (earlier) tel:12");
+    }
+  }
+
+  @Test
+  void anUnfinishedRangeIsComparedByItsTrend() {
+    String trend =
+        """
+        "trend":{"current":{"to":"2026-12-14T09:00:00+01:00","clicks":2100,"bots":56,"visitors":800},\
+        "previous":{"clicks":2100,"bots":0,"visitors":400}},"periods"\
+        """;
+    assertThat(report(ANSWER.replace("\"periods\"", trend), "stats"))
+        .contains(
+            "2,160  clicks by people    +0%  2,100 before",
+            "  800  visitors          +100%    400 before", "Changes are as of 2026-12-14 09:00.");
+  }
+
+  @Test
   void inexactVisitorCountsAreMarked() {
     String answer =
         answerWith(by("source", ""))

@@ -144,5 +144,16 @@ public record Click(
 
     /** The maximum length of each value. Visitors can send a new value with each click. */
     public static final int MAX_CHARS = 128;
+
+    /** Returns these values, with each empty one taken from another campaign. */
+    public Campaign orElse(Campaign other) {
+      if (equals(NONE)) {
+        return other;
+      }
+      return new Campaign(
+          source.isEmpty() ? other.source : source,
+          medium.isEmpty() ? other.medium : medium,
+          name.isEmpty() ? other.name : name);
+    }
   }
 }

@@ -7,10 +7,10 @@ import static gotourl.json.JsonType.URL;
 
 import gotourl.api.click.ClickQuery.StatisticsOptions;
 import gotourl.api.click.LinkLabels.Label;
+import gotourl.api.click.Trend.Totals;
 import gotourl.click.ClickFilter;
 import gotourl.click.ClickStore;
 import gotourl.click.Dimension;
-import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.click.Statistics;
 import gotourl.click.Statistics.Breakdown;
@@ -20,6 +20,7 @@ import gotourl.json.JsonObject;
 import gotourl.json.JsonType;
 import gotourl.link.document.Presentation;
 import gotourl.link.ranking.TagClicks;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Comparator;
@@ -27,7 +28,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +37,8 @@ record StatisticsResponse(
     StatisticsOptions query,
     Statistics statistics,
     Optional<Breakdown> tags,
-    Timespan previous,
-    Statistics before) {
+    Totals previous,
+    Optional<Trend> trend) {
 
   /** The link, tag, campaign or domain of shared statistics. */
   record Subject(
@@ -113,11 +113,19 @@ record StatisticsResponse(
           .field("clicks", COUNT, period -> period.count.clicks())
           .field("visitors", COUNT, period -> period.count.visitors());
 
-  private static final JsonObject<StatisticsResponse> PREVIOUS =
-      new JsonObject<StatisticsResponse>()
-          .field("from", LOCAL_TIME, result -> result.previous.from())
-          .field("to", LOCAL_TIME, result -> result.previous.until())
-          .include(totals(_ -> ""), StatisticsResponse::before);
+  private static final JsonObject<Totals> RANGE =
+      new JsonObject<Totals>()
+          .field("from", LOCAL_TIME, range -> range.time().from())
+          .field("to", LOCAL_TIME, range -> range.time().until())
+          .include(totals(_ -> ""), Totals::statistics);
+
+  private static final JsonObject<Trend> TREND =
+      new JsonObject<Trend>()
+          .field("current", RANGE, Trend::current)
+          .doc(
+              "The elapsed part of the time range. It omits the unfinished hour or quarter hour if the clicks are not counted by the minute, and is never longer than the preceding range.")
+          .field("previous", RANGE, Trend::previous)
+          .doc("The equally long first part of the preceding time range.");
 
   private static final JsonObject<View> RESPONSE =
       new JsonObject<View>()
@@ -131,12 +139,15 @@ record StatisticsResponse(
           .doc("The time zone of the periods.")
           .field("interval", TEXT, view -> view.result.query.interval().apiName())
           .include(totals(description -> description), view -> view.result.statistics)
-          .field("previous", PREVIOUS, View::result)
+          .field("previous", RANGE, view -> view.result.previous)
           .doc(
               "The totals for the preceding time range of the same length, in whole years, months or days if this range consists of those.")
           .field("periods", PERIOD.list(), view -> view.result.periods())
           .field("by", breakdowns(), view -> view)
           .doc("One breakdown for each requested property.")
+          .optional("trend", TREND, view -> view.result.trend.orElse(null))
+          .doc(
+              "The totals to compare while the time range has not ended. If this is absent, compare the whole range with previous.")
           .named("Statistics");
 
   static final JsonType<?> BREAKDOWN = TOP;
@@ -190,16 +201,18 @@ record StatisticsResponse(
     // Fetch extra rows, because the counts for a link's current and previous codes are merged
     // later.
     int top = query.by().contains(Dimension.LINK) ? StatisticsQuery.MAX_TOP : query.top();
-    Timespan previous = query.time().previous();
-    Periods before = Periods.one(previous.from().toInstant(), previous.until().toInstant());
+    Instant now = Instant.now();
+    Statistics statistics =
+        clicks.statistics(new StatisticsQuery(filter, query.periods(), query.by(), top), budget);
+    Totals previous = Totals.count(clicks, filter, query.time().previous(), budget);
     return new StatisticsResponse(
         query,
-        clicks.statistics(new StatisticsQuery(filter, query.periods(), query.by(), top), budget),
+        statistics,
         query.byTag()
             ? Optional.of(tags.breakdown(filter, query.periods(), query.top(), budget))
             : Optional.empty(),
         previous,
-        clicks.statistics(new StatisticsQuery(filter, before, Set.of(), 1), budget));
+        Trend.of(clicks, filter, new Totals(query.time(), statistics), previous, now, budget));
   }
 
   /** Returns the response body. Only shared statistics have a subject. */

@@ -95,6 +95,22 @@ record Timespan(ZonedDateTime from, ZonedDateTime until) {
     return new Timespan(from.minus(Duration.between(from, until)), from);
   }
 
+  Duration length() {
+    return Duration.between(from, until);
+  }
+
+  /** Returns the time from the start until this instant, or zero if the range starts later. */
+  Duration elapsedAt(Instant time) {
+    return time.isAfter(from.toInstant())
+        ? Duration.between(from.toInstant(), time)
+        : Duration.ZERO;
+  }
+
+  /** Returns the first part of this range, or all of it if it is not that long. */
+  Timespan first(Duration part) {
+    return part.compareTo(length()) < 0 ? new Timespan(from, from.plus(part)) : this;
+  }
+
   /**
    * Returns whether this time is the start of a day. A day starts later than 00:00 if a daylight
    * saving time change skips midnight. If midnight repeats, the day starts at the first one.

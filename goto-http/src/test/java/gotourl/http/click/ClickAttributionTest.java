@@ -112,16 +112,21 @@ class ClickAttributionTest {
   }
 
   @Test
-  void theCampaignOfTheRequestReplacesThatOfTheTargetAsAWhole() throws IOException {
+  void eachUtmValueComesFromTheRequestOrElseFromTheTarget() throws IOException {
     server.link("go", "https://example.org/?utm_source=own&utm_medium=print");
     assertThat(
             click("/go?fbclid=1&utm_campaign=Spring+Sale&utm_medium=e%2Dmail&utm_source=a=b")
                 .campaign())
         .isEqualTo(new Campaign("a=b", "e-mail", "Spring Sale"));
     assertThat(click("/go?utm_campaign=first&utm_campaign=second").campaign())
-        .isEqualTo(new Campaign("", "", "first"));
+        .isEqualTo(new Campaign("own", "print", "first"));
     assertThat(click("/go?id=" + "x".repeat(7_000) + "&utm_source=last").campaign())
-        .isEqualTo(new Campaign("last", "", ""));
+        .isEqualTo(new Campaign("last", "print", ""));
+    create("forwarding", "\"forwardQuery\": true, " + FRENCH_RULE);
+    assertThat(click("/forwarding?utm_source=news", "accept-language", "fr").campaign())
+        .isEqualTo(new Campaign("news", "", "french"));
+    assertThat(click("/forwarding?utm_campaign=", "accept-language", "fr").campaign())
+        .isEqualTo(Campaign.NONE);
   }
 
   @Test

@@ -110,12 +110,11 @@ public final class ClickDetails {
         : text(codes, recorded.get(OptionalField.RULE));
   }
 
-  /** Returns the request's campaign, or the target's campaign if the request has none. */
+  /** Returns each UTM value from the request, or else from the URL that the visitor was sent to. */
   private Campaign campaign(RecordedClick recorded) {
-    Campaign requested = campaigns.of(recorded.get(OptionalField.QUERY));
-    return requested.equals(Campaign.NONE)
-        ? campaigns.of(recorded.get(OptionalField.TARGET_QUERY))
-        : requested;
+    return campaigns
+        .of(recorded.get(OptionalField.QUERY))
+        .orElse(campaigns.of(recorded.get(OptionalField.TARGET_QUERY)));
   }
 
   /**

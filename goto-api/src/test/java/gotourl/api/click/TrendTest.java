@@ -1,0 +1,63 @@
+package gotourl.api.click;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import gotourl.api.click.Trend.Totals;
+import gotourl.click.Click;
+import gotourl.click.ClickFilter;
+import gotourl.click.QueryBudget;
+import gotourl.json.InvalidValueException;
+import gotourl.support.MemoryClicks;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests trends with one click every 15 minutes. */
+class TrendTest {
+
+  private static Optional<Trend> trend(String from, String to, String zone, Instant now)
+      throws InvalidValueException {
+    ZoneId id = ZoneId.of(zone);
+    Timespan time = new Timespan(Timespan.begin(from, id), Timespan.end(to, id));
+    MemoryClicks clicks = new MemoryClicks();
+    for (Instant at = time.previous().from().toInstant();
+        !at.isAfter(now);
+        at = at.plus(Duration.ofMinutes(15))) {
+      clicks.add(Click.at(1, at).build());
+    }
+    return Trend.of(
+        clicks,
+        ClickFilter.ALL,
+        Totals.count(clicks, ClickFilter.ALL, time, QueryBudget.DEFAULT),
+        Totals.count(clicks, ClickFilter.ALL, time.previous(), QueryBudget.DEFAULT),
+        now,
+        QueryBudget.DEFAULT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2026-06-10, 2026-06-10, UTC,            2026-06-10T09:20:00Z, 38",
+    "2026-06-10, 2026-06-10, UTC,            2026-06-10T23:59:30Z, 96",
+    "2026-06-04, 2026-06-10, Asia/Kathmandu, 2026-06-10T03:35:00Z, 614",
+    "2026-03-29, 2026-03-29, Europe/Berlin,  2026-03-29T07:20:00Z, 34",
+    "2026-03-01, 2026-03-31, UTC,            2026-03-31T09:20:00Z, 2688",
+    "2026-06-11, 2026-06-11, UTC,            2026-06-10T09:20:00Z, 0"
+  })
+  void steadyTrafficIsEqualInBothRanges(
+      String from, String to, String zone, Instant now, long clicks) throws Exception {
+    Trend trend = trend(from, to, zone, now).orElseThrow();
+    assertThat(trend.current().time().length()).isEqualTo(trend.previous().time().length());
+    assertThat(trend.current().statistics().clicks()).isEqualTo(clicks);
+    assertThat(trend.previous().statistics().clicks()).isEqualTo(clicks);
+  }
+
+  @Test
+  void aRangeThatHasEndedHasNoTrend() throws Exception {
+    assertThat(trend("2026-06-10", "2026-06-10", "UTC", Instant.parse("2026-06-11T00:00:00Z")))
+        .isEmpty();
+  }
+}
