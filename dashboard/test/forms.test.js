@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { axeViolations } from './support/axe.js';
 import { browserTests, eventually } from './support/browser.js';
+import { signOutOnSubmit } from './support/session.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -146,16 +147,7 @@ for (const [name, { at, open, input, submit = 'Save', sends, only }] of Object.e
     for (const [label, value] of Object.entries(input)) {
       await page.getByLabel(label, { exact: true }).last().fill(value);
     }
-    // The session ends with the submission. If it ended earlier, a background request could notice that first.
-    let isRefused = false;
-    await page.route('**/api/v1/**', async (route) => {
-      if (isRefused || route.request().method() === 'GET' || route.request().url().includes('dryRun')) {
-        return route.continue();
-      }
-      isRefused = true;
-      await page.context().clearCookies();
-      return route.fulfill({ status: 401, json: {} });
-    });
+    await signOutOnSubmit(page);
     await button(page, submit).click();
     await page.getByText(MESSAGE).waitFor();
     assert.equal(await page.locator('dialog, nav').count(), 0);
@@ -213,7 +205,7 @@ browserTest('a different user neither sees nor saves the input, and gets no prom
   page.on('dialog', (dialog) => assert.fail(dialog.type()));
   await page.goto('/-/#/link?code=ruled&tab=edit');
   await page.getByLabel('Note').fill('Confidential');
-  await page.context().clearCookies();
+  await signOutOnSubmit(page);
   await page.getByLabel('Note').press('Control+s');
   await page.getByText(MESSAGE).waitFor();
   await signIn(page, secret);

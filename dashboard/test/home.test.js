@@ -107,6 +107,7 @@ browserTest('a brand from the domain form reaches the public pages', async ({ pa
   );
   await page.getByRole('banner').getByText('Acme Outdoor').waitFor();
 
+  await page.goto('about:blank');
   await page.context().clearCookies();
   for (const [url, colorScheme] of /** @type {const} */ ([
     ['/', 'light'],

@@ -349,3 +349,21 @@ function zip(/** @type {Record<string, string>} */ files) {
   end.writeUInt32LE(offset, 12);
   return Buffer.concat([...parts, directory, Buffer.from('PK\x05\x06'), end]);
 }
+
+browserTest('an import that has lost its session half-way is not uploaded again', async ({ page, server }) => {
+  await choose(page, 'bitly.csv', bitly('once'));
+  await heading(page, '1 link ready to import').waitFor();
+  let uploads = 0;
+  await page.route(/\/api\/v1\/import\b/, async (route) => {
+    uploads++;
+    const response = await route.fetch({ postData: bitly('once') });
+    await page.context().clearCookies();
+    return route.fulfill({ status: 401, headers: { Location: response.headers()['location'] ?? '' }, json: {} });
+  });
+  await startImport(page);
+  await page.getByText('You were signed out.').waitFor();
+  await page.getByLabel('API key').fill(server.secret);
+  await page.getByRole('button', { name: 'Sign in with API key' }).click();
+  await heading(page, '1 link imported').waitFor();
+  assert.equal(uploads, 1);
+});

@@ -129,8 +129,8 @@ browserTest('a campaign report is shared in six steps, and opens with the same n
   assert.equal(await steps(), 6);
   assert.deepEqual(await axeViolations(page), []);
 
-  await page.context().clearCookies();
   await page.goto('about:blank');
+  await page.context().clearCookies();
   await page.goto(url);
   await page.getByRole('heading', { name: 'Winter sale for the board' }).waitFor();
   const clicks = await clicksOf(server, 'Winter sale', 90);

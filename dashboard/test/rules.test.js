@@ -222,7 +222,12 @@ browserTest('the UTM parameters apply to all web destinations, unless a rule has
   await variant.getByLabel('redirect to').fill('https://example.org/b');
   await variant.getByText('b?utm_source=mail&utm_campaign=old').waitFor();
   await save(fixture, 'campaign');
-  assert.deepEqual(await targets(), expected('old'));
+  assert.deepEqual(await targets(), [
+    'https://example.org/ios?utm_source=own',
+    app.longUrl,
+    'https://example.org/b?utm_source=mail&utm_campaign=old',
+    'https://example.org/{1}',
+  ]);
 
   await page.locator('.save-bar').waitFor({ state: 'hidden' });
   await page.getByRole('link', { name: 'Edit', exact: true }).click();
@@ -237,8 +242,18 @@ browserTest('the UTM parameters apply to all web destinations, unless a rule has
   await page.getByRole('button', { name: 'Edit', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Change destination' }).click();
   await page.getByRole('dialog').getByLabel('Destination URL').fill('https://example.org/c?utm_campaign=bulk');
+  const addRule = async (/** @type {string} */ name) => {
+    const { rules } = await server.call('GET', 'links/campaign');
+    await server.call('PATCH', 'links/campaign', {
+      rules: [...rules, { ...app, longUrl: `mailto:${name}@example.org` }],
+    });
+  };
+  await addRule('first');
   await page.getByRole('button', { name: 'Save', exact: true }).click();
-  await eventually(targets, expected('bulk'));
+  await eventually(targets, expected('bulk').toSpliced(3, 0, 'mailto:first@example.org'));
+  await addRule('second');
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await eventually(targets, expected('new').toSpliced(3, 0, 'mailto:first@example.org', 'mailto:second@example.org'));
 });
 
 browserTest('an A/B test shows the real shares, and ends with the variant that is kept', async (fixture) => {
@@ -248,4 +263,27 @@ browserTest('an A/B test shows the real shares, and ends with the variant that i
   await page.getByRole('group', { name: 'Rule 2' }).getByRole('button', { name: 'Keep this variant' }).click();
   assert.deepEqual(await save(fixture, 'ab'), [RULE('app', IOS)]);
   assert.equal((await server.call('GET', 'links/ab')).longUrl, 'https://example.org/c');
+});
+
+browserTest('reordering rules keeps their URLs, and a removed UTM parameter stays removed', async (fixture) => {
+  const { page, server } = fixture;
+  const [plain, tagged] = [RULE('plain', IOS), RULE('b?utm_source=mail&utm_term=x', share('50'))];
+  const template = 'https://example.org/{1}';
+  const longUrl = 'https://example.org/?utm_source=mail&utm_term=x';
+  await server.add({ shortCode: 'order', longUrl, template, rules: [plain, tagged] });
+  await page.goto('/-/#/link?code=order&tab=rules');
+  await page.getByLabel('redirect to').last().fill('https://example.org/b?utm_source=mail');
+  await page.locator('.rule [id$=-down]').first().click();
+  assert.deepEqual(await save(fixture, 'order'), [RULE('b?utm_source=mail', share('50')), plain]);
+  assert.equal((await server.call('GET', 'links/order')).template, template);
+});
+
+browserTest("a kept variant's own UTM values do not spread to the other rules", async (fixture) => {
+  const { page, server } = fixture;
+  const [variant, app] = [RULE('b?utm_campaign=old&utm_content=b', share('50')), RULE('app?utm_campaign=new', IOS)];
+  await server.add({ shortCode: 'kept', longUrl: 'https://example.org/?utm_campaign=new', rules: [variant, app] });
+  await page.goto('/-/#/link?code=kept&tab=rules');
+  await page.getByRole('group', { name: 'Rule 1' }).getByRole('button', { name: 'Keep this variant' }).click();
+  assert.deepEqual(await save(fixture, 'kept'), [app]);
+  assert.equal((await server.call('GET', 'links/kept')).longUrl, variant.longUrl);
 });

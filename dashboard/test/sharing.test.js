@@ -1,7 +1,7 @@
 // Tests sharing the statistics of a link or a tag through a read-only URL.
 
 import assert from 'node:assert/strict';
-import { browserTests, eventually } from './support/browser.js';
+import { browserTests, eventually, TIMEOUT_MILLIS } from './support/browser.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -46,9 +46,11 @@ browserTest("a link's totals can be read without a session until the URL is revo
   await page.getByRole('dialog').getByText('URL copied').waitFor();
   await eventually(() => page.evaluate(() => navigator.clipboard.readText()), url);
 
-  const session = await page.context().cookies();
-  await page.context().clearCookies();
-  const reader = await page.context().newPage();
+  // The reader has a context of its own, because the dashboard would lock itself if it lost its cookies.
+  const browser = page.context().browser();
+  assert.ok(browser);
+  const reader = await browser.newPage({ locale: 'en-GB', timezoneId: 'Europe/Berlin' });
+  reader.setDefaultTimeout(TIMEOUT_MILLIS);
   await reader.goto(`${url}&country=DE&interval=hour`);
   await reader.getByRole('heading', { name: 'Lunch menu' }).waitFor();
   await hasClicks(reader, '2');
@@ -59,7 +61,6 @@ browserTest("a link's totals can be read without a session until the URL is revo
   await reader.getByLabel('Period').selectOption('Last 7 days');
   await hasClicks(reader, '1');
 
-  await page.context().addCookies(session);
   await page.getByRole('button', { name: 'Revoke' }).click();
   await page.getByRole('dialog', { name: 'Revoke this URL?' }).getByRole('button', { name: 'Revoke' }).click();
   await page.getByText('URL revoked').waitFor();
@@ -67,13 +68,14 @@ browserTest("a link's totals can be read without a session until the URL is revo
   await reader.getByRole('heading', { name: 'These statistics are not available' }).waitFor();
   await reader.reload();
   await reader.getByRole('heading', { name: 'These statistics are not available' }).waitFor();
+  await reader.close();
 });
 
 browserTest('a shared tag lists only its own links', async ({ page }) => {
   await page.goto('/-/#/statistics?tag=food');
   const url = await createUrl(page);
-  await page.context().clearCookies();
   await page.goto('about:blank');
+  await page.context().clearCookies();
   await page.goto(url);
   await page.getByRole('heading', { name: 'Links tagged “food”' }).waitFor();
   const links = page.getByRole('region', { name: 'Top links' });
@@ -154,8 +156,8 @@ browserTest('a domain is shared with a password, which the reader enters once', 
   await page.goto('/-/#/settings?part=shares');
   await page.getByRole('listitem').getByText('Password protected').waitFor();
 
-  await page.context().clearCookies();
   await page.goto('about:blank');
+  await page.context().clearCookies();
   await page.goto(url);
   await page.getByLabel('Password').fill('wrong');
   await page.getByRole('button', { name: 'View statistics' }).click();

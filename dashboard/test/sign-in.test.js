@@ -132,3 +132,21 @@ browserTest(
   },
   { signedIn: false, extraHTTPHeaders: { 'Remote-User': 'ada' } },
 );
+
+browserTest(
+  'a user of a sign-in proxy signs in again in a new tab',
+  async ({ page }) => {
+    await page.goto('/-/');
+    await page.getByRole('heading', { name: 'Links' }).waitFor();
+    // Only this tab's requests are refused, until the new tab has opened.
+    let isSignedOut = true;
+    await page.route('**/api/v1/**', (route) =>
+      isSignedOut ? route.fulfill({ status: 401, json: {} }) : route.continue(),
+    );
+    page.context().once('page', () => (isSignedOut = false));
+    await page.evaluate(() => dispatchEvent(new Event('focus')));
+    await page.getByRole('link', { name: 'Sign in' }).click();
+    await page.getByRole('heading', { name: 'Links' }).waitFor();
+  },
+  { signedIn: false, extraHTTPHeaders: { 'Remote-User': 'ada' } },
+);

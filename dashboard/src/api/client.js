@@ -118,7 +118,7 @@ function urlOf(/** @type {string} */ where, /** @type {object} */ query = {}) {
 
 /**
  * Sends a request to the API. If the session has ended, it waits until the same user has signed in again, and is then
- * repeated. A form therefore needs no code for that case.
+ * repeated, unless it has started a job. A form therefore needs no code for that case.
  *
  * @template {Api.Method} M
  * @template {Api.Target<M>} T
@@ -156,13 +156,16 @@ export async function call(method, where, options = {}) {
     showWarnings(hidesWarnings ? [] : warningsOf(response));
     return response;
   }
+  const isSignedOut = response.status === 401 && needsSession;
+  // The Location header names a job that has begun, such as an import. Repeating the request would save its rows again.
+  const hasBegun = isSignedOut && response.headers.has('Location');
   const problem = new Problem(
     response.status,
-    await response.json().catch(() => ({})),
+    { ...(await response.json().catch(() => ({}))), ...(hasBegun && { type: 'not-finished' }) },
     Number(response.headers.get('Retry-After') ?? 0),
     where,
   );
-  if (problem.status === 401 && needsSession && guard.interrupt(method !== 'GET')) {
+  if (isSignedOut && guard.interrupt(method !== 'GET' && !hasBegun) && !hasBegun) {
     return call(method, where, options);
   }
   throw problem;

@@ -205,7 +205,8 @@ export async function signOut() {
     }
   }
   tabs.postMessage(null);
-  if (!hasUnsavedInput()) {
+  // The lock screen needs to know the user, or no sign-in could end it.
+  if (!interruption && !hasUnsavedInput()) {
     signedIn = null;
   }
   await resume();

@@ -8,7 +8,8 @@ import { redraw } from '../ui/redraw.js';
 import { confirmTakeovers, findTakeovers } from '../api/takeovers.js';
 import { t } from '../texts.js';
 import { hasSeveralUrls } from '../urls/parse.js';
-import { campaignChanges, inheritUtm } from '../urls/campaign.js';
+import { inheritUtm, rewriteUrls, urlAfterEdit } from '../urls/campaign.js';
+import { readUtm, UTM_NAMES, writeUtm } from '../urls/utm.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -38,6 +39,9 @@ export const takeoversOf = (/** @type {Link} */ { shortCode, domain }, /** @type
   findTakeovers('PATCH', path('links/{shortCode}', shortCode), { query: { domain }, body });
 
 export class Draft {
+  /** @type {{url: string, replaced: string} | null} the kept variant of an A/B test, and the destination before it */
+  #variant = null;
+
   /** @param {Link} link */
   constructor(link) {
     /** The last saved version of the link. */
@@ -58,24 +62,32 @@ export class Draft {
     return { longUrl: this.value('longUrl'), rules: this.value('rules'), template: this.value('template') };
   }
 
-  /** Saving applies the UTM parameters to all destinations if one of them has changed, and otherwise leaves them alone. */
-  get #appliesUtm() {
-    return Object.keys(this.destinations).some((name) => name in this.changes);
+  /** The destination with the UTM values that other URLs inherit, which exclude those of a kept variant. */
+  get #campaignUrl() {
+    const [longUrl, variant] = [this.value('longUrl'), this.#variant];
+    return variant && 'longUrl' in this.changes
+      ? UTM_NAMES.filter((name) => readUtm(longUrl, name) === readUtm(variant.url, name)).reduce(
+          (result, name) => writeUtm(result, name, readUtm(variant.replaced, name)),
+          longUrl,
+        )
+      : longUrl;
   }
 
   /** The changes that saving adds to those of the user. */
   get utmChanges() {
-    return this.#appliesUtm ? campaignChanges(this.destinations, [this.link.longUrl]) : {};
-  }
-
-  /** Returns a rule's URL with the link's UTM parameters. */
-  withUtm(/** @type {string} */ url) {
-    return inheritUtm(url, this.value('longUrl'), [this.link.longUrl]);
+    return rewriteUrls(this.destinations, (url) => this.finalUrl(url));
   }
 
   /** Returns a rule's URL as it is after saving. */
   finalUrl(/** @type {string} */ url) {
-    return this.#appliesUtm ? this.withUtm(url) : url;
+    return urlAfterEdit(url, this.link, { ...this.destinations, longUrl: this.#campaignUrl });
+  }
+
+  /** Makes the URL of an A/B test's variant the link's destination. */
+  keepVariant(/** @type {string} */ url) {
+    const replaced = this.#campaignUrl;
+    this.#variant = { url: inheritUtm(url, replaced, [this.link.longUrl]), replaced };
+    this.set('longUrl', this.#variant.url);
   }
 
   /** Whether saving changes the short URL. */
@@ -124,12 +136,14 @@ export class Draft {
 
   /** @returns {() => void} a function that restores the discarded changes */
   discard() {
-    const { changes } = this;
+    const [changes, variant] = [this.changes, this.#variant];
     this.changes = {};
+    this.#variant = null;
     this.errors = {};
     redraw();
     return () => {
       this.changes = changes;
+      this.#variant = variant;
       redraw();
     };
   }
@@ -164,6 +178,7 @@ export class Draft {
         ([name, value]) => value !== /** @type {any} */ (changes)[name],
       );
       this.changes = Object.fromEntries(typed);
+      this.#variant = 'longUrl' in this.changes ? this.#variant : null;
       return 'saved';
     } catch (error) {
       if (error instanceof Problem && ['outdated', 'moved'].includes(error.type)) {

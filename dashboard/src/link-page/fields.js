@@ -112,7 +112,7 @@ function editableRules(/** @type {Draft} */ draft) {
 /** Ends the A/B test in the draft. The link gets a variant's URL, or keeps its own if that is null. */
 function keepVariant(/** @type {Draft} */ draft, /** @type {string | null} */ url) {
   if (url !== null) {
-    draft.set('longUrl', draft.withUtm(url));
+    draft.keepVariant(url);
   }
   rulesDraft.rows.filter(({ rule }) => isAbTest(rule)).forEach((row) => rulesDraft.remove(row));
   draft.set('rules', rulesDraft.completeRules);

@@ -2,7 +2,7 @@
 
 import { path, url } from '../api/client.js';
 import { lazy } from '../lazy.js';
-import { storedDesign, styleOf } from './design.js';
+import { storedDesign, styleOf } from './stored-design.js';
 import { toastError } from '../ui/toasts.js';
 
 /** @typedef {Api.Link} Link */

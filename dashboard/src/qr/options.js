@@ -7,7 +7,8 @@ import { icon } from '../ui/icons.js';
 import { redraw } from '../ui/redraw.js';
 import { locale, t } from '../texts.js';
 import { textOf } from '../link-page/field.js';
-import { changeDesign, contrast, design, DPI, LEVELS, MARGINS, resetDesign, SIZES } from './design.js';
+import { changeDesign, contrast, design, DPI, resetDesign } from './design.js';
+import { LEVELS, MARGINS, SIZES } from './stored-design.js';
 import { customLogo, logoChoice, useCustomLogo } from './logo.js';
 
 /** @typedef {keyof import('./design.js').Design} Name */

@@ -11,7 +11,7 @@ import { t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { checkbox, Form, InvalidField, textOf } from './form.js';
 import { changedFields, inverseOf } from '../api/changes.js';
-import { refreshBrand } from '../ui/brand.js';
+import { refreshBrand } from './refresh-brand.js';
 import { BrandPreview } from './brand-preview.js';
 
 /** @typedef {Api.Domain} Domain */

@@ -14,7 +14,7 @@ import { addButton, facts, item, listCard, rowMenu } from './cards.js';
 import { showDnsRecord } from './dns.js';
 import { addDomain, editDomain } from './domain-form.js';
 import { serverInfo } from './server-info.js';
-import { refreshBrand } from '../ui/brand.js';
+import { refreshBrand } from './refresh-brand.js';
 import { readableUrl } from '../urls/international.js';
 
 /** @typedef {Api.Domain} Domain */

@@ -1,5 +1,6 @@
 // Shows the sign-in page in place of the dashboard after its session has ended. The view and its dialogs leave the
 // document but keep their elements, so every form has its input again when the same user signs in.
+// This module must not load on demand: a restart or an upgrade can end the session and also make that fail.
 
 import { render } from '../lib/lit-html.js';
 import { hideDialogs } from '../ui/dialogs.js';
@@ -17,7 +18,7 @@ export function showLockScreen(root, content) {
   const screen = document.createElement('div');
   root.replaceWith(screen);
   const stopDrawing = onRedraw(() => render(content(), screen));
-  focusOn('#email, #secret');
+  focusOn('#email, #secret, a.button');
   return () => {
     stopDrawing();
     // A sign-in link replaces the fragment.

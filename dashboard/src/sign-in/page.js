@@ -13,7 +13,7 @@ import {
   signInMethods,
 } from '../api/session.js';
 import { PasswordForm, rememberBox, SignInForm, signInPage } from './form.js';
-import { provider, signOnForm } from './single-sign-on.js';
+import { provider, signInTabUrl, signOnForm } from './single-sign-on.js';
 import { t } from '../texts.js';
 
 const TOKEN = /^#signin=([0-9A-Za-z_-]+)$/;
@@ -110,6 +110,13 @@ function wantedLink() {
 }
 
 function forms() {
+  const interruption = currentInterruption();
+  if (interruption && currentUser()?.signedInBy === 'proxy' && !hasNoAccess()) {
+    // The proxy signs the user in when a page is opened. The new tab then tells this one.
+    return html`<a class="button" href=${signInTabUrl()} target="_blank" rel="noopener"
+        @click=${() => (interruption.isSigningIn = true)}>${t.session.signIn}</a>
+      <p class="hint">${t.singleSignOn.newTab}</p>`;
+  }
   const { password, passkey } = signInMethods();
   if (!provider && !password && !passkey) {
     return html`${isSsoOnly ? html`<p class="help">${t.singleSignOn.only}</p>` : nothing}${keyForm(true)}

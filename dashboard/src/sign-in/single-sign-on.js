@@ -46,6 +46,8 @@ export function takeSignOnError() {
 /** The fragment of a tab that was opened only to sign in. It names the host on which the first tab is waiting. */
 const SIGNED_IN = '#signed-in=';
 
+export const signInTabUrl = () => location.pathname + SIGNED_IN + location.host;
+
 /** Closes such a tab. The waiting tab has been told about the session, unless it is on another host. */
 export function closeSignOnTab() {
   const { hash, host } = location;
@@ -63,7 +65,7 @@ function submit(/** @type {SubmitEvent} */ event) {
   const interruption = currentInterruption();
   const here = location.pathname + location.search + location.hash;
   const query = new URLSearchParams({
-    return: interruption ? location.pathname + SIGNED_IN + location.host : returnPath || here,
+    return: interruption ? signInTabUrl() : returnPath || here,
     remember: String(new FormData(/** @type {HTMLFormElement} */ (event.target)).has('remember')),
   });
   const start = `${BASE_PATH}/-/oidc/start?${query}`;

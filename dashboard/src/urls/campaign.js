@@ -1,7 +1,9 @@
 // Applies the UTM parameters of a link's destination to its other web destinations: its rules and its URL template.
 
 import { unwrap } from './parse.js';
-import { readUtm, UTM_NAMES, writeUtm } from './utm.js';
+import { readUtm, UTM_NAMES, withoutUtm, writeUtm } from './utm.js';
+
+/** @typedef {Pick<Api.Link, 'longUrl' | 'rules' | 'template'>} Destinations */
 
 /** Matches an HTTP URL, or one without a scheme. The parameters mean nothing to mailto: or to an app. */
 const WEB_URL = /^(https?:|[^:/?#]+([/?#]|$)|\/\/|(localhost|[^:/]+\.[^:/]+):\d)/i;
@@ -13,10 +15,11 @@ const WEB_URL = /^(https?:|[^:/?#]+([/?#]|$)|\/\/|(localhost|[^:/]+\.[^:/]+):\d)
  * @param {string} url
  * @param {string} destination
  * @param {string[]} previous
+ * @param {readonly string[]} [names] the parameters to inherit
  */
-export function inheritUtm(url, destination, previous) {
+export function inheritUtm(url, destination, previous, names = UTM_NAMES) {
   const plain = unwrap(url.trim());
-  const outdated = UTM_NAMES.filter((name) => {
+  const outdated = names.filter((name) => {
     const value = readUtm(plain, name);
     return value !== readUtm(destination, name) && (!value || previous.some((each) => readUtm(each, name) === value));
   });
@@ -25,18 +28,61 @@ export function inheritUtm(url, destination, previous) {
     : url;
 }
 
+const hasUtm = (/** @type {string} */ url) => UTM_NAMES.some((name) => readUtm(url, name));
+
+/** Lists the URLs of the rules and the template, each with a key that survives an edit of the URL. */
+const otherUrls = (/** @type {Destinations} */ { rules, template }) => [
+  ...rules.map(({ longUrl, conditions }) => ({ url: longUrl, key: JSON.stringify(conditions) })),
+  ...(template ? [{ url: template, key: 'template' }] : []),
+];
+
 /**
- * Returns the rules and the template with the link's UTM parameters, but only if that changes them.
+ * Returns the URL of a rule or the template as an edit of the link saves it. A stored URL only changes if the link's UTM
+ * values do, because a rule's ID depends on its URL. A parameter that the user has removed is not added again.
  *
- * @param {Pick<Api.Link, 'longUrl' | 'rules' | 'template'>} link
- * @param {string[]} previous the link's previous destinations
+ * @param {string} url
+ * @param {Destinations} saved
+ * @param {Destinations} edited
+ */
+export function urlAfterEdit(url, saved, edited) {
+  const [before, after] = [otherUrls(saved), otherUrls(edited)];
+  const isNewCampaign = UTM_NAMES.some((name) => readUtm(saved.longUrl, name) !== readUtm(edited.longUrl, name));
+  if (before.some((each) => each.url === url)) {
+    return isNewCampaign ? inheritUtm(url, edited.longUrl, [saved.longUrl]) : url;
+  }
+  const key = after.find((each) => each.url === url)?.key;
+  const replaced = before.filter((old) => old.key === key || !after.some((each) => each.url === old.url));
+  // A different page without any UTM parameter counts as a new URL.
+  const original = replaced.find((old) => withoutUtm(old.url) === withoutUtm(url) || (old.key === key && hasUtm(url)));
+  const isRemoved = (/** @type {string} */ name) => !!original && !!readUtm(original.url, name) && !readUtm(url, name);
+  return inheritUtm(
+    url,
+    edited.longUrl,
+    [saved.longUrl],
+    UTM_NAMES.filter((name) => !isRemoved(name)),
+  );
+}
+
+/**
+ * Returns the rules and the template with new URLs, but only if that changes them.
+ *
+ * @param {Destinations} link
+ * @param {(url: string) => string} rewrite
  * @returns {Partial<Pick<Api.Link, 'rules' | 'template'>>}
  */
-export function campaignChanges({ longUrl, rules, template }, previous) {
-  const newRules = rules.map((rule) => ({ ...rule, longUrl: inheritUtm(rule.longUrl, longUrl, previous) }));
-  const newTemplate = template && inheritUtm(template, longUrl, previous);
+export function rewriteUrls({ rules, template }, rewrite) {
+  const newRules = rules.map((rule) => ({ ...rule, longUrl: rewrite(rule.longUrl) }));
+  const newTemplate = template && rewrite(template);
   return {
     ...(newRules.some((rule, index) => rule.longUrl !== rules[index]?.longUrl) && { rules: newRules }),
     ...(newTemplate !== template && { template: newTemplate }),
   };
 }
+
+/**
+ * Returns the changes that apply the link's UTM parameters to all its rules and its template.
+ *
+ * @param {Destinations} link
+ * @param {string[]} previous the link's previous destinations
+ */
+export const campaignChanges = (link, previous) => rewriteUrls(link, (url) => inheritUtm(url, link.longUrl, previous));

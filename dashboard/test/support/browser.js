@@ -22,7 +22,7 @@ import { Goto } from './server.js';
  * @property {Goto} server shared by all tests of a file
  */
 
-const TIMEOUT_MILLIS = IS_CLUSTER ? 30_000 : 15_000;
+export const TIMEOUT_MILLIS = IS_CLUSTER ? 30_000 : 15_000;
 
 /**
  * Optional delays for each animation frame and each request. They simulate a busy machine, and expose tests that check

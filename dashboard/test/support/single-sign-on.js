@@ -9,6 +9,7 @@ import { after } from 'node:test';
 import { browserTests, eventually } from './browser.js';
 import { SERVERS } from './cluster.js';
 import { freePort } from './server.js';
+import { signOutOnSubmit } from './session.js';
 
 /**
  * @typedef {import('./browser.js').Page} Page
@@ -211,7 +212,7 @@ export async function signOnTests(issuerPath, startProvider) {
       await signIn(page, server.url);
       await page.goto(`${server.url}/-/#/settings?part=domains&new=true`);
       await page.getByLabel('Domain', { exact: true }).fill('kept.example');
-      await page.context().clearCookies();
+      await signOutOnSubmit(page);
       await page.getByLabel('Domain', { exact: true }).press('Enter');
       const [tab] = await Promise.all([page.waitForEvent('popup'), button(page, 'Continue with SSO').click()]);
       await signInAtProvider(tab, 'ada');
@@ -247,6 +248,7 @@ export async function signOnTests(issuerPath, startProvider) {
       await signInAtProvider(page, 'grace');
       await button(page, 'Account: Grace Hopper').waitFor();
 
+      await page.goto('about:blank');
       await page.context().clearCookies();
       const account = `${server.url}/-/api/v1/account`;
       await page.goto(`${server.url}/-/oidc/start?return=${new URL(account).pathname}`);
