@@ -8,6 +8,7 @@ const OUTPUT = new URL('../src/ui/icon-paths.js', import.meta.url);
 /** Maps the dashboard's name of each icon to its name in Lucide. */
 const ICONS = {
   add: 'plus',
+  archive: 'archive',
   back: 'chevron-left',
   backup: 'database-backup',
   bin: 'trash-2',

@@ -215,6 +215,7 @@ const ROWS = /** @type {const} */ ({
     en: { label: 'Private: visitors must sign in', toggled: ['Made public', 'Made private'] },
     de: { label: 'Privat: Besucher müssen sich anmelden', toggled: ['Auf öffentlich gesetzt', 'Auf privat gesetzt'] },
   },
+  archived: { en: { toggled: ['Unarchived', 'Archived'] }, de: { toggled: ['Aus dem Archiv geholt', 'Archiviert'] } },
 });
 
 /** @type {Record<FieldName, LinkField>} */

@@ -9,7 +9,7 @@ import { confirmTakeovers } from '../api/takeovers.js';
 import { t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { changeLinks, restoreLinks, sendEach, takeoversOfAll } from './changes.js';
-import { removeLinks, replaceLinks } from './pages.js';
+import { pages, removeLinks, replaceLinks } from './pages.js';
 import { removeFromResult } from './result.js';
 import { deselect } from './selection.js';
 
@@ -75,6 +75,33 @@ export async function edit(links, change, message) {
 
 export const setEnabled = (/** @type {Link[]} */ links, /** @type {boolean} */ enabled) =>
   edit(links, () => ({ enabled }), enabled ? t.links.enabled : t.links.disabled);
+
+/** Archives or unarchives links. They leave the list if it is filtered by that. */
+export async function setArchived(/** @type {Link[]} */ links, /** @type {boolean} */ archived) {
+  const message = archived ? t.links.archivedCount : t.links.unarchivedCount;
+  if (pages.query.get('archived') !== String(!archived)) {
+    return edit(links, () => ({ archived }), message);
+  }
+  const send = (/** @type {Link[]} */ chosen, /** @type {boolean} */ value) =>
+    run(chosen, (notify) => changeLinks(chosen, () => ({ archived: value }), notify));
+  const done = await send(links, archived);
+  const { query } = pages;
+  const putBack = removeLinks(done);
+  deselect(done);
+  if (done.length > 0) {
+    toast(message(done.length), {
+      async undo() {
+        const back = await send(done, !archived);
+        // The user may have opened another list in the meantime.
+        if (pages.query === query) {
+          putBack(back);
+        } else {
+          markStale();
+        }
+      },
+    });
+  }
+}
 
 export const setOwner = (/** @type {Link[]} */ links, /** @type {import('../api/ownership.js').Owned} */ owner) =>
   edit(links, () => owner, t.links.ownerChanged);

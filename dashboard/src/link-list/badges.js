@@ -34,6 +34,7 @@ export function badges(/** @type {Link} */ link) {
   const { state, broken, hasPassword, rules, template, validUntil, maxVisits, visitsCounted } = link;
   return [
     state === 'active' ? nothing : html`<span class="badge ${TONES[state] ?? ''}">${t.links.states[state]}</span>`,
+    link.archived ? html`<span class="badge">${t.links.archived}</span>` : nothing,
     link.blockedTargets
       ? html`<span class="badge bad" title=${link.blockedTargets.join('\n')}>${t.links.blocked}</span>`
       : nothing,

@@ -1,7 +1,6 @@
 // The bar of actions for the selected links: compare, tag, edit, change the owner, move, dismiss, disable, enable,
-// delete, restore and export.
+// archive, delete, restore and export.
 
-import { save } from '../ui/files.js';
 import { number } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { lazy } from '../lazy.js';
@@ -14,9 +13,18 @@ import { hasFeature, may } from '../api/session.js';
 import { tagField } from '../fields/tag-field.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
-import { deletePermanently, dismissMarks, edit, keepFocus, progress, restore, setEnabled, trash } from './actions.js';
+import {
+  deletePermanently,
+  dismissMarks,
+  edit,
+  keepFocus,
+  progress,
+  restore,
+  setArchived,
+  setEnabled,
+  trash,
+} from './actions.js';
 import { ownDomains } from '../fields/choices.js';
-import { toCsv, toLines } from './files.js';
 import { loadAll, pages } from './pages.js';
 import { changeOwner } from './people.js';
 import { clearSelection, selectedLinks, selectLoaded } from './selection.js';
@@ -69,11 +77,11 @@ export function bulkBar() {
       ${menu(
         { id: 'export-menu', label: t.links.export, content: labelled('download', t.links.export), classes: 'quiet' },
         () => [
-          { label: t.links.exportCsv, run: () => save('goto-links.csv', 'text/csv', toCsv(links)) },
+          { label: t.links.exportCsv, run: () => download('saveCsv', links) },
           hasAllFormats
             ? {
                 label: t.links.exportLines,
-                run: () => save('goto-links.ndjson', 'application/x-ndjson', toLines(links)),
+                run: () => download('saveLines', links),
               }
             : { label: t.links.moreFormats, staysOpen: true, run: showAllFormats },
         ],
@@ -84,6 +92,11 @@ export function bulkBar() {
       }}>${icon('close')}</button>
     </div>`;
 }
+
+const download = (/** @type {'saveCsv' | 'saveLines'} */ format, /** @type {Link[]} */ links) =>
+  lazy(() => import('./files.js'))
+    .then((files) => files[format](links))
+    .catch(toastError);
 
 async function selectRest() {
   await loadAll();
@@ -111,6 +124,7 @@ const changeButtons = (/** @type {Link[]} */ links) =>
             ? button('off', t.links.disable, () => setEnabled(links, false))
             : button('check', t.links.enable, () => setEnabled(links, true))
         }
+        ${archiveButton(links.filter((link) => !link.movedTo))}
         ${button('bin', t.common.delete, () => trash(links))}`;
 
 /** Aliases and previous codes are left out, because they have the settings of their links. */
@@ -128,6 +142,15 @@ function editMenu(/** @type {Link[]} */ links) {
           { label: t.links.setExpiry, icon: 'clock', run: open('setExpiry') },
         ],
       );
+}
+
+/** Offers to unarchive the links if all of them are archived. */
+function archiveButton(/** @type {Link[]} */ links) {
+  const archives = links.some((link) => !link.archived);
+  const changing = links.filter((link) => link.archived !== archives);
+  return links.length > 0
+    ? button('archive', archives ? t.links.archive : t.links.unarchive, () => setArchived(changing, archives))
+    : nothing;
 }
 
 const dismissButton = (/** @type {Link[]} */ links) =>

@@ -1,5 +1,6 @@
 // The checklist that administrators see on a new server, until they have finished or dismissed it.
 
+import { hasLinks } from './page-requests.js';
 import { get } from '../api/client.js';
 import { domainNames } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
@@ -40,10 +41,10 @@ const isOpen = () => may('admin') && localStorage.getItem(STORED) === 'open';
 async function loadFacts() {
   const hasAccount = isSsoOnly || !couldUseAccount() || (await hasUsers());
   if (!localStorage.getItem(STORED)) {
-    // An empty list can also mean that all links are in the trash.
+    // An empty list can also mean that all links are archived or in the trash.
     const isNew =
       (hasUsedSignInLink() && !hasAccount) ||
-      (wasListEmpty && (await get('links', { state: 'binned', limit: 1 })).links.length === 0);
+      (wasListEmpty && !(await hasLinks({ state: 'binned' })) && !(await hasLinks({ archived: 'true' })));
     if (!isNew) {
       return null;
     }

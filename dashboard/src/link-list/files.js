@@ -2,6 +2,7 @@
 
 import { previousCodes } from '../api/code-reference.js';
 import { csvOf } from '../ui/csv.js';
+import { save } from '../ui/files.js';
 import { readableNames } from '../fields/link-fields.js';
 
 /** @typedef {Api.Link} Link */
@@ -20,10 +21,18 @@ function cell(/** @type {Link} */ link, /** @type {keyof Link} */ column) {
 const clicksOf = (/** @type {Link} */ { clicks, importedVisits, movedTo }) =>
   movedTo ? '' : clicks.total - clicks.bots + importedVisits;
 
-export const toCsv = (/** @type {Link[]} */ links) =>
+/** @type {(keyof Link)[]} The clicks follow `private`, so that later fields do not move them. */
+const COLUMNS = readableNames.flatMap((name) => (name === 'private' ? [name, 'clicks'] : [name]));
+
+const toCsv = (/** @type {Link[]} */ links) =>
   csvOf([
-    [...readableNames, 'clicks'],
-    ...links.map((link) => [...readableNames.map((column) => cell(link, column)), clicksOf(link)]),
+    COLUMNS,
+    ...links.map((link) => COLUMNS.map((column) => (column === 'clicks' ? clicksOf(link) : cell(link, column)))),
   ]);
 
-export const toLines = (/** @type {Link[]} */ links) => links.map((link) => `${JSON.stringify(link)}\n`).join('');
+const toLines = (/** @type {Link[]} */ links) => links.map((link) => `${JSON.stringify(link)}\n`).join('');
+
+export const saveCsv = (/** @type {Link[]} */ links) => save('goto-links.csv', 'text/csv', toCsv(links));
+
+export const saveLines = (/** @type {Link[]} */ links) =>
+  save('goto-links.ndjson', 'application/x-ndjson', toLines(links));

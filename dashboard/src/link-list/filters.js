@@ -82,6 +82,11 @@ export const filterMenu = () => html`<button type="button" id="filter-button" cl
         : nothing
     }
     ${pickers?.authorFilter(t.links.author) ?? select('author', t.links.author, [['', t.links.anyone], ...people()])}
+    ${select('archived', t.links.archivedLinks, [
+      ['', t.links.archivedByDefault],
+      ['true', t.links.archived],
+      ['false', t.links.notArchived],
+    ])}
     ${hasFeature('linkChecks') ? brokenFilter() : nothing}
   </div>`;
 
@@ -105,6 +110,8 @@ function describe(/** @type {string} */ name, /** @type {string} */ value) {
       return value === DEFAULT_DOMAIN ? defaultHost() : readableHost(value);
     case 'broken':
       return value === 'true' ? t.links.brokenLinks : t.links.workingLinks;
+    case 'archived':
+      return value === 'true' ? t.links.archived : t.links.notArchived;
     case 'author':
       return t.links.by(people().find(([number]) => number === value)?.[1] ?? authorText(value));
     case 'owner':

@@ -1,6 +1,6 @@
 // Fetches pages of the link list. If the server cannot sort them by date, they are sorted by arrival.
 
-import { Problem } from '../api/client.js';
+import { get, Problem } from '../api/client.js';
 import { getInZone } from '../api/zone.js';
 
 /**
@@ -12,6 +12,9 @@ import { getInZone } from '../api/zone.js';
 
 /** The number of days in a row's sparkline. */
 const DAYS = 30;
+
+export const hasLinks = async (/** @type {Record<string, string>} */ filters) =>
+  (await get('links', new URLSearchParams({ ...filters, limit: '1' }))).links.length > 0;
 
 /**
  * @param {Cursor} cursor

@@ -1,7 +1,7 @@
 // The links in the list. Further pages load as the user scrolls.
 
 import { redraw } from '../ui/redraw.js';
-import { fetchFirstPage, fetchNextPage } from './page-requests.js';
+import { fetchFirstPage, fetchNextPage, hasLinks } from './page-requests.js';
 import { clearTotal, recount } from './total.js';
 
 /** @typedef {Api.Link} Link */
@@ -29,6 +29,8 @@ export const pages = {
   query: new URLSearchParams(),
   /** @type {import('./page-requests.js').Accuracy} */
   accuracy: {},
+  /** Whether there are archived links. It is checked only when a list without them is empty. */
+  hasArchived: false,
 };
 
 /** @type {Link[]} newly created links, which stay on top regardless of the order and filters */
@@ -203,6 +205,14 @@ function updateTotal() {
   } else {
     clearTotal();
   }
+  if (pages.links.length === 0 && pages.query.get('archived') === 'false') {
+    void checkArchive();
+  }
+}
+
+async function checkArchive() {
+  pages.hasArchived = await hasLinks({ archived: 'true' }).catch(() => false);
+  redraw();
 }
 
 /** Puts new links on top of the list, the last one first. */

@@ -9,6 +9,7 @@ const FILTERS = [
   'domain',
   'state',
   'broken',
+  'archived',
   'author',
   'owner',
   'createdAfter',
@@ -49,6 +50,10 @@ export function listQuery(query) {
   // An alias or previous code can be in the trash on its own, and needs a row there.
   if (!/binned|moved/.test(wanted.get('state') ?? '')) {
     wanted.set('groupCodes', 'true');
+  }
+  // Only the default list and "My links" hide archived links. A search or another filter finds them.
+  if (FILTERS.every((name) => !wanted.has(name) || (name === 'owner' && wanted.get(name) === 'mine'))) {
+    wanted.set('archived', 'false');
   }
   return wanted;
 }

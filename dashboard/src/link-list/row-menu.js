@@ -6,7 +6,7 @@ import { mayChange } from '../api/ownership.js';
 import { may } from '../api/session.js';
 import { shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
-import { deletePermanently, restore, setEnabled, trash } from './actions.js';
+import { deletePermanently, restore, setArchived, setEnabled, trash } from './actions.js';
 import { duplicate } from '../create-dialog/open.js';
 import { keyOf } from './pages.js';
 import { showQrDialog } from '../qr/open.js';
@@ -32,6 +32,12 @@ const items = (/** @type {Link} */ link) => [
     icon: link.enabled ? 'off' : 'check',
     run: () => setEnabled([link], !link.enabled),
   },
+  mayChange(link) &&
+    !link.movedTo && {
+      label: link.archived ? t.links.unarchive : t.links.archive,
+      icon: 'archive',
+      run: () => setArchived([link], !link.archived),
+    },
   mayChange(link) && { label: t.common.delete, icon: 'bin', isDestructive: true, run: () => trash([link]) },
 ];
 

@@ -1,5 +1,5 @@
-// The menu beside the page title, with the trash, find and replace, the handover of links, the export of all links and
-// the bookmarklet.
+// The menu beside the page title, with the archive, the trash, find and replace, the handover of links, the export of
+// all links and the bookmarklet.
 
 import { url } from '../api/client.js';
 import { BASE_PATH } from '../base-path.js';
@@ -36,6 +36,10 @@ const showBookmarklet = () =>
 async function findAndReplace() {
   const filters = listQuery(route().query);
   filters.delete('order');
+  // Archived links still redirect, so they are included unless the user has filtered them out.
+  if (!route().query.get('archived')) {
+    filters.delete('archived');
+  }
   const { showReplace } = await lazy(() => import('../replace/dialog.js'));
   await showReplace(
     filters,
@@ -45,6 +49,7 @@ async function findAndReplace() {
 
 export const tools = () =>
   menu({ id: 'tools', label: t.links.more }, () => [
+    may('read') && { label: t.links.archivedLinks, icon: 'archive', href: link('links', { archived: 'true' }) },
     may('read') && { label: t.links.trash, icon: 'bin', href: link('links', { state: 'binned' }) },
     may('read') &&
       may('write') && { label: t.links.replace, icon: 'search', run: () => findAndReplace().catch(toastError) },

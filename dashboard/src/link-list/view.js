@@ -1,6 +1,6 @@
 // The link list, which is the dashboard's home page.
 
-import { change, route } from '../route.js';
+import { change, link, route } from '../route.js';
 import { icon } from '../ui/icons.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
@@ -137,6 +137,8 @@ const isEmpty = () =>
 
 const isTrash = () => route().query.get('state') === 'binned';
 
+const isArchive = () => route().query.get('archived') === 'true';
+
 function render() {
   return html`<div class="links-view">
     <div class="page-head">
@@ -155,6 +157,7 @@ function render() {
     ${isFiltered(route().query) ? nothing : checklist()}
     ${may('read') ? chips() : nothing}
     ${may('read') && isTrash() ? html`<p class="notice">${icon('bin')}${t.links.aboutTrash}</p>` : nothing}
+    ${may('read') && isArchive() ? html`<p class="notice">${icon('archive')}${t.links.aboutArchive}</p>` : nothing}
     ${accuracyNotes()}
     ${failures()}
     <div class="card link-list ${pages.isOpening ? 'opening' : ''}">${may('read') && !isEmpty() ? toolbar() : nothing}${content()}</div>
@@ -207,6 +210,10 @@ function content() {
   }
   if (pages.isLoading || pages.next !== null) {
     return loading();
+  }
+  if (isEmpty() && pages.hasArchived) {
+    const archive = html`<a class="button quiet" href=${link('links', { archived: 'true' })}>${t.links.archivedLinks}</a>`;
+    return empty(t.links.allArchived, archive, 'archive');
   }
   return isEmpty()
     ? empty(t.links.none, may('create') ? html`<p>${t.links.firstStep}</p>` : nothing, 'links')

@@ -35,6 +35,14 @@ export async function toggleEnabled(/** @type {Draft} */ draft) {
   focusOn('[popovertarget="link-menu"]');
 }
 
+export async function toggleArchived(/** @type {Draft} */ draft) {
+  const archived = !draft.link.archived;
+  await act(draft, 'PATCH', { body: { archived } });
+  const undo = () => act(draft, 'PATCH', { body: { archived: !archived } });
+  toast((archived ? t.links.archivedCount : t.links.unarchivedCount)(1), { undo });
+  focusOn('[popovertarget="link-menu"]');
+}
+
 export async function trash(/** @type {Draft} */ draft) {
   await act(draft, 'DELETE');
   toast(t.link.done.trashed(draft.link.shortCode), { undo: () => restore(draft) });

@@ -15,7 +15,7 @@ import { groupOf, mayChange, ownerIcon, ownerLabel } from '../api/ownership.js';
 import { may } from '../api/session.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
-import { deletePermanently, dismissMark, restore, showMark, toggleEnabled, trash } from './actions.js';
+import { deletePermanently, dismissMark, restore, showMark, toggleArchived, toggleEnabled, trash } from './actions.js';
 import { hostOf } from '../fields/names.js';
 import { tabUrl } from './tabs.js';
 import { readableHost, readableUrl } from '../urls/international.js';
@@ -68,6 +68,7 @@ function labels(/** @type {Link} */ link) {
   const codes = otherCodeLabels(link);
   return html`<div class="labels">
     ${stateBadge(link)}
+    ${link.archived ? badge('archive', t.links.archived) : nothing}
     ${validUntil && state !== 'expired' ? badge('clock', t.link.badges.expires(moment(validUntil))) : nothing}
     ${link.private ? badge('private', t.links.private) : nothing}
     ${hasPassword ? badge('lock', t.link.badges.password) : nothing}
@@ -86,7 +87,7 @@ function labels(/** @type {Link} */ link) {
 }
 
 function actionMenu(/** @type {Draft} */ draft) {
-  const { shortCode, shortUrl, domain, state, enabled, movedTo, dismissedFailure } = draft.link;
+  const { shortCode, shortUrl, domain, state, enabled, archived, movedTo, dismissedFailure } = draft.link;
   const canChange = mayChange(draft.link) && state !== 'binned';
   return menu({ id: 'link-menu', label: t.link.actions }, () => [
     { label: t.link.open, icon: 'open', run: () => window.open(shortUrl, '_blank', 'noreferrer') },
@@ -102,6 +103,12 @@ function actionMenu(/** @type {Draft} */ draft) {
       icon: enabled ? 'off' : 'check',
       run: handler(toggleEnabled, draft),
     },
+    canChange &&
+      !movedTo && {
+        label: archived ? t.links.unarchive : t.links.archive,
+        icon: 'archive',
+        run: handler(toggleArchived, draft),
+      },
     canChange && !!dismissedFailure && { label: t.link.broken.show, icon: 'broken', run: handler(showMark, draft) },
     canChange && SEPARATOR,
     canChange && { label: t.common.delete, icon: 'bin', isDestructive: true, run: handler(trash, draft) },

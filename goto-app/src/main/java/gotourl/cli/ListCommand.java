@@ -80,6 +80,9 @@ final class ListCommand extends RemoteCommand {
   private static final CommandOption BROKEN =
       CommandOption.flag("broken", "only links whose target has failed several checks");
 
+  private static final CommandOption ARCHIVED =
+      CommandOption.flag("archived", "only archived links; add \"off\" for all other links");
+
   private static final CommandOption AUTHOR =
       new CommandOption(
           "author",
@@ -123,7 +126,7 @@ final class ListCommand extends RemoteCommand {
 
   /** Returns the options of {@link #parameters} that select links, without sorting or paging. */
   static List<CommandOption> selection() {
-    return Stream.concat(filters().stream(), Stream.of(MINE, AUTHOR, BROKEN))
+    return Stream.concat(filters().stream(), Stream.of(MINE, AUTHOR, BROKEN, ARCHIVED))
         .filter(option -> !option.equals(ORDER) && !option.name().equals(CURSOR))
         .toList();
   }
@@ -137,7 +140,7 @@ final class ListCommand extends RemoteCommand {
   public List<CommandOption> ownOptions() {
     return Stream.concat(
             filters().stream(),
-            Stream.of(MINE, AUTHOR, BROKEN, LIMIT, COUNT, URLS, GroupCodesOption.OPTION))
+            Stream.of(MINE, AUTHOR, BROKEN, ARCHIVED, LIMIT, COUNT, URLS, GroupCodesOption.OPTION))
         .toList();
   }
 
@@ -175,6 +178,9 @@ final class ListCommand extends RemoteCommand {
     }
     if (input.isOn(BROKEN)) {
       parameters.put(BROKEN.name(), List.of("true"));
+    }
+    if (input.has(ARCHIVED)) {
+      parameters.put(ARCHIVED.name(), List.of(String.valueOf(input.isOn(ARCHIVED))));
     }
     Optional<String> author = input.last(AUTHOR);
     if (author.isPresent()) {

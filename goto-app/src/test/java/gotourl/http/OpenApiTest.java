@@ -71,7 +71,7 @@ class OpenApiTest {
       "validUntil": null, "forwardQuery": true, "redirectStatus": 301, "cacheSeconds": 60, "maxVisits": 7,
       "crawlable": true, "ogTitle": "D", "ogDescription": "E", "ogImage": "https://example.org/f.png",
       "password": "x", "aliases": [], "extraPath": "append", "template": "https://example.org/{1}",
-      "owner": "group:Marketing", "private": false,
+      "owner": "group:Marketing", "private": false, "archived": false,
       "rules": [{"longUrl": "https://example.org/", "conditions": [{"type": "query", "name": "a", "value": "b"}]}]}
       """;
 
@@ -358,7 +358,7 @@ class OpenApiTest {
       fetching.outbound().enable();
       ApiClient all = new ApiClient(fetching, secrets.of(Scope.ADMIN), file);
       String dismissal = all.post(BODY).header("Location") + "/broken/dismissal";
-      all.get(LINKS + "?broken=true");
+      all.get(LINKS + "?broken=true&archived=false");
       for (String method : List.of("POST", "DELETE")) {
         all.send(method, dismissal, "");
         all.send(method, dismissal + "?x=1", "");

@@ -17,9 +17,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps the owner and tags of aliases and previous codes in step with their link. Each has a copy
- * of them, so that lists can filter by them. The copies are saved after the link and can be out of
- * date, so {@link LinkAccess} decides by the link itself. Never blocks.
+ * Keeps the owner, tags and archived flag of aliases and previous codes in step with their link.
+ * Each has a copy of them, so that lists can filter by them. The copies are saved after the link
+ * and can be out of date, so {@link LinkAccess} decides by the link itself. Never blocks.
  */
 record AliasCopies(LinkStore store, LinkWrites writes) {
 
@@ -34,10 +34,12 @@ record AliasCopies(LinkStore store, LinkWrites writes) {
             .thenApply(found -> found.filter(link -> link.isSuccessorOf(alias)));
   }
 
-  /** Updates the other codes if a saved change has changed the owner or tags. Logs failures. */
+  /** Updates the other codes if a saved change has changed a copied value. Logs failures. */
   CompletionStage<Void> follow(Link before, Link link) {
     Tags earlier = before.metadata().tags();
-    if (before.owner().equals(link.owner()) && earlier.equals(link.metadata().tags())) {
+    if (before.owner().equals(link.owner())
+        && earlier.equals(link.metadata().tags())
+        && before.metadata().archived() == link.metadata().archived()) {
       return completedFuture(null);
     }
     return CompletableFuture.allOf(
@@ -125,7 +127,9 @@ record AliasCopies(LinkStore store, LinkWrites writes) {
     Set<TagName> tags = new HashSet<>(alias.metadata().tags().names());
     earlier.names().forEach(tags::remove);
     tags.addAll(current.names());
+    LinkMetadata metadata = alias.metadata().withArchived(link.metadata().archived());
     return alias
+        .withContent(alias.content().withMetadata(metadata))
         .withOwner(link.owner())
         .withTags(tags.size() > Tags.MAX_COUNT ? current : Tags.of(tags));
   }

@@ -333,13 +333,14 @@ public final class LinkChangeService {
 
   /**
    * Returns whether the edit changes only what is editable on a previous code, namely the metadata
-   * except the owner, and the {@code enabled} and {@code trashed} settings.
+   * except the owner and {@code archived}, and the {@code enabled} and {@code trashed} settings.
    */
   private static boolean isAllowedForPreviousCode(Link link, LinkContent content) {
     LinkSettings settings = link.settings();
     return content.target().equals(link.target())
         && content.metadata().aliases().isEmpty()
         && content.metadata().owner().equals(link.owner())
+        && content.metadata().archived() == link.metadata().archived()
         && settings.equals(
             content
                 .settings()

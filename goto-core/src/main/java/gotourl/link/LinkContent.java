@@ -140,11 +140,13 @@ public record LinkContent(String target, LinkSettings settings, LinkMetadata met
    */
   public LinkContent movedTo(String code, boolean keepsAlias) {
     // Keep the target for Goto versions without alias support. Access control needs the
-    // tags and the owner.
+    // tags and the owner, and lists need to know whether the link is archived.
     return new LinkContent(
         target,
         LinkSettings.NONE.withEnabled(keepsAlias).withMovedTo(Optional.of(code)),
-        new LinkMetadata("", "", metadata.tags()).withOwner(metadata.owner()),
+        new LinkMetadata("", "", metadata.tags())
+            .withOwner(metadata.owner())
+            .withArchived(metadata.archived()),
         author);
   }
 }

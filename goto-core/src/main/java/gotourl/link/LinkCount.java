@@ -28,7 +28,7 @@ public record LinkCount(LinkService links, Consumer<PendingPage> searches) {
     LinkFilter records = filter.without(PrimaryCode.class);
     LinkFilter restricted = records.and(links.restrictions());
     Optional<Long> count =
-        restricted.isOnlyNotInTrash() || restricted.countedTag().isPresent()
+        restricted.isCountedByTotals() || restricted.countedTag().isPresent()
             ? exact(records.and(LinkFilter.OTHER_CODES))
                 .flatMap(others -> exact(records).map(all -> Math.max(0, all - others)))
             : Optional.empty();

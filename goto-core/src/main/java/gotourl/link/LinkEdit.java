@@ -77,7 +77,7 @@ public record LinkEdit(
 
   /**
    * Returns an edit that replaces all content except the owner, the other codes, the import
-   * baseline and {@code movedTo}. A private link stays private.
+   * baseline, {@code archived} and {@code movedTo}. A private link stays private.
    */
   static LinkEdit to(LinkContent content, int author) {
     return new LinkEdit(
@@ -92,6 +92,7 @@ public record LinkEdit(
                 .metadata()
                 .withOtherCodes(old.otherCodes(), old.aliases())
                 .withOwner(old.owner())
+                .withArchived(old.archived())
                 .withBaseline(old.baseline()),
         author);
   }

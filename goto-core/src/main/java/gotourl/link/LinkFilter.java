@@ -39,6 +39,7 @@ public record LinkFilter(List<Condition> conditions) {
           SavedBy,
           OwnedBy,
           NotInTrash,
+          Archived,
           PrimaryCode,
           OtherCode,
           WithSeveralCodes,
@@ -150,6 +151,14 @@ public record LinkFilter(List<Condition> conditions) {
     @Override
     public boolean isMetBy(Link link) {
       return !link.settings().trashed();
+    }
+  }
+
+  /** Matches the links that are archived, or all others if {@code value} is false. */
+  public record Archived(boolean value) implements Condition {
+    @Override
+    public boolean isMetBy(Link link) {
+      return link.metadata().archived() == value;
     }
   }
 
@@ -287,9 +296,20 @@ public record LinkFilter(List<Condition> conditions) {
     return conditions.isEmpty();
   }
 
-  /** Returns whether this filter selects exactly the links outside the trash. */
-  public boolean isOnlyNotInTrash() {
-    return !isEmpty() && conditions.stream().allMatch(NotInTrash.class::isInstance);
+  /** Returns whether this filter excludes the trash, and has only {@link Archived} besides. */
+  public boolean isCountedByTotals() {
+    return has(NotInTrash.class) && without(NotInTrash.class).without(Archived.class).isEmpty();
+  }
+
+  /**
+   * Returns the number of links that pass a filter that {@link #isCountedByTotals}.
+   *
+   * @param untrashed the number of links outside the trash
+   * @param archived how many of those are archived
+   */
+  public long countByTotals(long untrashed, long archived) {
+    return (conditions.contains(new Archived(false)) ? 0 : archived)
+        + (conditions.contains(new Archived(true)) ? 0 : Math.max(0, untrashed - archived));
   }
 
   /** Returns the tag if this filter selects exactly the links that count towards one tag. */
@@ -321,7 +341,10 @@ public record LinkFilter(List<Condition> conditions) {
   /** Returns whether nearly all links match, so that a page can be filled with few extra reads. */
   public boolean matchesMostLinks() {
     return conditions.stream()
-        .allMatch(each -> each instanceof NotInTrash || each instanceof PrimaryCode);
+        .allMatch(each ->
+            each instanceof NotInTrash
+                || each instanceof PrimaryCode
+                || each.equals(new Archived(false)));
   }
 
   /** Returns false if the domain and code alone show that the link cannot match. */

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param owner the user or group that the link belongs to
  * @param fetchedTitle present if the title was fetched. It is dropped when the title changes.
  * @param baseline what the source of an import had, if the link was imported
+ * @param archived whether the link is hidden from the dashboard's default list
  */
 @RecordBuilder
 public record LinkMetadata(
@@ -32,7 +33,8 @@ public record LinkMetadata(
     List<String> aliases,
     Owner owner,
     Optional<FetchedTitle> fetchedTitle,
-    ImportBaseline baseline)
+    ImportBaseline baseline,
+    boolean archived)
     implements LinkMetadataBuilder.With {
 
   /**
@@ -83,7 +85,8 @@ public record LinkMetadata(
         List.of(),
         Owner.NONE,
         Optional.empty(),
-        ImportBaseline.NONE);
+        ImportBaseline.NONE,
+        false);
   }
 
   public LinkMetadata(String title, String note, Tags tags, long importedVisits) {

@@ -271,4 +271,11 @@ class LinkServiceTest {
     assertThat(stage.toCompletableFuture()).isDone();
     return stage.toCompletableFuture().join();
   }
+
+  @Test
+  void restoringAVersionKeepsALinkArchived() {
+    LinkContent archived = LinkContent.to(B).withMetadata(LinkMetadata.EMPTY.withArchived(true));
+    assertThat(LinkEdit.to(LinkContent.to(B), LinkContent.NO_AUTHOR).of(archived))
+        .isEqualTo(archived);
+  }
 }

@@ -1241,6 +1241,31 @@ public abstract class LinkStoreContract {
   }
 
   @Test
+  void archivedLinksAreListedAndCountedSeparately() {
+    LinkContent plain = LinkContent.to("https://example.com/");
+    LinkContent archived = plain.withMetadata(plain.metadata().withArchived(true));
+    added(store.add(key("a"), plain));
+    added(store.add(key("b"), plain));
+    added(store.add(key("c"), archived));
+    added(store.add(key("d"), archived.withSettings(LinkSettings.NONE.withTrashed(true))));
+
+    for (boolean value : List.of(true, false)) {
+      LinkFilter filter =
+          LinkFilter.of(new LinkFilter.Archived(value), new LinkFilter.NotInTrash());
+      var page =
+          (Page)
+              store
+                  .list(new ListRequest(ListRequest.first(Order.OLDEST, 9).from(), 9, filter))
+                  .join();
+      assertThat(page.links())
+          .map(link -> link.key().code())
+          .isEqualTo(value ? List.of("c") : List.of("a", "b"));
+      var count = (Page) store.list(ListRequest.count(filter)).join();
+      assertThat(count.total().orElseThrow().links()).isEqualTo(page.links().size());
+    }
+  }
+
+  @Test
   void aLinkKeepsItsImportedVisits() {
     LinkContent draft = LinkContent.to("http://a/");
     Link link =

@@ -53,7 +53,8 @@ final class FieldChecksums {
           LinkField.OG_IMAGE,
           LinkField.EXTRA_PATH,
           LinkField.TEMPLATE,
-          LinkField.PRIVATE);
+          LinkField.PRIVATE,
+          LinkField.ARCHIVED);
 
   /** The checksum of a field with its default value. All other values have odd checksums. */
   static final int DEFAULT = 0;

@@ -262,7 +262,8 @@ final class LinkValidator {
             List.of(),
             link.metadata().owner(),
             link.metadata().fetchedTitle(),
-            ImportBaseline.NONE);
+            ImportBaseline.NONE,
+            link.metadata().archived());
   }
 
   private static void refusePartial(SourceLink link) throws InvalidRowException {

@@ -23,13 +23,15 @@ public record ListFilters(ShortUrls urls, OwnerDirectory owners) {
               ListParameter.DAYS,
               ListParameter.ZONE,
               ListParameter.TOTAL,
-              ListParameter.GROUP_CODES));
+              ListParameter.GROUP_CODES,
+              ListParameter.ARCHIVED));
 
-  public static final List<RequestField> PARAMETERS = filtersAnd(ListParameter.GROUP_CODES);
+  public static final List<RequestField> PARAMETERS =
+      filtersAnd(ListParameter.GROUP_CODES, ListParameter.ARCHIVED);
 
   /** Generated clients take parameters in order, so new ones go last. */
   public static final List<RequestField> WITH_CURSOR =
-      filtersAnd(ListParameter.CURSOR, ListParameter.GROUP_CODES);
+      filtersAnd(ListParameter.CURSOR, ListParameter.GROUP_CODES, ListParameter.ARCHIVED);
 
   private static List<RequestField> filtersAnd(ListParameter... more) {
     return Stream.<RequestField>concat(RELEASED_FILTERS.stream(), Stream.of(more)).toList();

@@ -125,7 +125,12 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       (text, query) -> query.groupsCodes = flag(text),
       "If true, each link is listed and counted once. Its aliases and previous codes are left out, "
           + "and a search for one of them finds the link. Lists by clicks or visits always work this way.",
-      JsonType.FLAG.withDefault(false));
+      JsonType.FLAG.withDefault(false)),
+  ARCHIVED(
+      "archived",
+      (text, query) -> query.isArchived = flag(text),
+      "If true, selects only archived links. If false, selects all others. By default, both are selected.",
+      JsonType.FLAG);
 
   static final int DEFAULT_LIMIT = 100;
 

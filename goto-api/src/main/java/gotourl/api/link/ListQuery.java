@@ -53,6 +53,7 @@ final class ListQuery {
   boolean wantsTotal;
   boolean groupsCodes;
   @Nullable Boolean isBroken;
+  @Nullable Boolean isArchived;
   @Nullable String owner;
 
   private ListQuery() {}
@@ -185,6 +186,9 @@ final class ListQuery {
     }
     if (!createdAfter.equals(Instant.MIN) || !createdBefore.equals(Instant.MAX)) {
       conditions.add(new CreatedBetween(createdAfter, createdBefore));
+    }
+    if (isArchived != null) {
+      conditions.add(new LinkFilter.Archived(isArchived));
     }
     if (isBroken != null) {
       conditions.add(links.brokenLinks().condition(isBroken));

@@ -236,6 +236,7 @@ final class CandidateSelector {
           List.of(Set.of(Labels.prefix(prefix)));
       case WithImportedVisits(long min) when WithImportedVisits.THRESHOLDS.contains(min) ->
           List.of(Set.of(Labels.imported(min)));
+      case LinkFilter.Archived(boolean value) when value -> List.of(Set.of(Labels.ARCHIVED));
       case LinkFilter.OtherCode _ -> anyOf(Set.of(LinkState.MOVED), Labels::state);
       case Overdue _ -> anyOf(Set.of(LinkState.BINNED, LinkState.EXPIRED), Labels::state);
       case TargetHostFilter host when areWordsIndexed.getAsBoolean() -> Labels.host(host.text());

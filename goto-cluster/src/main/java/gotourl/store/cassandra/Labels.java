@@ -30,6 +30,9 @@ final class Labels {
   /** The label that counts all links. */
   static final String ALL = "all";
 
+  /** The label of archived links. Its count excludes the trash. */
+  static final String ARCHIVED = "archived";
+
   private static final String TAG = "tag:";
 
   /** The length of the indexed code prefix that is used when a search has 2 or 3 characters. */
@@ -178,6 +181,9 @@ final class Labels {
         .filter(threshold -> threshold <= link.metadata().importedVisits())
         .forEach(threshold -> labels.add(imported(threshold)));
     addStates(labels, link.settings());
+    if (link.metadata().archived()) {
+      labels.add(ARCHIVED);
+    }
     if (link.settings().crawlable()) {
       labels.add(crawlable(key.domain()));
     }
@@ -232,6 +238,9 @@ final class Labels {
     Set<String> labels = new HashSet<>();
     labels.add(ALL);
     if (!link.settings().trashed()) {
+      if (link.metadata().archived()) {
+        labels.add(ARCHIVED);
+      }
       for (int tag : NumberedTagSet.numbers(link.metadata().tags())) {
         labels.add(tag(tag));
       }

@@ -23,13 +23,13 @@ final class LinkColumns {
         rules, moved_to, title, note, tags, imported_visits, former_codes, author, created, changed,
         web_title, web_description, web_image, with_extra_path, with_template, with_aliases,
         with_owner, withheld_enabled, withheld_private, withheld_private_domain, withheld_rules,
-        x_fetched_title, x_lineage, x_undone, x_import_baseline)
+        x_fetched_title, x_lineage, x_undone, x_import_baseline, x_is_archived)
       VALUES (:domain, :code, :number, :version, :claim, :target, :disabled, :binned, :valid_since,
         :valid_until, :forwards_query, :redirect_status, :cache_seconds, :crawlable, :max_visits, :password,
         :rules, :moved_to, :title, :note, :tags, :imported_visits, :former_codes, :author, :created, :changed,
         :web_title, :web_description, :web_image, :with_extra_path, :with_template, :with_aliases,
         :with_owner, :withheld_enabled, :withheld_private, :withheld_private_domain, :withheld_rules,
-        :x_fetched_title, :x_lineage, :x_undone, :x_import_baseline)
+        :x_fetched_title, :x_lineage, :x_undone, :x_import_baseline, :x_is_archived)
       USING TTL :ttl
       """;
 
@@ -53,7 +53,8 @@ final class LinkColumns {
           entry(LinkField.TEMPLATE, "with_template"),
           entry(LinkField.ALIASES, "with_aliases"),
           entry(LinkField.OWNER, "with_owner"),
-          entry(LinkField.PRIVATE, "withheld_private"));
+          entry(LinkField.PRIVATE, "withheld_private"),
+          entry(LinkField.ARCHIVED, "x_is_archived"));
 
   private LinkColumns() {}
 

@@ -34,14 +34,30 @@ record LinkTotals(LinkLists lists, LinkCounters counters, CassandraTags tags) {
       Optional<Integer> number = tags.now().number(tag.get());
       return new Total(number.map(Labels::tag).map(counters::count).orElse(0L), true);
     }
-    if (filter.isOnlyNotInTrash()) {
+    if (filter.isCountedByTotals()) {
       // The trash has no counter, but it is indexed and usually small.
       Total trash = scan(TRASH, pending);
       if (trash.isExact()) {
-        return new Total(Math.max(0, counters.count(Labels.ALL) - trash.links()), true);
+        long untrashed = counters.count(Labels.ALL) - trash.links();
+        long archived = filter.has(LinkFilter.Archived.class) ? archived(pending) : 0;
+        return new Total(filter.countByTotals(untrashed, archived), true);
       }
     }
     return scan(filter, pending);
+  }
+
+  /**
+   * Counts the archived links outside the trash. The counter is too high if an older server has
+   * edited one during an upgrade. That would show in a small archive, which is therefore read.
+   */
+  private long archived(PendingPage pending) {
+    long counted = counters.count(Labels.ARCHIVED);
+    if (counted == 0 || counted > LinkLists.MAX_READS) {
+      return counted;
+    }
+    Total read =
+        scan(LinkFilter.of(new LinkFilter.Archived(true), new LinkFilter.NotInTrash()), pending);
+    return read.isExact() ? read.links() : counted;
   }
 
   private Total scan(LinkFilter filter, PendingPage pending) {

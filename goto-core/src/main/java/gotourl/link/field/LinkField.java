@@ -233,6 +233,11 @@ public enum LinkField {
       BOOLEAN,
       setting(LinkSettings::isPrivate, LinkSettings::withPrivate),
       "Whether visitors must sign in to follow the link."),
+  ARCHIVED(
+      "archived",
+      BOOLEAN,
+      metadata(LinkMetadata::archived, LinkMetadata::withArchived),
+      "Whether the link is hidden from the dashboard's default list. An archived link keeps redirecting and counting clicks."),
   CODE_LENGTH(
       "codeLength",
       integer(1, 10),

@@ -48,6 +48,7 @@ final class BlockSummaries {
    * count - 1}. If there are none, {@code oldestMillis} is greater than {@code newestMillis}.
    *
    * @param untrashed the number of links outside the trash
+   * @param archived how many of those are archived
    * @param severalCodes a bit for each {@link #NUMBERS_PER_BIT} numbers, which is set if one of
    *     them belongs to a link with several codes
    * @param accented the links that may have accents, relative to {@code first}. It is never
@@ -58,6 +59,7 @@ final class BlockSummaries {
       int count,
       int revision,
       int untrashed,
+      int archived,
       long oldestMillis,
       long newestMillis,
       long severalCodes,
@@ -219,6 +221,7 @@ final class BlockSummaries {
 
     private Summary summarize(int count, int revision, BitSet selected) {
       int untrashed = 0;
+      int archived = 0;
       long severalCodes = 0;
       BitSet accented = new BitSet(0);
       long oldest = Long.MAX_VALUE;
@@ -227,7 +230,10 @@ final class BlockSummaries {
         long number = first + i;
         Match match = links.match(number, FrameFilter.ALL);
         if (match == Match.YES || (match == Match.MAYBE && links.link(number) != null)) {
-          untrashed += links.isTrashed() ? 0 : 1;
+          if (!links.isTrashed()) {
+            untrashed++;
+            archived += links.isArchived() ? 1 : 0;
+          }
           severalCodes |= links.mayShareItsLink() ? 1L << (i / NUMBERS_PER_BIT) : 0;
           if (links.mayHaveAccents()) {
             accented.set(i);
@@ -241,6 +247,7 @@ final class BlockSummaries {
           count,
           revision,
           untrashed,
+          archived,
           oldest,
           newest,
           severalCodes,

@@ -46,7 +46,7 @@ final class CountScan implements Search {
     this.walk = summaries.walk(source.preselection(filter));
     this.filter = filter;
     this.frameFilter = FrameFilter.of(filter, source.tags());
-    this.usesSummaries = filter.isOnlyNotInTrash();
+    this.usesSummaries = filter.isCountedByTotals();
     this.blocks = new BlockScan(source, filter);
     this.nanos = nanos;
   }
@@ -73,7 +73,7 @@ final class CountScan implements Search {
 
   private void visit(Summary block) {
     if (usesSummaries) {
-      count += block.untrashed();
+      count += filter.countByTotals(block.untrashed(), block.archived());
     } else if (!block.isEmpty()
         && frameFilter.overlaps(block.oldestMillis(), block.newestMillis())) {
       unscanned.add(block);

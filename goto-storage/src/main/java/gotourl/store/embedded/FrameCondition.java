@@ -23,6 +23,8 @@ interface FrameCondition {
   static FrameCondition of(LinkFilter.Condition condition, TagTable tags) {
     return switch (condition) {
       case LinkFilter.NotInTrash _ -> (_, fields) -> Match.of(!fields.isTrashed());
+      case LinkFilter.Archived(boolean value) ->
+          (_, fields) -> Match.of(fields.isArchived() == value);
       case LinkFilter.PrimaryCode _ -> (_, fields) -> Match.of(!fields.isOtherCode());
       case LinkFilter.OtherCode _ -> (_, fields) -> Match.of(fields.isOtherCode());
       case LinkFilter.WithSeveralCodes _ ->

@@ -29,6 +29,7 @@ final class FrameFields {
   private long flags;
   private long author;
   private boolean hasMovedTo;
+  private boolean isArchived;
 
   /**
    * Locates the parts of a frame. Returns false if its fields are malformed.
@@ -45,6 +46,7 @@ final class FrameFields {
     titleAt = titleEnd = noteAt = noteEnd = tagsAt = tagsEnd = ownerAt = ownerEnd = 0;
     flags = 0;
     hasMovedTo = false;
+    isArchived = false;
     author = LinkFrameCodec.NONE.author();
     in.position(codeEnd);
     try {
@@ -74,6 +76,8 @@ final class FrameFields {
       author = Varint.read(in);
     } else if (tag == LinkFrameCodec.MOVED_TO) {
       hasMovedTo = true;
+    } else if (tag == LinkFrameCodec.ARCHIVED) {
+      isArchived = true;
     } else if (tag == LinkFrameCodec.TITLE) {
       titleAt = at;
       titleEnd = end;
@@ -95,6 +99,10 @@ final class FrameFields {
 
   boolean isTrashed() {
     return (flags & LinkFrameCodec.TRASHED) != 0;
+  }
+
+  boolean isArchived() {
+    return isArchived;
   }
 
   /** An older version of Goto makes such a code a separate link by clearing the disabled flag. */

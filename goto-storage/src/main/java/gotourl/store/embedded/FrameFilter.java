@@ -94,6 +94,7 @@ final class FrameFilter {
           }
           needsFields = true;
         }
+        case LinkFilter.Archived(boolean value) -> needsFields |= value;
         case LinkFilter.WithPrefix _ -> isSelective = true;
         case TextFilter _,
             LinkFilter.OwnedBy _,

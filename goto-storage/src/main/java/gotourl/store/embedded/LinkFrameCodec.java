@@ -126,6 +126,9 @@ record LinkFrameCodec(
 
   private static final int IMPORT_BASELINE = 66;
 
+  /** Marks an archived link. Older versions may ignore it. */
+  static final int ARCHIVED = 67;
+
   private static final int APPENDS = 1;
   private static final int IGNORES = 2;
 
@@ -171,7 +174,8 @@ record LinkFrameCodec(
         || tag == OWNER
         || tag == FETCHED_TITLE
         || tag == LINEAGE
-        || tag == IMPORT_BASELINE;
+        || tag == IMPORT_BASELINE
+        || tag == ARCHIVED;
   }
 
   /** Returns the metadata with the tag names resolved. */
@@ -194,6 +198,7 @@ record LinkFrameCodec(
         && metadata.importedVisits() == 0
         && metadata.otherCodes().isEmpty()
         && metadata.owner().isNone()
+        && !metadata.archived()
         && lineage.equals(Lineage.NONE);
   }
 
@@ -205,6 +210,7 @@ record LinkFrameCodec(
   private int maxBytesWithoutRules() {
     int bytes = MAX_NUMBERS_BYTES + (metadata.aliases().isEmpty() ? 0 : ALIASES_FIELD_BYTES);
     bytes += settings.isUndone() ? 3 : 0;
+    bytes += metadata.archived() ? 3 : 0;
     bytes += metadata.baseline().isNone() ? 0 : 3 + metadata.baseline().size();
     bytes += metadata.fetchedTitle().isEmpty() ? 0 : 2 + FetchedTitle.BYTES;
     bytes +=
@@ -305,6 +311,7 @@ record LinkFrameCodec(
     writeBytes(out, WITHHELD_RULES, withholdsRules ? rules : NO_BYTES);
     writeBytes(out, UNDONE, settings.isUndone() ? new byte[] {1} : NO_BYTES);
     writeBytes(out, IMPORT_BASELINE, metadata.baseline().toBytes());
+    writeBytes(out, ARCHIVED, metadata.archived() ? new byte[] {1} : NO_BYTES);
     out.put(unknown);
     byte[] block = new byte[out.position()];
     out.get(0, block);
@@ -473,6 +480,7 @@ record LinkFrameCodec(
     private boolean isPrivate;
     private boolean isWithheldForDomain;
     private boolean isUndone;
+    private boolean isArchived;
     private Owner owner = Owner.NONE;
     private String title = "";
     private Optional<FetchedTitle> fetchedTitle = Optional.empty();
@@ -534,7 +542,8 @@ record LinkFrameCodec(
                 List.of(),
                 owner,
                 fetchedTitle,
-                baseline);
+                baseline,
+                isArchived);
         // Links without settings share one object.
         return new LinkFrameCodec(
             read.equals(LinkSettings.NONE) ? LinkSettings.NONE : read,
@@ -585,6 +594,7 @@ record LinkFrameCodec(
         case CACHE_SECONDS ->
             cacheSeconds = upTo(LinkSettings.MAX_CACHE_SECONDS, Varint.read(value));
         case TITLE -> title = text(value);
+        case ARCHIVED -> isArchived = value.get() == 1;
         case UNDONE -> isUndone = value.get() == 1;
         case FETCHED_TITLE -> fetchedTitle = Optional.of(FetchedTitle.read(value));
         case IMPORT_BASELINE -> baseline = ImportBaseline.read(value);

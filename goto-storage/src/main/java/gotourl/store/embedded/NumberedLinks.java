@@ -88,6 +88,11 @@ final class NumberedLinks {
     return fields.read(frame, payloadBytes()) && fields.isTrashed();
   }
 
+  /** Returns whether the link that was read last is archived. */
+  boolean isArchived() {
+    return fields.read(frame, payloadBytes()) && fields.isArchived();
+  }
+
   /** Returns whether the record that was read last may belong to a link with several codes. */
   boolean mayShareItsLink() {
     return !fields.read(frame, payloadBytes()) || fields.isOtherCode() || frame.hasSeveralCodes();

@@ -56,14 +56,17 @@ public final class CsvLinkWriter implements FormatWriter {
 
   private static final char MARK = '\uFEFF';
 
-  public static final List<LinkField> COLUMNS =
+  /** The columns. The clicks follow {@code private}, so that later fields do not move them. */
+  private static final List<LinkField> COLUMNS =
       LinkField.ALL.stream()
           .filter(field -> !field.access().isWriteOnly())
           .filter(field -> field != LinkField.AUTHOR && field != LinkField.CLICKS)
           .filter(field -> field != LinkField.RULE_IDS && field != LinkField.ALL_FORMER_CODES)
+          .flatMap(field ->
+              field == LinkField.PRIVATE ? Stream.of(field, LinkField.CLICKS) : Stream.of(field))
           .toList();
 
-  /** The last column. An import skips it, because it includes {@code importedVisits}. */
+  /** An import skips this column, because it includes {@code importedVisits}. */
   static final String CLICKS = LinkField.CLICKS.label();
 
   private final OutputStream out;
@@ -98,8 +101,7 @@ public final class CsvLinkWriter implements FormatWriter {
     try {
       // The CSV writer is never closed, because that would also close the caller's stream.
       CsvWriter rows = CsvWriter.builder().lineDelimiter(LineDelimiter.CRLF).build(text);
-      rows.writeRecord(
-          Stream.concat(COLUMNS.stream().map(LinkField::label), Stream.of(CLICKS)).toList());
+      rows.writeRecord(COLUMNS.stream().map(LinkField::label).toList());
       Set<String> privateDomains = new HashSet<>();
       links.forEach((link, domain) -> {
         if (domain.isPrivate() && privateDomains.add(domain.name())) {
@@ -120,12 +122,7 @@ public final class CsvLinkWriter implements FormatWriter {
   }
 
   private void write(CsvWriter rows, Link link) {
-    OptionalLong total = clicks.apply(link);
-    rows.writeRecord(
-        Stream.concat(
-                COLUMNS.stream().map(column -> FormulaGuard.on(cell(column, link))),
-                Stream.of(total.isPresent() ? String.valueOf(total.getAsLong()) : ""))
-            .toList());
+    rows.writeRecord(COLUMNS.stream().map(column -> FormulaGuard.on(cell(column, link))).toList());
     if (link.settings().password().isPresent()) {
       omissions.accept(named(link) + "its password was not exported");
     }
@@ -139,6 +136,10 @@ public final class CsvLinkWriter implements FormatWriter {
   }
 
   private String cell(LinkField column, Link link) {
+    if (column == LinkField.CLICKS) {
+      OptionalLong total = clicks.apply(link);
+      return total.isPresent() ? String.valueOf(total.getAsLong()) : "";
+    }
     if (column == LinkField.RULES) {
       int count = link.settings().rules().rules().size();
       return count == 0 ? "" : String.valueOf(count);

@@ -320,7 +320,12 @@ final class TableLink {
     ShortUrlText address = ShortUrlText.of(customUrls.isEmpty() ? shortUrl : customUrls.getFirst());
     String name = domain.isEmpty() && !isOurs ? host(given, address) : domain;
     code = withSecretKey(code(given.code(), address.code()));
-    if (isArchived && inactive.isEmpty() && (stopsArchived() || choice != Inactive.AUTO)) {
+    metadata = isArchived ? metadata.withArchived(true) : metadata;
+    // In Goto's own files, an archived link is known to be active.
+    if (isArchived
+        && !isOurs
+        && inactive.isEmpty()
+        && (stopsArchived() || choice != Inactive.AUTO)) {
       inactive = "archived";
     }
     if (!inactive.isEmpty()) {

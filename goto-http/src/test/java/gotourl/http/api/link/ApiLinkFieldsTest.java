@@ -87,4 +87,25 @@ class ApiLinkFieldsTest {
       default -> value.toString();
     };
   }
+
+  @Test
+  void anArchivedLinkIsFilteredWithItsAliasesAndPreviousCodes() throws IOException {
+    assertThat(client.post(NEW_LINK).status()).isEqualTo(201);
+    edit(LinkField.ALIASES, "[\"manual\"]");
+    edit(LinkField.ARCHIVED, "true");
+    edit(LinkField.SHORT_CODE, "\"guide\"");
+
+    assertThat(total("archived=true")).isEqualTo("3");
+    assertThat(total("archived=true&groupCodes=true")).isEqualTo("1");
+    assertThat(total("archived=false")).isEqualTo("0");
+    assertThat(total("groupCodes=true")).isEqualTo("1");
+    assertThat(client.patch(LINKS + "/manual", "{\"archived\": false}").status()).isEqualTo(409);
+
+    client.patch(LINKS + "/guide", "{\"archived\": false}");
+    assertThat(total("archived=false")).isEqualTo("3");
+  }
+
+  private String total(String query) throws IOException {
+    return String.valueOf(client.get(LINKS + "?total=true&" + query).field("total"));
+  }
 }

@@ -86,6 +86,7 @@ public class ApiTest {
             "aliases",
             "owner",
             "private",
+            "archived",
             "ownerName",
             "authorName");
     assertThat(made.json())
