@@ -112,8 +112,10 @@ record CountChecks(Server server, Model model) {
    * Checks that the "clicks" column of a CSV export adds up to the number of clicks in the model.
    */
   static void checkCsv(String file, Model model) {
-    List<String> cells = file.lines().map(row -> row.substring(row.lastIndexOf(',') + 1)).toList();
-    expect("the last column of the CSV export", cells.getFirst(), "clicks");
+    // No quoted cell follows the clicks, so they are found from the end of the line.
+    List<String> cells =
+        file.lines().map(line -> line.replaceFirst(".*,([^,]*),[^,]*$", "$1")).toList();
+    expect("the second to last column of the CSV export", cells.getFirst(), "clicks");
     expect(
         "the sum of the clicks in the CSV export",
         cells.stream().skip(1).filter(cell -> !cell.isEmpty()).mapToInt(Integer::parseInt).sum(),

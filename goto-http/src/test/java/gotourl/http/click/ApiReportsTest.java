@@ -130,7 +130,7 @@ public class ApiReportsTest {
   }
 
   @Test
-  void theCsvExportEndsWithTheClicksOfTheListWhichAnImportIgnores() throws IOException {
+  void theCsvExportHasTheClicksOfTheListWhichAnImportIgnores() throws IOException {
     String type = "Content-Type: text/csv";
     admin.send(
         "POST", API + "import?from=csv", "code,url,clicks\na,https://example.org/,7\n", type);
@@ -140,7 +140,7 @@ public class ApiReportsTest {
 
     String csv = admin.get(API + "export?form=csv").response().body();
 
-    assertThat(csv.lines().map(line -> line.substring(line.lastIndexOf(',') + 1)))
+    assertThat(csv.lines().map(line -> line.split(",", -1)[33]))
         .containsExactly("clicks", "", "10");
     try (TestServer other = new TestServer(Setup.USUAL, secrets)) {
       var there = new ApiClient(other, admin.secret());
