@@ -196,26 +196,29 @@ browserTest(
   { timezoneId: NOON_ZONE },
 );
 
-browserTest('an A/B test keeps its result after its variant has become the destination', async ({ page, server }) => {
-  const [a, b] = ['https://example.org/a', 'https://example.org/b'];
-  const rules = [{ longUrl: b, conditions: [{ type: 'language', value: 'fr' }] }];
-  await server.add({ longUrl: a, shortCode: 'tested', rules });
-  const [rule] = (await server.call('GET', 'links/tested')).ruleIds;
-  const { changedAt } = await server.call('PATCH', 'links/tested', { longUrl: b, rules: [] });
-  const click = (/** @type {number} */ seconds, id = 'default') => ({
-    time: new Date(Date.parse(changedAt) + seconds * 1000).toISOString(),
-    shortCode: 'tested',
-    rule: id,
+for (const kept of ['a', 'b']) {
+  browserTest(`an A/B test keeps its result after variant ${kept} has been kept`, async ({ page, server }) => {
+    const shortCode = `kept-${kept}`;
+    const rules = [{ longUrl: 'https://example.org/b', conditions: [{ type: 'share', value: '50' }] }];
+    await server.add({ longUrl: 'https://example.org/a', shortCode, rules });
+    const [rule] = (await server.call('GET', `links/${shortCode}`)).ruleIds;
+    const ended = { longUrl: `https://example.org/${kept}`, rules: [] };
+    const { changedAt } = await server.call('PATCH', `links/${shortCode}`, ended);
+    const click = (/** @type {number} */ seconds, id = 'default') => ({
+      time: new Date(Date.parse(changedAt) + seconds * 1000).toISOString(),
+      shortCode,
+      rule: id,
+    });
+    await server.import('clicks', [click(-90), click(-2), click(-1), click(-4, rule), click(-3, rule), click(1)]);
+    await page.goto(`/-/#/link?code=${shortCode}`);
+    const rows = page.getByRole('region', { name: 'Destinations' }).getByRole('listitem');
+    await eventually(
+      async () => (await rows.allTextContents()).map((text) => text.replace(/\s+/g, ' ').trim()),
+      [
+        'Default variant in the A/B test: example.org/a 3 50%',
+        'Earlier rule: example.org/b 2 33%',
+        `Default destination: example.org/${kept} 1 17%`,
+      ],
+    );
   });
-  await server.import('clicks', [click(-90), click(-2), click(-1), click(-4, rule), click(-3, rule), click(1)]);
-  await page.goto('/-/#/link?code=tested');
-  const rows = page.getByRole('region', { name: 'Destinations' }).getByRole('listitem');
-  await eventually(
-    async () => (await rows.allTextContents()).map((text) => text.replace(/\s+/g, ' ').trim()),
-    [
-      'Earlier default destination: example.org/a 3 50%',
-      'Earlier rule: example.org/b 2 33%',
-      'Default destination: example.org/b 1 17%',
-    ],
-  );
-});
+}

@@ -2,14 +2,19 @@
 
 import { get, path } from '../api/client.js';
 import { getInZone } from '../api/zone.js';
+import { isAbTest } from '../fields/conditions.js';
 
 /**
  * @typedef {import('../api/client.js').Parameters} Selection
  *
+ * @typedef {object} Default the destination of the clicks that matched no rule, during one span of time
+ * @property {string} url empty if the history no longer has it
+ * @property {boolean} isVariant whether it shared its visitors with the other variants of an A/B test
+ *
  * @typedef {object} Destinations
  * @property {Record<string, string>} ruleTargets the URL of each rule that the link has ever had, by rule ID
- * @property {{url: string, clicks: number, isCurrent: boolean}[]} defaults the clicks that matched no rule, by their
- *   URL. Empty if the default destination has not changed since the start of the period.
+ * @property {(Default & {clicks: number, isCurrent: boolean})[]} defaults the clicks that matched no rule. Empty if
+ *   the default destination has not changed since the start of the period, and no A/B test has begun or ended.
  */
 
 /** @type {Destinations} */
@@ -25,6 +30,14 @@ const [SECOND, MINUTE] = [1_000, 60_000];
 
 const endOf = (/** @type {number} */ unit, /** @type {number} */ time) => (Math.floor(time / unit) + 1) * unit;
 const timestamp = (/** @type {number} */ time) => new Date(time).toISOString();
+
+/** @type {Default} */
+const EXPIRED = { url: '', isVariant: false };
+
+/** @typedef {Pick<Api.Link, 'longUrl' | 'rules'> & {version: number, changedAt: string}} Version */
+
+const defaultOf = (/** @type {Version} */ { longUrl, rules }) => ({ url: longUrl, isVariant: rules.some(isAbTest) });
+const keyOf = (/** @type {Default} */ { url, isVariant }) => `${isVariant} ${url}`;
 
 /**
  * Loads the destinations of a link whose statistics have clicks on rules. If that fails, rules keep their IDs as names.
@@ -59,38 +72,38 @@ export async function loadDestinations(selection, statistics, signal) {
  *
  * @param {Selection} selection
  * @param {Api.Statistics} statistics
- * @param {{longUrl: string, changedAt: string}[]} versions newest first
+ * @param {Version[]} versions newest first
  * @param {number} total
  * @param {AbortSignal} signal
  */
 async function loadDefaults(selection, statistics, versions, total, signal) {
   const [from, to] = [Date.parse(statistics.from), Date.parse(statistics.to)];
   const replaced = versions
-    .flatMap(({ longUrl, changedAt }, index) => {
-      const url = versions[index + 1]?.longUrl ?? longUrl;
-      return url === longUrl ? [] : [{ url, until: endOf(SECOND, Date.parse(changedAt)) }];
+    .flatMap((version, index) => {
+      const [after, older] = [defaultOf(version), versions[index + 1]];
+      const before = older ? defaultOf(older) : version.version > 1 ? EXPIRED : after;
+      return keyOf(before) === keyOf(after) ? [] : [{ ...before, until: endOf(SECOND, Date.parse(version.changedAt)) }];
     })
     .filter(({ until }) => until > from)
     .reverse();
   if (replaced.length === 0 || replaced.filter(({ until }) => until < to).length > MAX_CHANGES) {
     return [];
   }
-  const current = versions[0]?.longUrl ?? '';
-  const spans = [...replaced, { url: current, until: Infinity }];
+  const current = versions[0] ? defaultOf(versions[0]) : EXPIRED;
+  const spans = [...replaced, { ...current, until: Infinity }];
   const sums = await Promise.all(
     spans.map(async ({ until }) => (until < to ? countBefore(selection, from, until, signal) : total)),
   );
-  /** @type {Map<string, number>} */
-  const byUrl = new Map();
+  /** @type {Map<string, Destinations['defaults'][number]>} */
+  const rows = new Map();
   let counted = 0;
-  spans.forEach(({ url }, index) => {
+  spans.forEach((span, index) => {
     const sum = Math.min(total, Math.max(counted, sums[index] ?? total));
-    byUrl.set(url, (byUrl.get(url) ?? 0) + sum - counted);
+    const clicks = (rows.get(keyOf(span))?.clicks ?? 0) + sum - counted;
+    rows.set(keyOf(span), { url: span.url, isVariant: span.isVariant, clicks, isCurrent: span.url === current.url });
     counted = sum;
   });
-  return [...byUrl]
-    .map(([url, clicks]) => ({ url, clicks, isCurrent: url === current }))
-    .filter(({ clicks }) => clicks);
+  return [...rows.values()].filter(({ clicks }) => clicks);
 }
 
 /**

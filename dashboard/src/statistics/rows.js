@@ -75,11 +75,14 @@ export function rowsOf(context, dimension, entry) {
   }
   if (dimension === 'rule' && value === 'default' && report.destinations.defaults.length > 0) {
     // These rows are no filters, because the API can only select all of them together.
-    return report.destinations.defaults.map((each) => ({
-      key: `default ${each.url}`,
-      name: `${each.isCurrent ? t.statistics.defaultTarget : t.statistics.earlierDefault}: ${targetName(each.url)}`,
-      clicks: each.clicks,
-    }));
+    return report.destinations.defaults.map(({ url, isVariant, isCurrent, clicks: own }) => {
+      const kind = isVariant
+        ? t.statistics.defaultVariant
+        : isCurrent
+          ? t.statistics.defaultTarget
+          : t.statistics.earlierDefault;
+      return { key: `default ${isVariant} ${url}`, name: url ? `${kind}: ${targetName(url)}` : kind, clicks: own };
+    });
   }
   if (dimension === 'rule' && !value && report.unrecorded.length > 0) {
     return report.unrecorded.map((target) => ({

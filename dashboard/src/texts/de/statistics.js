@@ -117,6 +117,7 @@ export const statistics = {
     },
     qrCode: 'QR-Code',
     defaultTarget: 'Standardziel',
+    defaultVariant: 'Standardvariante im A/B-Test',
     earlierRule: 'Frühere Regel',
     earlierDefault: 'Früheres Standardziel',
     formerRule: (id) => `Geänderte oder gelöschte Regel (${id})`,

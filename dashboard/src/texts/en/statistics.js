@@ -127,6 +127,7 @@ export const statistics = {
     }),
     qrCode: 'QR code',
     defaultTarget: 'Default destination',
+    defaultVariant: 'Default variant in the A/B test',
     earlierRule: 'Earlier rule',
     earlierDefault: 'Earlier default destination',
     formerRule: (/** @type {string} */ id) => `Edited or deleted rule (${id})`,

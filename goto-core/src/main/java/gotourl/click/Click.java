@@ -145,15 +145,16 @@ public record Click(
     /** The maximum length of each value. Visitors can send a new value with each click. */
     public static final int MAX_CHARS = 128;
 
-    /** Returns these values, with each empty one taken from another campaign. */
+    /**
+     * Returns these values, with missing ones taken from another campaign. The source and the
+     * medium are taken only together, because a medium describes its source.
+     */
     public Campaign orElse(Campaign other) {
       if (equals(NONE)) {
         return other;
       }
-      return new Campaign(
-          source.isEmpty() ? other.source : source,
-          medium.isEmpty() ? other.medium : medium,
-          name.isEmpty() ? other.name : name);
+      Campaign origin = source.isEmpty() && medium.isEmpty() ? other : this;
+      return new Campaign(origin.source, origin.medium, name.isEmpty() ? other.name : name);
     }
   }
 }

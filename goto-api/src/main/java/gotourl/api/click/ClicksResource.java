@@ -125,7 +125,8 @@ final class ClicksResource {
         queries.query(
             call,
             budget ->
-                StatisticsResponse.compute(clicks, scope.tags(), chosen, options, budget)
+                StatisticsResponse.compute(
+                        clicks, scope.tags(), chosen, options, subject != null, budget)
                     .json(scope.labels(urls), subject));
     return ApiResponse.json(200, json).uncached();
   }

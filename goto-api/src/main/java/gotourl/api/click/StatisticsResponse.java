@@ -147,7 +147,7 @@ record StatisticsResponse(
           .doc("One breakdown for each requested property.")
           .optional("trend", TREND, view -> view.result.trend.orElse(null))
           .doc(
-              "The totals to compare while the time range has not ended. If this is absent, compare the whole range with previous.")
+              "The totals to compare if the time range has not ended, or differs in length from previous. If this is absent, compare the whole range with previous.")
           .named("Statistics");
 
   static final JsonType<?> BREAKDOWN = TOP;
@@ -197,6 +197,7 @@ record StatisticsResponse(
       TagClicks tags,
       ClickFilter filter,
       StatisticsOptions query,
+      boolean isShared,
       QueryBudget budget) {
     // Fetch extra rows, because the counts for a link's current and previous codes are merged
     // later.
@@ -212,7 +213,8 @@ record StatisticsResponse(
             ? Optional.of(tags.breakdown(filter, query.periods(), query.top(), budget))
             : Optional.empty(),
         previous,
-        Trend.of(clicks, filter, new Totals(query.time(), statistics), previous, now, budget));
+        Trend.of(
+            clicks, filter, new Totals(query.time(), statistics), previous, now, isShared, budget));
   }
 
   /** Returns the response body. Only shared statistics have a subject. */

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The totals of an unfinished time range and of the preceding one, over the same elapsed time.
- * Without this, a morning would be compared with a whole day.
+ * The totals of a time range and of the preceding one, over the same elapsed time. Without this, a
+ * morning would be compared with a whole day, and February with all of January.
  */
 record Trend(Totals current, Totals previous) {
 
@@ -44,25 +44,35 @@ record Trend(Totals current, Totals previous) {
     }
   }
 
-  /** Shortens two whole ranges to the time that has elapsed. A range that has ended needs none. */
+  /**
+   * Shortens two whole ranges to the time that has elapsed in both, unless they have ended and are
+   * equally long.
+   *
+   * @param isShared whether the reader is anonymous, and must not learn the minute of a past click
+   */
   static Optional<Trend> of(
       ClickStore clicks,
       ClickFilter filter,
       Totals current,
       Totals previous,
       Instant now,
+      boolean isShared,
       QueryBudget budget) {
-    if (!now.isBefore(current.time.until().toInstant())) {
+    Instant end = current.time.until().toInstant();
+    if (now.isBefore(end)) {
+      boolean isHourly =
+          isShared || (clicks.hasGroups() && !(filter.links() instanceof LinkNumbers));
+      end = isHourly ? now.truncatedTo(ChronoUnit.HOURS) : end(clicks, current, previous, now);
+    } else if (current.time.length().equals(previous.time.length())) {
       return Optional.empty();
     }
-    Instant end = end(clicks, filter, current, previous, now);
     // On March 31, more of the month has elapsed than February had.
     Duration elapsed = current.time.elapsedAt(end);
     Timespan earlier = previous.time.first(elapsed);
     Timespan later = current.time.first(earlier.length());
     return Optional.of(
         new Trend(
-            later.until().toInstant().isAfter(now)
+            later.equals(current.time) || later.until().toInstant().isAfter(now)
                 ? new Totals(later, current.statistics)
                 : Totals.count(clicks, filter, later, budget),
             previous.clicksAndBots() == 0
@@ -72,13 +82,9 @@ record Trend(Totals current, Totals previous) {
 
   /**
    * Returns where to cut the current range. Stores count by the minute, so that is usually the end
-   * of this minute. With coarser counts, the unfinished hour or quarter hour is left out.
+   * of this minute. With coarser counts, the unfinished quarter hour is left out.
    */
-  private static Instant end(
-      ClickStore clicks, ClickFilter filter, Totals current, Totals previous, Instant now) {
-    if (clicks.hasGroups() && !(filter.links() instanceof LinkNumbers)) {
-      return now.truncatedTo(ChronoUnit.HOURS);
-    }
+  private static Instant end(ClickStore clicks, Totals current, Totals previous, Instant now) {
     Instant then = previous.time.first(current.time.elapsedAt(now)).until().toInstant();
     if (clicks.areDetailsExpired(then) || previous.clicksAndBots() > MAX_SCANNED_CLICKS) {
       return Instant.ofEpochSecond(now.getEpochSecond() / Click.QUARTER_HOUR * Click.QUARTER_HOUR);

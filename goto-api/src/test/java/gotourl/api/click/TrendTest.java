@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests trends with one click every 15 minutes. */
 class TrendTest {
 
-  private static Optional<Trend> trend(String from, String to, String zone, Instant now)
+  private static Optional<Trend> trend(
+      String from, String to, String zone, Instant now, boolean isShared)
       throws InvalidValueException {
     ZoneId id = ZoneId.of(zone);
     Timespan time = new Timespan(Timespan.begin(from, id), Timespan.end(to, id));
@@ -35,6 +36,7 @@ class TrendTest {
         Totals.count(clicks, ClickFilter.ALL, time, QueryBudget.DEFAULT),
         Totals.count(clicks, ClickFilter.ALL, time.previous(), QueryBudget.DEFAULT),
         now,
+        isShared,
         QueryBudget.DEFAULT);
   }
 
@@ -45,19 +47,30 @@ class TrendTest {
     "2026-06-04, 2026-06-10, Asia/Kathmandu, 2026-06-10T03:35:00Z, 614",
     "2026-03-29, 2026-03-29, Europe/Berlin,  2026-03-29T07:20:00Z, 34",
     "2026-03-01, 2026-03-31, UTC,            2026-03-31T09:20:00Z, 2688",
+    "2026-03-01, 2026-03-31, UTC,            2026-04-04T09:20:00Z, 2688",
+    "2026-11-01, 2026-11-30, UTC,            2027-01-04T09:20:00Z, 2880",
     "2026-06-11, 2026-06-11, UTC,            2026-06-10T09:20:00Z, 0"
   })
   void steadyTrafficIsEqualInBothRanges(
       String from, String to, String zone, Instant now, long clicks) throws Exception {
-    Trend trend = trend(from, to, zone, now).orElseThrow();
+    Trend trend = trend(from, to, zone, now, false).orElseThrow();
     assertThat(trend.current().time().length()).isEqualTo(trend.previous().time().length());
     assertThat(trend.current().statistics().clicks()).isEqualTo(clicks);
     assertThat(trend.previous().statistics().clicks()).isEqualTo(clicks);
   }
 
   @Test
-  void aRangeThatHasEndedHasNoTrend() throws Exception {
-    assertThat(trend("2026-06-10", "2026-06-10", "UTC", Instant.parse("2026-06-11T00:00:00Z")))
+  void finishedRangesOfEqualLengthNeedNoTrend() throws Exception {
+    assertThat(
+            trend("2026-06-10", "2026-06-10", "UTC", Instant.parse("2026-06-11T00:00:00Z"), false))
         .isEmpty();
+  }
+
+  @Test
+  void aShareRevealsNoMinuteOfAPastDay() throws Exception {
+    Instant now = Instant.parse("2026-06-10T09:20:00Z");
+    Trend trend = trend("2026-06-10", "2026-06-10", "UTC", now, true).orElseThrow();
+    assertThat(trend.previous().time().until().toInstant()).isEqualTo("2026-06-09T09:00:00Z");
+    assertThat(trend.current().statistics().clicks()).isEqualTo(36);
   }
 }

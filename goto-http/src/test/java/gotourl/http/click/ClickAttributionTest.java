@@ -112,7 +112,7 @@ class ClickAttributionTest {
   }
 
   @Test
-  void eachUtmValueComesFromTheRequestOrElseFromTheTarget() throws IOException {
+  void theCampaignAndItsSourceEachComeFromTheRequestOrElseFromTheTarget() throws IOException {
     server.link("go", "https://example.org/?utm_source=own&utm_medium=print");
     assertThat(
             click("/go?fbclid=1&utm_campaign=Spring+Sale&utm_medium=e%2Dmail&utm_source=a=b")
@@ -121,7 +121,7 @@ class ClickAttributionTest {
     assertThat(click("/go?utm_campaign=first&utm_campaign=second").campaign())
         .isEqualTo(new Campaign("own", "print", "first"));
     assertThat(click("/go?id=" + "x".repeat(7_000) + "&utm_source=last").campaign())
-        .isEqualTo(new Campaign("last", "print", ""));
+        .isEqualTo(new Campaign("last", "", ""));
     create("forwarding", "\"forwardQuery\": true, " + FRENCH_RULE);
     assertThat(click("/forwarding?utm_source=news", "accept-language", "fr").campaign())
         .isEqualTo(new Campaign("news", "", "french"));
