@@ -25,10 +25,21 @@ browserTest('archived links leave the default list, and a search finds them', as
   await page.goto('/-/#/links?search=spring');
   await rows.filter({ hasText: 'spring' }).getByText('Archived').first().waitFor();
 
-  await page.goto('/-/#/link?code=spring');
+  await page.getByRole('button', { name: /^Actions for .*spring$/ }).click();
+  await page.getByRole('menuitem', { name: 'Unarchive' }).click();
+  await rows.getByText('Archived').first().waitFor({ state: 'detached' });
+  await page.reload();
+  await page.getByRole('button', { name: /^Actions for .*spring$/ }).click();
+  await page.getByRole('menuitem', { name: 'Archive', exact: true }).click();
+  await page.getByText('1 link archived.').waitFor();
+  const undone = page.waitForRequest((request) => request.postData()?.includes('"archived":false') ?? false);
+  await press('Undo');
+  await (await undone).response();
+
+  await page.goto('/-/#/link?code=summer');
   await page.locator('[popovertarget=link-menu]').click();
   await page.getByRole('menuitem', { name: 'Unarchive' }).click();
   await page.getByText('1 link unarchived.').waitFor();
   await page.goto('/-/#/links');
-  await rows.filter({ hasText: 'spring' }).waitFor();
+  await rows.nth(1).waitFor();
 });

@@ -223,8 +223,10 @@ browserTest(
   async ({ page, server }) => {
     /** @type {import('playwright-core').Route[]} */
     const held = [];
+    await server.add({ longUrl: 'https://example.org/slower', shortCode: 'found-by-search' });
     await page.route('**/api/v1/links', (route) => void held.push(route));
     await page.getByRole('searchbox').fill('example.org/slow');
+    await page.getByRole('link', { name: 'found-by-search', exact: true }).waitFor();
     await page.getByRole('button', { name: 'Customize' }).click();
     await input(page, 'Title').fill('Restored');
     await page.keyboard.press('Escape');
@@ -238,7 +240,10 @@ browserTest(
     await eventually(async () => held.length, 1);
     await held[0]?.continue();
     await result(page).getByText('example.org/slow').waitFor();
-    assert.deepEqual([held.length, await targets(server, 'slow')], [1, ['https://example.org/slow']]);
+    assert.deepEqual(
+      [held.length, await targets(server, 'slow')],
+      [1, ['https://example.org/slower', 'https://example.org/slow']],
+    );
     await eventually(() => page.getByRole('searchbox').inputValue(), '');
   },
 );

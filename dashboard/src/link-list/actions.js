@@ -80,7 +80,9 @@ export const setEnabled = (/** @type {Link[]} */ links, /** @type {boolean} */ e
 export async function setArchived(/** @type {Link[]} */ links, /** @type {boolean} */ archived) {
   const message = archived ? t.links.archivedCount : t.links.unarchivedCount;
   if (pages.query.get('archived') !== String(!archived)) {
-    return edit(links, () => ({ archived }), message);
+    // The API omits a false value, which Undo needs.
+    const before = links.map((link) => ({ ...link, archived: !archived }));
+    return edit(before, () => ({ archived }), message);
   }
   const send = (/** @type {Link[]} */ chosen, /** @type {boolean} */ value) =>
     run(chosen, (notify) => changeLinks(chosen, () => ({ archived: value }), notify));

@@ -78,9 +78,13 @@ function show(/** @type {URLSearchParams} */ query) {
 
 /** Whether a new query closes the result card. Creating a link clears the search, so that change does not count. */
 function leavesResult(/** @type {URLSearchParams} */ wanted) {
-  const withoutSearch = new URLSearchParams(shown ?? '');
-  withoutSearch.delete('search');
-  return wanted.toString() !== withoutSearch.toString();
+  const [before, after] = [new URLSearchParams(shown ?? ''), new URLSearchParams(wanted)];
+  before.delete('search');
+  // A list hides archived links only while there is no search.
+  for (const query of [before, after]) {
+    query.delete('archived', 'false');
+  }
+  return after.toString() !== before.toString();
 }
 
 /**

@@ -227,9 +227,9 @@ export class Draft {
    * @param {Link} link
    */
   adopt(link) {
-    const { enabled, state, version } = link;
+    const { enabled, state, version, archived = false } = link;
     if (!this.merge(link)) {
-      this.link = version > this.link.version + 1 ? { ...this.link, enabled, state } : link;
+      this.link = version > this.link.version + 1 ? { ...this.link, enabled, state, archived } : link;
       redraw();
     }
   }

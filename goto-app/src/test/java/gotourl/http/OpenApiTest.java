@@ -71,7 +71,7 @@ class OpenApiTest {
       "validUntil": null, "forwardQuery": true, "redirectStatus": 301, "cacheSeconds": 60, "maxVisits": 7,
       "crawlable": true, "ogTitle": "D", "ogDescription": "E", "ogImage": "https://example.org/f.png",
       "password": "x", "aliases": [], "extraPath": "append", "template": "https://example.org/{1}",
-      "owner": "group:Marketing", "private": false, "archived": false,
+      "owner": "group:Marketing", "private": false, "archived": true,
       "rules": [{"longUrl": "https://example.org/", "conditions": [{"type": "query", "name": "a", "value": "b"}]}]}
       """;
 

@@ -170,6 +170,9 @@ final class LinkJson {
                             : view.values().get(row, view.link()));
             case ALL_FORMER_CODES ->
                 link.optional(name, type(row), view -> view.values().get(row, view.link()));
+            case ARCHIVED ->
+                link.optional(
+                    name, type(row), view -> view.link().metadata().archived() ? true : null);
             case CLICKS ->
                 link.field(name, CLICK_COUNTS.readOnly(), view -> view).doc(row.description());
             default -> link.field(name, type(row), view -> view.values().get(row, view.link()));

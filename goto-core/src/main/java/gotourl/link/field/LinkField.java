@@ -237,7 +237,7 @@ public enum LinkField {
       "archived",
       BOOLEAN,
       metadata(LinkMetadata::archived, LinkMetadata::withArchived),
-      "Whether the link is hidden from the dashboard's default list. An archived link keeps redirecting and counting clicks."),
+      "Whether the link is hidden from the dashboard's default list. An archived link keeps redirecting and counting clicks. API responses omit this field if it is false."),
   CODE_LENGTH(
       "codeLength",
       integer(1, 10),

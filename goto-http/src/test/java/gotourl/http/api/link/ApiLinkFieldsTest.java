@@ -41,6 +41,7 @@ class ApiLinkFieldsTest {
         """
         [{"longUrl": "https://example.org/ios", "conditions": [{"type": "device", "value": "ios"}]}]
         """;
+    edit(LinkField.ARCHIVED, "true");
     assertThat(edit(LinkField.RULES, rules).json().keySet())
         .containsExactlyElementsOf(
             Stream.concat(
@@ -60,7 +61,12 @@ class ApiLinkFieldsTest {
         Object sample = SampleValues.of(field);
         Object expected = sample instanceof Instant ? sample.toString() : sample;
         assertThat(edit(field, json(expected)).json()).containsEntry(field.label(), expected);
-        assertThat(edit(field, "null").json()).containsEntry(field.label(), field.defaultValue());
+        var cleared = edit(field, "null").json();
+        if (field == LinkField.ARCHIVED) {
+          assertThat(cleared).doesNotContainKey(field.label());
+        } else {
+          assertThat(cleared).containsEntry(field.label(), field.defaultValue());
+        }
       }
     }
   }

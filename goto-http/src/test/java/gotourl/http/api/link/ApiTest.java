@@ -86,7 +86,6 @@ public class ApiTest {
             "aliases",
             "owner",
             "private",
-            "archived",
             "ownerName",
             "authorName");
     assertThat(made.json())
