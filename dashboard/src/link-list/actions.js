@@ -76,7 +76,7 @@ export async function edit(links, change, message) {
 export const setEnabled = (/** @type {Link[]} */ links, /** @type {boolean} */ enabled) =>
   edit(links, () => ({ enabled }), enabled ? t.links.enabled : t.links.disabled);
 
-/** Archives or unarchives links. They leave the list if it is filtered by that. */
+/** Archives or unarchives links. They leave the list if they no longer match its filter. */
 export async function setArchived(/** @type {Link[]} */ links, /** @type {boolean} */ archived) {
   const message = archived ? t.links.archivedCount : t.links.unarchivedCount;
   if (pages.query.get('archived') !== String(!archived)) {

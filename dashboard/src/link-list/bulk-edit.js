@@ -36,7 +36,7 @@ const withUtmOf = (/** @type {string} */ previous, /** @type {string} */ url) =>
 const hasOtherTargets = (/** @type {Link} */ { rules, template }) => rules.length > 0 || !!template;
 
 /**
- * Changes links according to their current rules and templates. Those of the list may be outdated, and sending them
+ * Changes links according to their current rules and templates. The list's copies may be outdated, and sending them
  * would overwrite what someone else has changed.
  *
  * @param {Link[]} links

@@ -73,7 +73,7 @@ export class Draft {
       : longUrl;
   }
 
-  /** The changes that saving adds to those of the user. */
+  /** The changes that saving adds to the user's changes. */
   get utmChanges() {
     return rewriteUrls(this.destinations, (url) => this.finalUrl(url));
   }

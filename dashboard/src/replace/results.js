@@ -42,7 +42,7 @@ export class Preview {
       this.#withWww = new Preview(query, { ...body, find });
     }
     await this.#count();
-    // The server refuses this second preview if www. makes no valid host, as before an IP address.
+    // The server refuses this second preview if the host is invalid with www., as an IP address is.
     await this.#withWww?.load().catch(() => {});
   }
 

@@ -1,5 +1,5 @@
-// A cluster sums up the clicks of several links, and can filter those sums only by campaign. These views explain that, and lead to a
-// selection that it can filter.
+// A cluster sums up the clicks of several links, and can filter those sums only by campaign. These views explain that,
+// and lead to a selection that it can filter.
 
 import { html, nothing } from '../lib/lit-html.js';
 import { allDomains, domainName } from '../api/domains.js';

@@ -74,7 +74,7 @@ export function rowsOf(context, dimension, entry) {
     return [{ ...plain, ...(value && { label: tagLabel(value) }), ...(isSelectable && { filter: { tag: value } }) }];
   }
   if (dimension === 'rule' && value === 'default' && report.destinations.defaults.length > 0) {
-    // These rows are no filters, because the API can only select all of them together.
+    // These rows cannot filter, because the API can only select all of them together.
     return report.destinations.defaults.map(({ url, isVariant, isCurrent, clicks: own }) => {
       const kind = isVariant
         ? t.statistics.defaultVariant

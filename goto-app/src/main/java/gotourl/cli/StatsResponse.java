@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param interval the API name of the period length
  * @param compared the counts to compare with the previous range
  * @param comparedUntil the end of the compared part, if it omits some of the clicks
- * @param before the counts for the previous range, or for the same part of it if this range has not
- *     ended
+ * @param before the counts for the previous range, or for its compared part if there is a trend
  * @param visitors empty if the server is too old to report them
  * @param by the most frequent values of each dimension, keyed by its API name
  */
@@ -67,7 +66,7 @@ record StatsResponse(
 
   static StatsResponse of(HttpReply reply) throws CommandException {
     Map<String, @Nullable Object> response = reply.object();
-    // Ranges that have ended have no trend, and neither do the responses of older servers.
+    // There is no trend if both ranges have ended and are equally long, or if the server is older.
     Map<String, @Nullable Object> trend =
         response.get("trend") instanceof Map<?, ?> both ? JsonTree.members(both) : response;
     Map<String, @Nullable Object> compared =

@@ -26,7 +26,7 @@ record DirectoryStorage(Path root) implements ObjectStorage {
 
   /**
    * Checks the directory for a replica that is to be written, and creates it if it is missing. Its
-   * parent must exist, since it is probably a volume that has not been mounted otherwise.
+   * parent must exist, because a missing parent is probably a volume that is not mounted.
    */
   void prepare() throws IOException {
     Path parent = root.getParent();

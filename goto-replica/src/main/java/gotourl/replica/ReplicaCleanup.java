@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /**
  * Deletes expired states and the objects that no state needs, and finds objects that are missing.
- * Any thread may call {@link #protect}, but only one the other methods.
+ * Any thread may call {@link #protect}, but only one thread may call the other methods.
  *
  * <p>An object is deleted only if it was listed before this server confirmed that it is still the
  * writer. A server that has been superseded therefore never deletes an object of its successor.

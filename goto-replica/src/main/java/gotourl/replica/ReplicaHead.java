@@ -34,7 +34,7 @@ final class ReplicaHead {
     this.keepsDays = keepsDays;
   }
 
-  /** Makes this directory the writer, whoever was before, and returns the state to restore. */
+  /** Makes this directory the writer in place of any other, and returns the state to restore. */
   synchronized ReplicaState takeOver() throws IOException {
     for (int attempt = 0; attempt < MAX_TAKEOVER_ATTEMPTS; attempt++) {
       Replica.Versioned found = replica.head().orElseThrow(ReplicaHead::missing);

@@ -110,7 +110,7 @@ public final class ClickDetails {
         : text(codes, recorded.get(OptionalField.RULE));
   }
 
-  /** Returns each UTM value from the request, or else from the URL that the visitor was sent to. */
+  /** Returns the request's UTM values, completed from the URL that the visitor was sent to. */
   private Campaign campaign(RecordedClick recorded) {
     return campaigns
         .of(recorded.get(OptionalField.QUERY))
