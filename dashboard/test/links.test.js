@@ -370,23 +370,28 @@ browserTest('a list that is not exact says so, and shows a repeated link once', 
   await notice.waitFor({ state: 'detached' });
 });
 
-browserTest('tagging many links at once can be undone', async ({ page, server }) => {
-  await search(page, 'page-249', '11 links');
-  await select(page, 'page-2499').click();
-  await select(page, 'page-2490').click({ modifiers: ['Shift'] });
-  await page.getByText('10 links selected').waitFor();
-  await page.getByRole('button', { name: 'Tags', exact: true }).click();
-  await page.getByLabel('Tags to add or remove').click();
-  await page.getByRole('listbox').getByRole('option').first().getByText('round').waitFor();
-  await page.getByLabel('Tags to add or remove').fill('winter');
-  await page.getByRole('listbox').waitFor({ state: 'hidden' });
-  await page.getByRole('button', { name: 'Add', exact: true }).click();
-  await page.getByText('Tags added to 10 links').waitFor();
-  assert.equal((await server.call('GET', 'links?tag=winter')).links.length, 10);
-  await page.getByRole('button', { name: 'Undo' }).click();
-  await row(page, 'page-2495').getByRole('link', { name: 'winter' }).waitFor({ state: 'detached' });
-  assert.equal((await server.call('GET', 'links?tag=winter')).links.length, 0);
-});
+browserTest(
+  'tagging many links at once keeps the tags that others add, and can be undone',
+  async ({ page, server }) => {
+    await search(page, 'page-249', '11 links');
+    await select(page, 'page-2499').click();
+    await select(page, 'page-2490').click({ modifiers: ['Shift'] });
+    await page.getByText('10 links selected').waitFor();
+    await page.getByRole('button', { name: 'Tags', exact: true }).click();
+    await page.getByLabel('Tags to add or remove').click();
+    await page.getByRole('listbox').getByRole('option').first().getByText('round').waitFor();
+    await page.getByLabel('Tags to add or remove').fill('winter');
+    await page.getByRole('listbox').waitFor({ state: 'hidden' });
+    await server.call('PATCH', 'links/page-2494', { tags: ['theirs'] });
+    await page.getByRole('button', { name: 'Add', exact: true }).click();
+    await page.getByText('Tags added to 10 links').waitFor();
+    assert.deepEqual((await server.call('GET', 'links/page-2494')).tags, ['theirs', 'winter']);
+    assert.equal((await server.call('GET', 'links?tag=winter')).links.length, 10);
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await row(page, 'page-2495').getByRole('link', { name: 'winter' }).waitFor({ state: 'detached' });
+    assert.equal((await server.call('GET', 'links?tag=winter')).links.length, 0);
+  },
+);
 
 browserTest('links are disabled, deleted and restored', async ({ page, server }) => {
   await search(page, 'page-2500', '1 link');

@@ -25,7 +25,7 @@ import {
   trash,
 } from './actions.js';
 import { ownDomains } from '../fields/choices.js';
-import { loadAll, pages } from './pages.js';
+import { keyOf, loadAll, pages, reloadPages } from './pages.js';
 import { changeOwner } from './people.js';
 import { clearSelection, selectedLinks, selectLoaded } from './selection.js';
 
@@ -184,7 +184,7 @@ const tagMenu =
     </form>
   </div>`;
 
-function changeTags(/** @type {SubmitEvent} */ event) {
+async function changeTags(/** @type {SubmitEvent} */ event) {
   event.preventDefault();
   // This also takes the focus from the input, which turns its remaining text into a tag.
   document.getElementById('tag-menu')?.hidePopover();
@@ -193,8 +193,18 @@ function changeTags(/** @type {SubmitEvent} */ event) {
   const isNamed = (/** @type {string} */ tag) => names.some((name) => name.toLowerCase() === tag.toLowerCase());
   tags = [];
   if (names.length > 0) {
-    void edit(
-      selectedLinks().filter(mayChange),
+    const chosen = selectedLinks();
+    try {
+      // A link's tags are sent as a whole, so outdated ones would remove those that someone else has added.
+      await reloadPages(() => {});
+    } catch (error) {
+      tags = names;
+      toastError(error);
+      return;
+    }
+    const current = new Map(pages.links.map((link) => [keyOf(link), link]));
+    await edit(
+      chosen.map((link) => current.get(keyOf(link)) ?? link).filter(mayChange),
       (link) => ({ tags: [...link.tags.filter((tag) => !isNamed(tag)), ...(isRemoval ? [] : names)] }),
       isRemoval ? t.links.untagged : t.links.tagged,
     );

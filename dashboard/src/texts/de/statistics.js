@@ -266,7 +266,7 @@ export const statistics = {
       ofCampaign: (name) => `Alle mit der URL können die Statistik der Kampagne „${name}“ ohne Anmeldung ansehen.`,
       ofDomain: (name) => `Alle mit der URL können die Statistik aller Links auf ${name} ohne Anmeldung ansehen.`,
       revealsDomain:
-        'Sichtbar sind die Kurzlinks und ihre Titel, auch bei später erstellten Links. Private Links sind ausgenommen.',
+        'Sichtbar sind die Kurzlinks und ihre Titel, auch bei später erstellten Links. Private Links sind ausgenommen, und ein Link kann seine Klicks auf eine andere Domain mitnehmen.',
       opensOn: 'Zeitraum beim Öffnen',
       fixedDates: (dates) => `Fester Zeitraum: ${dates}`,
       movingPeriod: (name) => `Gleitender Zeitraum: ${name}`,
