@@ -85,7 +85,7 @@ final class StatsCommand extends RemoteCommand {
         GetCommand.LINK,
         "Without LINK, it shows the clicks on all links and lists the top links.",
         "Days use the local time zone (TZ). \"Before\" refers to the previous "
-            + "period, up to the same point if this one has not ended. "
+            + "period. Changes compare equal elapsed times. "
             + "Each visitor is counted once per UTC day.");
   }
 

@@ -41,6 +41,9 @@ public final class AdminApiKey {
 
   private static final String RESTORED_NAME = "local commands after a restore";
 
+  private static final String STILL_VALID =
+      "the earlier key \"" + RESTORED_NAME + "\" may still be valid";
+
   private AdminApiKey() {}
 
   /**
@@ -139,7 +142,10 @@ public final class AdminApiKey {
       throws CommandException {
     try {
       String message = create(directory, secrets, terminal);
-      revokeRestoredKey(secrets);
+      if (!revokeRestoredKey(secrets)) {
+        throw new CommandException(
+            "the admin secret was replaced, but " + STILL_VALID + "; run the command again");
+      }
       return message;
     } catch (UnsavedException e) {
       throw new CommandException(
@@ -186,7 +192,9 @@ public final class AdminApiKey {
     if (Files.exists(directory.resolve(FILE))) {
       return Optional.empty();
     }
-    revokeRestoredKey(secrets);
+    if (!revokeRestoredKey(secrets)) {
+      log().log(Logger.Level.WARNING, "After the restore, " + STILL_VALID + ".");
+    }
     NewCredential wanted =
         new NewCredential(RESTORED_NAME, Set.of(Scope.ADMIN), CredentialLimits.NONE, null);
     String failure = "the key was not saved";
@@ -209,11 +217,13 @@ public final class AdminApiKey {
             + failure);
   }
 
-  private static void revokeRestoredKey(ApiKeyService secrets) {
-    secrets.list().stream()
+  /** Returns false if a revocation was not saved. */
+  private static boolean revokeRestoredKey(ApiKeyService secrets) {
+    return secrets.list().stream()
         .map(StoredCredential::credential)
         .filter(key -> key.name().equals(RESTORED_NAME))
-        .forEach(key -> secrets.revoke(key.number()).toCompletableFuture().join());
+        .map(key -> secrets.revoke(key.number()).toCompletableFuture().join())
+        .noneMatch(CredentialStore.Unsaved.class::isInstance);
   }
 
   private static void replace(ApiKey secret, ApiKeyService secrets)

@@ -103,7 +103,7 @@ record CopyReport(List<CopyStatus> notes) {
     if (note.hasTakenOver()) {
       return note.takeover();
     }
-    String copy = note.copy() + " is current as of " + Timestamp.of(note.time());
+    String copy = note.location() + " is current as of " + Timestamp.of(note.time());
     if (note.isStale(now)) {
       return copy
           + (note.kind() == Kind.STANDBY

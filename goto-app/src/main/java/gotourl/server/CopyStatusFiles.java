@@ -59,7 +59,7 @@ public final class CopyStatusFiles {
     } catch (IOException e) {
       if (!hasReportedError) {
         printError.accept(
-            "cannot write the status file for the backup in " + note.copy() + ": " + reason(e));
+            "cannot write the status file for the backup in " + note.location() + ": " + reason(e));
       }
       hasReportedError = true;
     }

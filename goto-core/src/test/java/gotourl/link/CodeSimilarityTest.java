@@ -19,7 +19,7 @@ class CodeSimilarityTest {
     "kira/ABC-1,  jira,      ONE_TYPO",
     "oncall,      on-call,   ONE_TYPO",
     "docs/apj,    docs/api,  ONE_TYPO",
-    "grüsse,      grüße,     TWO_TYPOS",
+    "grusse,      grüße,     SAME",
     "handbok,     Handbook,  ONE_TYPO",
     "hendbok,     handbook,  TWO_TYPOS",
     "wiki,        team-wiki, PART",
