@@ -400,7 +400,7 @@ class ReplicaWriterTest {
     for (int round = 0, next = 1; round < 40; round++) {
       List<Integer> links = new ArrayList<>(history.getLast());
       if (random.nextInt(3) == 0 && links.size() > 1) {
-        server.purge(links.remove(random.nextInt(links.size())));
+        server.purge(links.remove(/* index */ random.nextInt(links.size())));
       } else {
         int end = next + random.nextInt(1, 150);
         server.add(next, end);
