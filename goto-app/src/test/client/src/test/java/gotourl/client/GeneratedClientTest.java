@@ -102,6 +102,7 @@ class GeneratedClientTest {
                 null,
                 null,
                 null,
+                null,
                 null)
             .getLinks();
 
