@@ -213,4 +213,15 @@ public final class CliTestServer implements AutoCloseable {
     }
     wiring.close();
   }
+
+  /** Visits a short link without following its redirect, and returns the status. */
+  int visitStatus(String code) throws IOException, InterruptedException {
+    try (HttpClient visitor = HttpClient.newHttpClient()) {
+      return visitor
+          .send(
+              HttpRequest.newBuilder(URI.create(url() + "/" + code)).build(),
+              HttpResponse.BodyHandlers.discarding())
+          .statusCode();
+    }
+  }
 }

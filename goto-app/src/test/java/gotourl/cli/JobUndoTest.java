@@ -9,10 +9,6 @@ import gotourl.console.ExitCode;
 import gotourl.console.JsonInput;
 import gotourl.json.JsonTree;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
@@ -57,19 +53,9 @@ class JobUndoTest {
     return JsonTree.members((Map<?, ?>) Objects.requireNonNull(read));
   }
 
-  private int follow(String code) throws Exception {
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      return client
-          .send(
-              HttpRequest.newBuilder(URI.create(server.url() + "/" + code)).build(),
-              HttpResponse.BodyHandlers.discarding())
-          .statusCode();
-    }
-  }
-
   @Test
   void anImportIsUndoneExceptForLinksChangedSince() throws Exception {
-    assertThat(follow("docs")).isEqualTo(302);
+    assertThat(server.visitStatus("docs")).isEqualTo(302);
     Map<String, @Nullable Object> before = link("docs");
     Output imported = server.runWithInput(BENT, "import", "-", "-on-conflict=replace");
     assertThat(imported.code()).isZero();
@@ -88,7 +74,7 @@ class JobUndoTest {
             "replaced: code \"new\" is moved to the trash",
             "job 1: 1 link moved to the trash, 1 restored, 0 already undone, 1 skipped;"
                 + " nothing was changed");
-    assertThat(follow("new")).isEqualTo(302);
+    assertThat(server.visitStatus("new")).isEqualTo(302);
 
     Output undone = server.run("jobs", "1", "-undo");
     assertThat(undone.code()).isZero();
@@ -100,7 +86,7 @@ class JobUndoTest {
     for (String field : new String[] {"longUrl", "title", "tags", "maxVisits", "visitsCounted"}) {
       assertThat(after).containsEntry(field, before.get(field));
     }
-    assertThat(follow("new")).isEqualTo(404);
+    assertThat(server.visitStatus("new")).isEqualTo(404);
     assertThat(server.run("jobs", "3").line())
         .startsWith("3  undo job 1, done, started ")
         .endsWith(": 1 link moved to the trash, 1 restored, 0 already undone, 1 skipped");

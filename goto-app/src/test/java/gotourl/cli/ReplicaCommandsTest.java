@@ -9,10 +9,6 @@ import gotourl.config.Setting;
 import gotourl.console.CommandException;
 import gotourl.support.Eventually;
 import gotourl.support.JsonTree;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -40,7 +36,7 @@ class ReplicaCommandsTest {
     try (CliTestServer first = start("first")) {
       succeed(first.run("add", SITE, "-code", "docs"));
       succeed(first.run("secrets", "new", "tool", "-scopes", "read"));
-      assertThat(visit(first, "docs")).isEqualTo(302);
+      assertThat(first.visitStatus("docs")).isEqualTo(302);
     }
 
     assertThat(JsonTree.object(run("verify", replica, "-json").line()))
@@ -49,7 +45,7 @@ class ReplicaCommandsTest {
         .containsEntry("clicks", 1L)
         .containsEntry("directory", replica);
     try (CliTestServer second = start("second")) {
-      assertThat(visit(second, "docs")).isEqualTo(302);
+      assertThat(second.visitStatus("docs")).isEqualTo(302);
       assertThat(second.run("audit").out()).anyMatch(line -> line.contains("tool"));
     }
   }
@@ -70,11 +66,11 @@ class ReplicaCommandsTest {
                 output -> output.code() != 0);
 
         assertThat(refused.err()).anyMatch(line -> line.contains("another server has taken over"));
-        assertThat(visit(old, "limited")).isEqualTo(302);
+        assertThat(old.visitStatus("limited")).isEqualTo(302);
         String file = directory.resolve("rescued.ndjson").toString();
         succeed(old.run("export", file, "-sensitive"));
         succeed(next.run("import", file));
-        assertThat(visit(next, "limited")).isEqualTo(302);
+        assertThat(next.visitStatus("limited")).isEqualTo(302);
       }
     }
     try (CliTestServer old = start("old")) {
@@ -177,15 +173,5 @@ class ReplicaCommandsTest {
 
   private static void succeed(Output output) {
     assertThat(output.code()).as("%s", output).isZero();
-  }
-
-  private static int visit(CliTestServer server, String code) throws Exception {
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      return client
-          .send(
-              HttpRequest.newBuilder(URI.create(server.url() + "/" + code)).build(),
-              HttpResponse.BodyHandlers.discarding())
-          .statusCode();
-    }
   }
 }
