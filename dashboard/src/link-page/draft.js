@@ -62,7 +62,7 @@ export class Draft {
     return { longUrl: this.value('longUrl'), rules: this.value('rules'), template: this.value('template') };
   }
 
-  /** The destination with the UTM values that other URLs inherit, which exclude those of a kept variant. */
+  /** The destination with the UTM values that other URLs inherit. A kept variant's own values are left out. */
   get #campaignUrl() {
     const [longUrl, variant] = [this.value('longUrl'), this.#variant];
     return variant && 'longUrl' in this.changes

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A file in a replica. Its bytes are those of its extents, followed by its tail.
+ * A file in a replica. It consists of its extents, followed by its tail.
  *
  * @param identity see {@link BackupFile}
  * @param tail the last bytes in base64. They are stored in the state, so that a small change takes

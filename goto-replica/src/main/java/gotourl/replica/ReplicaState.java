@@ -33,7 +33,7 @@ record ReplicaState(String id, UUID journal, Instant time, List<ReplicaFile> fil
 
   static final int FORMAT = 1;
 
-  /** Limits the decompressed text. That of 100 million links takes less than 1 MB. */
+  /** Limits the decompressed text, which takes less than 1 MB for 100 million links. */
   private static final int MAX_TEXT_BYTES = 32 << 20;
 
   ReplicaState {

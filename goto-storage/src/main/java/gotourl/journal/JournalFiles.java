@@ -72,7 +72,7 @@ public final class JournalFiles implements Closeable {
   /** A sealed segment, and the number of the first segment that it stands for. */
   private record Sealed(BackupFile file, long first) {}
 
-  /** A segment that stays open, whoever closes this reader. */
+  /** A reader whose segment stays open when the reader is closed. */
   private record Held(Disk.Reader segment) implements Disk.Reader {
     @Override
     public long size() throws IOException {

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *       usually signs users in only below {@code /-/}. The anonymous 404 page therefore has a
  *       script that fetches this page and shows it in place.
  *   <li>On a host such as {@code go}, the session belongs to the server's main host. The anonymous
- *       404 page forwards the browser to this page there. So does that of a private domain.
+ *       404 page forwards the browser to this page there. The same applies to a private domain.
  * </ul>
  */
 final class MissingLinkPage {
