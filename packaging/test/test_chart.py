@@ -272,8 +272,8 @@ class ClusterTest(unittest.TestCase):
 
 
 def documented_values(text):
-    """Returns the example in docs/run/platforms.md that contains this text."""
-    examples = re.findall(r"^```yaml\n(.*?)^```", Path("docs/run/platforms.md").read_text(), re.MULTILINE | re.DOTALL)
+    """Returns the example in docs/run/kubernetes.md that contains this text."""
+    examples = re.findall(r"^```yaml\n(.*?)^```", Path("docs/run/kubernetes.md").read_text(), re.MULTILINE | re.DOTALL)
     [example] = [example for example in examples if text in example]
     return yaml.safe_load(example)
 

@@ -1,4 +1,4 @@
-# See docs/run/platforms.md for examples.
+# See docs/run/kubernetes.md for examples.
 
 # No image has been published yet. Build it from packaging/Dockerfile, and push it to your own registry.
 image:

@@ -56,8 +56,13 @@ class CommandExamplesTest {
   @Test
   @Tag("long")
   void linkExamplesWorkAsWritten() throws Exception {
+    assumeThat(Path.of("/usr/bin/curl")).isExecutable();
     startServer();
     runPage("use/links.md");
+    runPage("use/short-codes.md");
+    runPage("use/rules.md");
+    runPage("use/qr-codes-and-previews.md");
+    runPage("use/statistics.md");
   }
 
   private void runPage(String page) throws Exception {

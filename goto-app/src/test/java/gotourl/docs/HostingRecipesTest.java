@@ -92,10 +92,10 @@ class HostingRecipesTest {
    */
   private static String basePathExample(String language) throws IOException {
     if (!language.equals("nginx")) {
-      return block("proxies.md", "Share a host with a website", language);
+      return block("base-path.md", "Share a host with a website", language);
     }
     String location = "location ^~ /s/";
-    assertThat(Files.readString(PAGES.resolve("proxies.md"))).contains("`" + location + "`");
+    assertThat(Files.readString(PAGES.resolve("base-path.md"))).contains("`" + location + "`");
     return block("proxies.md", "nginx", language)
         .replace("location /", "location / { return 200 \"Your website\"; }\n" + location);
   }
