@@ -43,8 +43,8 @@ class GeneratedPagesTest {
         "commands.md",
         Main.COMMANDS.stream()
             .sorted(Comparator.comparing(Command::name))
-            .map(GeneratedPagesTest::item)
-            .collect(joining()));
+            .map(GeneratedPagesTest::section)
+            .collect(joining("\n")));
   }
 
   @Test
@@ -164,25 +164,29 @@ class GeneratedPagesTest {
     };
   }
 
-  private static String item(Command command) {
+  private static String section(Command command) {
     CommandInfo info = command.fullInfo();
     String usage = "goto " + String.join("|", info.names()) + " ";
     // -follow and -repair are the only settings that are listed among a command's options. Other
     // settings, such as -file, apply to most commands and are not repeated for each.
-    Stream<String> settings =
+    Stream<CommandOption> settings =
         Stream.of(Setting.FOLLOW, Setting.REPAIR)
             .filter(setting -> setting.appliesTo(info.use()))
-            .map(Setting::key);
-    String options =
-        Stream.concat(command.options().stream().map(CommandOption::name), settings)
-            .filter(name -> !name.equals("json"))
-            .map(name -> "-" + name)
-            .collect(joining(" "))
-            .replaceAll("(?=.{116})(.{1,115}) ", "$1\n  "); // Wraps long lines.
-    return "- **%s** %s\n%s"
+            .map(each -> new CommandOption(each.key(), each.label(), each.description()));
+    List<String> rows =
+        Stream.concat(command.options().stream(), settings)
+            .filter(option -> !option.name().equals("json"))
+            .map(GeneratedPagesTest::row)
+            .toList();
+    return "## %s\n\n%s\n\n%s\n%s"
         .formatted(
+            info.name(),
             code(usage + String.join(" ", info.arguments())),
             info.summary(),
-            options.isEmpty() ? "" : "  Options: " + code(options) + "\n");
+            rows.isEmpty() ? "" : "\n" + table("Option", rows.stream()));
+  }
+
+  private static String row(CommandOption option) {
+    return cells(code("-" + option.name() + " " + option.label()), option.description());
   }
 }
