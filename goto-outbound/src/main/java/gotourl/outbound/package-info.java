@@ -1,6 +1,6 @@
 /**
- * The HTTP client for requests to other sites, which exists only with {@code -outbound} or {@code
- * -oidc-issuer}.
+ * The HTTP client for requests to other sites, which is used by the features of {@code -outbound},
+ * webhooks, single sign-on and {@code goto compare}.
  *
  * <p>{@link gotourl.outbound.OutboundClient} enforces the {@link gotourl.outbound.AddressPolicy}
  * and the limits of each request. {@link gotourl.outbound.SiteClient} adds the rules for the sites
