@@ -16,6 +16,7 @@ import { shortLinkText } from './ui/short-link.js';
 import { empty } from './ui/states.js';
 import { t } from './texts.js';
 import { readableUrl } from './urls/international.js';
+import { attempt, scopeLimit, unlessLimited } from './ui/limits.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -89,7 +90,7 @@ async function submit(/** @type {SubmitEvent} */ event) {
   } else if (found.value.similar.length > 0) {
     focusOn('.home li a');
   } else if (offer) {
-    go(offer.url);
+    attempt(scopeLimit('create'), () => go(offer.url));
   }
 }
 
@@ -106,9 +107,6 @@ function move(/** @type {KeyboardEvent} */ event) {
 
 /** Returns the offer to shorten a URL, to create a free code or to create the first link, if there is one. */
 function creation(/** @type {Found} */ { search, links, freeCode }) {
-  if (!may('create')) {
-    return null;
-  }
   if (freeCode) {
     const { shortCode: code, domain: name } = freeCode;
     const label = shortLinkText(name === DEFAULT_DOMAIN || name === domain ? null : name, code);
@@ -149,7 +147,11 @@ function results(/** @type {Found} */ result) {
   const offer = creation(result);
   const isEmpty = links.length + similar.length === 0;
   const create = offer
-    ? html`<a class="button ${isEmpty ? '' : 'quiet'}" href=${offer.url}>${icon('add')}${offer.label}</a>`
+    ? unlessLimited(
+        scopeLimit('create'),
+        offer.label,
+        html`<a class="button ${isEmpty ? '' : 'quiet'}" href=${offer.url}>${icon('add')}${offer.label}</a>`,
+      )
     : nothing;
   if (isEmpty) {
     return html`<div class="card" role="status">${empty(search ? t.links.nothingFound : t.links.none, create, 'search')}</div>`;

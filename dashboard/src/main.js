@@ -15,7 +15,6 @@ import {
   checkSession,
   currentInterruption,
   onInterruption,
-  may,
   resume,
   sessionFailure,
   signOut,
@@ -56,11 +55,11 @@ const LAZY_VIEWS = {
 /** @type {unknown} */
 let loadingFailure = null;
 
-/** The navigation entries: the view, its icon and the scope that it requires. */
+/** The navigation entries: the view and its icon. */
 const SECTIONS = /** @type {const} */ ([
-  ['links', 'links', 'read'],
-  ['statistics', 'chart', 'read'],
-  ['settings', 'settings', null],
+  ['links', 'links'],
+  ['statistics', 'chart'],
+  ['settings', 'settings'],
 ]);
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
@@ -92,7 +91,7 @@ function shell() {
     <header class="bar">
       <a class="brand" href=${link('links')}>${brand()}</a>
       <nav aria-label=${t.common.sections}>
-        ${SECTIONS.filter(([, , scope]) => !scope || may(scope)).map(
+        ${SECTIONS.map(
           ([section, picture]) =>
             html`<a href=${section === 'statistics' ? statisticsUrl() : link(section)} aria-current=${section === name ? 'page' : nothing}
               >${icon(picture)}<span>${t.sections[section]}</span></a>`,

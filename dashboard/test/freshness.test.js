@@ -92,6 +92,20 @@ browserTest('a slow reload does not revert a change that was made meanwhile', as
   assert.equal(await row(page, 'pushing').count(), 0);
 });
 
+browserTest('all links can be selected only when the rows of a new search have arrived', async ({ page }) => {
+  const all = page.getByRole('checkbox', { name: 'Select all' });
+  await row(page, 'newer').waitFor();
+  /** @type {import('playwright-core').Route[]} */
+  const held = [];
+  await page.route(ROWS, (route) => void held.push(route), { times: 1 });
+  await page.getByRole('searchbox').fill('first');
+  await eventually(() => all.isDisabled(), true);
+  await eventually(() => held.length, 1);
+  await held[0]?.continue();
+  await all.check();
+  await page.getByText('1 link selected').waitFor();
+});
+
 browserTest('the list stays if it cannot be reloaded', async ({ page }) => {
   await row(page, 'newer').waitFor();
   await page.route('**/api/**', (route) => route.abort());

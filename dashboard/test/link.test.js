@@ -404,18 +404,21 @@ browserTest('an incomplete date gets an error at its field, and prevents saving'
   assert.equal((await server.call('GET', 'links/half')).title, null);
 });
 
-browserTest('a read-only user sees all fields, but no actions that would fail', async ({ page, server }) => {
-  await server.add({ shortCode: 'look', longUrl: 'https://example.org/', title: 'Look' });
-  const { secret } = await server.call('POST', 'secrets', { name: 'reader', scopes: ['read'] });
-  await page.request.post('/-/api/v1/session', { headers: { Origin: server.url }, data: { secret } });
-  await page.reload();
-  await open(page, 'look');
-  await page.getByText('You have read-only access').waitFor();
-  await eventually(() => field(page, 'Title').isDisabled(), true);
-  assert.equal(await page.getByRole('button', { name: 'Save' }).count(), 0);
-  await page.getByRole('button', { name: 'Link actions' }).click();
-  await eventually(() => page.getByRole('menuitem').allInnerTexts(), ['Open']);
-});
+browserTest(
+  'a read-only user sees all fields, and the actions that would fail are locked',
+  async ({ page, server }) => {
+    await server.add({ shortCode: 'look', longUrl: 'https://example.org/', title: 'Look' });
+    const { secret } = await server.call('POST', 'secrets', { name: 'reader', scopes: ['read'] });
+    await page.request.post('/-/api/v1/session', { headers: { Origin: server.url }, data: { secret } });
+    await page.reload();
+    await open(page, 'look');
+    await page.getByText('You have read-only access').waitFor();
+    await eventually(() => field(page, 'Title').isDisabled(), true);
+    assert.equal(await page.getByRole('button', { name: 'Save' }).count(), 0);
+    await page.getByRole('button', { name: 'Link actions' }).click();
+    await eventually(() => page.locator('[role=menuitem]:not(.locked)').allInnerTexts(), ['Open']);
+  },
+);
 
 browserTest(
   'tabs keep the statistics filters and unsaved edits, and an error opens the tab of its field',

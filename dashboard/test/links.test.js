@@ -503,9 +503,10 @@ browserTest('a reader can compare two to five links, but cannot create or change
   );
   await select(page, 'page-2994').click({ modifiers: ['Shift'] });
   await compare.waitFor({ state: 'detached' });
-  assert.equal(await page.getByRole('button', { name: /^(Shorten|Create link|Delete|Disable|Tags)$/ }).count(), 0);
+  const changes = page.getByRole('button', { name: /^(Shorten|Create link|Delete|Disable|Tags)$/ });
+  assert.equal(await changes.and(page.locator(':not(.locked)')).count(), 0);
   await page.getByRole('button', { name: 'Actions for page-2999' }).click();
-  await eventually(() => page.getByRole('menuitem').allTextContents(), ['QR code']);
+  await eventually(() => page.locator('[role=menuitem]:not(.locked)').allTextContents(), ['QR code']);
 });
 
 browserTest(

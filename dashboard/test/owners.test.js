@@ -89,7 +89,7 @@ browserTest(
 
     await page.getByRole('button', { name: /^Actions for .*bobs/ }).click();
     await eventually(
-      async () => (await page.getByRole('menuitem').allInnerTexts()).map((text) => text.trim()),
+      async () => (await page.locator('[role=menuitem]:not(.locked)').allInnerTexts()).map((text) => text.trim()),
       ['QR code', 'Duplicate'],
     );
     await page.keyboard.press('Escape');

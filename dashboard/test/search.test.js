@@ -56,6 +56,45 @@ browserTest('every search box finds what redirects', async ({ page }) => {
   }
 });
 
+browserTest('the search in Top links finds what redirects', async ({ page, server }) => {
+  const codes = Array.from({ length: 12 }, (_, index) => `other${index}`);
+  await server.add(...codes.map((shortCode) => ({ longUrl, shortCode })), {
+    longUrl,
+    shortCode: 'cafeteria',
+    title: 'Crème',
+    aliases: ['mensa'],
+  });
+  await server.call('PATCH', 'links/cafeteria', { shortCode: 'food' });
+  for (const code of [...codes, 'food', 'jira']) {
+    await server.click(code);
+  }
+  await server.clicksCounted();
+  const dialog = page.getByRole('dialog');
+  const finds = async (/** @type {string[]} */ texts, /** @type {RegExp} */ expected) => {
+    for (const text of texts) {
+      await dialog.getByRole('searchbox').fill('');
+      await eventually(() => dialog.getByRole('rowheader').count(), 14);
+      await dialog.getByRole('searchbox').fill(text);
+      await eventuallyMatches(async () => (await dialog.getByRole('rowheader').allTextContents()).join('|'), expected);
+    }
+  };
+  const open = async (/** @type {string} */ url) => {
+    await page.goto(url);
+    await page.getByRole('region', { name: 'Top links' }).getByRole('button', { name: 'Show all' }).click();
+  };
+
+  await open('/-/#/statistics');
+  await finds(['mensa', 'CAFETERIA', `${server.url}/mensa?from=mail`, 'creme'], /^[^|]*food[^|]*$/);
+  await finds(['jira/ABC-1'], /^[^|]*jira[^|]*$/);
+
+  // A shared report knows only the short URLs in its rows.
+  const { url } = await server.call('POST', 'shares', { domain: 'DEFAULT' });
+  await page.context().clearCookies();
+  await page.goto('about:blank');
+  await open(url);
+  await finds([`${server.url}/FOOD?from=mail`, 'creme'], /^[^|]*food[^|]*$/);
+});
+
 browserTest('the home page forwards a path, suggests links and offers a free code', async ({ page, server }) => {
   await page.goto('/-/#/home?search=jira+ABC-1');
   await eventually(() => page.locator('.home li a').getAttribute('href'), `${server.url}/jira/ABC-1`);

@@ -22,7 +22,18 @@ const OUTPUT = join(ROOT, 'dashboard/types/openapi.d.ts');
  * @type {Record<string, string[]>}
  */
 const NEVER_NULL = {
-  Link: ['aliases', 'cacheSeconds', 'crawlable', 'enabled', 'extraPath', 'forwardQuery', 'private', 'rules', 'tags'],
+  Link: [
+    'aliases',
+    'archived',
+    'cacheSeconds',
+    'crawlable',
+    'enabled',
+    'extraPath',
+    'forwardQuery',
+    'private',
+    'rules',
+    'tags',
+  ],
   Domain: ['caseSensitive', 'expiredStatus', 'ignoreSeparators', 'private', 'useDefaultLinks'],
   Webhook: ['description', 'domains', 'events', 'format', 'tags'],
   WebhookWithSecret: ['description', 'domains', 'events', 'format', 'secret', 'tags'],
@@ -30,12 +41,13 @@ const NEVER_NULL = {
 };
 
 /**
- * Response fields that the document marks as optional, although this server always sends them.
+ * Response fields that the document marks as optional, although this server always sends them. `callJson`
+ * adds a link's `archived`.
  *
  * @type {Record<string, string[]>}
  */
 const ALWAYS_PRESENT = {
-  Link: ['authorName', 'ownerName'],
+  Link: ['archived', 'authorName', 'ownerName'],
   SecretList: ['revoked'],
   Webhook: ['format', 'headerName'],
   WebhookWithSecret: ['format', 'headerName', 'secret'],

@@ -199,7 +199,20 @@ function showWarnings(/** @type {Warning[]} */ warnings) {
  */
 export async function callJson(method, where, more) {
   const response = await call(method, where, more);
-  return /** @type {Api.Result<M, T>} */ (response.status === 204 ? null : await response.json());
+  const result = response.status === 204 ? null : await response.json();
+  if (/^(links|lookup)/.test(where)) {
+    addLinkDefaults(result);
+  }
+  return result;
+}
+
+/** The API omits `archived` if it is false. */
+function addLinkDefaults(/** @type {any} */ value) {
+  if (value?.formerCodes) {
+    value.archived ??= false;
+  } else if (value && typeof value === 'object') {
+    Object.values(value).forEach(addLinkDefaults);
+  }
 }
 
 /**

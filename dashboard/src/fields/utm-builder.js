@@ -11,6 +11,7 @@ import { Remote } from '../api/remote.js';
 import { currentUser, may } from '../api/session.js';
 import { t } from '../texts.js';
 import { readUtm, UTM_NAMES, writeUtm } from '../urls/utm.js';
+import { unlessLimited } from '../ui/limits.js';
 
 /**
  * @typedef {Record<typeof UTM_NAMES[number], string | null>} UtmValues
@@ -37,7 +38,8 @@ function suggest(/** @type {FocusEvent} */ { currentTarget, relatedTarget }) {
 }
 
 /** All users share the templates, so a member or a key that is restricted to domains or tags cannot change them. */
-export const mayEditTemplates = () => mayChangeAll() && !currentUser()?.domains?.length && !currentUser()?.tags.length;
+export const templateLimit = () =>
+  mayChangeAll() && !currentUser()?.domains?.length && !currentUser()?.tags.length ? '' : t.limits.utmTemplates;
 
 /** Returns the UTM parameters of a URL. */
 export const utmOf = (/** @type {string} */ target) =>
@@ -111,7 +113,7 @@ export function utmBuilder(id, values, change) {
     const names = UTM_NAMES.filter((name) => chosen?.[name] || current?.[name]);
     change(Object.fromEntries(names.map((name) => [name, chosen?.[name] ?? null])));
   };
-  const canSave = mayEditTemplates() && !exact && UTM_NAMES.some((name) => values[name]);
+  const canSave = !exact && UTM_NAMES.some((name) => values[name]);
   return html`<div class="field-grid utm-builder" @focusin=${suggest}>
     ${
       templates.length === 0
@@ -134,7 +136,11 @@ export function utmBuilder(id, values, change) {
     )}
     ${
       canSave
-        ? html`<button type="button" class="quiet" @click=${() => saveTemplate(values)}>${icon('add')}${t.utm.saveTemplate}</button>`
+        ? unlessLimited(
+            templateLimit(),
+            t.utm.saveTemplate,
+            html`<button type="button" class="quiet" @click=${() => saveTemplate(values)}>${icon('add')}${t.utm.saveTemplate}</button>`,
+          )
         : nothing
     }
   </div>`;

@@ -5,10 +5,9 @@ import { html, nothing } from '../lib/lit-html.js';
 import { mayChange } from '../api/ownership.js';
 import { afterDrawing, redraw } from '../ui/redraw.js';
 import { markStale } from '../api/stale.js';
-import { confirmTakeovers } from '../api/takeovers.js';
 import { t } from '../texts.js';
 import { toast } from '../ui/toasts.js';
-import { changeLinks, restoreLinks, sendEach, takeoversOfAll } from './changes.js';
+import { changeLinks, restoreLinks, sendEach } from './changes.js';
 import { pages, removeLinks, replaceLinks } from './pages.js';
 import { removeFromResult } from './result.js';
 import { deselect } from './selection.js';
@@ -31,7 +30,7 @@ let failed = [];
  * @param {(progress: import('./changes.js').Progress) => Promise<import('./changes.js').Outcome>} work
  * @returns {Promise<Link[]>} the links that succeeded
  */
-async function run(links, work) {
+export async function run(links, work) {
   progress = { done: 0, total: links.length };
   failed = [];
   redraw();
@@ -53,7 +52,9 @@ async function run(links, work) {
 /** Moves the focus to the select-all checkbox if the focused button has disappeared. */
 export function keepFocus() {
   if (document.activeElement === document.body) {
-    (document.getElementById('select-all') ?? document.getElementById('omnibox'))?.focus({ preventScroll: true });
+    /** @type {HTMLElement | null} */ (
+      document.querySelector('#select-all:enabled') ?? document.getElementById('omnibox')
+    )?.focus({ preventScroll: true });
   }
 }
 
@@ -80,9 +81,7 @@ export const setEnabled = (/** @type {Link[]} */ links, /** @type {boolean} */ e
 export async function setArchived(/** @type {Link[]} */ links, /** @type {boolean} */ archived) {
   const message = archived ? t.links.archivedCount : t.links.unarchivedCount;
   if (pages.query.get('archived') !== String(!archived)) {
-    // The API omits a false value, which Undo needs.
-    const before = links.map((link) => ({ ...link, archived: !archived }));
-    return edit(before, () => ({ archived }), message);
+    return edit(links, () => ({ archived }), message);
   }
   const send = (/** @type {Link[]} */ chosen, /** @type {boolean} */ value) =>
     run(chosen, (notify) => changeLinks(chosen, () => ({ archived: value }), notify));
@@ -107,25 +106,6 @@ export async function setArchived(/** @type {Link[]} */ links, /** @type {boolea
 
 export const setOwner = (/** @type {Link[]} */ links, /** @type {import('../api/ownership.js').Owned} */ owner) =>
   edit(links, () => owner, t.links.ownerChanged);
-
-/**
- * Moves links to another domain. The list is then reloaded, because the links have new short URLs.
- *
- * @param {Link[]} links
- * @param {{newDomain: string, redirectOldCode: boolean}} change
- */
-export async function moveToDomain(links, change) {
-  const done = await run(links, async (notify) =>
-    (await confirmTakeovers(await takeoversOfAll(links, change)))
-      ? changeLinks(links, () => change, notify)
-      : { done: [], failed: [] },
-  );
-  deselect(done);
-  markStale();
-  if (done.length > 0) {
-    toast(t.links.movedToDomain(done.length));
-  }
-}
 
 /** @param {Link[]} before @param {(link: Link) => Partial<Link>} change */
 async function undo(before, change) {

@@ -1,4 +1,4 @@
-// The dialogs that give the selected links a new destination or expiration, for example to end a campaign.
+// Gives the selected links other tags, a new destination or an expiration, for example to end a campaign.
 
 import { fromLocal, toLocal } from '../ui/format.js';
 import { html, nothing } from '../lib/lit-html.js';
@@ -11,19 +11,12 @@ import { t } from '../texts.js';
 import { unwrap } from '../urls/parse.js';
 import { readUtm, UTM_NAMES, writeUtm } from '../urls/utm.js';
 import { edit } from './actions.js';
-import { changeLinks } from './changes.js';
-import { get, path } from '../api/client.js';
-import { toast } from '../ui/toasts.js';
+import { editCurrent } from './edit-current.js';
 import { rewriteUrls, urlAfterEdit } from '../urls/campaign.js';
 
 /** @typedef {Api.Link} Link */
 
 const texts = t.link.bulk;
-
-const FETCHED_AT_ONCE = 5;
-
-/** The maximum number of codes listed for each error. */
-const NAMED = 20;
 
 /** Returns a URL with those UTM parameters of the previous destination that it lacks. */
 const withUtmOf = (/** @type {string} */ previous, /** @type {string} */ url) =>
@@ -34,48 +27,6 @@ const withUtmOf = (/** @type {string} */ previous, /** @type {string} */ url) =>
 
 /** Whether some visitors of a link do not go to its destination. */
 const hasOtherTargets = (/** @type {Link} */ { rules, template }) => rules.length > 0 || !!template;
-
-/**
- * Changes links according to their current rules and templates. The list's copies may be outdated, and sending them
- * would overwrite what someone else has changed.
- *
- * @param {Link[]} links
- * @param {(current: Link, listed: Link) => Partial<Link>} change
- * @returns {Promise<Map<Link, Partial<Link>>>} the changed links, as they were before, with their changes
- */
-async function changeCurrent(links, change) {
-  /** @type {Map<Link, Partial<Link>>} */
-  const changes = new Map();
-  /** @type {{link: Link, reason: string}[]} */
-  const unread = [];
-  const prepare = async (/** @type {Link} */ link) => {
-    try {
-      const current = hasOtherTargets(link)
-        ? await get(path('links/{shortCode}', link.shortCode), { domain: link.domain })
-        : link;
-      changes.set(current, change(current, link));
-    } catch (error) {
-      unread.push({ link, reason: error instanceof Error ? error.message : t.common.failed });
-    }
-  };
-  for (let at = 0; at < links.length; at += FETCHED_AT_ONCE) {
-    await Promise.all(links.slice(at, at + FETCHED_AT_ONCE).map(prepare));
-  }
-  const { failed } = await changeLinks(
-    [...changes.keys()],
-    (link) => changes.get(link) ?? {},
-    () => {},
-  );
-  failed.forEach(({ link }) => changes.delete(link));
-  for (const [reason, each] of Map.groupBy([...unread, ...failed], (failure) => failure.reason)) {
-    const codes = each
-      .slice(0, NAMED)
-      .map(({ link }) => link.shortCode)
-      .join(' · ');
-    toast(`${reason} ${codes} ${each.length > NAMED ? t.links.andMore(each.length - NAMED) : ''}`, { isError: true });
-  }
-  return changes;
-}
 
 /** Returns the changes that undo a new destination, and keep later edits of the rules and the template. */
 function reverse(/** @type {Link} */ current, /** @type {Link} */ before, /** @type {Partial<Link>} */ change) {
@@ -91,6 +42,25 @@ function reverse(/** @type {Link} */ current, /** @type {Link} */ before, /** @t
     ...(rules && { rules: rules.length > 0 ? current.rules.map(restore) : [...before.rules, ...current.rules] }),
     ...(template === current.template && { template: before.template }),
   };
+}
+
+const foldTag = (/** @type {string} */ tag) => tag.normalize().toLowerCase();
+
+/** Returns the tags that are not among the others, ignoring case. */
+const without = (/** @type {string[]} */ tags, /** @type {string[]} */ others) =>
+  tags.filter((tag) => !others.some((other) => foldTag(other) === foldTag(tag)));
+
+/** Adds or removes tags, and returns whether any link was saved. Undo reverts only what has changed on each link. */
+export function editTags(/** @type {Link[]} */ links, /** @type {string[]} */ names, /** @type {boolean} */ isRemoval) {
+  const change = (/** @type {Link} */ { tags }) => ({
+    tags: isRemoval ? without(tags, names) : [...tags, ...without(names, tags)],
+  });
+  const revert = (/** @type {Link} */ current, /** @type {Link} */ before) => {
+    const after = change(before).tags;
+    const [added, removed] = [without(after, before.tags), without(before.tags, after)];
+    return { tags: [...without(current.tags, added), ...without(removed, current.tags)] };
+  };
+  return editCurrent(links, change, revert, isRemoval ? t.links.untagged : t.links.tagged);
 }
 
 export async function changeDestination(/** @type {Link[]} */ links) {
@@ -121,16 +91,12 @@ export async function changeDestination(/** @type {Link[]} */ links) {
   if (!change) {
     return;
   }
-  if (diverted === 0) {
-    await edit(links, change, texts.destinationChanged);
-  } else {
-    const done = await changeCurrent(links, change);
-    const undo = () =>
-      changeCurrent([...done.keys()], (current, before) => reverse(current, before, done.get(before) ?? {}));
-    if (done.size > 0) {
-      toast(texts.destinationChanged(done.size), { undo });
-    }
-  }
+  await editCurrent(
+    links,
+    change,
+    (current, before) => reverse(current, before, change(before)),
+    texts.destinationChanged,
+  );
   // The server normalizes the URL, and resets the marks of broken links.
   markStale();
 }

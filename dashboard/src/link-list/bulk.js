@@ -16,7 +16,6 @@ import { toastError } from '../ui/toasts.js';
 import {
   deletePermanently,
   dismissMarks,
-  edit,
   keepFocus,
   progress,
   restore,
@@ -25,9 +24,10 @@ import {
   trash,
 } from './actions.js';
 import { ownDomains } from '../fields/choices.js';
-import { keyOf, loadAll, pages, reloadPages } from './pages.js';
+import { loadAll, pages } from './pages.js';
 import { changeOwner } from './people.js';
 import { clearSelection, selectedLinks, selectLoaded } from './selection.js';
+import { changeLimit, lockedButton } from '../ui/limits.js';
 
 /** @typedef {Api.Link} Link */
 /** @typedef {import('../ui/icons.js').IconName} IconName */
@@ -73,7 +73,7 @@ export function bulkBar() {
           ? html`<a class="button quiet" href=${comparisonOf(links)} title=${t.links.compare}>${labelled('compare', t.links.compare)}</a>`
           : nothing
       }
-      ${own.length > 0 ? changeButtons(own) : nothing}
+      ${own.length > 0 ? changeButtons(own) : lockedButtons(links)}
       ${menu(
         { id: 'export-menu', label: t.links.export, content: labelled('download', t.links.export), classes: 'quiet' },
         () => [
@@ -108,6 +108,14 @@ function comparisonOf(/** @type {Link[]} */ links) {
     ({ shortCode, domain }) => new URLSearchParams({ code: shortCode, ...(domain && { domain }) }),
   );
   return linkTo('statistics', new URLSearchParams(references.map((reference) => ['compare', reference.toString()])));
+}
+
+function lockedButtons(/** @type {Link[]} */ links) {
+  const limit = links.map(changeLimit)[0] ?? '';
+  const labels = links.every((link) => link.state === 'binned')
+    ? [t.common.restore, t.links.deletePermanently]
+    : [t.links.tags, t.common.edit, t.links.disable, t.links.archive, t.common.delete];
+  return labels.map((label) => lockedButton(limit, label));
 }
 
 const changeButtons = (/** @type {Link[]} */ links) =>
@@ -190,23 +198,15 @@ async function changeTags(/** @type {SubmitEvent} */ event) {
   document.getElementById('tag-menu')?.hidePopover();
   const names = tags;
   const isRemoval = event.submitter?.id === 'remove-tags';
-  const isNamed = (/** @type {string} */ tag) => names.some((name) => name.toLowerCase() === tag.toLowerCase());
   tags = [];
   if (names.length > 0) {
-    const chosen = selectedLinks();
-    try {
-      // A link's tags are sent as a whole, so outdated ones would remove those that someone else has added.
-      await reloadPages(() => {});
-    } catch (error) {
+    const links = selectedLinks().filter(mayChange);
+    const isDone = await lazy(() => import('./bulk-edit.js'))
+      .then(({ editTags }) => editTags(links, names, isRemoval))
+      .catch(toastError);
+    if (!isDone) {
       tags = names;
-      toastError(error);
-      return;
+      redraw();
     }
-    const current = new Map(pages.links.map((link) => [keyOf(link), link]));
-    await edit(
-      chosen.map((link) => current.get(keyOf(link)) ?? link).filter(mayChange),
-      (link) => ({ tags: [...link.tags.filter((tag) => !isNamed(tag)), ...(isRemoval ? [] : names)] }),
-      isRemoval ? t.links.untagged : t.links.tagged,
-    );
   }
 }

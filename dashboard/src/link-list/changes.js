@@ -2,7 +2,6 @@
 
 import { callJson, path, Problem, sendChanges } from '../api/client.js';
 import { t } from '../texts.js';
-import { isTakeover } from '../api/takeovers.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -16,7 +15,7 @@ import { isTakeover } from '../api/takeovers.js';
  * @typedef {(done: number) => void} Progress
  */
 
-const BATCH_SIZE = 250;
+export const BATCH_SIZE = 250;
 
 /** The number of concurrent requests for an action that the bulk endpoint lacks. */
 const SENT_AT_ONCE = 5;
@@ -28,7 +27,7 @@ const SENT_AT_ONCE = 5;
  * @param {Progress} progress
  * @returns {Promise<Outcome>}
  */
-async function inBatches(links, size, send, progress) {
+export async function inBatches(links, size, send, progress) {
   /** @type {Outcome} */
   const outcome = { done: [], failed: [] };
   for (let at = 0; at < links.length; at += size) {
@@ -77,48 +76,32 @@ export const changeLinks = (links, rowOf, progress) =>
     progress,
   );
 
-/**
- * Asks which URLs of other links the same change to each link would take over. Failures are left to the real request.
- */
-export async function takeoversOfAll(/** @type {Link[]} */ links, /** @type {object} */ change) {
-  /** @type {import('../api/client.js').Warning[]} */
-  const found = [];
-  const ask = async (/** @type {Link[]} */ batch) => {
-    const results = await sendChanges(
-      batch.map(({ shortCode, domain }) => ({ shortCode, domain, ...change })),
-      { dryRun: true },
-    );
-    found.push(...results.flatMap(({ warnings }) => warnings ?? []).filter(isTakeover));
-    return batch.map(() => null);
-  };
-  await inBatches(links, BATCH_SIZE, ask, () => {});
-  return found;
-}
-
 /** Restores links from the trash. */
 export const restoreLinks = (/** @type {Link[]} */ links, /** @type {Progress} */ progress) =>
   sendEach(links, 'POST', '/restore', progress);
 
 /**
- * Sends a request for each link.
- *
+ * @param {Link[]} links
+ * @param {(link: Link) => Promise<unknown>} request
+ * @param {Progress} progress
+ */
+export const requestEach = (links, request, progress) =>
+  inBatches(
+    links,
+    SENT_AT_ONCE,
+    (batch) => Promise.all(batch.map((link) => request(link).then(() => null, explain))),
+    progress,
+  );
+
+/**
  * @param {Link[]} links
  * @param {'POST' | 'DELETE'} method
  * @param {'/restore' | '/broken/dismissal'} action the path below the link
  * @param {Progress} progress
  */
 export const sendEach = (links, method, action, progress) =>
-  inBatches(
+  requestEach(
     links,
-    SENT_AT_ONCE,
-    (batch) =>
-      Promise.all(
-        batch.map((link) =>
-          callJson(method, path(`links/{shortCode}${action}`, link.shortCode), { query: { domain: link.domain } }).then(
-            () => null,
-            explain,
-          ),
-        ),
-      ),
+    (link) => callJson(method, path(`links/{shortCode}${action}`, link.shortCode), { query: { domain: link.domain } }),
     progress,
   );

@@ -14,7 +14,7 @@ function cell(/** @type {Link} */ link, /** @type {keyof Link} */ column) {
       ? previousCodes(link).join(' ')
       : column === 'aliases'
         ? link.aliases.join(' ')
-        : String(link[column] ?? (column === 'archived' ? false : ''));
+        : String(link[column] ?? '');
 }
 
 /** Returns the clicks without bots, plus imported visits. A link's total includes its other codes. */

@@ -1,12 +1,12 @@
 // The keyboard shortcuts of the link list.
 
-import { copy } from '../ui/copy.js';
+import { copyShortUrl } from '../ui/copy.js';
 import { may } from '../api/session.js';
 import { t } from '../texts.js';
 import { createWithOptions, focusOmnibox } from './omnibox.js';
 import { currentLink, currentRow, moveBy } from './rows.js';
 import { clearSelection, toggle } from './selection.js';
-import { readableUrl } from '../urls/international.js';
+import { attempt, scopeLimit } from '../ui/limits.js';
 
 /** Clicks the focused control. If no control has the focus, opens the link in the current row. */
 function press() {
@@ -44,12 +44,8 @@ export function keys() {
     { key: 'j', label: t.links.keys.next, press: () => moveBy(1) },
     { key: 'k', label: t.links.keys.previous, press: () => moveBy(-1) },
     { key: 'Enter', label: t.links.keys.open, press },
-    {
-      key: 'c',
-      label: t.links.keys.copy,
-      press: () => onCurrent((current) => void copy(readableUrl(current.shortUrl))),
-    },
-    ...(may('create') ? [{ key: 'n', label: t.links.create, press: createWithOptions }] : []),
+    { key: 'c', label: t.links.keys.copy, press: () => onCurrent(copyShortUrl) },
+    { key: 'n', label: t.links.create, press: () => attempt(scopeLimit('create'), createWithOptions) },
     ...(may('read') ? selecting : []),
   ];
 }

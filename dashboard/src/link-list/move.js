@@ -6,10 +6,55 @@ import { fieldTexts } from '../fields/link-fields.js';
 import { redraw } from '../ui/redraw.js';
 import { Form } from '../settings/form.js';
 import { t } from '../texts.js';
-import { moveToDomain } from './actions.js';
+import { sendChanges } from '../api/client.js';
+import { markStale } from '../api/stale.js';
+import { confirmTakeovers, isTakeover } from '../api/takeovers.js';
+import { toast } from '../ui/toasts.js';
+import { run } from './actions.js';
+import { BATCH_SIZE, changeLinks, inBatches } from './changes.js';
+import { deselect } from './selection.js';
 import { domainSelect, ownDomains } from '../fields/choices.js';
 
-export async function showMove(/** @type {Api.Link[]} */ links) {
+/** @typedef {Api.Link} Link */
+
+/**
+ * Asks which URLs of other links the same change to each link would take over. Failures are left to the real request.
+ */
+async function takeoversOfAll(/** @type {Link[]} */ links, /** @type {object} */ change) {
+  /** @type {import('../api/client.js').Warning[]} */
+  const found = [];
+  const ask = async (/** @type {Link[]} */ batch) => {
+    const results = await sendChanges(
+      batch.map(({ shortCode, domain }) => ({ shortCode, domain, ...change })),
+      { dryRun: true },
+    );
+    found.push(...results.flatMap(({ warnings }) => warnings ?? []).filter(isTakeover));
+    return batch.map(() => null);
+  };
+  await inBatches(links, BATCH_SIZE, ask, () => {});
+  return found;
+}
+
+/**
+ * Moves links to another domain. The list is then reloaded, because the links have new short URLs.
+ *
+ * @param {Link[]} links
+ * @param {{newDomain: string, redirectOldCode: boolean}} change
+ */
+async function moveToDomain(links, change) {
+  const done = await run(links, async (notify) =>
+    (await confirmTakeovers(await takeoversOfAll(links, change)))
+      ? changeLinks(links, () => change, notify)
+      : { done: [], failed: [] },
+  );
+  deselect(done);
+  markStale();
+  if (done.length > 0) {
+    toast(t.links.movedToDomain(done.length));
+  }
+}
+
+export async function showMove(/** @type {Link[]} */ links) {
   let chosen = ownDomains().find((name) => links.some(({ domain }) => name !== (domain ?? ''))) ?? '';
   const label = fieldTexts('newDomain').label ?? '';
   const change = await Form.open({

@@ -1,11 +1,10 @@
 // The card that shows the links that were just created.
 
-import { copy, tryCopy } from '../ui/copy.js';
+import { copy, copyShortUrl, tryCopy } from '../ui/copy.js';
 import { readable } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { focusOn } from '../ui/focus.js';
-import { mayChange } from '../api/ownership.js';
 import { redraw } from '../ui/redraw.js';
 import { may } from '../api/session.js';
 import { t } from '../texts.js';
@@ -14,6 +13,7 @@ import { qrImageUrl, showQrDialog } from '../qr/open.js';
 import { pageOf } from './query.js';
 import { followTitles } from './titles.js';
 import { readableUrl } from '../urls/international.js';
+import { changeLimit, scopeLimit, unlessLimited } from '../ui/limits.js';
 
 /** @typedef {Api.Link} Link */
 
@@ -73,7 +73,11 @@ const card = (first, isSingle, undo) => html`<section class="card link-result" a
         : html`<button type="button" id="copy-result" @click=${() => copy(shortUrls(links).join('\n'), t.links.copiedAll)}
           >${icon('copy')}${t.links.copyAll}</button>`
     }
-    ${links.every(mayChange) ? html`<button type="button" class="quiet" @click=${undo}>${icon('undo')}${t.common.undo}</button>` : nothing}
+    ${unlessLimited(
+      links.map(changeLimit).find(Boolean) ?? '',
+      t.common.undo,
+      html`<button type="button" class="quiet" @click=${undo}>${icon('undo')}${t.common.undo}</button>`,
+    )}
   </div>
   ${isSingle ? nothing : rows()}
   <button type="button" class="bare icon-only dismiss" aria-label=${t.common.close} @click=${dismiss}>${icon('close')}</button>
@@ -89,7 +93,7 @@ const rows = () => html`<ul role="list">
     .slice(0, ROWS_SHOWN)
     .map(
       (link) => html`<li><strong>${readableUrl(link.shortUrl)}</strong>${destination(link)}
-      <button type="button" class="bare" aria-label=${t.links.copyLink(readableUrl(link.shortUrl))} @click=${() => copy(readableUrl(link.shortUrl))}
+      <button type="button" class="bare" aria-label=${t.links.copyLink(readableUrl(link.shortUrl))} @click=${() => copyShortUrl(link)}
         >${icon('copy')}${t.common.copy}</button></li>`,
     )}
   ${links.length > ROWS_SHOWN ? html`<li class="soft">${t.links.andMore(links.length - ROWS_SHOWN)}</li>` : nothing}
@@ -97,11 +101,15 @@ const rows = () => html`<ul role="list">
 
 const linkButtons = (
   /** @type {Link} */ link,
-) => html`<button type="button" id="copy-result" @click=${() => copy(readableUrl(link.shortUrl))}
+) => html`<button type="button" id="copy-result" @click=${() => copyShortUrl(link)}
     >${icon('copy')}${t.common.copy}</button>
-  ${
-    may('read')
-      ? html`<button type="button" class="quiet" @click=${() => showQrDialog(link)}>${icon('qr')}${t.links.qrCode}</button>`
-      : nothing
-  }
-  ${may('read') && mayChange(link) ? html`<a class="button quiet" href=${pageOf(link, 'edit')}>${icon('edit')}${t.common.edit}</a>` : nothing}`;
+  ${unlessLimited(
+    scopeLimit('read'),
+    t.links.qrCode,
+    html`<button type="button" class="quiet" @click=${() => showQrDialog(link)}>${icon('qr')}${t.links.qrCode}</button>`,
+  )}
+  ${unlessLimited(
+    scopeLimit('read') || changeLimit(link),
+    t.common.edit,
+    html`<a class="button quiet" href=${pageOf(link, 'edit')}>${icon('edit')}${t.common.edit}</a>`,
+  )}`;

@@ -1,7 +1,7 @@
 // Renders one row of the link list.
 
 import { codeLabel, otherCodeLabels } from '../api/code-reference.js';
-import { copy } from '../ui/copy.js';
+import { copyShortUrl } from '../ui/copy.js';
 import { day, moment, number, readable, shortNumber } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { initial, siteIcon, tagLabel } from '../ui/labels.js';
@@ -17,7 +17,7 @@ import { restore } from './actions.js';
 import { badges } from './badges.js';
 import { isNew } from './pages.js';
 import { pageOf, withTag } from './query.js';
-import { hasMenu, rowMenu } from './row-menu.js';
+import { rowMenu } from './row-menu.js';
 import { isSelected, toggle } from './selection.js';
 import { sparkline } from './sparkline.js';
 import { isPublic } from './titles.js';
@@ -57,7 +57,7 @@ export const row = (link, index, total, isOutline) => html`<li
   ${isOutline ? nothing : link.state === 'binned' && mayChange(link) ? restoreButton(link) : link.movedTo ? nothing : clicks(link)}
   <time datetime=${link.createdAt} title=${isOutline ? nothing : moment(link.createdAt)}>${day(link.createdAt)}</time>
   ${link.owner ? owner(link) : nothing}
-  ${hasMenu(link) && !isOutline ? rowMenu(link, index) : nothing}
+  ${may('read') && !isOutline ? rowMenu(link, index) : nothing}
 </li>`;
 
 function otherCodes(/** @type {Link} */ link) {
@@ -102,7 +102,7 @@ const checkbox = (/** @type {Link} */ link, /** @type {number} */ index) => html
 const copyButton = (
   /** @type {Link} */ link,
 ) => html`<button type="button" class="bare" aria-label=${t.links.copyLink(readableUrl(link.shortUrl))}
-  title=${t.common.copy} @click=${() => copy(readableUrl(link.shortUrl))}>${icon('copy')}</button>`;
+  title=${t.common.copy} @click=${() => copyShortUrl(link)}>${icon('copy')}</button>`;
 
 const restoreButton = (/** @type {Link} */ link) => html`<button type="button" class="quiet row-restore"
   aria-label=${t.links.restoreLink(shortLinkText(link.domain, link.shortCode))} @click=${() => restore([link])}

@@ -2,64 +2,40 @@
 // all links and the bookmarklet.
 
 import { url } from '../api/client.js';
-import { BASE_PATH } from '../base-path.js';
-import { copy } from '../ui/copy.js';
-import { openDialog } from '../ui/dialogs.js';
-import { icon } from '../ui/icons.js';
 import { lazy } from '../lazy.js';
-import { html } from '../lib/lit-html.js';
 import { menu } from '../ui/menu.js';
-import { link, route } from '../route.js';
-import { may } from '../api/session.js';
+import { link } from '../route.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { handOver, mayHandOver } from './people.js';
-import { listQuery } from './query.js';
-import { selectedLinks } from './selection.js';
+import { usesOwners } from '../api/ownership.js';
+import { scopeLimit } from '../ui/limits.js';
 
-/** Returns a bookmarklet that opens the dashboard with the URL and title of the current page. */
-const bookmarklet = () =>
-  `javascript:void open('${location.origin}${BASE_PATH}/-/#/links?url='+encodeURIComponent(location.href)+'&title='+encodeURIComponent(document.title),'_blank','noopener')`;
+const open = (/** @type {'findAndReplace' | 'showBookmarklet'} */ name) => () =>
+  lazy(() => import('./tool-dialogs.js'))
+    .then((dialogs) => dialogs[name]())
+    .catch(toastError);
 
-const showBookmarklet = () =>
-  openDialog(t.links.bookmarklet, (close) => {
-    // The dialog closes, because it would cover the toast that confirms the copy.
-    const copyAndClose = (/** @type {Event} */ event) => {
-      event.preventDefault();
-      close(null);
-      void copy(bookmarklet());
-    };
-    return html`<p>${t.links.bookmarkletHint}</p>
-      <a class="button quiet" href=${bookmarklet()} @click=${copyAndClose}>${icon('links')}${t.links.shorten}</a>`;
-  });
-
-async function findAndReplace() {
-  const filters = listQuery(route().query);
-  filters.delete('order');
-  // Archived links still redirect, so they are included unless the user has filtered them out.
-  if (!route().query.get('archived')) {
-    filters.delete('archived');
-  }
-  const { showReplace } = await lazy(() => import('../replace/dialog.js'));
-  await showReplace(
-    filters,
-    selectedLinks().map(({ shortUrl }) => shortUrl),
-  );
-}
-
-export const tools = () =>
-  menu({ id: 'tools', label: t.links.more }, () => [
-    may('read') && { label: t.links.archivedLinks, icon: 'archive', href: link('links', { archived: 'true' }) },
-    may('read') && { label: t.links.trash, icon: 'bin', href: link('links', { state: 'binned' }) },
-    may('read') &&
-      may('write') && { label: t.links.replace, icon: 'search', run: () => findAndReplace().catch(toastError) },
-    mayHandOver() && { label: t.links.handOver, icon: 'user', run: handOver },
-    may('admin') && {
+export function tools() {
+  const [read, admin] = [scopeLimit('read'), scopeLimit('admin')];
+  return menu({ id: 'tools', label: t.links.more }, () => [
+    { label: t.links.archivedLinks, icon: 'archive', href: link('links', { archived: 'true' }), limit: read },
+    { label: t.links.trash, icon: 'bin', href: link('links', { state: 'binned' }), limit: read },
+    { label: t.links.replace, icon: 'search', run: open('findAndReplace'), limit: read || scopeLimit('write') },
+    usesOwners() && {
+      label: t.links.handOver,
+      icon: 'user',
+      run: handOver,
+      limit: mayHandOver() ? '' : () => t.limits.handOver,
+    },
+    {
       label: t.links.exportAll('CSV'),
       icon: 'download',
       href: url('export', { form: 'csv' }),
       download: '',
+      limit: admin,
     },
-    may('admin') && { label: t.sections.moving, icon: 'moving', href: link('moving') },
-    may('create') && { label: t.links.bookmarklet, icon: 'links', run: showBookmarklet },
+    { label: t.sections.moving, icon: 'moving', href: link('moving'), limit: admin },
+    { label: t.links.bookmarklet, icon: 'links', run: open('showBookmarklet'), limit: scopeLimit('create') },
   ]);
+}

@@ -25,6 +25,7 @@ import { fill, followLink, isShowingRows, leaveRows, openRows, resumeRows, rows 
 import { clearSelection, countSelected, selectLoaded } from './selection.js';
 import { tools } from './tools.js';
 import { total } from './total.js';
+import { explain, scopeLimit, unlessLimited } from '../ui/limits.js';
 
 /** The query of the loaded list, or null if no list is loaded. */
 let shown = /** @type {string | null} */ (null);
@@ -105,6 +106,7 @@ function startLink(/** @type {URLSearchParams} */ query) {
   };
   if (!may('create')) {
     change({ ...used, search: url ?? null }, { replace: true });
+    void explain(scopeLimit('create'));
     return;
   }
   change(used, { replace: true });
@@ -148,12 +150,12 @@ function render() {
     <div class="page-head">
       <h1>${t.links.title}</h1>
       <div class="head-buttons">
-        ${may('read') || may('create') ? tools() : nothing}
-        ${
-          may('create')
-            ? html`<button type="button" class=${holdsUrls() ? 'quiet' : nothing} @click=${createWithOptions}>${icon('add')}${t.links.create}</button>`
-            : nothing
-        }
+        ${tools()}
+        ${unlessLimited(
+          scopeLimit('create'),
+          t.links.create,
+          html`<button type="button" class=${holdsUrls() ? 'quiet' : nothing} @click=${createWithOptions}>${icon('add')}${t.links.create}</button>`,
+        )}
       </div>
     </div>
     ${omnibox()}
@@ -176,12 +178,13 @@ function accuracyNotes() {
   );
 }
 
+/** While a new list loads, "Select all" is disabled, because it would select the rows of the previous one. */
 function toolbar() {
   const isSelecting = countSelected() > 0;
   return html`<div class="list-toolbar">
     ${
       pages.links.length > 0
-        ? html`<label class="row-check"><input id="select-all" type="checkbox" aria-label=${t.links.selectAll}
+        ? html`<label class="row-check"><input id="select-all" type="checkbox" aria-label=${t.links.selectAll} ?disabled=${pages.isOpening}
           .checked=${live(isSelecting && countSelected() === pages.links.length)}
           .indeterminate=${live(isSelecting && countSelected() < pages.links.length)}
           @change=${countSelected() < pages.links.length ? selectLoaded : clearSelection}></label>`

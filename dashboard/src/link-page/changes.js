@@ -29,7 +29,7 @@ function textsOf(/** @type {Link} */ link, /** @type {Name} */ name) {
 function changeOf(/** @type {Name} */ name, /** @type {Link} */ now, /** @type {Link} */ before) {
   const { label, toggled } = fieldTexts(name);
   if (toggled) {
-    return !now[name] === !before[name] ? [] : toggled[now[name] ? 1 : 0];
+    return now[name] === before[name] ? [] : toggled[now[name] ? 1 : 0];
   }
   if (!label || name === 'shortCode') {
     return [];

@@ -227,7 +227,7 @@ export class Draft {
    * @param {Link} link
    */
   adopt(link) {
-    const { enabled, state, version, archived = false } = link;
+    const { enabled, state, version, archived } = link;
     if (!this.merge(link)) {
       this.link = version > this.link.version + 1 ? { ...this.link, enabled, state, archived } : link;
       redraw();

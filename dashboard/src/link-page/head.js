@@ -4,7 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { BASE_PATH } from '../base-path.js';
 import { link as linkTo } from '../route.js';
 import { codeLabel, otherCodeLabels, routeOfCode } from '../api/code-reference.js';
-import { copy } from '../ui/copy.js';
+import { copy, copyShortUrl } from '../ui/copy.js';
 import { day, moment, number, readable } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { initial, siteIcon, tagLabel } from '../ui/labels.js';
@@ -19,6 +19,7 @@ import { deletePermanently, dismissMark, restore, showMark, toggleArchived, togg
 import { hostOf } from '../fields/names.js';
 import { tabUrl } from './tabs.js';
 import { readableHost, readableUrl } from '../urls/international.js';
+import { changeLimit, scopeLimit, unlessLimited } from '../ui/limits.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -88,30 +89,33 @@ function labels(/** @type {Link} */ link) {
 
 function actionMenu(/** @type {Draft} */ draft) {
   const { shortCode, shortUrl, domain, state, enabled, archived, movedTo, dismissedFailure } = draft.link;
-  const canChange = mayChange(draft.link) && state !== 'binned';
+  const isLive = state !== 'binned';
+  const limit = changeLimit(draft.link);
   return menu({ id: 'link-menu', label: t.link.actions }, () => [
     { label: t.link.open, icon: 'open', run: () => window.open(shortUrl, '_blank', 'noreferrer') },
     readableUrl(shortUrl) !== shortUrl && { label: t.link.copyEncoded, icon: 'copy', run: () => copy(shortUrl) },
-    may('create') &&
-      !movedTo && {
-        label: t.link.duplicate,
-        icon: 'duplicate',
-        href: linkTo('links', { duplicate: shortCode, from: domain }),
-      },
-    canChange && {
+    !movedTo && {
+      label: t.link.duplicate,
+      icon: 'duplicate',
+      href: linkTo('links', { duplicate: shortCode, from: domain }),
+      limit: scopeLimit('create'),
+    },
+    isLive && {
       label: enabled ? t.link.disable : t.link.enable,
       icon: enabled ? 'off' : 'check',
       run: handler(toggleEnabled, draft),
+      limit,
     },
-    canChange &&
+    isLive &&
       !movedTo && {
         label: archived ? t.links.unarchive : t.links.archive,
         icon: 'archive',
         run: handler(toggleArchived, draft),
+        limit,
       },
-    canChange && !!dismissedFailure && { label: t.link.broken.show, icon: 'broken', run: handler(showMark, draft) },
-    canChange && SEPARATOR,
-    canChange && { label: t.common.delete, icon: 'bin', isDestructive: true, run: handler(trash, draft) },
+    isLive && !!dismissedFailure && { label: t.link.broken.show, icon: 'broken', run: handler(showMark, draft), limit },
+    isLive && SEPARATOR,
+    isLive && { label: t.common.delete, icon: 'bin', isDestructive: true, run: handler(trash, draft), limit },
   ]);
 }
 
@@ -134,13 +138,14 @@ function ownerNotice(/** @type {Link} */ link) {
 /** Explains why visitors do not reach the destination, and offers the remedy. */
 function notice(/** @type {Draft} */ draft) {
   const { state, broken, movedTo, blockedTargets } = draft.link;
-  /** @type {(picture: import('../ui/icons.js').IconName, text: unknown, remedy: unknown) => unknown} */
-  const warning = (picture, text, remedy) =>
-    html`<div class="notice warning">${icon(picture)}<p>${text}</p>${mayChange(draft.link) ? remedy : nothing}</div>`;
+  /** @type {(picture: import('../ui/icons.js').IconName, text: unknown, label: string, remedy: unknown) => unknown} */
+  const warning = (picture, text, label, remedy) =>
+    html`<div class="notice warning">${icon(picture)}<p>${text}</p>${unlessLimited(changeLimit(draft.link), label, remedy)}</div>`;
   if (state === 'binned') {
     return warning(
       'bin',
       t.link.notices.binned,
+      t.common.restore,
       html`
       <button type="button" class="quiet" id="link-restore" @click=${handler(restore, draft)}>${t.common.restore}</button>
       <button type="button" class="danger" @click=${handler(deletePermanently, draft)}>${t.link.deletePermanently}</button>`,
@@ -150,6 +155,7 @@ function notice(/** @type {Draft} */ draft) {
     return warning(
       'off',
       movedTo ? t.link.notices.movedOff : t.link.notices.disabled,
+      t.link.enable,
       html`<button type="button" class="quiet" @click=${handler(toggleEnabled, draft)}>${t.link.enable}</button>`,
     );
   }
@@ -157,6 +163,7 @@ function notice(/** @type {Draft} */ draft) {
     return warning(
       'off',
       t.link.notices.blocked(blockedTargets.join(', ')),
+      t.link.broken.fix,
       html`<a class="button quiet" href=${tabUrl('edit')}>${t.link.broken.fix}</a>`,
     );
   }
@@ -166,6 +173,7 @@ function notice(/** @type {Draft} */ draft) {
     return warning(
       'broken',
       html`<strong>${texts.title}</strong> ${reason} ${texts.since(day(broken.since), moment(broken.checkedAt))}`,
+      texts.fix,
       html`<a class="button quiet" href=${tabUrl('edit')}>${texts.fix}</a>
         <button type="button" class="quiet" title=${texts.dismissHint} @click=${handler(dismissMark, draft)}>${texts.dismiss}</button>`,
     );
@@ -192,7 +200,7 @@ export function head(draft) {
         ${labels(link)}
       </div>
       <div class="buttons">
-        <button type="button" class="quiet" @click=${() => copy(readableUrl(shortUrl))}>${icon('copy')}<span>${t.common.copy}</span></button>
+        <button type="button" class="quiet" @click=${() => copyShortUrl(link)}>${icon('copy')}<span>${t.common.copy}</span></button>
         ${actionMenu(draft)}
       </div>
     </div>

@@ -12,6 +12,7 @@ import { toastError, toast } from '../ui/toasts.js';
 import { authorLabel, loadAuthors } from './authors.js';
 import { changesOf } from './changes.js';
 import { getLink } from './draft.js';
+import { changeLimit, unlessLimited } from '../ui/limits.js';
 
 /**
  * @typedef {Api.Link} Link
@@ -125,7 +126,7 @@ function showAll() {
  */
 function versionRow(version, before, link, restored) {
   const { version: number, changedAt, author, authorName } = version;
-  const canRestore = number < link.version && mayChange(link) && !link.movedTo;
+  const canRestore = number < link.version && !link.movedTo;
   return html`<p>
       <strong>${t.history.version(number)}</strong>
       ${number === link.version ? html`<span class="badge good">${t.history.current}</span>` : nothing}
@@ -133,8 +134,12 @@ function versionRow(version, before, link, restored) {
         ${author === null ? t.history.anonymous : t.history.by(authorLabel(author, authorName))}</span>
       ${
         canRestore
-          ? html`<button type="button" class="quiet" aria-label=${t.history.restoreVersion(number)}
-            @click=${() => restore(link, number, restored).catch(toastError)}>${t.common.restore}</button>`
+          ? unlessLimited(
+              changeLimit(link),
+              t.common.restore,
+              html`<button type="button" class="quiet" aria-label=${t.history.restoreVersion(number)}
+            @click=${() => restore(link, number, restored).catch(toastError)}>${t.common.restore}</button>`,
+            )
           : nothing
       }
     </p>

@@ -3,7 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { callJson, path, Problem } from '../api/client.js';
 import { codeLabel, currentKey, otherCodes, resolveCode } from '../api/code-reference.js';
-import { copy } from '../ui/copy.js';
+import { copyShortUrl } from '../ui/copy.js';
 import { confirm } from '../ui/dialogs.js';
 import { focusOn } from '../ui/focus.js';
 import { menu, SEPARATOR } from '../ui/menu.js';
@@ -124,7 +124,7 @@ function actions(/** @type {Draft} */ draft, /** @type {Row} */ row) {
         },
       ]
     : [
-        { label: t.common.copy, icon: 'copy', run: () => copy(readableUrl(shortUrl)) },
+        { label: t.common.copy, icon: 'copy', run: () => copyShortUrl({ shortUrl }) },
         {
           label: enabled ? t.link.disable : t.link.enable,
           icon: enabled ? 'off' : 'check',

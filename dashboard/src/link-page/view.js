@@ -4,7 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { change, route, go, link as linkTo } from '../route.js';
 import { Problem } from '../api/client.js';
 import { currentKey, hasCode } from '../api/code-reference.js';
-import { copy } from '../ui/copy.js';
+import { copyShortUrl } from '../ui/copy.js';
 import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { allDomains } from '../api/domains.js';
 import { focusOn } from '../ui/focus.js';
@@ -29,7 +29,6 @@ import { qrCode } from '../qr/panel.js';
 import { askBeforeLeaving, FORM_ID, revealErrors, saveBar, saveByKey, submit } from './saving.js';
 import { ruleTester } from './rule-tester.js';
 import { currentTab, openTab, tabBar } from './tabs.js';
-import { readableUrl } from '../urls/international.js';
 
 /** @typedef {{shortCode: string, domain: string | null}} Choice */
 
@@ -249,7 +248,7 @@ export const linkView = {
   keys: () =>
     draft
       ? [
-          { key: 'c', label: t.link.keys.copy, press: () => copy(readableUrl(draft?.link.shortUrl ?? '')) },
+          { key: 'c', label: t.link.keys.copy, press: () => draft && copyShortUrl(draft.link) },
           { key: 'e', label: t.link.keys.edit, press: editDestination },
           { key: 'q', label: t.link.keys.qr, press: () => openTab('qr') },
         ]

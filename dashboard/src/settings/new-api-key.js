@@ -85,6 +85,7 @@ const scopes = (/** @type {Form} */ form) => html`<fieldset aria-describedby="sc
       }),
     )}
   </div>
+  ${may('admin') ? nothing : html`<p class="hint">${t.limits.keyScopes}</p>`}
   ${form.notes('scopes')}
 </fieldset>`;
 

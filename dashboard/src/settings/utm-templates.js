@@ -1,17 +1,18 @@
 // The list of UTM templates, which all users of the server share.
 
-import { html, nothing } from '../lib/lit-html.js';
+import { html } from '../lib/lit-html.js';
 import { callJson, get, path } from '../api/client.js';
 import { focusOn } from '../ui/focus.js';
 import { iconTile } from '../ui/labels.js';
 import { SEPARATOR } from '../ui/menu.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
-import { mayEditTemplates, utmTemplates } from '../fields/utm-builder.js';
+import { templateLimit, utmTemplates } from '../fields/utm-builder.js';
 import { UTM_NAMES } from '../urls/utm.js';
 import { addButton, emptyCard, facts, item, listCard, rowMenu } from './cards.js';
 import { Form, InvalidField, textOf } from './form.js';
 import { changedFields } from '../api/changes.js';
+import { unlessLimited } from '../ui/limits.js';
 
 /** @typedef {import('../fields/utm-builder.js').UtmTemplate} Template */
 
@@ -84,13 +85,11 @@ const row = (/** @type {Template} */ template, /** @type {number} */ index) =>
         (name) => template[name] && html`${t.utm[name]}: <bdi class="fact-value">${template[name]}</bdi>`,
       ),
     ),
-    actions:
-      mayEditTemplates() &&
-      rowMenu(index, template.name, () => [
-        { label: t.common.edit, icon: 'edit', run: () => edit(template) },
-        SEPARATOR,
-        { label: t.common.delete, icon: 'bin', isDestructive: true, run: () => remove(template) },
-      ]),
+    actions: rowMenu(index, template.name, () => [
+      { label: t.common.edit, icon: 'edit', run: () => edit(template), limit: templateLimit() },
+      SEPARATOR,
+      { label: t.common.delete, icon: 'bin', isDestructive: true, run: () => remove(template), limit: templateLimit() },
+    ]),
   });
 
 /** @type {import('./view.js').Part} */
@@ -99,7 +98,12 @@ export const utmTemplatesPart = {
   scope: 'write',
   show: () => void utmTemplates.load(),
   refresh: () => utmTemplates.refresh(),
-  action: () => (mayEditTemplates() ? addButton(t.settings.utm.new, () => edit(null)) : nothing),
+  action: () =>
+    unlessLimited(
+      templateLimit(),
+      t.settings.utm.new,
+      addButton(t.settings.utm.new, () => edit(null)),
+    ),
   render: () =>
     utmTemplates.show(({ templates }) =>
       templates.length > 0

@@ -82,16 +82,32 @@ export function navigation(/** @type {PartName | 'moving' | null} */ current) {
 export const revealCurrent = () =>
   document.querySelector('.parts [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
 
+/** Names the pages that the navigation leaves out, and the role that they require. */
+const lockedPages = () =>
+  /** @type {const} */ (['write', 'admin'])
+    .filter((scope) => !may(scope))
+    .map((scope) => {
+      const names = NAMES.filter((name) => PARTS[name].scope === scope).map((name) => t.settings.parts[name]);
+      const all = scope === 'admin' ? [...names, t.sections.moving] : names;
+      return html`<p class="notice locked-pages">${icon('lock')}${t.limits.pages(all.join(', '))} ${t.limits[scope]}</p>`;
+    });
+
 const page = (/** @type {PartName} */ name) => html`<div class="part-head">
     <div><h2 id="part" tabindex="-1">${t.settings.parts[name]}</h2><p>${t.settings.about[name]}</p></div>
     ${PARTS[name].action?.()}
   </div>
+  ${name === 'account' ? lockedPages() : nothing}
   ${PARTS[name].render()}`;
 
-const unavailable = () => html`<div class="part-head">
-    <h2 id="part" tabindex="-1">${may('admin') ? t.common.notFound : t.common.forbidden}</h2>
-  </div>
-  <p><a href=${link('settings')}>${t.settings.parts.account}</a></p>`;
+function unavailable() {
+  const name = NAMES.find((each) => each === route().query.get('part'));
+  const scope = name && PARTS[name].scope;
+  const reason = scope && !may(scope) ? t.limits[scope] : '';
+  return html`<div class="part-head">
+      <div><h2 id="part" tabindex="-1">${reason ? t.common.forbidden : t.common.notFound}</h2>${reason ? html`<p>${reason}</p>` : nothing}</div>
+    </div>
+    <p><a href=${link('settings')}>${t.settings.parts.account}</a></p>`;
+}
 
 /** @type {import('../main.js').View} */
 export const settingsView = {

@@ -11,7 +11,8 @@ import { failed, loading } from '../ui/states.js';
 import { t } from '../texts.js';
 import { toastError, toast } from '../ui/toasts.js';
 import { getInZone } from '../api/zone.js';
-import { attempt, visitorDeletionLimit } from './limits.js';
+import { attempt } from '../ui/limits.js';
+import { visitorDeletionLimit } from './limits.js';
 import { nameOf } from './names.js';
 import { dayOf } from './period.js';
 

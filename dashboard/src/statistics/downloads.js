@@ -8,7 +8,7 @@ import { save } from '../ui/files.js';
 import { number } from '../ui/format.js';
 import { t } from '../texts.js';
 import { toast, toastError } from '../ui/toasts.js';
-import { attempt } from './limits.js';
+import { attempt } from '../ui/limits.js';
 import { dayOf, inDays } from './period.js';
 import { pointsOf } from './query.js';
 

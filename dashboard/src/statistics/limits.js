@@ -1,29 +1,16 @@
 // What the user's role or a cluster does not allow in the statistics. Each function returns the reason, or an empty
-// string if there is no limit. The control stays on the page, and shows the reason when it is used.
+// string if there is no limit. ui/limits.js shows the reason.
 
-import { html, nothing } from '../lib/lit-html.js';
+import { nothing } from '../lib/lit-html.js';
 import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
 import { mayChange, mayChangeAll } from '../api/ownership.js';
 import { currentUser, isInCluster, may } from '../api/session.js';
-import { openDialog } from '../ui/dialogs.js';
 import { t } from '../texts.js';
 import { canListClicks } from './query.js';
 
 /** @typedef {import('./query.js').Choice} Choice */
 
 const words = t.statistics.limits;
-
-export function explain(/** @type {string} */ limit) {
-  void openDialog(
-    words.title,
-    (close) => html`<p>${limit}</p>
-      <div class="actions"><button type="button" @click=${() => close(null)}>${words.ok}</button></div>`,
-  );
-}
-
-/** Runs an action, or says why it is not available. */
-export const attempt = (/** @type {string} */ limit, /** @type {() => unknown} */ action) =>
-  limit ? explain(limit) : action();
 
 /** Returns the value of a control's title attribute. */
 export const titleOf = (/** @type {string} */ limit) => limit || nothing;
@@ -35,8 +22,6 @@ const isPrivateDomain = (/** @type {string | null | undefined} */ domain) =>
   !!allDomains.value?.find(({ name }) => name === (domain ?? DEFAULT_DOMAIN))?.private;
 
 export const writeLimit = () => (may('write') ? '' : words.readOnly);
-
-export const createLimit = () => (may('create') ? '' : words.noCreate);
 
 /** Limits filters, the click log and click downloads. */
 export const clickLimit = (/** @type {Choice} */ choice) =>

@@ -291,7 +291,7 @@ export const statisticsPanel = {
           ${hasFeature('clicks') ? nothing : html`<p class="notice warning">${icon('warning')} ${t.statistics.off}</p>`}
           ${content(rulesOf(saved))}
         </section>`
-      : empty(t.common.forbidden, nothing, 'lock'),
+      : empty(t.common.forbidden, html`<p>${t.limits.read}</p>`, 'lock'),
 
   leave() {
     stop();

@@ -1,16 +1,15 @@
 // A complete ranking, as a searchable table and as a CSV file. Both have the rows and numbers of its card.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { unaccented } from '../ui/accents.js';
 import { openDialog } from '../ui/dialogs.js';
 import { number, share } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
-import { redraw } from '../ui/redraw.js';
 import { failed } from '../ui/states.js';
 import { t } from '../texts.js';
 import { toast, toastError } from '../ui/toasts.js';
 import { saveTable } from './downloads.js';
 import { control, rowsOf } from './rows.js';
+import { rankingSearch } from './ranking-search.js';
 
 /**
  * @typedef {import('./breakdowns.js').Context} Context
@@ -80,20 +79,14 @@ export async function saveRanking(context, dimension) {
 /** @param {Context} context @param {Dimension} dimension @param {string} title */
 export function showRanking(context, dimension, title) {
   const { report } = context;
-  let search = '';
-  const type = (/** @type {Event} */ event) => {
-    search = /** @type {HTMLInputElement} */ (event.target).value;
-    redraw();
-  };
-  const words = () => unaccented(search).split(/\s+/);
-  const matches = (/** @type {Row} */ { name }) => words().every((word) => unaccented(name).includes(word));
+  const search = rankingSearch(context, dimension);
 
   void report.complete(dimension);
   void openDialog(
     title,
     (close) => {
       const { statistics, rows, limitNote } = latest(context, dimension);
-      const found = rows.filter(matches);
+      const found = rows.filter(search.matches);
       const leave = (/** @type {Event} */ { target }) =>
         /** @type {Element} */ (target).closest('a, button') && close(null);
       const line = (/** @type {Row} */ row) => html`<tr>
@@ -102,7 +95,7 @@ export function showRanking(context, dimension, title) {
     </tr>`;
       return html`<div class="statistics full-ranking">
       <div class="statistics-toolbar">
-        <input type="search" aria-label=${t.statistics.search} placeholder=${t.statistics.search} @input=${type}>
+        <input type="search" aria-label=${t.statistics.search} placeholder=${t.statistics.search} @input=${search.type}>
         <button type="button" class="quiet" @click=${() => saveRanking(context, dimension)}>${icon('download')} ${t.statistics.downloadCsv}</button>
       </div>
       <div class="scrolled" tabindex="0" role="region" aria-label=${t.statistics.table} aria-busy=${report.isLoading}>
@@ -117,7 +110,7 @@ export function showRanking(context, dimension, title) {
         </table>`
         }
       </div>
-      <p class="hint" role="status">${t.statistics.rowCount(found.length)} ${report.isLoading ? nothing : limitNote}</p>
+      <p class="hint" role="status">${t.statistics.rowCount(found.length)} ${report.isLoading ? nothing : limitNote} ${search.error()}</p>
     </div>`;
     },
     { isWide: true },

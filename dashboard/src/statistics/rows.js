@@ -8,7 +8,8 @@ import { change, link } from '../route.js';
 import { shortLink, shortLinkText } from '../ui/short-link.js';
 import { t } from '../texts.js';
 import { following } from './following.js';
-import { attempt, createLimit, explain, filterLimit, titleOf } from './limits.js';
+import { attempt, scopeLimit, explain } from '../ui/limits.js';
+import { filterLimit, titleOf } from './limits.js';
 import { nameOf, targetName } from './names.js';
 import { pictureOf } from './pictures.js';
 import { UNKNOWN } from './query.js';
@@ -121,9 +122,9 @@ function pathDetails(/** @type {Value} */ { value: code, domain = null }) {
   const name = `${readableHost(domain ?? '')}/${code}`;
   const label = `${t.statistics.createThisLink}: ${name}`;
   const content = html`${icon('add')}${t.statistics.create}`;
-  const limit = createLimit();
+  const limit = scopeLimit('create');
   const action = limit
-    ? html`<button type="button" class="button quiet" aria-label=${label} title=${limit} @click=${() => explain(limit)}>${content}</button>`
+    ? html`<button type="button" class="button quiet" aria-label=${label} @click=${() => explain(limit)}>${content}</button>`
     : html`<a class="button quiet" href=${link('links', { new: true, code, domain })} aria-label=${label}>${content}</a>`;
   return { name, ...(domain && { label: shortLink(domain, code) }), action };
 }

@@ -16,7 +16,8 @@ import { t } from '../texts.js';
 import { zone } from '../api/zone.js';
 import { allCampaigns, allTags, hasNoLinks } from './choices.js';
 import { parametersOf } from './compared.js';
-import { attempt, groupSharingLimit, linkSharingLimit, titleOf, writeLimit } from './limits.js';
+import { attempt } from '../ui/limits.js';
+import { groupSharingLimit, linkSharingLimit, titleOf, writeLimit } from './limits.js';
 import { fixedPeriod, isCalendarPeriod, periodName, relativePeriod, sharedPeriodName } from './period.js';
 import { campaignOf, filtersOf } from './query.js';
 

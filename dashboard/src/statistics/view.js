@@ -14,7 +14,8 @@ import { comparisonUrl } from './compared.js';
 import { comparison } from './comparison.js';
 import { withoutFilters } from './filters.js';
 import { following } from './following.js';
-import { explain, orphansLimit } from './limits.js';
+import { explain } from '../ui/limits.js';
+import { orphansLimit } from './limits.js';
 import { statisticsPanel } from './panel.js';
 import { campaignOf, canListClicks } from './query.js';
 import { compactSelect, option } from './toolbar.js';
@@ -52,7 +53,7 @@ const optionValue = (/** @type {Choice} */ { tag, domain, orphans }) =>
 function choose(/** @type {string} */ value) {
   const selected = new URLSearchParams(value);
   if (selected.has('orphans') && orphansLimit()) {
-    explain(orphansLimit());
+    void explain(orphansLimit());
     redraw(); // The list returns to the current selection.
     return;
   }

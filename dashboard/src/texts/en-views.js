@@ -1,6 +1,8 @@
 // The English texts of the views that load on demand.
 
 import { audit } from './en/audit.js';
+import { home } from './en/home.js';
+import { limits } from './en/limits.js';
 import { link } from './en/link.js';
 import { owners } from './en/owners.js';
 import { replace } from './en/replace.js';
@@ -9,4 +11,15 @@ import { statistics } from './en/statistics.js';
 import { transfer } from './en/transfer.js';
 import { webhooks } from './en/webhooks.js';
 
-export const views = { ...audit, ...link, ...owners, ...replace, ...settings, ...statistics, ...transfer, ...webhooks };
+export const views = {
+  ...audit,
+  ...home,
+  ...limits,
+  ...link,
+  ...owners,
+  ...replace,
+  ...settings,
+  ...statistics,
+  ...transfer,
+  ...webhooks,
+};

@@ -2,6 +2,7 @@
 
 import { t } from '../texts.js';
 import { toast } from './toasts.js';
+import { readableUrl } from '../urls/international.js';
 
 /**
  * Copies text to the clipboard and shows a toast. If copying fails, the toast shows the text for manual copying.
@@ -15,6 +16,8 @@ export async function copy(text, message = t.common.copied(text)) {
   toast(isCopied ? message : t.common.notCopied(text), { isError: !isCopied });
   return isCopied;
 }
+
+export const copyShortUrl = (/** @type {{shortUrl: string}} */ { shortUrl }) => copy(readableUrl(shortUrl));
 
 /** Copies text to the clipboard without a toast, and returns whether that worked. */
 export async function tryCopy(/** @type {string} */ text) {

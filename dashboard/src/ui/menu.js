@@ -4,6 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { icon } from './icons.js';
 import './popover.js';
 import { focusOn } from './focus.js';
+import { explain } from './limits.js';
 
 /**
  * @typedef {object} MenuItem
@@ -14,6 +15,7 @@ import { focusOn } from './focus.js';
  * @property {() => unknown} [run]
  * @property {boolean} [isChecked] makes the item one of several choices
  * @property {boolean} [isDestructive]
+ * @property {import('./limits.js').Limit} [limit]
  * @property {boolean} [staysOpen] whether the item changes the other items, instead of closing the menu
  */
 
@@ -49,8 +51,10 @@ function item(/** @type {MenuItem | typeof SEPARATOR} */ entry) {
   if (entry === SEPARATOR) {
     return html`<hr>`;
   }
-  const { label, href, download, run, isChecked, isDestructive } = entry;
-  const picture = isChecked === undefined ? entry.icon : 'check';
+  const { label, limit } = entry;
+  /** @type {Partial<MenuItem>} */
+  const { href, download, run, isChecked, isDestructive } = limit ? { run: () => explain(limit) } : entry;
+  const picture = limit ? 'lock' : isChecked === undefined ? entry.icon : 'check';
   const content = html`${picture ? icon(picture) : nothing}${label}`;
   const choose = (/** @type {Event} */ event) => {
     if (!entry.staysOpen) {
@@ -61,7 +65,7 @@ function item(/** @type {MenuItem | typeof SEPARATOR} */ entry) {
   return href
     ? html`<a role="menuitem" tabindex="-1" href=${href} download=${download ?? nothing} @click=${choose}>${content}</a>`
     : html`<button type="button" role=${isChecked === undefined ? 'menuitem' : 'menuitemradio'} tabindex="-1"
-        aria-checked=${isChecked ?? nothing} class=${isDestructive ? 'destructive' : nothing} @click=${choose}>${content}</button>`;
+        aria-checked=${isChecked ?? nothing} class=${limit ? 'locked' : isDestructive ? 'destructive' : nothing} @click=${choose}>${content}</button>`;
 }
 
 /**

@@ -64,14 +64,6 @@ export const common = {
   },
   sections: { links: 'Links', statistics: 'Statistik', moving: 'Import & Export', settings: 'Einstellungen' },
   shortcuts: { title: 'Tastenkürzel', help: 'Tastenkürzel anzeigen' },
-  home: {
-    title: 'Link finden',
-    search: 'Nach Name, Titel oder Ziel suchen',
-    mostUsed: 'Am häufigsten genutzt',
-    results: 'Ergebnisse',
-    similar: 'Ähnliche Links',
-    create: (code) => `Link ${code} erstellen`,
-  },
   passkeys: {
     signIn: 'Mit Passkey anmelden',
     refused:

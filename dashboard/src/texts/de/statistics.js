@@ -212,11 +212,8 @@ export const statistics = {
     },
 
     limits: {
-      title: 'Nicht verfügbar',
-      ok: 'OK',
       readOnly:
         'Sie haben nur Lesezugriff und können keine Statistiken teilen. Bitten Sie einen Bearbeiter oder Administrator darum.',
-      noCreate: 'Sie dürfen keine Links erstellen. Bitten Sie einen Administrator um die Berechtigung.',
       member:
         'Mitglieder können nur eigene Links teilen, weil Tags, Kampagnen und Domains auch Links anderer Personen umfassen. Teilen Sie einen Ihrer Links, oder fragen Sie einen Bearbeiter oder Administrator.',
       notOwner:

@@ -63,14 +63,6 @@ export const common = {
   },
   sections: { links: 'Links', statistics: 'Statistics', moving: 'Import & export', settings: 'Settings' },
   shortcuts: { title: 'Keyboard shortcuts', help: 'Show keyboard shortcuts' },
-  home: {
-    title: 'Find a link',
-    search: 'Search by name, title or destination',
-    mostUsed: 'Most used',
-    results: 'Results',
-    similar: 'Similar links',
-    create: (/** @type {string} */ code) => `Create link ${code}`,
-  },
   passkeys: {
     signIn: 'Continue with a passkey',
     refused: 'The passkey was not accepted. Try again, or sign in with your password.',

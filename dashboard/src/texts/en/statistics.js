@@ -218,10 +218,7 @@ export const statistics = {
     },
 
     limits: {
-      title: 'Not available',
-      ok: 'OK',
       readOnly: 'You have read-only access, so you cannot share statistics. Ask an editor or an admin to share them.',
-      noCreate: 'You do not have permission to create links. Ask an admin for it.',
       member:
         'Members can share only their own links, because a tag, campaign or domain includes other people’s links. Share one of your links, or ask an editor or an admin.',
       notOwner: 'Members can share only their own links. Ask the owner of this link, an editor or an admin.',
