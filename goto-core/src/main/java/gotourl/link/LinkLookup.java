@@ -95,16 +95,25 @@ public final class LinkLookup {
     return List.copyOf(found.values());
   }
 
-  /** Returns the code that a text suggests, unless it is invalid or already leads to a link. */
+  /** Returns the code that a text suggests, if it is valid and is known to lead to no link. */
   public Optional<TypedPath> freeCode(String text, NamedDomain domain) {
     TypedPath path =
         asUrl(text)
             .orElseGet(() -> TypedPath.ofWords(domain, text.strip().replaceAll("(?U)\\s+", "-")));
     return isVisible(path.domain())
             && LinkKey.parse(path.domain().domain(), path.path()) instanceof LinkKey.Valid
-            && matches(List.of(path)).isEmpty()
+            && isFree(path)
         ? Optional.of(path)
         : Optional.empty();
+  }
+
+  private boolean isFree(TypedPath path) {
+    return resolver
+        .complete(resolver.resolve(path.domain().domain(), path.path(), path::segments))
+        .thenApply(result -> !(result instanceof Match match && links.canAccess(match.link())))
+        .exceptionally(_ -> false)
+        .toCompletableFuture()
+        .join();
   }
 
   /** Returns the active links that a text leads to. */

@@ -91,4 +91,21 @@ class StaleCacheTest {
         .isEqualTo(new Unsaved(Unsaved.Cause.UNREACHABLE, Duration.ZERO));
     assertThat(join(cutOff.findUncached(KEY))).contains(cached);
   }
+
+  @Test
+  void noCodeIsOfferedAsFreeDuringAnOutage() {
+    LinkService cutOff =
+        service(
+            new ForwardingStore(ForwardingStore.elsewhere(shared)) {
+              @Override
+              public CompletionStage<Optional<Link>> find(LinkKey key) {
+                return CompletableFuture.failedFuture(
+                    new UnreachableException("cut off", Duration.ZERO));
+              }
+            });
+    var domain = shared.domains().current().ofDefault();
+
+    assertThat(cutOff.lookup().freeCode("docs", domain)).isEmpty();
+    assertThat(service(shared).lookup().freeCode("wiki", domain)).isPresent();
+  }
 }
