@@ -131,6 +131,16 @@ const SELECTIONS = [
     to: '2025-12-31',
     skip: notInCluster('a click counts for the domain that its link had at the time'),
   },
+  {
+    name: 'the domain that a link has left',
+    query: { domain: 'DEFAULT' },
+    words: ['-domain', 'DEFAULT'],
+    has: ({ shortCode }) => shortCode !== 'link-2',
+    zone: 'UTC',
+    from: '2025-03-01',
+    to: '2025-03-31',
+    skip: notInCluster('a click counts for the domain that its link had at the time'),
+  },
 ];
 
 /** Creates a share, and returns its URL. @param {Goto} server @param {Record<string, string>} selection */
@@ -220,5 +230,21 @@ for (const kept of ['a', 'b']) {
         `Default destination: example.org/${kept} 1 17%`,
       ],
     );
+    assert.deepEqual(await download(page, 'Destinations'), [3, 2, 1]);
+    const output = await stats(server, NOON_ZONE, [shortCode, '-by', 'rule']);
+    assert.deepEqual(output.replace(/ +/g, ' ').match(/^\w+ .*https:\S+ \d+/gm), [
+      'default (A/B test) https://example.org/a 3',
+      `${rule} (earlier) https://example.org/b 2`,
+      `default https://example.org/${kept} 1`,
+    ]);
   });
 }
+
+browserTest('a report says so if its counts may be too low', async ({ page }) => {
+  await page.route('**/api/v1/stats?*', async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, json: { ...(await response.json()), incomplete: true } });
+  });
+  await page.goto('/-/#/statistics?utmCampaign=spring&from=2025-03-01&to=2025-03-31');
+  await page.getByText('counts may be too low').waitFor();
+});

@@ -38,7 +38,7 @@ export async function inZone(send) {
 /**
  * Calls the API with the user's time zone.
  *
- * @template {'links' | 'stats' | 'clicks'} T
+ * @template {'links' | 'stats' | 'stats/destinations' | 'clicks'} T
  * @param {T} where
  * @param {Api.Query<'GET', T>} query
  * @param {AbortSignal} [signal]

@@ -14,7 +14,7 @@ import { firstDay, unfiltered, whenDatesAreKnown } from './all-time.js';
 import { allCampaigns } from './choices.js';
 import { comparedItems, comparisonUrl, MAX_COMPARED, parametersOf, referenceText } from './compared.js';
 import { saveTable } from './downloads.js';
-import { totalText, trend, trendNote } from './figures.js';
+import { incompleteNotice, totalText, trend, trendNote } from './figures.js';
 import { filterChips } from './filters.js';
 import { following, keepPeriod, restorePeriod } from './following.js';
 import { linkPicker, referenceLabel } from './link-picker.js';
@@ -245,6 +245,7 @@ export const comparison = {
     ${entries.length > 0 ? html`<ul class="chips" aria-label=${words.links}>${entries.map(chip)}</ul>` : nothing}
     ${filterChips(query)}
     <div class="numbers" aria-busy=${entries.some(({ report }) => report.isLoading)}>
+      ${incompleteNotice(...entries.map(({ report }) => report.statistics))}
       ${
         entries.length > 0
           ? html`${chart()} ${table()}`

@@ -99,3 +99,9 @@ export const visitorNotes = (/** @type {Statistics} */ { visitorsEstimated, prev
   ]
     .filter(Boolean)
     .join(' ');
+
+/** Warns if a cluster may have lost some of a campaign's clicks. @param {(Statistics | null)[]} all */
+export const incompleteNotice = (...all) =>
+  all.some((statistics) => statistics?.incomplete)
+    ? html`<p class="notice">${icon('info')}<span>${t.statistics.cluster.incomplete}</span></p>`
+    : nothing;

@@ -5,8 +5,8 @@ import { t } from '../texts.js';
 import { UNKNOWN } from './query.js';
 
 /**
- * @typedef {Pick<Api.Link, 'rules' | 'ruleIds'> & {ruleTargets?: Record<string, string>} | null} Rules the selected
- *   link's rules, if there is a link, and the URLs of its earlier rules by ID
+ * @typedef {Pick<Api.Link, 'rules' | 'ruleIds'> & {earlierRules?: Api.Destinations['rules']} | null} Rules the selected
+ *   link's rules, if there is a link, and its earlier rules
  */
 
 /** The API's source for scans of a QR code. It is the only source that is not a proper name. */
@@ -58,7 +58,8 @@ function ruleName(/** @type {string} */ id, /** @type {Rules} */ link) {
     return t.statistics.defaultTarget;
   }
   const place = link?.ruleIds?.indexOf(id) ?? -1;
-  const [current, earlier] = [link?.rules[place]?.longUrl, link?.ruleTargets?.[id]];
+  const current = link?.rules[place]?.longUrl;
+  const earlier = link?.earlierRules?.find((rule) => rule.id === id)?.longUrl;
   if (current) {
     return `${t.rules.rule(place + 1)}: ${targetName(current)}`;
   }

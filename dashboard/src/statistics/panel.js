@@ -17,7 +17,7 @@ import { chooseClicks, clickLog } from './clicks.js';
 import { howToFilter, unsupported } from './cluster-limits.js';
 import { comparisonUrl } from './compared.js';
 import { downloadItems } from './downloads.js';
-import { totalFigure } from './figures.js';
+import { incompleteNotice, totalFigure } from './figures.js';
 import { filterChips } from './filters.js';
 import { keepPeriod, restorePeriod } from './following.js';
 import { dimensionsOf, groupsOf } from './groups.js';
@@ -189,7 +189,7 @@ function scopeNames() {
 
 /** @returns {Rules} */
 const rulesOf = (/** @type {Api.Link | null} */ saved) =>
-  saved && { ...saved, ruleTargets: report.destinations.ruleTargets };
+  saved && { ...saved, earlierRules: report.destinations.rules };
 
 function failure() {
   if (report.failure instanceof Problem && report.failure.status === 501) {
@@ -218,6 +218,7 @@ function content(/** @type {Rules} */ rules) {
   const allTime = hasTotal ? totalFigure(countOf(recorded, audience), earlier, total !== null) : nothing;
   const canFilter = canListClicks(choice);
   return html`<div class="numbers" aria-busy=${report.isLoading}>
+    ${incompleteNotice(statistics)}
     ${
       statistics.clicks === 0
         ? html`<div class="card">${hasTotal && earlier.importedVisits > 0 ? html`<dl class="figures">${allTime}</dl>` : nothing}

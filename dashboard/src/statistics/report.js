@@ -4,7 +4,6 @@ import { EMPTY, Problem } from '../api/client.js';
 import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { redraw } from '../ui/redraw.js';
 import { getInZone } from '../api/zone.js';
-import { loadDestinations, NO_DESTINATIONS } from './destinations.js';
 
 /**
  * @typedef {import('../api/client.js').Parameters} Selection
@@ -24,6 +23,9 @@ const TOP_ALL = 1_000;
 /** The maximum number of domains whose unknown paths are listed. Each domain takes one request. */
 const MAX_DOMAINS = 10;
 
+/** @type {Api.Destinations} */
+const NO_DESTINATIONS = { rules: [], defaults: [] };
+
 export class Report {
   /** The last response, which is kept during a reload. @type {Statistics | null} */
   statistics = null;
@@ -34,7 +36,7 @@ export class Report {
   /** The clicks without a rule ID, by the position of their rule. @type {Value[]} */
   unrecorded = [];
 
-  /** Where the link's clicks went, according to its history. */
+  /** The URLs of the link's earlier rules, and the clicks of each default destination that it had. */
   destinations = NO_DESTINATIONS;
 
   /** The server's reason if it cannot count the clicks by tag, or else empty. */
@@ -131,7 +133,8 @@ export class Report {
     try {
       const { statistics, reason } = await loadBreakdowns(request, this.#dimensions);
       const unrecorded = await loadPositions(request, statistics, 'target' in selection);
-      const destinations = await loadDestinations(this.#selection, statistics, signal);
+      const isSame = isRefresh && JSON.stringify(statistics.by.rule) === JSON.stringify(this.statistics?.by.rule);
+      const destinations = isSame ? this.destinations : await loadDestinations(this.#selection, statistics, signal);
       if (statistics.by.path) {
         statistics.by.path = await loadPathsByDomain(request, statistics.by.path, statistics.by.link);
       }
@@ -212,6 +215,19 @@ async function loadPositions(request, { by }, isFiltered) {
   const hasPositions = isFiltered || by.target?.values.some(({ value }) => value !== '0');
   const isNeeded = hasPositions && by.rule?.values.some(({ value }) => !value);
   return isNeeded ? ((await request({ rule: EMPTY, by: 'target' })).by.target?.values ?? []) : [];
+}
+
+/**
+ * Loads the destinations of a link that has clicks on rules.
+ *
+ * @param {Selection} selection
+ * @param {Statistics} statistics
+ * @param {AbortSignal} signal
+ */
+async function loadDestinations(selection, { by }, signal) {
+  const hasRules = by.rule?.values.some(({ value }) => 'rule' in selection || (value && value !== 'default'));
+  const query = /** @type {Selection} */ ({ ...selection, interval: null });
+  return selection['code'] && hasRules ? getInZone('stats/destinations', query, signal) : NO_DESTINATIONS;
 }
 
 /**

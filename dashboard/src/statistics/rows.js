@@ -76,7 +76,7 @@ export function rowsOf(context, dimension, entry) {
   }
   if (dimension === 'rule' && value === 'default' && report.destinations.defaults.length > 0) {
     // These rows cannot filter, because the API can only select all of them together.
-    return report.destinations.defaults.map(({ url, isVariant, isCurrent, clicks: own }) => {
+    return report.destinations.defaults.map(({ longUrl: url, variant: isVariant, current: isCurrent, clicks: own }) => {
       const kind = isVariant
         ? t.statistics.defaultVariant
         : isCurrent

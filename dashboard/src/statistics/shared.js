@@ -12,6 +12,7 @@ import { t } from '../texts.js';
 import { toastRegion } from '../ui/toasts.js';
 import { firstDay, whenDatesAreKnown } from './all-time.js';
 import { breakdowns } from './breakdowns.js';
+import { incompleteNotice } from './figures.js';
 import { dimensionsOf, groupsOf } from './groups.js';
 import { overview } from './overview.js';
 import { followZoneOf, hasPeriod, inDays, periodOf, periodParameters, today } from './period.js';
@@ -116,6 +117,7 @@ function numbers(/** @type {Subject} */ shown) {
   }
   const context = { report, statistics, query, choice: choiceOf(shown), rules: null, canFilter: false, isPublic: true };
   return html`<div class="numbers" aria-busy=${report.isLoading}>
+    ${incompleteNotice(statistics)}
     ${
       statistics.clicks === 0
         ? html`<div class="card placeholder">${empty(t.statistics.noneInPeriod, nothing, 'calendar')}</div>`

@@ -10,7 +10,6 @@ import gotourl.click.Click;
 import gotourl.click.Dimension;
 import gotourl.console.CommandException;
 import gotourl.console.Terminal;
-import gotourl.json.JsonTree;
 import gotourl.link.ranking.TagClicks;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -19,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -111,9 +111,14 @@ final class StatsCommand extends RemoteCommand {
         reply -> {
           StatsResponse response = StatsResponse.of(reply);
           Map<String, @Nullable Object> link = link(api, parameters);
-          StatsLabels labels = new StatsLabels(ruleTargets(api, parameters, link, response));
+          StatsLabels labels =
+              StatsLabels.of(link, destinations(api, parameters, response, results));
           List<String> lines =
               new ArrayList<>(report(subject, labels, input, results.terminal()).lines(response));
+          if (Boolean.TRUE.equals(reply.object().get("incomplete"))) {
+            lines.add("");
+            lines.add("The counts may be too low, because a day had more than 256 campaigns.");
+          }
           // Imported visits have no dates, so they cannot be part of any time range.
           long imported = ListCommand.importedVisits(link);
           if (imported > 0) {
@@ -240,38 +245,33 @@ final class StatsCommand extends RemoteCommand {
         && paths.containsKey("/" + ApiClient.STATS);
   }
 
-  /** Returns the target of each rule. Edited and deleted rules are found in the link's history. */
-  private static Map<String, String> ruleTargets(
+  /**
+   * Requests the destinations of a link that has clicks on rules. The report works without them.
+   */
+  private static Map<String, @Nullable Object> destinations(
       ApiClient api,
       Map<String, List<String>> parameters,
-      Map<String, @Nullable Object> link,
-      StatsResponse response)
-      throws CommandException {
-    Map<String, String> targets = ruleTargets(link);
-    StatsResponse.Breakdown rules = response.by().get(Dimension.RULE.apiName());
-    if (rules != null
-        && !link.isEmpty()
-        && rules.values().stream()
-            .map(StatsResponse.Value::value)
-            .anyMatch(
-                id -> !id.isEmpty() && !id.equals(Click.OWN_TARGET) && !targets.containsKey(id))) {
-      for (var version : api.get(linkPath(parameters).path("/history")).list("versions")) {
-        ruleTargets(version)
-            .forEach((id, target) -> targets.putIfAbsent(id, "(earlier) " + target));
+      StatsResponse response,
+      ResultPrinter results) {
+    String name = Dimension.RULE.apiName();
+    StatsResponse.Breakdown rules = response.by().get(name);
+    Map<String, List<String>> selection = new LinkedHashMap<>(parameters);
+    selection.keySet().removeAll(Set.of(BY.name(), TOP.name(), "interval"));
+    try {
+      if (rules != null
+          && parameters.containsKey("code")
+          && (parameters.containsKey(name)
+              || rules.others() > 0
+              || rules.values().stream()
+                  .anyMatch(rule -> !Set.of("", Click.OWN_TARGET).contains(rule.value())))) {
+        return api.get(ApiClient.STATS + "/destinations" + ApiClient.query(selection)).object();
+      }
+    } catch (CommandException failure) {
+      if (failure.httpStatus() != 404) { // Older servers do not have this route.
+        results.note("Earlier destinations are not shown: " + failure.getMessage());
       }
     }
-    return targets;
-  }
-
-  /** Returns the target of each rule by its ID. Older servers do not send IDs. */
-  private static Map<String, String> ruleTargets(Map<String, @Nullable Object> link) {
-    List<Map<String, @Nullable Object>> rules = JsonTree.objects(link.get("rules"));
-    List<?> ids = link.get("ruleIds") instanceof List<?> list ? list : List.of();
-    Map<String, String> targets = new LinkedHashMap<>();
-    for (int i = 0; i < Math.min(ids.size(), rules.size()); i++) {
-      targets.put(JsonTree.display(ids.get(i)), JsonTree.text(rules.get(i), "longUrl"));
-    }
-    return targets;
+    return new LinkedHashMap<>();
   }
 
   private static StatsReport report(

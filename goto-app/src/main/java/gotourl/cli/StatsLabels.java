@@ -5,17 +5,59 @@ import gotourl.cli.StatsResponse.Value;
 import gotourl.click.Click;
 import gotourl.click.Dimension;
 import gotourl.click.Orphan;
+import gotourl.json.JsonTree;
 import gotourl.link.ranking.TagClicks;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Names the tables and rows of {@code goto stats}.
  *
  * @param ruleTargets the target of each rule of the selected link, by rule ID
+ * @param defaults the rows that replace the row of the clicks that matched no rule, if any
  */
-record StatsLabels(Map<String, String> ruleTargets) {
+record StatsLabels(Map<String, String> ruleTargets, List<Value> defaults) {
+
+  /** Reads a link, which has no rule IDs on an older server, and its {@code stats/destinations}. */
+  static StatsLabels of(
+      Map<String, @Nullable Object> link, Map<String, @Nullable Object> destinations) {
+    Map<String, String> targets = new HashMap<>();
+    for (var rule : JsonTree.objects(destinations.get("rules"))) {
+      targets.put(JsonTree.text(rule, "id"), "(earlier) " + JsonTree.text(rule, "longUrl"));
+    }
+    List<Map<String, @Nullable Object>> rules = JsonTree.objects(link.get("rules"));
+    List<?> ids = link.get("ruleIds") instanceof List<?> list ? list : List.of();
+    for (int i = 0; i < Math.min(ids.size(), rules.size()); i++) {
+      targets.put(JsonTree.display(ids.get(i)), JsonTree.text(rules.get(i), "longUrl"));
+    }
+    List<Value> defaults = new ArrayList<>();
+    for (var row : JsonTree.objects(destinations.get("defaults"))) {
+      String kind =
+          Boolean.TRUE.equals(row.get("variant"))
+              ? " (A/B test) "
+              : Boolean.TRUE.equals(row.get("current")) ? " " : " (earlier) ";
+      String name = Click.OWN_TARGET + kind + JsonTree.text(row, "longUrl");
+      defaults.add(new Value(name.strip(), "", "", "", JsonTree.count(row, "clicks")));
+    }
+    return new StatsLabels(targets, defaults);
+  }
+
+  /** Returns the rows of a table, with one for each default target that the link has had. */
+  List<Value> rows(String dimension, Breakdown breakdown) {
+    if (!dimension.equals(Dimension.RULE.apiName()) || defaults.isEmpty()) {
+      return breakdown.values();
+    }
+    return breakdown.values().stream()
+        .flatMap(row -> row.value().equals(Click.OWN_TARGET) ? defaults.stream() : Stream.of(row))
+        .sorted(Comparator.comparingLong(Value::clicks).reversed())
+        .toList();
+  }
 
   static String title(String name, Breakdown breakdown) {
     if (name.equals(Dimension.LINK.apiName())

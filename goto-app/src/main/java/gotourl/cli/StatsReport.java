@@ -285,7 +285,7 @@ record StatsReport(
   private ShareTable table(String name, Breakdown breakdown, long total, int limit) {
     List<ShareTable.Row> rows = new ArrayList<>();
     long others = breakdown.others();
-    for (Value value : breakdown.values()) {
+    for (Value value : labels.rows(name, breakdown)) {
       if (rows.size() < limit) {
         rows.add(new ShareTable.Row(labels.name(name, value), value.clicks(), value.title()));
       } else {

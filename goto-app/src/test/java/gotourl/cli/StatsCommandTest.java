@@ -186,23 +186,47 @@ class StatsCommandTest {
   }
 
   @Test
-  void aDeletedRuleIsNamedFromTheHistory() {
-    String history =
+  void anEndedTestIsShownWithItsDestinations() {
+    String destinations =
         """
-        {"versions":[{"rules":[]},{"rules":[{"longUrl":"tel:12"}],"ruleIds":["0a1b2c3d"]}]}\
+        {"rules":[{"id":"0a1b2c3d","longUrl":"tel:12"}],"defaults":[\
+        {"longUrl":null,"variant":false,"current":false,"clicks":1},\
+        {"longUrl":"tel:11","variant":true,"current":false,"clicks":3},\
+        {"longUrl":"tel:12","variant":false,"current":true,"clicks":5}]}\
+        """;
+    assertThat(String.join("\n", rulesWith(destinations).out()).replaceAll(" +", " "))
+        .doesNotContain("no rule matched")
+        .containsSubsequence(
+            "default tel:12 5",
+            "0a1b2c3d (earlier) tel:12 4",
+            "default (A/B test) tel:11 3",
+            "default (earlier) 1");
+  }
+
+  @Test
+  void rulesAreListedEvenIfTheirDestinationsCannotBeLoaded() {
+    Output said = rulesWith("{ broken");
+    assertThat(String.join("\n", said.out())).contains("default (no rule matched)", "0a1b2c3d");
+    assertThat(said.err()).singleElement().asString().contains("Earlier destinations");
+  }
+
+  private static Output rulesWith(String destinations) {
+    String rules =
+        """
+        "rule":{"values":[{"value":"default","clicks":9},{"value":"0a1b2c3d","clicks":4}],"others":0}\
         """;
     Map<String, String> answers =
         Map.of(
-            "/stats",
-            answerWith(by("rule", "0a1b2c3d")),
-            "/links/docs",
-            "{\"rules\":[]}",
-            "/links/docs/history",
-            history);
+            "/stats", answerWith(rules), "/links/docs", "{}", "/stats/destinations", destinations);
     try (FakeStatistics server = FakeStatistics.start(SECRET, answers)) {
-      assertThat(String.join("\n", exchange(server, "stats", "docs", "-by=rule").out()))
-          .contains("0a1b2c3d (earlier) tel:12");
+      return exchange(server, "stats", "docs", "-by=rule");
     }
+  }
+
+  @Test
+  void countsThatMayBeTooLowAreMarked() {
+    assertThat(report(ANSWER.replace("\"periods\"", "\"incomplete\":true,\"periods\""), "stats"))
+        .endsWith("The counts may be too low, because a day had more than 256 campaigns.");
   }
 
   @Test

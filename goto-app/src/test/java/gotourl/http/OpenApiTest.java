@@ -397,6 +397,7 @@ class OpenApiTest {
       throws IOException {
     String stats = "/-/api/v1/stats";
     String live = stats + "/live";
+    String destinations = stats + "/destinations";
     String clicks = "/-/api/v1/clicks";
     String csv = "Accept: text/csv";
     String filters =
@@ -421,8 +422,10 @@ class OpenApiTest {
           stats + "?code=terms&by=link,tag&top=3&interval=month&from=2026-01-01&to=2026-12-31");
       client.get(stats + "?tag=x" + filters);
       client.get(stats + "/imported?domain=DEFAULT");
+      client.get(destinations + "?code=terms" + filters);
+      client.get(destinations + "?code=terms&from=2026-01-02&to=2026-01-01");
       client.get(stats + "?from=2026-01-02&to=2026-01-01");
-      for (String path : new String[] {stats, stats + "/imported", live, clicks}) {
+      for (String path : new String[] {stats, stats + "/imported", destinations, live, clicks}) {
         client.get(path + "?x=1");
         client.get(path + "?code=none&domain=DEFAULT");
         client.get(path + "?tag=none&orphans=true");
@@ -445,6 +448,7 @@ class OpenApiTest {
     }
     all.delete(clicks, "Expect: x");
     new ApiClient(server, secrets.of(Scope.CREATE), all.file()).get(stats + "/imported");
+    new ApiClient(server, secrets.of(Scope.CREATE), all.file()).get(destinations + "?code=terms");
     all.get(LINKS + "/terms?days=7&zone=UTC");
     server.clicks().fill(true);
     all.delete(clicks + "?code=terms");
@@ -458,6 +462,7 @@ class OpenApiTest {
     for (String path : new String[] {stats, stats + "/imported", live, clicks}) {
       all.get(path + "?tag=x");
     }
+    all.get(destinations + "?code=terms");
     busy = false;
     try (RawClient client = server.connect()) {
       client.send(TestServer.request("GET", live, "Authorization: Bearer " + all.secret()));
@@ -508,6 +513,8 @@ class OpenApiTest {
         all.get("/-/api/v1/shared-stats", token, "Share-Password: " + (i == 0 ? "right" : "wrong"));
       }
       shared.clicks().beforeQuery(_ -> {});
+      shared.clicks().markIncomplete();
+      assertThat(all.get("/-/api/v1/stats?utmCampaign=x").json()).containsEntry("incomplete", true);
       all.get("/-/api/v1/clicks" + several);
       all.delete("/-/api/v1/clicks?visitor=1&day=2026-01-01");
     } finally {

@@ -19,6 +19,7 @@ import java.util.Map;
  *     expired
  * @param periods the counts for each period of the query, in order
  * @param by the breakdown for each dimension of the query
+ * @param isIncomplete whether a cluster may have lost some of a campaign's clicks
  */
 public record Statistics(
     long clicks,
@@ -28,7 +29,8 @@ public record Statistics(
     long clicksWithoutVisitor,
     boolean areVisitorsEstimated,
     List<Count> periods,
-    Map<Dimension, Breakdown> by) {
+    Map<Dimension, Breakdown> by,
+    boolean isIncomplete) {
 
   public Statistics {
     periods = List.copyOf(periods);

@@ -41,8 +41,8 @@ public final class CodeChangeRules {
      */
     public Link moved(long number, LinkContent content, Instant now) {
       Instant changed = now.isBefore(link.created()) ? link.created() : now;
-      return new Link(number, version, to, content, link.created(), changed)
-          .withLineage(link.lineage().withFirst(link.id()));
+      Link next = new Link(number, version, to, content, link.created(), changed);
+      return next.withLineage(link.lineage().withFirst(link.id()).after(link, next));
     }
 
     public LinkContent atNewCode(LinkContent content) {

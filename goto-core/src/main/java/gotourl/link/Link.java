@@ -83,8 +83,8 @@ public record Link(
 
   /** Returns the next version of this record. An alias or previous code has no lineage. */
   public Link next(LinkContent content, Instant now) {
-    return new Link(number, version + 1, key, content, created, now)
-        .withLineage(content.settings().movedTo().isEmpty() ? lineage : Lineage.NONE);
+    Link next = new Link(number, version + 1, key, content, created, now);
+    return next.isCurrentCode() ? next.withLineage(lineage.after(this, next)) : next;
   }
 
   /**
@@ -185,7 +185,11 @@ public record Link(
   }
 
   public int footprint() {
-    return content().footprint() + Footprint.OBJECT * lineage.deletedCodes().size();
+    int bytes = content().footprint() + Footprint.OBJECT * lineage.deletedCodes().size();
+    for (AbTestStage stage : lineage.abTests()) {
+      bytes += stage.maxBytes() + 2 * Footprint.OBJECT * (1 + stage.variants().size());
+    }
+    return bytes;
   }
 
   public LinkContent content() {

@@ -67,7 +67,8 @@ class CodeChangeRulesTest {
   void aCodeIsNotDeletedIfItsLinkCouldNotKeepItsClicks() {
     Link link = link("now", List.of("a"));
     Link code = find(key("a")).orElseThrow();
-    Lineage full = new Lineage(0, LongStream.range(0, Lineage.MAX_DELETED_CODES).boxed().toList());
+    Lineage full =
+        new Lineage(0, LongStream.range(0, Lineage.MAX_DELETED_CODES).boxed().toList(), List.of());
 
     assertThat(CodeChangeRules.obstacleToDeleting(link, code)).isEmpty();
     assertThat(

@@ -3,16 +3,22 @@ package gotourl.support;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.link.AbTestStage;
 import gotourl.link.Link;
 import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkChangeService.NoSuchVersion;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkEdit;
+import gotourl.link.LinkSettings;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.VersionMatch;
+import gotourl.link.rule.Condition;
+import gotourl.link.rule.Rule;
+import gotourl.link.rule.Rules;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -81,6 +87,36 @@ public abstract class IdentityContract extends DomainMoveContract {
     await(store.remove(key("four"), LinkStore.ANY_VERSION));
 
     assertThat(await(store.findClicked(one.number()))).isEmpty();
+  }
+
+  @Test
+  void aLinkKeepsItsAbTestsThroughLaterChangesUpToALimit() {
+    Link first = create("menu");
+    Rule variant = new Rule("http://b/", List.of(new Condition.OfShare(5_000)));
+    LinkContent tested =
+        first.content().withSettings(LinkSettings.NONE.withRules(new Rules(List.of(variant))));
+    Link begun = ((Saved) await(store.replace(key("menu"), LinkStore.ANY_VERSION, tested))).link();
+    rename("menu", "lunch");
+    LinkContent kept = current("lunch").content().withSettings(LinkSettings.NONE);
+    Link ended = ((Saved) await(store.replace(key("lunch"), LinkStore.ANY_VERSION, kept))).link();
+    retarget("lunch", "http://c/");
+
+    assertThat(current("lunch").lineage().abTests())
+        .containsExactly(
+            new AbTestStage(begun.changed(), first.target(), Map.of(variant.id(), "http://b/")),
+            new AbTestStage(ended.changed(), "", Map.of()));
+    assertThat(current("menu").lineage().abTests()).isEmpty();
+
+    String longest = "http://d/" + "x".repeat(AbTestStage.MAX_BYTES - 80);
+    await(
+        store.replace(
+            key("lunch"),
+            LinkStore.ANY_VERSION,
+            kept.withTarget(longest).withSettings(tested.settings())));
+
+    assertThat(current("lunch").lineage().abTests())
+        .extracting(AbTestStage::target)
+        .containsExactly("", longest);
   }
 
   @Test

@@ -58,6 +58,7 @@ public final class MemoryClicks implements ClickStore {
   private final Map<LinkGroup, Set<Long>> groups = new ConcurrentHashMap<>();
   private final boolean isShared;
   private volatile boolean full;
+  private volatile boolean isIncomplete;
   private volatile Consumer<QueryBudget> beforeQuery = _ -> {};
 
   public MemoryClicks() {
@@ -90,6 +91,13 @@ public final class MemoryClicks implements ClickStore {
     }
     Set<Long> links = groups.getOrDefault(group, Set.of());
     return filter.on(LinkNumbers.of(links.stream().mapToLong(Long::longValue).toArray()));
+  }
+
+  /**
+   * Makes all statistics report that they may lack clicks, as those of a cluster's campaign can.
+   */
+  public void markIncomplete() {
+    isIncomplete = true;
   }
 
   public MemoryClicks add(Click... more) {
@@ -208,7 +216,8 @@ public final class MemoryClicks implements ClickStore {
         IntStream.range(0, periods.count())
             .mapToObj(i -> new Statistics.Count(clicksOf[i], visitorsOf[i]))
             .toList(),
-        by);
+        by,
+        isIncomplete);
   }
 
   private List<Click> within(Periods periods, ClickFilter filter) {

@@ -65,6 +65,7 @@ public final class ClickApi {
           StatisticsResponse.STATISTICS,
           StatisticsResponse.BREAKDOWN,
           ImportedVisits.JSON,
+          Destinations.JSON,
           ClickPage.PAGE,
           ClicksResource.Json.DELETED);
     }
@@ -113,6 +114,13 @@ public final class ClickApi {
           .returns(200, "ImportedVisits")
           .problems(Problem.BUSY)
           .handler((api, call) -> api.clicks.importedVisits(call));
+      route("GET", "/stats/destinations", "showDestinations", "Get the targets of a link's clicks")
+          .describe("Explains the breakdown by rule of the link in \"code\", which is required.")
+          .needs(READ)
+          .query(ClickParameter.OF_DESTINATIONS)
+          .returns(200, "Destinations")
+          .problems(Problem.REFUSED, Problem.BUSY)
+          .handler((api, call) -> api.clicks.destinations(call));
       route("GET", "/clicks", "listClicks", "List or download individual clicks")
           .describe(
               "JSON pages are sorted newest first. If the Accept header requests a file "

@@ -108,6 +108,8 @@ enum ClickParameter implements RequestField {
   static final Set<ClickParameter> OF_STATISTICS =
       Collections.unmodifiableSet(EnumSet.range(CODE, PATH));
 
+  static final Set<ClickParameter> OF_DESTINATIONS = ofDestinations();
+
   static final Set<ClickParameter> OF_LIST = ofList();
 
   /** The parameters for downloading clicks as a file, which has no limit or cursor. */
@@ -136,6 +138,12 @@ enum ClickParameter implements RequestField {
   ClickParameter(Dimension dimension, String description, JsonType<?> type) {
     this.spec = new Spec(dimension.apiName(), description, type);
     this.dimension = dimension;
+  }
+
+  private static Set<ClickParameter> ofDestinations() {
+    Set<ClickParameter> all = EnumSet.range(CODE, PATH);
+    all.removeAll(EnumSet.of(TAG, ORPHANS, INTERVAL, BY, TOP));
+    return Collections.unmodifiableSet(all);
   }
 
   private static Set<ClickParameter> ofList() {

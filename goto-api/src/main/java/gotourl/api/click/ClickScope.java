@@ -14,6 +14,7 @@ import gotourl.api.message.Problem;
 import gotourl.api.message.StepCancellation;
 import gotourl.api.message.StoreFailures;
 import gotourl.click.ClickFilter.Links;
+import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.UnsupportedQueryException;
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
@@ -92,9 +93,15 @@ record ClickScope(CallerAccess access, LinkClicks totals, Predicate<Link> isShow
       return selected(selection.clicked(filter), memory);
     }
     Links shown = selected(selection.all(filter), memory);
-    return mayUseAggregate && !selection.hasExcluded()
-        ? group(choice.tag(), domain(choice))
-        : shown;
+    if (mayUseAggregate && !selection.hasExcluded()) {
+      return choice.isEverything() ? Links.All.ALL : group(choice.tag(), domain(choice));
+    }
+    if (shown instanceof LinkNumbers numbers && numbers.size() > ClickStore.MAX_CLUSTER_LINKS) {
+      throw new UnsupportedQueryException(
+          "A cluster can count at most 1,000 links and aliases for this share. Ask its creator to "
+              + "share fewer links.");
+    }
+    return shown;
   }
 
   /** Finds all selected links, for a live stream that has to notice a link's first click. */

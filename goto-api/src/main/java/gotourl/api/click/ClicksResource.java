@@ -24,6 +24,10 @@ import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.json.JsonObject;
+import gotourl.link.AbTestStage;
+import gotourl.link.Lineage;
+import gotourl.link.Link;
+import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.UnreachableException;
@@ -81,6 +85,40 @@ final class ClicksResource {
     try (Reservation memory = queries.reservation(call)) {
       ClickFilter chosen = filter.on(scope(call).links(call, choice, memory));
       return statistics(call, scope(call), chosen, options, null);
+    }
+  }
+
+  ApiResponse destinations(RoutedCall call) throws ApiException {
+    FieldErrors faults = new FieldErrors();
+    ClickQuery query = read(call, faults);
+    Selection choice = query.choice();
+    Timespan time = query.timespan();
+    ClickFilter filter = query.filter();
+    if (choice.code().isEmpty()) {
+      faults.add(FieldError.shape(ClickParameter.CODE.label(), "is required"));
+    }
+    faults.throwIfAny();
+    CallerAccess access = call.access();
+    Link code = access.link(new LinkName(choice.code().orElseThrow(), choice.domain()));
+    Link link = access.links().linkOf(code).toCompletableFuture().join();
+    // A test may have run in another domain, whose versions the history hides from this caller.
+    boolean hidesTests = access.isLimitedToDomains() && link.lineage().first() != Lineage.NO_NUMBER;
+    List<AbTestStage> tests = hidesTests ? List.of() : link.lineage().abTests();
+    try (Reservation memory = queries.reservation(call)) {
+      ClickFilter chosen = filter.on(scope(call).links(call, choice, memory));
+      return queries.query(
+          call,
+          budget ->
+              switch (access.links().history(link.key()).join()) {
+                case LinkStore.Unlisted why -> StoreFailures.of(why);
+                case LinkStore.Page page ->
+                    ApiResponse.json(
+                            200,
+                            Destinations.JSON,
+                            new Destinations(link, tests, page.links())
+                                .count(clicks, chosen, time, budget))
+                        .uncached();
+              });
     }
   }
 

@@ -37,8 +37,14 @@ record SharedLinks(
    *
    * @param shareable those that exist and are not private
    * @param hasAllClicks whether they account for all clicks of the aggregate
+   * @param mayLackClicks whether the aggregate itself may be incomplete
    */
-  private record Named(int count, LinkNumbers shareable, boolean hasPrivate, boolean hasAllClicks) {
+  private record Named(
+      int count,
+      LinkNumbers shareable,
+      boolean hasPrivate,
+      boolean hasAllClicks,
+      boolean mayLackClicks) {
 
     /** Returns whether no link is missing because too many were clicked. */
     boolean isComplete() {
@@ -63,7 +69,10 @@ record SharedLinks(
         return aggregate;
       }
       // The clicks that a campaign's aggregate lacks can be on any link that was clicked.
-      Named candidates = isCampaign && !named.hasAllClicks ? named(ClickFilter.ALL) : named;
+      Named candidates =
+          isCampaign && (!named.hasAllClicks || named.mayLackClicks)
+              ? named(ClickFilter.ALL)
+              : named;
       if (candidates.isComplete()) {
         return candidates.shareable;
       }
@@ -92,6 +101,11 @@ record SharedLinks(
         hasPrivate |= link.isPresent();
       }
     }
-    return new Named(links.values().size(), shareable.build(), hasPrivate, links.others() == 0);
+    return new Named(
+        links.values().size(),
+        shareable.build(),
+        hasPrivate,
+        links.others() == 0,
+        statistics.isIncomplete());
   }
 }

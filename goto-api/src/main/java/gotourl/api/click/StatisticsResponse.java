@@ -148,6 +148,9 @@ record StatisticsResponse(
           .optional("trend", TREND, view -> view.result.trend.orElse(null))
           .doc(
               "The totals to compare if the time range has not ended, or differs in length from previous. If this is absent, compare the whole range with previous.")
+          .optional("incomplete", FLAG, view -> view.result.isIncomplete() ? true : null)
+          .doc(
+              "True if a campaign's counts in either range may be too low, because a cluster had more than 256 campaigns on one day.")
           .named("Statistics");
 
   static final JsonType<?> BREAKDOWN = TOP;
@@ -220,6 +223,10 @@ record StatisticsResponse(
   /** Returns the response body. Only shared statistics have a subject. */
   byte[] json(LinkLabels labels, @Nullable Subject subject) {
     return RESPONSE.toBytes(new View(this, labels, subject));
+  }
+
+  private boolean isIncomplete() {
+    return statistics.isIncomplete() || previous.statistics().isIncomplete();
   }
 
   private List<Period> periods() {

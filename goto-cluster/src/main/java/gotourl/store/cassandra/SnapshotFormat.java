@@ -268,7 +268,7 @@ final class SnapshotFormat {
     }
     Link link =
         new Link(number, version, key, content, TIME.read(in), TIME.read(in))
-            .withLineage(new Lineage(in.readLong(), List.of()));
+            .withLineage(new Lineage(in.readLong(), List.of(), List.of()));
     return new SavedLink(link, Set.copyOf(INT.list().read(in)));
   }
 

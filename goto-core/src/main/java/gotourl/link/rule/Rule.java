@@ -27,6 +27,11 @@ public record Rule(String target, List<Condition> conditions) {
     }
   }
 
+  /** Returns whether this rule sends a random share of all visitors to its target. */
+  public boolean isAbTest() {
+    return conditions.size() == 1 && conditions.getFirst() instanceof Condition.OfShare;
+  }
+
   /** Returns whether all conditions hold. {@code place} is the rule's index within the link. */
   boolean holds(Visit visit, int place) {
     for (int i = 0; i < conditions.size(); i++) {

@@ -14,6 +14,7 @@ public final class PeriodCounts {
   private long returning;
   private long withoutVisitor;
   private boolean isEstimated;
+  private boolean isIncomplete;
 
   public PeriodCounts(int periods) {
     this.clicks = new long[periods];
@@ -47,6 +48,10 @@ public final class PeriodCounts {
     isEstimated = true;
   }
 
+  public void markIncomplete() {
+    isIncomplete = true;
+  }
+
   /** Returns the result of a query after its last pass. */
   public Statistics statistics(Breakdowns values) {
     long all = Arrays.stream(clicks).sum();
@@ -59,6 +64,7 @@ public final class PeriodCounts {
         withoutVisitor,
         isEstimated,
         IntStream.range(0, clicks.length).mapToObj(i -> new Count(clicks[i], visitors[i])).toList(),
-        values.result(all));
+        values.result(all),
+        isIncomplete);
   }
 }

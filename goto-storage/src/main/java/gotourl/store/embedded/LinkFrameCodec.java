@@ -213,10 +213,7 @@ record LinkFrameCodec(
     bytes += metadata.archived() ? 3 : 0;
     bytes += metadata.baseline().isNone() ? 0 : 3 + metadata.baseline().size();
     bytes += metadata.fetchedTitle().isEmpty() ? 0 : 2 + FetchedTitle.BYTES;
-    bytes +=
-        lineage.equals(Lineage.NONE)
-            ? 0
-            : Varint.MAX_LONG_BYTES * (2 + lineage.deletedCodes().size());
+    bytes += lineage.equals(Lineage.NONE) ? 0 : 3 + lineage.toBytes().length;
     for (String code : metadata.otherCodes()) {
       bytes += 1 + maxBytes(code);
     }

@@ -115,7 +115,8 @@ class RecordCodecTest {
     Lineage lineage =
         new Lineage(
             ImportOrigin.MAX_NUMBER,
-            Collections.nCopies(Lineage.MAX_DELETED_CODES, ImportOrigin.MAX_NUMBER));
+            Collections.nCopies(Lineage.MAX_DELETED_CODES, ImportOrigin.MAX_NUMBER),
+            List.of());
     assertReadBack(link(draft, 2).withLineage(lineage), LinkFrameCodec.NO_BYTES);
 
     // Add up the maximum sizes of the parts that the link above lacks. The size of the visits field

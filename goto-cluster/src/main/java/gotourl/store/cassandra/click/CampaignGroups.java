@@ -78,16 +78,24 @@ final class CampaignGroups {
     return names.stream().filter(name -> isOneCampaign && !name.isEmpty()).findAny();
   }
 
-  /** Returns a campaign's clicks by day, according to the aggregates of all links. */
-  static Map<Long, HourCounts> totals(String name, Iterable<Sum> ofAllLinks, QueryBudget budget) {
+  /** A campaign's clicks by day, which may be too low if a day had too many campaigns. */
+  record Totals(Map<Long, HourCounts> byDay, boolean isIncomplete) {
+    static final Totals NONE = new Totals(Map.of(), false);
+  }
+
+  /** Returns a campaign's clicks according to the aggregates of all links. */
+  static Totals totals(String name, Iterable<Sum> ofAllLinks, QueryBudget budget) {
     Map<Long, HourCounts> totals = new HashMap<>();
+    boolean isIncomplete = false;
     for (Sum each : ofAllLinks) {
       budget.checkCancelled();
-      HourCounts clicks = DaySum.read(each.values(), each.details()).ofCampaign(name);
+      DaySum sum = DaySum.read(each.values(), each.details());
+      isIncomplete |= sum.lacksCampaigns();
+      HourCounts clicks = sum.ofCampaign(name);
       if (clicks.total() > 0) {
         totals.computeIfAbsent(each.key().day(), _ -> new HourCounts()).add(clicks);
       }
     }
-    return totals;
+    return new Totals(totals, isIncomplete);
   }
 }

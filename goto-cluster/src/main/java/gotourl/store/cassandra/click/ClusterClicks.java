@@ -456,7 +456,7 @@ public final class ClusterClicks implements ServerClicks {
     return SumScan.statistics(
         query,
         () -> sums.sums(group(filter.links()).label(), first, last + 1),
-        Map.of(),
+        CampaignGroups.Totals.NONE,
         this::areDetailsExpired,
         budget);
   }

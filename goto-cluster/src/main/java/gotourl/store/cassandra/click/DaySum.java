@@ -221,6 +221,11 @@ public final class DaySum {
     return table(Dimension.UTM_CAMPAIGN).clicks(List.of(name));
   }
 
+  /** Returns whether rare campaigns have been dropped, so that {@link #ofCampaign} may be low. */
+  boolean lacksCampaigns() {
+    return table(Dimension.UTM_CAMPAIGN).total() < clicks.total();
+  }
+
   /** Returns the imported clicks that are flagged as a visitor's first on their link. */
   public HourCounts firstOnLink() {
     return firstOnLink;

@@ -65,14 +65,17 @@ final class SumScan {
   static Statistics statistics(
       StatisticsQuery query,
       Supplier<Iterable<Sum>> sums,
-      Map<Long, HourCounts> totals,
+      CampaignGroups.Totals totals,
       Predicate<Instant> areDetailsExpired,
       QueryBudget budget) {
     try (Breakdowns values = new Breakdowns(query, budget.bytes() / 2)) {
       SumScan first = new SumScan(query, areDetailsExpired, values);
-      first.scan(sums.get(), totals, budget);
+      first.scan(sums.get(), totals.byDay(), budget);
+      if (totals.isIncomplete()) {
+        first.counts.markIncomplete();
+      }
       while (!values.pending().isEmpty()) {
-        new SumScan(query, areDetailsExpired, values).scan(sums.get(), totals, budget);
+        new SumScan(query, areDetailsExpired, values).scan(sums.get(), totals.byDay(), budget);
       }
       Arrays.setAll(first.counts.visitors(), period -> Math.round(first.visitors[period]));
       first.counts.addReturningVisitors(Math.round(first.returning));

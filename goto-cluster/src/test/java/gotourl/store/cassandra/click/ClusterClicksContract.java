@@ -224,6 +224,7 @@ abstract class ClusterClicksContract {
 
     assertThat(fall)
         .returns(3L, Statistics::clicks)
+        .returns(false, Statistics::isIncomplete)
         .returns(true, Statistics::areVisitorsEstimated);
     assertThat(fall.by().get(Dimension.LINK))
         .isEqualTo(new Statistics.Breakdown(List.of(new Value("3", 2)), 1));
@@ -235,7 +236,9 @@ abstract class ClusterClicksContract {
     for (int i = 0; i < 2 * CampaignGroups.MAX_PER_DAY; i++) {
       clicks.add(clickOf("c" + i / 2));
     }
-    share(clicks.toArray(Click[]::new));
+    ClusterClicks shared = share(clicks.toArray(Click[]::new));
+    assertThat(since(FIRST, shared, campaign("rare")).isIncomplete()).isTrue();
+    assertThat(since(FIRST, shared, ClickFilter.ALL).isIncomplete()).isFalse();
     long day = GroupSums.day(clickOf(""));
     assertThat(sums().sums(LinkGroup.ofCampaign("rare").label(), day, day + 1)).isEmpty();
     assertThat(sums().sums(LinkGroup.ofCampaign("c255").label(), day, day + 1)).hasSize(1);

@@ -162,6 +162,8 @@ public final class LinkRouteChecks {
       case "POST /changes" -> each(this::changesInBulk);
       case "GET /stats" -> statistics();
       case "GET /stats/live" -> liveStreams();
+      case "GET /stats/destinations" ->
+          reads(kind -> "stats/destinations?code=" + kind.code, false);
       case "GET /clicks" -> clicks();
       case "DELETE /clicks" -> deletesClicks();
       case "GET /export" -> exports();

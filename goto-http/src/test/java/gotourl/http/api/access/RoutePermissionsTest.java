@@ -90,6 +90,7 @@ class RoutePermissionsTest {
       GET /stats                                          | read      | read-all  | stats?code=LINK
       GET /stats/live                                     | read      | read-all  | stats/live?code=LINK
       GET /stats/imported                                 | read
+      GET /stats/destinations                             | read      | read-all  | stats/destinations?code=LINK
       GET /clicks                                         | read      | read-all  | clicks?code=LINK
       GET /shared-stats                                   | anyone
       GET /utm-templates                                  | known

@@ -1,0 +1,125 @@
+package gotourl.api.click;
+
+import static gotourl.json.JsonType.COUNT;
+import static gotourl.json.JsonType.FLAG;
+import static gotourl.json.JsonType.TEXT;
+
+import gotourl.click.Click;
+import gotourl.click.ClickFilter;
+import gotourl.click.ClickStore;
+import gotourl.click.Dimension;
+import gotourl.click.QueryBudget;
+import gotourl.json.JsonObject;
+import gotourl.link.AbTestStage;
+import gotourl.link.Link;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Finds out from a link's history and its past A/B tests where its clicks went. */
+final class Destinations {
+
+  /** The target of the clicks that match no rule. It is empty if it is no longer known. */
+  private record Default(String target, boolean isVariant, boolean isCurrent) {}
+
+  private static final Default UNKNOWN = new Default("", false, false);
+
+  private static final JsonObject<Map.Entry<String, String>> RULE =
+      new JsonObject<Map.Entry<String, String>>()
+          .field("id", TEXT, Map.Entry::getKey)
+          .field("longUrl", TEXT, Map.Entry::getValue);
+
+  private static final JsonObject<Map.Entry<Default, Long>> DEFAULT =
+      new JsonObject<Map.Entry<Default, Long>>()
+          .field("longUrl", TEXT.nullFor(""), row -> row.getKey().target)
+          .doc("Null if the link's history no longer has it.")
+          .field("variant", FLAG, row -> row.getKey().isVariant)
+          .doc("Whether it was a variant in an A/B test.")
+          .field("current", FLAG, row -> row.getKey().isCurrent)
+          .doc("Whether the link has this longUrl now.")
+          .field("clicks", COUNT, Map.Entry::getValue);
+
+  static final JsonObject<Destinations> JSON =
+      new JsonObject<Destinations>()
+          .field("rules", RULE.list(), all -> List.copyOf(all.rules.entrySet()))
+          .doc("The link's current and earlier rules.")
+          .field("defaults", DEFAULT.list(), all -> List.copyOf(all.counts.entrySet()))
+          .doc(
+              "The clicks that matched no rule, oldest target first. Empty if the link has kept its target since the start of the time range, and no A/B test has begun or ended.")
+          .named("Destinations");
+
+  private final Map<String, String> rules = new TreeMap<>();
+  private final Map<Default, Long> counts = new LinkedHashMap<>();
+
+  /** Each default, by the second from which it has the clicks. */
+  private final NavigableMap<Instant, Default> defaults = new TreeMap<>();
+
+  /** Joins the stages of a link's tests with its versions, which come newest first. */
+  Destinations(Link link, List<AbTestStage> abTests, List<Link> versions) {
+    List<AbTestStage> stages =
+        new ArrayList<>(List.of(new AbTestStage(Instant.EPOCH, "", Map.of())));
+    stages.addAll(abTests);
+    for (Link version : versions.reversed()) {
+      stages.add(AbTestStage.of(version));
+      version.settings().rules().rules().forEach(rule -> rules.put(rule.id(), rule.target()));
+    }
+    for (AbTestStage stage : stages) {
+      rules.putAll(stage.variants());
+      defaults.put(
+          stage.since().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1),
+          new Default(
+              stage.target(), !stage.variants().isEmpty(), stage.target().equals(link.target())));
+    }
+  }
+
+  /** Divides the clicks that matched no rule among the defaults, if there were several. */
+  Destinations count(ClickStore clicks, ClickFilter filter, Timespan time, QueryBudget budget)
+      throws IOException {
+    Instant start = defaults.floorKey(time.from().toInstant());
+    var spans = start == null ? defaults : defaults.tailMap(start, true);
+    Set<Default> distinct = new HashSet<>(spans.values());
+    if (distinct.stream().noneMatch(Default::isVariant)) {
+      distinct.remove(UNKNOWN); // An expired version is no sign that the target has changed.
+    }
+    if (distinct.size() < 2 || !filter.accepts(Dimension.RULE, Click.OWN_TARGET)) {
+      return this;
+    }
+    Map<Dimension, Set<String>> values = new TreeMap<>(filter.values());
+    values.put(Dimension.RULE, Set.of(Click.OWN_TARGET));
+    ZonedDateTime from = time.from();
+    long carried = 0;
+    for (Map.Entry<Instant, Default> span : spans.entrySet()) {
+      // Statistics count whole minutes, so the clicks in the minute of a change are read singly.
+      Instant end = spans.higherKey(span.getKey());
+      ZonedDateTime until = time.until();
+      AtomicLong later = new AtomicLong();
+      if (end != null && end.truncatedTo(ChronoUnit.MINUTES).isBefore(until.toInstant())) {
+        Instant minute = end.truncatedTo(ChronoUnit.MINUTES);
+        until = time.first(time.elapsedAt(minute.plusSeconds(60))).until();
+        if (!minute.isBefore(time.from().toInstant())) {
+          budget.checkCancelled();
+          clicks.forEach(
+              filter.with(values).between(minute, minute.plusSeconds(60)),
+              click -> later.addAndGet(click.time().isBefore(end) ? 0 : 1));
+        }
+      }
+      var whole =
+          Trend.Totals.count(clicks, filter.with(values), new Timespan(from, until), budget);
+      counts.merge(span.getValue(), carried + whole.statistics().clicks() - later.get(), Long::sum);
+      carried = later.get();
+      from = until;
+    }
+    counts.values().removeIf(count -> count <= 0);
+    return this;
+  }
+}
