@@ -226,7 +226,7 @@ for (const kept of ['a', 'b']) {
       async () => (await rows.allTextContents()).map((text) => text.replace(/\s+/g, ' ').trim()),
       [
         'Default variant in the A/B test: example.org/a 3 50%',
-        'Earlier rule: example.org/b 2 33%',
+        'Variant in the A/B test: example.org/b 2 33%',
         `Default destination: example.org/${kept} 1 17%`,
       ],
     );
@@ -234,7 +234,7 @@ for (const kept of ['a', 'b']) {
     const output = await stats(server, NOON_ZONE, [shortCode, '-by', 'rule']);
     assert.deepEqual(output.replace(/ +/g, ' ').match(/^\w+ .*https:\S+ \d+/gm), [
       'default (A/B test) https://example.org/a 3',
-      `${rule} (earlier) https://example.org/b 2`,
+      `${rule} (A/B test) https://example.org/b 2`,
       `default https://example.org/${kept} 1`,
     ]);
   });

@@ -59,11 +59,12 @@ function ruleName(/** @type {string} */ id, /** @type {Rules} */ link) {
   }
   const place = link?.ruleIds?.indexOf(id) ?? -1;
   const current = link?.rules[place]?.longUrl;
-  const earlier = link?.earlierRules?.find((rule) => rule.id === id)?.longUrl;
+  const earlier = link?.earlierRules?.find((rule) => rule.id === id);
   if (current) {
     return `${t.rules.rule(place + 1)}: ${targetName(current)}`;
   }
-  return earlier ? `${t.statistics.earlierRule}: ${targetName(earlier)}` : t.statistics.formerRule(id);
+  const kind = earlier?.variant ? t.statistics.earlierVariant : t.statistics.earlierRule;
+  return earlier ? `${kind}: ${targetName(earlier.longUrl)}` : t.statistics.formerRule(id);
 }
 
 /**

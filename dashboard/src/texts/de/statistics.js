@@ -119,6 +119,7 @@ export const statistics = {
     defaultTarget: 'Standardziel',
     defaultVariant: 'Standardvariante im A/B-Test',
     earlierRule: 'Frühere Regel',
+    earlierVariant: 'Variante im A/B-Test',
     earlierDefault: 'Früheres Standardziel',
     formerRule: (id) => `Geänderte oder gelöschte Regel (${id})`,
     byPosition: (name) => `Ältere Klicks: ${name}`,

@@ -129,6 +129,7 @@ export const statistics = {
     defaultTarget: 'Default destination',
     defaultVariant: 'Default variant in the A/B test',
     earlierRule: 'Earlier rule',
+    earlierVariant: 'Variant in the A/B test',
     earlierDefault: 'Earlier default destination',
     formerRule: (/** @type {string} */ id) => `Edited or deleted rule (${id})`,
     byPosition: (/** @type {string} */ name) => `Older clicks: ${name}`,

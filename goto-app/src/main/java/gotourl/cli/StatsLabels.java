@@ -29,7 +29,8 @@ record StatsLabels(Map<String, String> ruleTargets, List<Value> defaults) {
       Map<String, @Nullable Object> link, Map<String, @Nullable Object> destinations) {
     Map<String, String> targets = new HashMap<>();
     for (var rule : JsonTree.objects(destinations.get("rules"))) {
-      targets.put(JsonTree.text(rule, "id"), "(earlier) " + JsonTree.text(rule, "longUrl"));
+      String kind = Boolean.TRUE.equals(rule.get("variant")) ? "(A/B test) " : "(earlier) ";
+      targets.put(JsonTree.text(rule, "id"), kind + JsonTree.text(rule, "longUrl"));
     }
     List<Map<String, @Nullable Object>> rules = JsonTree.objects(link.get("rules"));
     List<?> ids = link.get("ruleIds") instanceof List<?> list ? list : List.of();

@@ -12,6 +12,7 @@ import gotourl.click.QueryBudget;
 import gotourl.json.JsonObject;
 import gotourl.link.AbTestStage;
 import gotourl.link.Link;
+import gotourl.link.rule.Rule;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -34,10 +35,15 @@ final class Destinations {
 
   private static final Default UNKNOWN = new Default("", false, false);
 
-  private static final JsonObject<Map.Entry<String, String>> RULE =
-      new JsonObject<Map.Entry<String, String>>()
-          .field("id", TEXT, Map.Entry::getKey)
-          .field("longUrl", TEXT, Map.Entry::getValue);
+  /** A current or earlier rule. */
+  private record Ruled(String id, String target, boolean isVariant) {}
+
+  private static final JsonObject<Ruled> RULE =
+      new JsonObject<Ruled>()
+          .field("id", TEXT, Ruled::id)
+          .field("longUrl", TEXT, Ruled::target)
+          .field("variant", FLAG, Ruled::isVariant)
+          .doc("Whether the rule is a variant in an A/B test.");
 
   private static final JsonObject<Map.Entry<Default, Long>> DEFAULT =
       new JsonObject<Map.Entry<Default, Long>>()
@@ -51,14 +57,14 @@ final class Destinations {
 
   static final JsonObject<Destinations> JSON =
       new JsonObject<Destinations>()
-          .field("rules", RULE.list(), all -> List.copyOf(all.rules.entrySet()))
+          .field("rules", RULE.list(), all -> List.copyOf(all.rules.values()))
           .doc("The link's current and earlier rules.")
           .field("defaults", DEFAULT.list(), all -> List.copyOf(all.counts.entrySet()))
           .doc(
               "The clicks that matched no rule, oldest target first. Empty if the link has kept its target since the start of the time range, and no A/B test has begun or ended.")
           .named("Destinations");
 
-  private final Map<String, String> rules = new TreeMap<>();
+  private final Map<String, Ruled> rules = new TreeMap<>();
   private final Map<Default, Long> counts = new LinkedHashMap<>();
 
   /** Each default, by the second from which it has the clicks. */
@@ -71,10 +77,12 @@ final class Destinations {
     stages.addAll(abTests);
     for (Link version : versions.reversed()) {
       stages.add(AbTestStage.of(version));
-      version.settings().rules().rules().forEach(rule -> rules.put(rule.id(), rule.target()));
+      for (Rule rule : version.settings().rules().rules()) {
+        rules.put(rule.id(), new Ruled(rule.id(), rule.target(), rule.isAbTest()));
+      }
     }
     for (AbTestStage stage : stages) {
-      rules.putAll(stage.variants());
+      stage.variants().forEach((id, target) -> rules.put(id, new Ruled(id, target, true)));
       defaults.put(
           stage.since().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1),
           new Default(

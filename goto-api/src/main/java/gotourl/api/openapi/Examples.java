@@ -104,7 +104,7 @@ final class Examples {
        "rule": "default", "utmSource": null, "utmMedium": null, "utmCampaign": "spring", "qr": false, "region": null, "city": null,
        "path": null, "source": "news.example", "channel": "other"}]}},
      "ImportedVisits": {"value": {"importedVisits": 6941, "exact": true}},
-     "Destinations": {"value": {"rules": [{"id": "0a1b2c3d", "longUrl": "https://example.org/b"}],
+     "Destinations": {"value": {"rules": [{"id": "0a1b2c3d", "longUrl": "https://example.org/b", "variant": true}],
        "defaults": [{"longUrl": "https://example.org/a", "variant": true, "current": false, "clicks": 45}]}},
      "DeletedClicks": {"value": {"deleted": 45}},
      "Share": {"value": %6$s},

@@ -63,7 +63,7 @@ class DestinationsTest {
   void aTestStaysReadableAfterItsVersionsHaveExpired() throws IOException {
     assertThat(json(0, ended))
         .isEqualTo(
-            "{rules:[{id:%s,longUrl:tel:2}],".formatted(VARIANT.id())
+            "{rules:[{id:%s,longUrl:tel:2,variant:true}],".formatted(VARIANT.id())
                 + "defaults:[{longUrl:null,variant:false,current:false,clicks:7},"
                 + "{longUrl:tel:1,variant:true,current:false,clicks:14},"
                 + "{longUrl:tel:2,variant:false,current:true,clicks:9}]}");
