@@ -186,6 +186,33 @@ browserTest('the list agrees with the raw clicks, also for a renamed or moved li
 });
 
 browserTest(
+  'a shortened month shows the dates and numbers of its trend, also on a phone and on paper',
+  async ({ page, server }) => {
+    const count = (/** @type {string} */ month) =>
+      CLICKS.filter(
+        ({ time, bot, shortCode }) => !bot && hasTag(shortCode) && time > `${month}-01` && time < `${month}-29`,
+      ).length;
+    const numbers = `${count('2025-03').toLocaleString('en')} vs. ${count('2025-02')}`;
+    const march = 'from=2025-03-01&to=2025-03-31';
+    const shared = await share(server, { tag: 'sale', zone: 'UTC' });
+    for (const url of [
+      `/-/#/statistics?tag=sale&${march}`,
+      `/-/#/statistics?compare=tag%3Dsale&${march}`,
+      `${shared}&${march}`,
+    ]) {
+      await page.goto('about:blank');
+      await page.goto(url);
+      for (const media of /** @type {const} */ (['screen', 'print'])) {
+        await page.emulateMedia({ media });
+        await page.getByText(numbers, { exact: true }).waitFor();
+        await page.getByText(/compares? 1\s?–\s?28 Mar 2025 with 1\s?–\s?28 Feb 2025\./).waitFor();
+      }
+    }
+  },
+  { timezoneId: 'UTC', viewport: { width: 375, height: 800 } },
+);
+
+browserTest(
   'steady traffic has a trend of 0% everywhere, although today has not ended',
   async ({ page, server }) => {
     const shared = await share(server, { tag: 'steady', zone: NOON_ZONE });

@@ -61,7 +61,7 @@ browserTest(
     await eventuallyMatches(() => page.url(), /compare=code%3Dsale&compare=code%3Dsale%26domain%3Dshop.example/);
 
     await page.getByRole('button', { name: 'Remove filter Country: France' }).click();
-    await hasRows(page, ['Poster sale 2 2 +100% Facebook', 'Newsletter shop.example/sale 1 1 – X']);
+    await hasRows(page, ['Poster sale 2 2 +100% 2 vs. 1 Facebook', 'Newsletter shop.example/sale 1 1 – X']);
     await page.locator('line-chart .u-over').hover({ position: { x: 5, y: 50 } });
     await page
       .locator('line-chart')
@@ -83,7 +83,7 @@ browserTest(
     await hasRows(page, [
       'gone This link does not exist.',
       ...['a', 'b', 'c'].map((code) => `${code} 0 0 – –`),
-      'Poster sale 2 2 +100% Facebook',
+      'Poster sale 2 2 +100% 2 vs. 1 Facebook',
     ]);
     await page.getByText('You can compare up to 5 items.').waitFor();
     const colours = await page

@@ -14,7 +14,7 @@ import { firstDay, unfiltered, whenDatesAreKnown } from './all-time.js';
 import { allCampaigns } from './choices.js';
 import { comparedItems, comparisonUrl, MAX_COMPARED, parametersOf, referenceText } from './compared.js';
 import { saveTable } from './downloads.js';
-import { incompleteNotice, totalText, trend, trendNote } from './figures.js';
+import { incompleteNotice, totalText, trend, trendDates, trendNumbers } from './figures.js';
 import { filterChips } from './filters.js';
 import { following, keepPeriod, restorePeriod } from './following.js';
 import { linkPicker, referenceLabel } from './link-picker.js';
@@ -159,8 +159,20 @@ function cells(/** @type {Entry} */ { report }) {
   const badge = trend(statistics, 'clicks');
   const source = statistics.by.source?.values[0]?.value;
   return html`<td>${totalText(statistics, 'clicks')}</td> <td>${totalText(statistics, 'visitors')}</td>
-    <td title=${trendNote(statistics, 'clicks')}>${badge === nothing ? '–' : badge}</td>
+    <td>${badge === nothing ? '–' : html`${badge} <small>${trendNumbers(statistics, 'clicks')}</small>`}</td>
     <td>${source === undefined ? '–' : html`<span class="pictured">${pictureOf('source', source)}<bdi>${nameOf('source', source)}</bdi></span>`}</td>`;
+}
+
+/** Says which dates the trends compare. If they differ between the rows, as they can in a cluster, it names the rows. */
+function comparedDates() {
+  const rows = loadedEntries().map(({ name, statistics }) => ({
+    name,
+    text: trendDates(statistics, words.trendDates),
+  }));
+  return [...new Set(rows.map(({ text }) => text))].map((text) => {
+    const names = rows.filter((row) => row.text === text).map(({ name }) => name);
+    return html`<p class="trend-dates">${names.length < rows.length ? html`<bdi>${names.join(', ')}</bdi>: ` : nothing}${text}</p>`;
+  });
 }
 
 const table = () => html`<div class="card compared">
@@ -180,6 +192,7 @@ const table = () => html`<div class="card compared">
       )}
     </tbody>
   </table>
+  ${comparedDates()}
 </div>`;
 
 /** @returns {import('./toolbar.js').MenuEntry[]} */

@@ -5,7 +5,7 @@ import { number, percentChange } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { change } from '../route.js';
 import { t } from '../texts.js';
-import { names } from './period.js';
+import { exactRangeName } from './period.js';
 import { METRICS } from './query.js';
 
 /**
@@ -30,14 +30,26 @@ export const totalText = (totals, metric) =>
  */
 const comparedTotals = (statistics) => statistics.trend ?? { current: statistics, previous: statistics.previous };
 
-/** Says which numbers a trend compares. @param {Statistics} statistics @param {Metric} metric */
-export function trendNote(statistics, metric) {
+/** Returns whether any time has been compared. A share leaves out the current hour, so it has none before 01:00. */
+const hasElapsed = (/** @type {Totals} */ { from, to }) => from !== to;
+
+/** Names the two numbers from which a trend is calculated. @param {Statistics} statistics @param {Metric} metric */
+export function trendNumbers(statistics, metric) {
   const { current, previous } = comparedTotals(statistics);
-  const then = totalText(previous, metric);
-  if (totalOf(current, metric) !== totalOf(statistics, metric)) {
-    return t.statistics.comparedUntil(totalText(current, metric), then, names.hour(current.to));
-  }
-  return statistics.trend ? t.statistics.previouslySoFar(then) : t.statistics.previously(then);
+  return hasElapsed(current) ? t.statistics.versus(totalText(current, metric), totalText(previous, metric)) : '';
+}
+
+/**
+ * Names the two time ranges that a trend compares.
+ *
+ * @param {Statistics} statistics
+ * @param {(now: string, then: string) => string} sentence
+ */
+export function trendDates(statistics, sentence) {
+  const { current, previous } = comparedTotals(statistics);
+  return hasElapsed(current)
+    ? sentence(exactRangeName(current.from, current.to), exactRangeName(previous.from, previous.to))
+    : t.statistics.noTrendYet;
 }
 
 /**
@@ -80,14 +92,18 @@ export const totalFigure = (recorded, { importedVisits: imported, exact }, isLiv
 export function figures(statistics, charted, allTime) {
   const figure = (/** @type {Metric} */ metric) => {
     const choose = () => change({ metric: metric === METRICS[0] ? null : metric }, { replace: true });
+    const note = statistics.trend
+      ? trendNumbers(statistics, metric)
+      : t.statistics.previously(totalText(statistics.previous, metric));
     return html`<div>
       <dt><button type="button" aria-pressed=${metric === charted} title=${metric === 'visitors' ? visitorNotes(statistics) : nothing} @click=${choose}
         >${t.statistics.metrics[metric]}${metric === 'visitors' ? icon('info') : nothing}</button></dt>
       <dd><strong>${totalText(statistics, metric)}</strong> ${trend(statistics, metric)}
-        <small class="previous">${trendNote(statistics, metric)}</small></dd>
+        <small>${note}</small></dd>
     </div>`;
   };
-  return html`<dl class="figures">${METRICS.map(figure)} ${allTime}</dl>`;
+  return html`<dl class="figures">${METRICS.map(figure)} ${allTime}</dl>
+    ${statistics.trend ? html`<p class="trend-dates">${trendDates(statistics, t.statistics.trendDates)}</p>` : nothing}`;
 }
 
 /** Explains how visitors are counted. */

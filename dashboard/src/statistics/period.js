@@ -223,3 +223,11 @@ const range = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' });
  * @param {string} until the exclusive end
  */
 export const rangeName = (from, until) => range.formatRange(wallClock(from), new Date(wallClock(until).getTime() - 1));
+
+const timeRange = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' });
+
+/** Formats a period like {@link rangeName}, but with times unless it consists of whole days. @type {typeof rangeName} */
+export const exactRangeName = (from, until) =>
+  [from, until].every((time) => time.includes('T00:00:00'))
+    ? rangeName(from, until)
+    : timeRange.formatRange(wallClock(from), wallClock(until));

@@ -47,9 +47,9 @@ export const statistics = {
     visitorsEstimated: 'Visitor counts marked ≈ are estimates.',
     withoutVisitor: (/** @type {number} */ count) =>
       `${many(count, ['click has', 'clicks have'])} no visitor, for example because of Do Not Track.`,
-    previouslySoFar: (/** @type {string} */ count) => `${count} at this point in the previous period`,
-    comparedUntil: (/** @type {string} */ now, /** @type {string} */ then, /** @type {string} */ time) =>
-      `${now} as of ${time}, and ${then} at that point in the previous period`,
+    versus: (/** @type {string} */ now, /** @type {string} */ then) => `${now} vs. ${then}`,
+    trendDates: (/** @type {string} */ now, /** @type {string} */ then) => `Trends compare ${now} with ${then}.`,
+    noTrendYet: 'It is too early to compare with the previous period.',
     previously: (/** @type {string} */ count) => `${count} in the previous period`,
     total: 'All-time clicks',
     live: 'Live',
@@ -249,6 +249,8 @@ export const statistics = {
         `Search for up to ${count} links, tags or campaigns to see their clicks side by side.`,
       chart: (/** @type {string} */ time) => `Chart: compared clicks, ${time}.`,
       trend: 'Trend',
+      trendDates: (/** @type {string} */ now, /** @type {string} */ then) =>
+        `The trend in clicks compares ${now} with ${then}.`,
       topSource: 'Top source',
       missing: 'This link does not exist.',
     },

@@ -200,8 +200,11 @@ final class StatsCommand extends RemoteCommand {
           "specify only one of LINK, -tag and -orphans, and at most one tag");
     }
     domain.ifPresent(host -> parameters.put(DOMAIN.name(), List.of(host)));
+    List<String> filters = new ArrayList<>();
+    only(input).forEach((name, values) -> filters.add(name + "=" + values.getFirst()));
     return (subjects.isEmpty() ? "all links" : subjects.getFirst())
-        + domain.map(host -> " at " + host).orElse("");
+        + domain.map(host -> " at " + host).orElse("")
+        + (filters.isEmpty() ? "" : " (only " + String.join(" and ", filters) + ")");
   }
 
   /**

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Formats click statistics for a terminal: totals, a chart, and tables of the most frequent values.
@@ -102,12 +103,13 @@ record StatsReport(
 
   List<String> lines(StatsResponse response) {
     List<String> lines = new ArrayList<>();
-    lines.add(subject + ", " + period(response) + " (" + response.zone() + ")");
+    lines.add(
+        subject + ", " + period(response.from(), response.to()) + " (" + response.zone() + ")");
     lines.add("");
     lines.addAll(totals(response.counts(), response.compared(), response.before()));
-    response
-        .comparedUntil()
-        .ifPresent(end -> lines.add("Changes are as of " + TIME.format(end) + "."));
+    if (response.before().isPresent()) {
+      response.trend().ifPresent(trend -> lines.addAll(comparedPeriods(trend)));
+    }
     if (response.counts().clicks() > 0) {
       chart(response, lines);
       tables(response, lines);
@@ -118,13 +120,21 @@ record StatsReport(
         : lines;
   }
 
-  private static String period(StatsResponse response) {
+  private List<String> comparedPeriods(StatsResponse.Trend trend) {
+    String now = "Changes compare " + period(trend.from(), trend.to());
+    String before = "with " + period(trend.previousFrom(), trend.previousTo()) + ".";
+    return now.length() + before.length() < width
+        ? List.of(now + " " + before)
+        : List.of(now, before);
+  }
+
+  private static String period(OffsetDateTime from, OffsetDateTime to) {
     boolean hasDays =
-        response.from().toLocalTime().equals(LocalTime.MIDNIGHT)
-            && response.to().toLocalTime().equals(LocalTime.MIDNIGHT);
+        from.toLocalTime().equals(LocalTime.MIDNIGHT)
+            && to.toLocalTime().equals(LocalTime.MIDNIGHT);
     DateTimeFormatter format = hasDays ? DAY : TIME;
-    String first = format.format(response.from());
-    String last = format.format(hasDays ? response.to().minusDays(1) : response.to());
+    String first = format.format(from);
+    String last = format.format(hasDays ? to.minusDays(1) : to);
     return first.equals(last) ? first : first + " to " + last;
   }
 
@@ -138,8 +148,15 @@ record StatsReport(
           new Total("clicks by bots", now.bots(), compared.bots(), before.map(Counts::bots)));
     }
     List<String> lines = table(totals, Total::wasBefore);
-    // If the table is too wide, omit the counts for the previous time range.
-    return widest(lines) > width ? table(totals, _ -> "") : lines;
+    if (widest(lines) <= width || before.isEmpty()) {
+      return lines;
+    }
+    // If the table is too wide, the compared counts go below each total.
+    List<String> narrow = table(totals, _ -> "");
+    return IntStream.range(0, totals.size())
+        .mapToObj(i -> List.of(narrow.get(i), "  " + totals.get(i).wasBefore()))
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static List<String> table(List<Total> totals, Function<Total, String> last) {
@@ -159,8 +176,12 @@ record StatsReport(
 
   private record Total(String name, long now, long compared, Optional<Long> before) {
 
+    /**
+     * Returns the previous count, and the count that it is compared with unless that is the total.
+     */
     String wasBefore() {
-      return before.map(count -> grouped(count) + " before").orElse("");
+      String part = compared == now ? "" : grouped(compared) + " vs. ";
+      return before.map(count -> part + grouped(count) + " before").orElse("");
     }
 
     /** Returns the change in percent, or an empty string if the previous count was zero. */

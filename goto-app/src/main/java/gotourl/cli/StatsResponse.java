@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param to the end of the range, exclusive
  * @param interval the API name of the period length
  * @param compared the counts to compare with the previous range
- * @param comparedUntil the end of the compared part, if it omits some of the clicks
+ * @param trend the compared parts of both ranges, if either is shortened
  * @param before the counts for the previous range, or for its compared part if there is a trend
  * @param visitors empty if the server is too old to report them
  * @param by the most frequent values of each dimension, keyed by its API name
@@ -31,7 +31,7 @@ record StatsResponse(
     String interval,
     Counts counts,
     Counts compared,
-    Optional<OffsetDateTime> comparedUntil,
+    Optional<Trend> trend,
     Optional<Counts> before,
     Optional<Visitors> visitors,
     List<Period> periods,
@@ -44,6 +44,13 @@ record StatsResponse(
    * @param visitors the visitors, each counted once per day
    */
   record Counts(long clicks, long bots, long visitors) {}
+
+  /** The start (inclusive) and end (exclusive) of the compared part of each range. */
+  record Trend(
+      OffsetDateTime from,
+      OffsetDateTime to,
+      OffsetDateTime previousFrom,
+      OffsetDateTime previousTo) {}
 
   /** What limits the accuracy of the visitor counts. */
   record Visitors(long clicksWithout, boolean isEstimated) {}
@@ -71,6 +78,10 @@ record StatsResponse(
         response.get("trend") instanceof Map<?, ?> both ? JsonTree.members(both) : response;
     Map<String, @Nullable Object> compared =
         trend.get("current") instanceof Map<?, ?> part ? JsonTree.members(part) : response;
+    Optional<Map<String, @Nullable Object>> previous =
+        trend.get("previous") instanceof Map<?, ?> part
+            ? Optional.of(JsonTree.members(part))
+            : Optional.empty();
     try {
       return new StatsResponse(
           time(response, "from"),
@@ -79,12 +90,11 @@ record StatsResponse(
           JsonTree.text(response, "interval"),
           counts(response),
           counts(compared),
-          counts(compared).equals(counts(response))
-              ? Optional.empty()
-              : Optional.of(time(compared, "to")),
-          trend.get("previous") instanceof Map<?, ?> previous
-              ? Optional.of(counts(JsonTree.members(previous)))
-              : Optional.empty(),
+          previous.filter(_ -> trend.containsKey("current")).map(part -> trend(compared, part)),
+          // Right after the start of a range, there is nothing to compare yet.
+          previous
+              .filter(_ -> time(compared, "from").isBefore(time(compared, "to")))
+              .map(StatsResponse::counts),
           visitors(response),
           periods(response),
           breakdowns(response));
@@ -92,6 +102,11 @@ record StatsResponse(
       throw new CommandException(
           "the server's response does not contain valid click statistics", e);
     }
+  }
+
+  private static Trend trend(
+      Map<String, @Nullable Object> now, Map<String, @Nullable Object> before) {
+    return new Trend(time(now, "from"), time(now, "to"), time(before, "from"), time(before, "to"));
   }
 
   private static Counts counts(Map<String, @Nullable Object> response) {

@@ -12,10 +12,12 @@ import java.io.PrintStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
@@ -229,17 +231,85 @@ class StatsCommandTest {
         .endsWith("The counts may be too low, because a day had more than 256 campaigns.");
   }
 
-  @Test
-  void anUnfinishedRangeIsComparedByItsTrend() {
+  /** Returns the sample response with a trend whose ranges end at the given local times. */
+  private static String withTrend(String end, int clicks, String previousEnd) {
     String trend =
         """
-        "trend":{"current":{"to":"2026-12-14T09:00:00+01:00","clicks":2100,"bots":56,"visitors":800},\
-        "previous":{"clicks":2100,"bots":0,"visitors":400}},"periods"\
-        """;
-    assertThat(report(ANSWER.replace("\"periods\"", trend), "stats"))
+        "trend":{"current":{"from":"2026-12-01T00:00:00+01:00","to":"%s:00+01:00",\
+        "clicks":%d,"bots":56,"visitors":800},\
+        "previous":{"from":"2026-11-17T00:00:00+01:00","to":"%s:00+01:00",\
+        "clicks":2100,"bots":0,"visitors":400}},"periods"\
+        """
+            .formatted(end, clicks, previousEnd);
+    return ANSWER.replace("\"periods\"", trend);
+  }
+
+  @Test
+  void aShortenedRangeShowsTheCountsAndTimesThatAreCompared() {
+    assertThat(report(withTrend("2026-12-14T09:00", 2100, "2026-11-30T09:00"), "stats"))
+        .containsSequence(
+            "2,160  clicks by people    +0%  2,100 vs. 2,100 before",
+            "  800  visitors          +100%              400 before",
+            "   56  clicks by bots                         0 before",
+            "Changes compare 2026-12-01 00:00 to 2026-12-14 09:00",
+            "with 2026-11-17 00:00 to 2026-11-30 09:00.");
+  }
+
+  @Test
+  void aShortenedPreviousRangeIsNamed() {
+    assertThat(report(withTrend("2026-12-15T00:00", 2160, "2026-11-29T00:00"), "stats"))
         .contains(
-            "2,160  clicks by people    +0%  2,100 before",
-            "  800  visitors          +100%    400 before", "Changes are as of 2026-12-14 09:00.");
+            "2,160  clicks by people    +3%  2,100 before",
+            "Changes compare 2026-12-01 to 2026-12-14 with 2026-11-17 to 2026-11-28.");
+  }
+
+  @Test
+  void nothingIsComparedBeforeAnyTimeHasElapsed() {
+    assertThat(report(withTrend("2026-12-01T00:00", 0, "2026-11-17T00:00"), "stats"))
+        .contains("2,160  clicks by people")
+        .noneMatch(line -> line.startsWith("Changes"));
+  }
+
+  @Test
+  void aNarrowTerminalShowsTheComparedCountsBelowEachTotal() {
+    StatsResponse.Counts before = new StatsResponse.Counts(61, 0, 50);
+    OffsetDateTime from = OffsetDateTime.parse("2027-03-01T00:00Z");
+    StatsResponse response =
+        new StatsResponse(
+            from,
+            from.plusMonths(1),
+            "UTC",
+            "day",
+            new StatsResponse.Counts(245, 0, 100),
+            new StatsResponse.Counts(189, 0, 75),
+            Optional.empty(),
+            Optional.of(before),
+            Optional.empty(),
+            List.of(),
+            Map.of());
+    StatsReport report =
+        new StatsReport(
+            "docs",
+            "clicks by people",
+            false,
+            new StatsLabels(Map.of(), List.of()),
+            true,
+            5,
+            30,
+            ColumnChart.Characters.ASCII);
+    assertThat(report.lines(response))
+        .endsWith(
+            "245  clicks by people  +210%",
+            "  189 vs. 61 before", "100  visitors           +50%", "  75 vs. 50 before");
+  }
+
+  @Test
+  void theHeadingNamesTheFilters() {
+    assertThat(
+            report(
+                ANSWER, "stats", "-only=country=DE", "-only=utmCampaign=thaw", "-only=country=AT"))
+        .startsWith(
+            "all links (only country=DE,AT and utmCampaign=thaw), 2026-12-01 to 2026-12-14 (Europe/Berlin)");
   }
 
   @Test
