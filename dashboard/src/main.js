@@ -63,6 +63,10 @@ const SECTIONS = /** @type {const} */ ([
 ]);
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
+
+/** Whether this browser's network may not reach the dashboard, so that the page can only show shared statistics. */
+const isVisitor = document.body.dataset['visitor'] === 'true';
+
 let isReady = false;
 let shown = '';
 
@@ -145,6 +149,9 @@ function page() {
   if (isPublic()) {
     return currentView()?.render() ?? html`<main id="main">${withoutView()}</main>`;
   }
+  if (isVisitor) {
+    return html`<main id="main">${empty(t.common.otherNetwork, nothing, 'search')}</main>`;
+  }
   if (failure) {
     return html`<main id="main">${failed(failure, resume)}</main>`;
   }
@@ -176,11 +183,13 @@ onRedraw(() => {
 });
 
 document.documentElement.lang = language;
-takeInvitation();
-await takeToken();
-await resume();
-takeSignOnError();
-closeSignOnTab();
+if (!isVisitor) {
+  takeInvitation();
+  await takeToken();
+  await resume();
+  takeSignOnError();
+  closeSignOnTab();
+}
 isReady = true;
 
 /** Views are preloaded while the browser is idle. A failed preload is only reported when the view is opened. */

@@ -87,13 +87,14 @@ export const filterMenu = () => html`<button type="button" id="filter-button" cl
       ['true', t.links.archived],
       ['false', t.links.notArchived],
     ])}
-    ${hasFeature('linkChecks') ? brokenFilter() : nothing}
+    ${hasFeature('linkChecks') ? checkbox('broken', t.links.onlyBroken) : nothing}
+    ${checkbox('anonymous', t.links.onlyAnonymous)}
   </div>`;
 
-function brokenFilter() {
-  const isOn = route().query.get('broken') === 'true';
+function checkbox(/** @type {string} */ name, /** @type {string} */ label) {
+  const isOn = route().query.get(name) === 'true';
   return html`<label class="choice"><input type="checkbox" .checked=${live(isOn)}
-    @change=${() => change({ broken: isOn ? null : 'true' })}>${t.links.onlyBroken}</label>`;
+    @change=${() => change({ [name]: isOn ? null : 'true' })}>${label}</label>`;
 }
 
 /** Returns the text of a filter's chip, or null if the parameter has no chip. */
@@ -112,6 +113,8 @@ function describe(/** @type {string} */ name, /** @type {string} */ value) {
       return value === 'true' ? t.links.brokenLinks : t.links.workingLinks;
     case 'archived':
       return value === 'true' ? t.links.archived : t.links.notArchived;
+    case 'anonymous':
+      return value === 'true' ? t.links.anonymous : t.links.notAnonymous;
     case 'author':
       return t.links.by(people().find(([number]) => number === value)?.[1] ?? authorText(value));
     case 'owner':

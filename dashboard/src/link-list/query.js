@@ -10,6 +10,7 @@ const FILTERS = [
   'state',
   'broken',
   'archived',
+  'anonymous',
   'author',
   'owner',
   'createdAfter',

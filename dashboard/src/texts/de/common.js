@@ -17,6 +17,7 @@ export const common = {
     mainDomain: 'Standarddomain',
     mayBeCreated:
       'Der Link wurde möglicherweise erstellt, aber die Datenbank hat nicht rechtzeitig geantwortet. Ein erneuter Versuch erstellt ihn nicht doppelt.',
+    otherNetwork: 'Das Dashboard ist aus Ihrem Netzwerk nicht erreichbar.',
     notFound: 'Seite nicht gefunden',
     notLoaded: 'Ein Teil des Dashboards konnte nicht geladen werden. Laden Sie die Seite neu.',
     takeover: {

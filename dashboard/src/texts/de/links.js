@@ -170,6 +170,9 @@ export const links = {
     notCreated: (count) => `${many(count, ['Link konnte', 'Links konnten'])} nicht erstellt werden:`,
     nothingFound: 'Keine Links gefunden',
     onlyBroken: 'Nur defekte Links',
+    onlyAnonymous: 'Nur anonyme Links',
+    anonymous: 'Anonym',
+    notAnonymous: 'Nicht anonym',
     options: 'Anpassen',
     onlyTopSorted:
       'Nur die meistgeklickten Links sind sortiert. Die übrigen folgen, die neuesten zuerst. Mit einem Filter wird die Reihenfolge genau.',

@@ -16,6 +16,7 @@ export const common = {
     mainDomain: 'Default domain',
     mayBeCreated:
       'The link may have been created, but the database did not respond in time. Trying again here does not create it twice.',
+    otherNetwork: 'The dashboard is not available from your network.',
     notFound: 'Page not found',
     notLoaded: 'A part of the dashboard could not be loaded. Reload the page.',
     takeover: {

@@ -169,6 +169,9 @@ export const links = {
     notCreated: (/** @type {number} */ count) => `${many(count, ['link', 'links'])} could not be created:`,
     nothingFound: 'No links found',
     onlyBroken: 'Only broken links',
+    onlyAnonymous: 'Only anonymous links',
+    anonymous: 'Anonymous',
+    notAnonymous: 'Not anonymous',
     options: 'Customize',
     onlyTopSorted:
       'Only the most clicked links are sorted. The others follow, newest first. Add a filter for an exact order.',

@@ -318,6 +318,12 @@ public final class Api {
         .isPresent();
   }
 
+  /** Returns whether a path is reachable from the networks that may not manage links. */
+  public static boolean isForVisitors(@Nullable List<String> segments) {
+    List<Row<?>> rows = match(segments).routes();
+    return !rows.isEmpty() && rows.stream().allMatch(row -> row.route().isForVisitors());
+  }
+
   /** Returns whether a streamed call is an event stream, which is long-lived but mostly idle. */
   public static boolean isLive(ApiRequest call) {
     return streamedRoute(call).route().streaming() == Streaming.EVENTS;

@@ -83,6 +83,11 @@ final class ListCommand extends RemoteCommand {
   private static final CommandOption ARCHIVED =
       CommandOption.flag("archived", "only archived links; add \"off\" for all other links");
 
+  private static final CommandOption ANONYMOUS =
+      CommandOption.flag(
+          "anonymous",
+          "only unedited links that were created at /add without an API key or account; add \"off\" for all other links");
+
   private static final CommandOption AUTHOR =
       new CommandOption(
           "author",
@@ -126,7 +131,7 @@ final class ListCommand extends RemoteCommand {
 
   /** Returns the options of {@link #parameters} that select links, without sorting or paging. */
   static List<CommandOption> selection() {
-    return Stream.concat(filters().stream(), Stream.of(MINE, AUTHOR, BROKEN, ARCHIVED))
+    return Stream.concat(filters().stream(), Stream.of(MINE, AUTHOR, BROKEN, ARCHIVED, ANONYMOUS))
         .filter(option -> !option.equals(ORDER) && !option.name().equals(CURSOR))
         .toList();
   }
@@ -140,7 +145,16 @@ final class ListCommand extends RemoteCommand {
   public List<CommandOption> ownOptions() {
     return Stream.concat(
             filters().stream(),
-            Stream.of(MINE, AUTHOR, BROKEN, ARCHIVED, LIMIT, COUNT, URLS, GroupCodesOption.OPTION))
+            Stream.of(
+                MINE,
+                AUTHOR,
+                BROKEN,
+                ARCHIVED,
+                ANONYMOUS,
+                LIMIT,
+                COUNT,
+                URLS,
+                GroupCodesOption.OPTION))
         .toList();
   }
 
@@ -179,8 +193,10 @@ final class ListCommand extends RemoteCommand {
     if (input.isOn(BROKEN)) {
       parameters.put(BROKEN.name(), List.of("true"));
     }
-    if (input.has(ARCHIVED)) {
-      parameters.put(ARCHIVED.name(), List.of(String.valueOf(input.isOn(ARCHIVED))));
+    for (CommandOption flag : List.of(ARCHIVED, ANONYMOUS)) {
+      if (input.has(flag)) {
+        parameters.put(flag.name(), List.of(String.valueOf(input.isOn(flag))));
+      }
     }
     Optional<String> author = input.last(AUTHOR);
     if (author.isPresent()) {

@@ -139,6 +139,13 @@ final class ServeCommand implements Command {
           wiring.close();
         });
     hints.forEach(hint -> log().log(Level.WARNING, hint));
+    if (configuration.http().isOpenWithoutLimit()) {
+      log()
+          .log(
+              Level.WARNING,
+              "with -add open, anyone can create any number of links; set a limit per client, "
+                  + "such as -add-limit 10/h");
+    }
     new CopyStatusFiles(configuration.store().directory(), line -> {})
         .all().stream()
             .filter(CopyStatus::hasTakenOver)

@@ -229,7 +229,8 @@ public record Configuration(
         values.read(Setting.PREVIEW_ROBOTS, SettingParsers::onOrOff),
         ClickSettings.excludedClients(values),
         values.read(Setting.REDIRECT_ONLY, SettingParsers::onOrOff),
-        apis);
+        apis,
+        PublicSettings.of(values));
   }
 
   /**

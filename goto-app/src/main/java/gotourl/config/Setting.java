@@ -140,6 +140,19 @@ public enum Setting {
           + "that has the create scope), off (no one), or auto (like secret, but local clients "
           + "need no key while -host is local)",
       SERVE),
+  ADD_LIMIT(
+      "RATE",
+      "off",
+      "rate limit per client for links that are created at /add without an API key or account, "
+          + "such as 10/h (per s, m or h), or off",
+      SERVE),
+  MANAGEMENT_ALLOW(
+      "RANGES",
+      "",
+      "the only clients that can reach the dashboard, /add and the APIs: comma-separated IP "
+          + "addresses, ranges such as 10.0.0.0/8, or unix for Unix sockets. Others get status 404."
+          + " Can be repeated. By default all clients are allowed",
+      SERVE),
   MEMBER_ACCESS(
       "LINKS",
       "all",
@@ -321,8 +334,8 @@ public enum Setting {
   BLOCKLIST(
       "FILE",
       "",
-      "file of blocked target hosts, one per line. Subdomains are blocked too, and # "
-          + "starts a comment. Reloaded within a second of a change, and on SIGHUP",
+      "file of blocked target hosts, one per line or in the format of a hosts file. Subdomains are "
+          + "blocked too, and # starts a comment. Reloaded within a second of a change, and on SIGHUP",
       EnumSet.of(SERVE, IMPORT, EXPORT)),
   ALLOWLIST(
       "FILE",
@@ -330,6 +343,11 @@ public enum Setting {
       "file of the only target hosts that are allowed, in the form of -blocklist. "
           + "Existing links to other hosts stop redirecting",
       EnumSet.of(SERVE, IMPORT, EXPORT)),
+  ABUSE_CONTACT(
+      "CONTACT",
+      "",
+      "email address or URL for reporting harmful links, shown on the preview page",
+      SERVE),
   SCHEMES(
       "LIST",
       "",
@@ -633,7 +651,7 @@ public enum Setting {
   public boolean isList() {
     return switch (this) {
       case HTTP, HTTPS, HTTPS_REDIRECT, TRUST_PROXY, SCHEMES, CLICK_EXCLUDE, OUTBOUND_ALLOW -> true;
-      case OIDC_ALLOWED_DOMAINS, OIDC_ALLOWED_GROUPS, OIDC_ROLES, CORS -> true;
+      case OIDC_ALLOWED_DOMAINS, OIDC_ALLOWED_GROUPS, OIDC_ROLES, CORS, MANAGEMENT_ALLOW -> true;
       default -> false;
     };
   }
@@ -669,8 +687,9 @@ public enum Setting {
       case REDIRECT, UNKNOWN_REDIRECT, BLOCKLIST, ALLOWLIST, SCHEMES, FREE_PREVIEWS -> Group.LINKS;
       case PREVIEW_ROBOTS, KEY_LENGTH, CODE_ALPHABET, SEQUENTIAL, CASE_INSENSITIVE, REUSE_INDEX ->
           Group.LINKS;
-      case HISTORY_DAYS, HISTORY_VERSIONS, BIN_DAYS, EXPIRED_DAYS -> Group.LINKS;
-      case ADD, ADMIN_SECRET, USER_SCOPES, UNKNOWN_LIMIT -> Group.ACCESS;
+      case HISTORY_DAYS, HISTORY_VERSIONS, BIN_DAYS, EXPIRED_DAYS, ABUSE_CONTACT -> Group.LINKS;
+      case ADD, ADD_LIMIT, MANAGEMENT_ALLOW, ADMIN_SECRET, USER_SCOPES, UNKNOWN_LIMIT ->
+          Group.ACCESS;
       case MEMBER_ACCESS, SHLINK_API, YOURLS_API, CORS -> Group.ACCESS;
       case TRUST_USER_HEADER, TRUST_GROUPS_HEADER, TRUST_GROUPS_SEPARATOR -> Group.ACCESS;
       case OIDC_ISSUER, OIDC_CLIENT_ID, OIDC_CLIENT_SECRET, OIDC_SCOPES, OIDC_LABEL -> Group.ACCESS;

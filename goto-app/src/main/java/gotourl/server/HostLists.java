@@ -8,6 +8,8 @@ import gotourl.server.WatchedFile.InvalidLineException;
 import gotourl.text.Plural;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +19,8 @@ import java.util.function.Consumer;
 
 /** Loads the lists of target hosts, and reloads them when they change. */
 public final class HostLists implements AutoCloseable {
+
+  private static final Logger LOG = System.getLogger(HostLists.class.getName());
 
   /** The maximum file size, which is enough for the longest allowed list. */
   private static final long MAX_FILE_BYTES = 48L << 20;
@@ -56,7 +60,14 @@ public final class HostLists implements AutoCloseable {
 
   private static HostSet read(BufferedReader in) throws IOException, InvalidLineException {
     return switch (HostListReader.read(in)) {
-      case HostListReader.Read(HostSet hosts) -> hosts;
+      case HostListReader.Read(HostSet hosts, var skipped, int count) -> {
+        skipped.ifPresent(first ->
+            LOG.log(
+                Level.WARNING,
+                "skipped %s in a hosts file; the first is in line %d: %s"
+                    .formatted(Plural.of(count, "invalid name"), first.line(), first.reason())));
+        yield hosts;
+      }
       case HostListReader.Faulty(int line, String reason) ->
           throw new InvalidLineException(line, reason);
     };

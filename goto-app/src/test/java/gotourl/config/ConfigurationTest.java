@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.http.Listener;
 import gotourl.http.handler.AddMode;
+import gotourl.http.handler.PublicOptions;
 import gotourl.http.limit.ClientRateLimiter.Rate;
+import gotourl.http.proxy.ManagementAccess;
 import gotourl.http.proxy.TrustedProxies;
 import gotourl.http.redirect.UnknownCodeOptions;
 import gotourl.journal.SyncPolicy;
 import gotourl.link.url.BaseUrl;
 import gotourl.store.cassandra.session.ClusterAddress;
+import gotourl.visitor.AddressBlock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -273,6 +276,53 @@ class ConfigurationTest {
     assertThat(valid(Map.of(), Map.of()).clicks()).isEqualTo(new ClickSettings(true, 400, false));
     assertThat(valid(Map.of(Setting.CLICKS, "off"), Map.of("GOTO_CLICK_DAYS", "0")).clicks())
         .isEqualTo(new ClickSettings(false, 0, false));
+  }
+
+  @Test
+  void managementCanBeLimitedToRangesAndUnixSockets() {
+    assertThat(valid(Map.of(), Map.of()).http().forPublic()).isEqualTo(PublicOptions.NONE);
+    assertThat(
+            valid(Map.of(Setting.MANAGEMENT_ALLOW, "10.0.0.0/8, unix"), Map.of())
+                .http()
+                .forPublic()
+                .management())
+        .isEqualTo(new ManagementAccess(List.of(AddressBlock.parse("10.0.0.0/8")), true));
+    for (String list : List.of("office", ",", "10.0.0.1,")) {
+      assertThat(mistakes(Map.of(Setting.MANAGEMENT_ALLOW, list), Map.of()))
+          .as(list)
+          .first()
+          .asString()
+          .startsWith("-management-allow: ");
+    }
+  }
+
+  @Test
+  void anOpenServerNeedsALimitUnlessItsManagementIsClosed() {
+    Map<Setting, String> open = Map.of(Setting.ADD, "open");
+    assertThat(valid(open, Map.of()).http().isOpenWithoutLimit()).isTrue();
+    assertThat(valid(Map.of(), Map.of()).http().isOpenWithoutLimit()).isFalse();
+    assertThat(valid(open, Map.of("GOTO_ADD_LIMIT", "10/h")).http().isOpenWithoutLimit()).isFalse();
+    assertThat(
+            valid(open, Map.of("GOTO_MANAGEMENT_ALLOW", "10.0.0.0/8")).http().isOpenWithoutLimit())
+        .isFalse();
+  }
+
+  @Test
+  void theAbuseContactIsAnEmailAddressOrAWebPage() {
+    for (String contact : List.of("abuse@example.org", "https://example.org/report")) {
+      assertThat(
+              valid(Map.of(Setting.ABUSE_CONTACT, contact), Map.of())
+                  .http()
+                  .forPublic()
+                  .abuseContact())
+          .isEqualTo(contact);
+    }
+    for (String contact : List.of("javascript://a/1", "https:///", "https://a b/", "abuse")) {
+      assertThat(mistakes(Map.of(Setting.ABUSE_CONTACT, contact), Map.of()))
+          .singleElement()
+          .asString()
+          .startsWith("-abuse-contact: ");
+    }
   }
 
   @Test

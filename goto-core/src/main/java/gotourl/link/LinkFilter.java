@@ -1,6 +1,7 @@
 package gotourl.link;
 
 import gotourl.link.LinkState.LinkStates;
+import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.owner.Owner;
 import java.time.Instant;
@@ -37,6 +38,7 @@ public record LinkFilter(List<Condition> conditions) {
           OnKey,
           CreatedBetween,
           SavedBy,
+          Anonymous,
           OwnedBy,
           NotInTrash,
           Archived,
@@ -130,6 +132,28 @@ public record LinkFilter(List<Condition> conditions) {
     @Override
     public boolean isMetBy(Link link) {
       return authors.contains(link.author());
+    }
+  }
+
+  /**
+   * Matches the links that were created at {@code /add} without a credential and have not been
+   * edited since, or all others if {@code value} is false. An offline import has no author either,
+   * but it leaves a baseline or other fields that {@code /add} cannot set.
+   */
+  public record Anonymous(boolean value) implements Condition {
+    @Override
+    public boolean isMetBy(Link link) {
+      LinkMetadata metadata = link.metadata();
+      LinkMetadata typed =
+          metadata.fetchedTitle().isEmpty()
+              ? metadata
+              : metadata.withFetchedTitle(Optional.empty()).withTitle("");
+      return value
+          == (link.author() == LinkContent.NO_AUTHOR
+              && link.editedVersion() == 1
+              && link.key().domain() == DomainKey.DEFAULT_NUMBER
+              && link.settings().equals(LinkSettings.NONE)
+              && typed.equals(LinkMetadata.EMPTY));
     }
   }
 

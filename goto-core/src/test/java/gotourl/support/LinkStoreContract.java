@@ -1266,6 +1266,35 @@ public abstract class LinkStoreContract {
   }
 
   @Test
+  void anonymousLinksHaveNoAuthorAndNothingButATargetAndAFetchedTitle() {
+    LinkContent plain = LinkContent.to("https://example.com/");
+    LinkMetadata none = plain.metadata();
+    added(store.add(key("plain"), plain));
+    Link titled = added(store.add(key("titled"), plain));
+    store
+        .replace(
+            titled.key(), 1, plain.withMetadata(none.withTitleFrom(plain.target(), "Title", 2)))
+        .toCompletableFuture()
+        .join();
+    added(store.add(key("by-key"), plain.withAuthor(7)));
+    added(store.add(key("typed"), plain.withMetadata(none.withTitle("Title"))));
+    ImportBaseline baseline = ImportBaseline.read(ByteBuffer.wrap(new byte[] {1}));
+    added(store.add(key("imported"), plain.withMetadata(none.withBaseline(baseline))));
+
+    for (boolean value : List.of(true, false)) {
+      LinkFilter filter = LinkFilter.of(new LinkFilter.Anonymous(value));
+      var page =
+          (Page)
+              store
+                  .list(new ListRequest(ListRequest.first(Order.OLDEST, 9).from(), 9, filter))
+                  .join();
+      assertThat(page.links())
+          .map(link -> link.key().code())
+          .isEqualTo(value ? List.of("plain", "titled") : List.of("by-key", "typed", "imported"));
+    }
+  }
+
+  @Test
   void aLinkKeepsItsImportedVisits() {
     LinkContent draft = LinkContent.to("http://a/");
     Link link =

@@ -76,7 +76,8 @@ public record RandomLinks(Random random) {
 
   private Condition condition(long maxMillis) {
     long from = random.nextLong(maxMillis);
-    return switch (random.nextInt(9)) {
+    return switch (random.nextInt(10)) {
+      case 9 -> new LinkFilter.Anonymous(random.nextBoolean());
       case 0 -> new LinkFilter.WithPrefix("K" + random.nextInt(10));
       case 1 -> new LinkFilter.SavedBy(Set.of(random.nextInt(3)));
       case 2 -> new LinkFilter.OfDomain(random.nextInt(8) / 7);

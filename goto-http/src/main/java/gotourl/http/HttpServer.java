@@ -10,11 +10,13 @@ import gotourl.http.handler.ApiOptions;
 import gotourl.http.handler.Health;
 import gotourl.http.handler.HealthProbes;
 import gotourl.http.handler.HttpsRedirectHandler;
+import gotourl.http.handler.PublicOptions;
 import gotourl.http.handler.RedactedTarget;
 import gotourl.http.handler.RequestHandlers;
 import gotourl.http.handler.Router;
 import gotourl.http.message.ConnectionLimits;
 import gotourl.http.message.Status;
+import gotourl.http.proxy.ManagementAccess;
 import gotourl.http.proxy.TrustedProxies;
 import gotourl.http.proxy.UntrustedProxyWarning;
 import gotourl.http.redirect.RedirectServices;
@@ -86,7 +88,8 @@ public final class HttpServer implements AutoCloseable {
       boolean previewRobots,
       List<AddressBlock> excludedClients,
       boolean isRedirectOnly,
-      ApiOptions apis) {
+      ApiOptions apis,
+      PublicOptions forPublic) {
 
     public Options {
       listeners = List.copyOf(listeners);
@@ -107,7 +110,16 @@ public final class HttpServer implements AutoCloseable {
           freePreviews,
           previewRobots,
           isRedirectOnly,
-          apis);
+          apis,
+          forPublic);
+    }
+
+    /** Returns whether anyone on the internet can create any number of links. */
+    public boolean isOpenWithoutLimit() {
+      return add == AddMode.OPEN
+          && !isRedirectOnly
+          && forPublic.addLimit().isEmpty()
+          && forPublic.management().equals(ManagementAccess.EVERYONE);
     }
 
     private boolean hasKind(Listener.Kind kind) {

@@ -6,6 +6,7 @@ import gotourl.http.HttpServer;
 import gotourl.http.Listener;
 import gotourl.http.handler.AddMode;
 import gotourl.http.handler.ApiOptions;
+import gotourl.http.handler.PublicOptions;
 import gotourl.http.proxy.TrustedProxies;
 import gotourl.http.redirect.RedirectServices;
 import gotourl.http.redirect.UnknownCodeOptions;
@@ -205,7 +206,8 @@ public final class ClusterCost {
                 false,
                 List.of(),
                 false,
-                new ApiOptions(false, false, Set.of())),
+                new ApiOptions(false, false, Set.of()),
+                PublicOptions.NONE),
             store,
             new Shortener(store, policy, new Shortener.Options(7, true)),
             new RedirectServices(

@@ -105,6 +105,7 @@ public final class ApiRoute<F> {
   private final Set<Problem> problems = EnumSet.noneOf(Problem.class);
   private String description = "";
   private boolean isPublic;
+  private boolean isForVisitors;
   private @Nullable Scope scope;
   private Guard<F> guard = (_, _) -> {};
   private Guard<F> pathGuard = (_, _) -> {};
@@ -130,6 +131,12 @@ public final class ApiRoute<F> {
   public ApiRoute<F> anonymous() {
     this.isPublic = true;
     return this;
+  }
+
+  /** Makes the route anonymous, and reachable from the networks that may not manage links. */
+  public ApiRoute<F> forVisitors() {
+    this.isForVisitors = true;
+    return anonymous();
   }
 
   public ApiRoute<F> needs(Scope scope) {
@@ -271,6 +278,10 @@ public final class ApiRoute<F> {
 
   public boolean isPublic() {
     return isPublic;
+  }
+
+  public boolean isForVisitors() {
+    return isForVisitors;
   }
 
   public boolean needsAdmin() {

@@ -24,14 +24,19 @@ public record ListFilters(ShortUrls urls, OwnerDirectory owners) {
               ListParameter.ZONE,
               ListParameter.TOTAL,
               ListParameter.GROUP_CODES,
-              ListParameter.ARCHIVED));
+              ListParameter.ARCHIVED,
+              ListParameter.ANONYMOUS));
 
   public static final List<RequestField> PARAMETERS =
-      filtersAnd(ListParameter.GROUP_CODES, ListParameter.ARCHIVED);
+      filtersAnd(ListParameter.GROUP_CODES, ListParameter.ARCHIVED, ListParameter.ANONYMOUS);
 
   /** Generated clients take parameters in order, so new ones go last. */
   public static final List<RequestField> WITH_CURSOR =
-      filtersAnd(ListParameter.CURSOR, ListParameter.GROUP_CODES, ListParameter.ARCHIVED);
+      filtersAnd(
+          ListParameter.CURSOR,
+          ListParameter.GROUP_CODES,
+          ListParameter.ARCHIVED,
+          ListParameter.ANONYMOUS);
 
   private static List<RequestField> filtersAnd(ListParameter... more) {
     return Stream.<RequestField>concat(RELEASED_FILTERS.stream(), Stream.of(more)).toList();

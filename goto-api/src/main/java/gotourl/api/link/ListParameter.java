@@ -130,6 +130,12 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       "archived",
       (text, query) -> query.isArchived = flag(text),
       "If true, selects only archived links. If false, selects all others. By default, both are selected.",
+      JsonType.FLAG),
+  ANONYMOUS(
+      "anonymous",
+      (text, query) -> query.isAnonymous = flag(text),
+      "If true, selects only links that were created at /add without an API key or account, and have not been edited since. "
+          + "If false, selects all others.",
       JsonType.FLAG);
 
   static final int DEFAULT_LIMIT = 100;

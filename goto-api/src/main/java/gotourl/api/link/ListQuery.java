@@ -54,6 +54,7 @@ final class ListQuery {
   boolean groupsCodes;
   @Nullable Boolean isBroken;
   @Nullable Boolean isArchived;
+  @Nullable Boolean isAnonymous;
   @Nullable String owner;
 
   private ListQuery() {}
@@ -189,6 +190,9 @@ final class ListQuery {
     }
     if (isArchived != null) {
       conditions.add(new LinkFilter.Archived(isArchived));
+    }
+    if (isAnonymous != null) {
+      conditions.add(new LinkFilter.Anonymous(isAnonymous));
     }
     if (isBroken != null) {
       conditions.add(links.brokenLinks().condition(isBroken));

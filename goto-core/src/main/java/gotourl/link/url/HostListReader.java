@@ -1,11 +1,16 @@
 package gotourl.link.url;
 
+import gotourl.visitor.IpAddressParser;
 import java.io.IOException;
 import java.io.Reader;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Reads a list of hosts, one per line. Each host includes its subdomains. {@code #} starts a
- * comment, and empty lines are ignored.
+ * comment, and empty lines are ignored. A line may also be that of a hosts file: an IP address,
+ * which is ignored, and one or more hosts.
  */
 public final class HostListReader {
 
@@ -14,8 +19,11 @@ public final class HostListReader {
 
   private static final char BYTE_ORDER_MARK = '\uFEFF';
 
+  private static final Pattern SPACES = Pattern.compile("\\s+");
+
   private final Reader in;
   private int line;
+  private boolean isAfterCarriageReturn;
 
   private HostListReader(Reader in) {
     this.in = in;
@@ -23,7 +31,14 @@ public final class HostListReader {
 
   public sealed interface Lines {}
 
-  public record Read(HostSet hosts) implements Lines {}
+  /**
+   * The list is usable.
+   *
+   * @param skipped the first invalid name in the lines of a hosts file. It is no error, because
+   *     such files are usually downloaded, and one bad entry must not keep out all others.
+   * @param skippedCount the number of those names
+   */
+  public record Read(HostSet hosts, Optional<Faulty> skipped, int skippedCount) implements Lines {}
 
   /** The host list has an error. {@code line} is the line number, starting at 1. */
   public record Faulty(int line, String reason) implements Lines {}
@@ -36,15 +51,23 @@ public final class HostListReader {
   private Lines read() throws IOException {
     HostSet hosts = new HostSet();
     StringBuilder text = new StringBuilder();
+    Optional<Faulty> skipped = Optional.empty();
+    int skippedCount = 0;
     while (next(text)) {
       if (text.length() > MAX_LINE_CHARS) {
         return new Faulty(line, "The line is too long.");
       }
-      String name = name(text.toString());
-      if (!name.isEmpty()) {
+      String entry = withoutComment(text.toString());
+      Optional<List<String>> mapped = namesInHostsLine(entry);
+      for (String name : mapped.orElse(entry.isEmpty() ? List.of() : List.of(entry))) {
         switch (TargetHost.parse(name)) {
           case TargetHost.Invalid(String reason) -> {
-            return new Faulty(line, reason);
+            if (mapped.isEmpty()) {
+              return new Faulty(line, reason);
+            }
+            if (skippedCount++ == 0) {
+              skipped = Optional.of(new Faulty(line, reason));
+            }
           }
           case TargetHost.Valid(TargetHost host) -> {
             if (!hosts.tryAdd(host)) {
@@ -54,7 +77,26 @@ public final class HostListReader {
         }
       }
     }
-    return new Read(hosts);
+    return new Read(hosts, skipped, skippedCount);
+  }
+
+  /** Returns the names after the IP address, or empty if the line is not that of a hosts file. */
+  private static Optional<List<String>> namesInHostsLine(String entry) {
+    List<String> fields = List.of(SPACES.split(entry, -1));
+    if (fields.size() < 2 || IpAddressParser.parse(fields.getFirst().split("%", 2)[0]) == null) {
+      return Optional.empty();
+    }
+    return Optional.of(fields.stream().skip(1).filter(name -> !namesThisMachine(name)).toList());
+  }
+
+  /**
+   * Returns whether a name is one of those that every hosts file begins with. As an entry, one such
+   * as {@code local} would cover a top-level domain.
+   */
+  private static boolean namesThisMachine(String name) {
+    return !TargetHost.withoutDots(name).contains(".")
+        || name.equals("0.0.0.0")
+        || name.equalsIgnoreCase("localhost.localdomain");
   }
 
   /**
@@ -64,17 +106,21 @@ public final class HostListReader {
     text.setLength(0);
     line++;
     int c = in.read();
+    if (c == '\n' && isAfterCarriageReturn) {
+      c = in.read();
+    }
     boolean hasMore = c >= 0;
-    while (c >= 0 && c != '\n' && text.length() <= MAX_LINE_CHARS) {
+    while (c >= 0 && c != '\n' && c != '\r' && text.length() <= MAX_LINE_CHARS) {
       if (line > 1 || !text.isEmpty() || c != BYTE_ORDER_MARK) {
         text.append((char) c);
       }
       c = in.read();
     }
+    isAfterCarriageReturn = c == '\r';
     return hasMore;
   }
 
-  private static String name(String text) {
+  private static String withoutComment(String text) {
     int comment = text.indexOf('#');
     return (comment < 0 ? text : text.substring(0, comment)).strip();
   }

@@ -6,6 +6,7 @@ import gotourl.link.url.HostListReader.Faulty;
 import gotourl.link.url.HostListReader.Lines;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HostListReaderTest {
@@ -17,6 +18,40 @@ class HostListReaderTest {
     assertThat(hosts.size()).isEqualTo(2);
     assertThat(hosts.covers("http://www.evil.example/")).isTrue();
     assertThat(hosts.covers("http://photos.zip/")).isTrue();
+  }
+
+  @Test
+  void aHostsFileListsItsNamesButNeitherItsAddressesNorThisMachine() throws IOException {
+    HostSet hosts =
+        hosts(
+            """
+            127.0.0.1 localhost localhost.localdomain local
+            255.255.255.255 broadcasthost
+            fe80::1%lo0 localhost
+            0.0.0.0 0.0.0.0
+            0.0.0.0 com.
+            127.0.0.1\tone.example # malware
+            ::  two.example three.example
+            four.example
+            """);
+    assertThat(hosts.size()).isEqualTo(4);
+    assertThat(List.of("one", "two", "three", "four"))
+        .allMatch(name -> hosts.covers("https://" + name + ".example/"));
+  }
+
+  @Test
+  void invalidNamesInAHostsFileAreSkippedAndReported() throws IOException {
+    var read =
+        (HostListReader.Read)
+            read("# feed\r\n0.0.0.0 a..example ok.example\r\n0.0.0.0 *.b.example");
+    assertThat(read.hosts().size()).isEqualTo(1);
+    assertThat(read.skippedCount()).isEqualTo(2);
+    assertThat(read.skipped()).contains(new Faulty(2, "The host name has a misplaced dot."));
+  }
+
+  @Test
+  void aCarriageReturnEndsAComment() throws IOException {
+    assertThat(hosts("# bad ones\revil.example\r").covers("https://evil.example/")).isTrue();
   }
 
   @Test
@@ -44,7 +79,7 @@ class HostListReaderTest {
           "http://evil.example/",
           "evil.example:80",
           "evil.example/path",
-          "0.0.0.0 evil.example",
+          "evil.example other.example",
           "*.evil.example",
           ".evil.example",
           "evil..example",
@@ -65,7 +100,7 @@ class HostListReaderTest {
 
   private static HostSet hosts(String text) throws IOException {
     return switch (read(text)) {
-      case HostListReader.Read(HostSet hosts) -> hosts;
+      case HostListReader.Read read -> read.hosts();
       case Faulty faulty -> throw new AssertionError(faulty);
     };
   }

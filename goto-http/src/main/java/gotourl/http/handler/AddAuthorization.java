@@ -8,6 +8,8 @@ import gotourl.api.access.CreationAuthorization;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.audit.AuditLog.SignInMethod;
 import gotourl.audit.AuditParty;
+import gotourl.http.limit.ClientRateLimiter;
+import gotourl.http.limit.ClientRateLimiter.Rate;
 import gotourl.http.message.Form;
 import gotourl.http.message.Header;
 import gotourl.http.message.PercentDecoder;
@@ -30,14 +32,19 @@ final class AddAuthorization {
       new CreationAuthorization.Anonymous();
 
   private final AddMode mode;
+  private final boolean hasLimit;
+  private final ClientRateLimiter anonymousLinks;
   private final Domains domains;
   private final @Nullable Api api;
   private final @Nullable CreationAuthorization authorization;
   private final @Nullable SessionCookies cookies;
 
   /** Creates an instance. {@code api} is {@code null} if the API is turned off. */
-  AddAuthorization(AddMode mode, @Nullable Api api, BaseUrl base, Domains domains) {
+  AddAuthorization(
+      AddMode mode, Optional<Rate> limit, @Nullable Api api, BaseUrl base, Domains domains) {
     this.mode = mode;
+    this.hasLimit = limit.isPresent();
+    this.anonymousLinks = new ClientRateLimiter(limit, System::nanoTime);
     this.domains = domains;
     this.api = api;
     this.authorization = api == null ? null : api.creationAuthorization();
@@ -159,6 +166,30 @@ final class AddAuthorization {
         : authorization
             .identify(header, session, proxyUser)
             .filter(who -> access(who).user().isUser() && CreationAuthorization.mayCreate(who));
+  }
+
+  /**
+   * Authorizes a client that needs no API key but has sent one, so that the limit for anonymous
+   * links does not apply to it.
+   */
+  Optional<CreationAuthorization.Granted> exemptFromLimit(Request request) {
+    return hasLimit && authorize(request) instanceof CreationAuthorization.Granted granted
+        ? Optional.of(granted)
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the client's ID in {@link #anonymousLinks}. Private IP addresses count too, so that a
+   * proxy that is not trusted cannot turn off the limit.
+   */
+  long clientId(Request request) {
+    return hasLimit
+        ? ClientRateLimiter.networkId(request.client().address())
+        : ClientRateLimiter.NOT_COUNTED;
+  }
+
+  ClientRateLimiter anonymousLinks() {
+    return anonymousLinks;
   }
 
   CallerAccess access(Credential credential) {

@@ -57,7 +57,7 @@ final class AddPage {
   private final AddAuthorization authorization;
   private final BaseUrl base;
 
-  /** Creates the links of anonymous visitors, who have no limits. */
+  /** Creates the links of anonymous visitors. */
   private final Shortener shortener;
 
   private final Page form;
@@ -173,16 +173,37 @@ final class AddPage {
 
   private HandlerResult add(Request request, Entry entry) {
     long began = System.nanoTime();
-    if (!authorization.needsSecret(request)) {
-      return answerWhenSaved(
-          request,
-          authorization.visitor(request),
-          entry,
-          authorization.user(request),
-          () -> {},
-          began);
+    if (authorization.needsSecret(request)) {
+      return addAs(request, entry, authorization.authorize(request), began);
     }
-    return switch (authorization.authorize(request)) {
+    Optional<Credential> user = authorization.user(request);
+    if (user.isPresent()) {
+      return answerWhenSaved(request, authorization.visitor(request), entry, user, () -> {}, began);
+    }
+    return authorization
+        .exemptFromLimit(request)
+        .map(granted -> addAs(request, entry, granted, began))
+        .orElseGet(() -> addAnonymously(request, entry, began));
+  }
+
+  private HandlerResult addAnonymously(Request request, Entry entry, long began) {
+    long client = authorization.clientId(request);
+    long wait = authorization.anonymousLinks().spend(client);
+    if (wait > 0) {
+      return refuse(request, StandardResponses.tooManyLinks(wait), entry);
+    }
+    return answerWhenSaved(
+        request,
+        authorization.visitor(request),
+        entry,
+        Optional.empty(),
+        () -> authorization.anonymousLinks().refund(client),
+        began);
+  }
+
+  private HandlerResult addAs(
+      Request request, Entry entry, CreationAuthorization.Result caller, long began) {
+    return switch (caller) {
       case CreationAuthorization.Granted granted ->
           answerWhenSaved(
               request,

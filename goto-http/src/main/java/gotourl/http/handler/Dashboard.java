@@ -14,6 +14,7 @@ import gotourl.http.message.Status;
 import gotourl.http.page.Assets;
 import gotourl.http.page.Assets.Asset;
 import gotourl.http.page.Brand;
+import gotourl.http.page.OfficeCheck;
 import gotourl.http.page.PageCache;
 import gotourl.http.page.Site;
 import gotourl.json.JsonWriter;
@@ -105,6 +106,31 @@ final class Dashboard {
     };
   }
 
+  /** Returns whether a path for which {@link #has} is true is a file that the page loads. */
+  static boolean isStaticFile(String path) {
+    return !path.equals(PATH) && !path.equals(WITHOUT_SLASH);
+  }
+
+  /**
+   * Serves the page with status 404, to a client that may not manage links. The URL of a share
+   * differs from the dashboard's only in its fragment, which the server never sees. The page shows
+   * a share, and nothing else.
+   */
+  HandlerResult answerVisitor(Request request) {
+    if (OfficeCheck.matches(request)) {
+      return OfficeCheck.answer(request);
+    }
+    return new HandlerResult.Later<>(
+        assets(),
+        known -> {
+          String page = withBrand(known.page, site.selectedBrand(request).values(), true);
+          return Response.of(Status.NOT_FOUND, Response.HTML, page.getBytes(UTF_8))
+              .with("Content-Security-Policy", CONTENT_SECURITY_POLICY)
+              .with("Referrer-Policy", "same-origin")
+              .with("Cache-Control", "no-store");
+        });
+  }
+
   /** Serves a dashboard file. The first request loads the files on another thread. */
   HandlerResult answer(Request request, String path) {
     if (path.equals(WITHOUT_SLASH)) {
@@ -186,7 +212,7 @@ final class Dashboard {
                 Map.of(
                     PATH,
                     Asset.of(
-                        withBrand(page, brand.values()).getBytes(UTF_8),
+                        withBrand(page, brand.values(), false).getBytes(UTF_8),
                         Response.HTML,
                         "no-cache",
                         new Header("Content-Security-Policy", CONTENT_SECURITY_POLICY),
@@ -196,11 +222,13 @@ final class Dashboard {
   }
 
   /** Fills in all values in one pass, so that a value cannot act as a placeholder. */
-  private static String withBrand(String page, Map<String, String> values) {
+  private static String withBrand(String page, Map<String, String> values, boolean isForVisitor) {
     String style = Html.escape(values.getOrDefault("brand-style", ""));
     String link = style.isEmpty() ? "" : "<link rel=\"stylesheet\" href=\"" + style + "\">";
     return BRAND_VALUE
-        .matcher(page.replace("<!-- brand -->", link))
+        .matcher(
+            page.replace("<!-- brand -->", link)
+                .replace("{{visitor}}", Boolean.toString(isForVisitor)))
         .replaceAll(
             name -> Matcher.quoteReplacement(Html.escape(values.getOrDefault(name.group(1), ""))));
   }

@@ -53,7 +53,7 @@ final class HomePage implements RedirectHandler.RootPage {
     if (!request.prefersHtml()) {
       return toAdd.clicked(visit);
     }
-    if (site.hasDashboard() && site.isSignedInElsewhere(request, domain)) {
+    if (site.hasDashboard(request) && site.isSignedInElsewhere(request, domain)) {
       return Response.redirectTo(urls.base().url() + "/" + PATH + query(domain)).clicked(visit);
     }
     return forBrowser(request, domain, response -> response.clicked(visit));
@@ -88,7 +88,7 @@ final class HomePage implements RedirectHandler.RootPage {
                 Status.OK,
                 Map.of(
                     "signIn",
-                    site.hasDashboard() ? signIn : "",
+                    site.hasDashboard(request) ? signIn : "",
                     "signedIn",
                     here,
                     "query",

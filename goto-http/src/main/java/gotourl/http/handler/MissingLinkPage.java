@@ -81,7 +81,7 @@ final class MissingLinkPage {
         request,
         domain,
         user -> counted(offer(request, Status.NOT_FOUND, domain, path, user), orphan),
-        site.hasDashboard() && site.isSignedInElsewhere(request, domain)
+        site.hasDashboard(request) && site.isSignedInElsewhere(request, domain)
             ? counted(toMainHost(request, domain, path), orphan)
             : notFound);
   }
@@ -93,7 +93,7 @@ final class MissingLinkPage {
     }
     List<String> segments = request.segments();
     List<String> path = typedPath(segments.subList(Math.min(2, segments.size()), segments.size()));
-    if (path.isEmpty() || !site.hasDashboard()) {
+    if (path.isEmpty() || !site.hasDashboard(request)) {
       return StandardResponses.NOT_FOUND;
     }
     // Like an unknown host, an unknown name selects the default domain.

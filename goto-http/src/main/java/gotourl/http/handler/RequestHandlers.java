@@ -39,7 +39,8 @@ public record RequestHandlers(Router router, HealthProbes probes, Histogram addN
       boolean freePreviews,
       boolean previewRobots,
       boolean isRedirectOnly,
-      ApiOptions apis) {}
+      ApiOptions apis,
+      PublicOptions forPublic) {}
 
   /**
    * Creates the handlers. {@code api} and {@code challenges} are {@code null} if the API or ACME is
@@ -53,7 +54,13 @@ public record RequestHandlers(Router router, HealthProbes probes, Histogram addN
       @Nullable Api api,
       @Nullable AcmeChallengeHandler challenges) {
     ShortUrls urls = new ShortUrls(options.base(), store.domains());
-    Site site = new Site(options.siteName(), options.logo(), api != null, urls);
+    Site site =
+        new Site(
+            options.siteName(),
+            options.logo(),
+            api != null,
+            options.forPublic().management(),
+            urls);
     ClientRateLimiter rateLimiter =
         new ClientRateLimiter(options.unknown().limit(), System::nanoTime);
     Status status = Status.ofRedirect(options.redirectStatus());
@@ -62,14 +69,19 @@ public record RequestHandlers(Router router, HealthProbes probes, Histogram addN
         new RedirectHandler(
             store,
             services,
-            new RedirectHandler.Options(status, options.unknown(), options.freePreviews()),
+            new RedirectHandler.Options(
+                status,
+                options.unknown(),
+                options.freePreviews(),
+                options.forPublic().abuseContact()),
             urls,
             site,
             rateLimiter,
             privateVisits);
     Histogram addNanos = Histogram.ofNanos();
     AddAuthorization addAuthorization =
-        new AddAuthorization(options.add(), api, options.base(), store.domains());
+        new AddAuthorization(
+            options.add(), options.forPublic().addLimit(), api, options.base(), store.domains());
     AddPage add = new AddPage(addAuthorization, options.base(), shortener, site, addNanos);
     HealthProbes probes = new HealthProbes(store::isReady);
     RobotsPage robots =
@@ -77,7 +89,7 @@ public record RequestHandlers(Router router, HealthProbes probes, Histogram addN
             new RobotsTxt(
                 store, services.redirector(), options.base().path(), options.previewRobots()),
             System::nanoTime);
-    SignedInUsers users = new SignedInUsers(api, options.base());
+    SignedInUsers users = new SignedInUsers(api, options.base(), site);
     SingleSignOn signOn = api == null ? null : api.singleSignOn();
     Router router =
         new Router(
@@ -95,7 +107,10 @@ public record RequestHandlers(Router router, HealthProbes probes, Histogram addN
                 urls,
                 site,
                 users,
-                request -> !options.isRedirectOnly() && !addAuthorization.needsSecret(request)),
+                request ->
+                    !options.isRedirectOnly()
+                        && site.allowsManagement(request)
+                        && !addAuthorization.needsSecret(request)),
             new MissingLinkPage(urls, site, users),
             new OpenSearch(urls, site, users),
             robots,

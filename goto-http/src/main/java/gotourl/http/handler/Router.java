@@ -1,5 +1,6 @@
 package gotourl.http.handler;
 
+import gotourl.api.Api;
 import gotourl.http.limit.ClientRateLimiter;
 import gotourl.http.message.HandlerResult;
 import gotourl.http.message.HeaderLookup;
@@ -120,7 +121,7 @@ public final class Router extends RequestHandler {
 
   @Override
   public boolean readsBody(Request request) {
-    return AddPage.PATH.equals(request.path())
+    return (AddPage.PATH.equals(request.path()) && !isClosed(request))
         || (oidc != null && BackChannelLogout.PATH.equals(request.path()))
         || isForApi(request)
         || redirects.readsBody(request);
@@ -137,13 +138,43 @@ public final class Router extends RequestHandler {
   }
 
   private boolean isForApi(Request request) {
-    return api != null && api.serves(request) && !isOutsideBasePath(request);
+    return api != null && api.serves(request) && !isOutsideBasePath(request) && !isClosed(request);
+  }
+
+  /** Returns whether the request is for management, from a client that may not reach that. */
+  private boolean isClosed(Request request) {
+    return !site.allowsManagement(request) && !isPublic(request);
+  }
+
+  /**
+   * Returns whether every client may make this request. Paths that are not named here are closed.
+   */
+  private boolean isPublic(Request request) {
+    if (api != null && api.serves(request)) {
+      return ApiTarget.isApiRequest(request)
+          && Api.isForVisitors(ApiTarget.segments(request.rawPath()));
+    }
+    return switch (request.path()) {
+      case null -> true;
+      case HealthProbes.LIVE, HealthProbes.READY, BackChannelLogout.PATH, HomePage.PATH -> true;
+      case String path when Dashboard.has(path) -> Dashboard.isStaticFile(path);
+      case String path ->
+          isForVisitors(path) || PrivateVisits.has(path) || path.startsWith(MissingLinkPage.PATH);
+    };
+  }
+
+  private HandlerResult closed(Request request) {
+    if (dashboard != null && Dashboard.PATH.equals(request.path()) && request.isGetOrHead()) {
+      return dashboard.answerVisitor(request);
+    }
+    return StandardResponses.managementClosed(request.client().text());
   }
 
   /** Returns whether the request is for an API or another path that no link can have. */
   boolean isOwnPath(Request request) {
     String path = request.path();
-    return isForApi(request) || (path != null && LinkKey.isReserved(path));
+    return (api != null && api.serves(request) && !isOutsideBasePath(request))
+        || (path != null && LinkKey.isReserved(path));
   }
 
   boolean isOutsideBasePath(Request request) {
@@ -231,6 +262,9 @@ public final class Router extends RequestHandler {
     }
     if (isOutsideBasePath(request) && !isHostWide(request.path())) {
       return outsideBasePath;
+    }
+    if (isClosed(request)) {
+      return closed(request);
     }
     Response refusal = isRedirectOnly ? RedirectOnly.refusal(request) : null;
     if (refusal != null) {

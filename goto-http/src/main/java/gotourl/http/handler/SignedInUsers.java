@@ -8,6 +8,7 @@ import gotourl.http.message.HandlerResult;
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;
 import gotourl.http.message.StandardResponses;
+import gotourl.http.page.Site;
 import gotourl.link.LinkSuggestions;
 import gotourl.link.UnreachableException;
 import gotourl.link.domain.NamedDomain;
@@ -33,13 +34,15 @@ final class SignedInUsers {
    */
   record User(boolean mayCreate, Optional<LinkSuggestions> links) {}
 
+  private final Site site;
   private final @Nullable Api api;
   private final @Nullable SessionCookies cookies;
   private final BlockingTasks tasks =
       new BlockingTasks("goto-suggest", MAX_TASKS, StandardResponses.BUSY);
 
   /** Creates an instance. If {@code api} is {@code null}, every visitor is anonymous. */
-  SignedInUsers(@Nullable Api api, BaseUrl base) {
+  SignedInUsers(@Nullable Api api, BaseUrl base, Site site) {
+    this.site = site;
     this.api = api;
     this.cookies =
         api == null ? null : new SessionCookies(api.creationAuthorization().sessions(), base);
@@ -50,11 +53,11 @@ final class SignedInUsers {
    *
    * @param personal builds the response for a user who has access to the domain, and may block
    * @param anonymous the response for everyone else. Users get it too while the server is busy or
-   *     its database is unreachable.
+   *     its database is unreachable, and on networks that may not manage links.
    */
   HandlerResult answer(
       Request request, NamedDomain domain, Function<User, Response> personal, Response anonymous) {
-    if (api == null || cookies == null) {
+    if (api == null || cookies == null || !site.allowsManagement(request)) {
       return anonymous;
     }
     String authorization = request.header(HttpHeaderNames.AUTHORIZATION);

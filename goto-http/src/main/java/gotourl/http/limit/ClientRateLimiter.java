@@ -11,10 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many unknown codes a client may request, using one token bucket per client. It is
- * lock-free and called by all event loops.
+ * Limits how often a client may do something, such as requesting an unknown code, with one token
+ * bucket per client. It is lock-free and called by all event loops.
  *
  * <p>A bucket is stored as the time at which it will be full again (the client's "debt"), so a
  * client that is not in the table has a full bucket. The table has rows of {@link #ROW} slots, and
@@ -41,6 +42,9 @@ public final class ClientRateLimiter {
    * because it corresponds to ::/64, which contains the loopback address.
    */
   public static final long NOT_COUNTED = 0;
+
+  /** The ID of local clients where they are not exempt. Its prefix is unassigned. */
+  private static final long LOCAL = 1;
 
   private final AtomicReferenceArray<Debt> debts;
   private final long costNanos;
@@ -209,8 +213,15 @@ public final class ClientRateLimiter {
    */
   public long clientId(ClientAddress client) {
     InetAddress address = client.address();
-    if (address == null || !client.distinct() || costNanos == 0) {
-      return NOT_COUNTED;
+    return address == null || !client.distinct() || costNanos == 0
+        ? NOT_COUNTED
+        : networkId(address);
+  }
+
+  /** Returns an ID that is never exempt. Local clients share one. */
+  public static long networkId(@Nullable InetAddress address) {
+    if (address == null || address.isLoopbackAddress()) {
+      return LOCAL;
     }
     ByteBuffer bytes = ByteBuffer.wrap(address.getAddress());
     return bytes.remaining() == 4

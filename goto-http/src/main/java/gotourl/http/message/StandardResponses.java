@@ -201,6 +201,14 @@ public final class StandardResponses {
         .with("Allow", "GET, HEAD");
   }
 
+  /** Names the client's IP address, because a proxy or VPN often makes it an unexpected one. */
+  public static Response managementClosed(String address) {
+    return refusal(
+        Status.NOT_FOUND,
+        "Not found. This path is not available from your network"
+            + (address.isEmpty() ? "." : " (" + address + ")."));
+  }
+
   /** Reports that an API key has used up its hourly quota of new links. */
   public static Notice quotaUsedUp(int creationsPerHour, Duration wait) {
     return new Notice(
@@ -215,6 +223,10 @@ public final class StandardResponses {
     return tooMany(
         waitNanos,
         "Your IP address has requested too many links that do not exist. Try again in a moment.");
+  }
+
+  public static Notice tooManyLinks(long waitNanos) {
+    return tooMany(waitNanos, "Your IP address has created too many links. Try again later.");
   }
 
   /** Reports too many password attempts by a client or for a link. */

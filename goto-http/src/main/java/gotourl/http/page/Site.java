@@ -2,6 +2,7 @@ package gotourl.http.page;
 
 import gotourl.http.message.QueryString;
 import gotourl.http.message.Request;
+import gotourl.http.proxy.ManagementAccess;
 import gotourl.link.ShortUrls;
 import gotourl.link.SingleLabelHosts;
 import gotourl.link.domain.DomainList;
@@ -23,6 +24,7 @@ public final class Site {
   private final String name;
   private final Optional<Logo> logo;
   private final boolean hasDashboard;
+  private final ManagementAccess management;
   private final ShortUrls urls;
   private final Brand unbranded;
 
@@ -39,10 +41,16 @@ public final class Site {
    *
    * @throws java.io.UncheckedIOException if the logo is unusable; its cause says why
    */
-  public Site(String name, Optional<Path> logoFile, boolean hasDashboard, ShortUrls urls) {
+  public Site(
+      String name,
+      Optional<Path> logoFile,
+      boolean hasDashboard,
+      ManagementAccess management,
+      ShortUrls urls) {
     this.name = name;
     this.logo = logoFile.isPresent() ? Optional.of(Logo.read(logoFile.get())) : Optional.empty();
     this.hasDashboard = hasDashboard;
+    this.management = management;
     this.urls = urls;
     this.unbranded = Brand.ofServer(name, logo, urls.base().path().text());
     this.shortName =
@@ -102,7 +110,17 @@ public final class Site {
     return urls.base().path();
   }
 
-  public boolean hasDashboard() {
+  /** Returns whether the client of this request may reach more than what visitors need. */
+  public boolean allowsManagement(Request request) {
+    return management.allows(request.peer(), request::header);
+  }
+
+  boolean hasDashboard() {
     return hasDashboard;
+  }
+
+  /** Returns whether the client of this request can open the dashboard. */
+  public boolean hasDashboard(Request request) {
+    return hasDashboard && allowsManagement(request);
   }
 }

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,8 +117,7 @@ public record Peer(
    */
   boolean hasUntrustedProxy(Function<CharSequence, String> header) {
     if (!trusted) {
-      return !header.apply(addressHeader()).isEmpty()
-          || FORWARDING_HEADERS.stream().anyMatch(name -> !header.apply(name).isEmpty());
+      return hasForwardingHeader(header);
     }
     if (!usesForwardedFor() && Objects.equals(clientAddress(header), address)) {
       // The configured header is missing or invalid, so this peer counts as the client.
@@ -130,6 +130,34 @@ public record Peer(
             : header.apply(CLOUDFLARE_CLIENT);
     InetAddress first = IpAddressParser.parseWithPort(original.strip());
     return first != null && !first.equals(clientAddress(header));
+  }
+
+  /**
+   * Returns whether the address that counts as the client is an untrusted proxy on a private
+   * network. A public address that forwards requests is more likely the outbound proxy of an
+   * office.
+   */
+  boolean hasUntrustedLocalProxy(Function<CharSequence, String> header) {
+    InetAddress client = clientAddress(header);
+    if (isDistinct(client)) {
+      return false;
+    }
+    String hops = trusted ? header.apply(addressHeader()) : "";
+    if (IpAddressParser.parseWithPort(hops.substring(hops.lastIndexOf(',') + 1).strip()) == null) {
+      // A local command sends no such header at all, whereas a proxy may send the wrong one.
+      return hasForwardingHeader(header);
+    }
+    // Every hop must be the client or a trusted proxy, whatever the real client has put first.
+    return Stream.concat(
+            Stream.of(hops.split(",", -1)),
+            Stream.of(header.apply(CLOUDFLARE_CLIENT)).filter(hop -> !hop.isEmpty()))
+        .map(hop -> IpAddressParser.parseWithPort(hop.strip()))
+        .anyMatch(hop -> hop == null || !(hop.equals(client) || proxies.contains(hop)));
+  }
+
+  private boolean hasForwardingHeader(Function<CharSequence, String> header) {
+    return !header.apply(addressHeader()).isEmpty()
+        || FORWARDING_HEADERS.stream().anyMatch(name -> !header.apply(name).isEmpty());
   }
 
   /**

@@ -45,7 +45,7 @@ final class LinkResponses {
       MissResponses misses) {
     this.store = store;
     this.redirects = new RedirectBuilder(options.status());
-    this.preview = new PreviewPage(urls, site);
+    this.preview = new PreviewPage(urls, site, options.abuseContact());
     this.requiredPreview =
         new RequiredPreview(new DomainResolver(store.domains()), preview, options.status());
     this.socialPreview = new SocialPreviewPage(urls, site);

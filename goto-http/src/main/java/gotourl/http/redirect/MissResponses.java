@@ -35,6 +35,7 @@ final class MissResponses {
 
   private final Redirector redirector;
   private final CodeLookup lookup;
+  private final Site site;
   private final Status defaultStatus;
   private final PreparedPage missingPage;
   private final PreparedPage missingPageWithDashboard;
@@ -47,6 +48,7 @@ final class MissResponses {
       RedirectHandler.Options options, Redirector redirector, CodeLookup lookup, Site site) {
     this.redirector = redirector;
     this.lookup = lookup;
+    this.site = site;
     this.defaultStatus = options.status();
     this.missingPage = new PreparedPage("missing", site, Status.NOT_FOUND, Map.of("dashboard", ""));
     this.missingPageWithDashboard = new PreparedPage("missing", site, Status.NOT_FOUND, Map.of());
@@ -192,7 +194,7 @@ final class MissResponses {
       return StandardResponses.NOT_FOUND;
     }
     String path = request.path();
-    return path != null && DASHBOARD_GUESSES.contains(path)
+    return path != null && DASHBOARD_GUESSES.contains(path) && site.hasDashboard(request)
         ? missingPageWithDashboard.answer(request)
         : missingPage.answer(request);
   }

@@ -1,5 +1,7 @@
 package gotourl.http.redirect;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import gotourl.http.message.Request;
 import gotourl.http.message.Response;
 import gotourl.http.message.Status;
@@ -9,6 +11,7 @@ import gotourl.http.page.Site;
 import gotourl.json.Timestamp;
 import gotourl.link.Link;
 import gotourl.link.ShortUrls;
+import java.net.URLEncoder;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -19,8 +22,10 @@ final class PreviewPage {
 
   private final ShortUrls urls;
   private final Page page;
+  private final String abuseContact;
 
-  PreviewPage(ShortUrls urls, Site site) {
+  PreviewPage(ShortUrls urls, Site site, String abuseContact) {
+    this.abuseContact = abuseContact;
     this.urls = urls;
     this.page = Page.of("preview", site);
   }
@@ -37,9 +42,27 @@ final class PreviewPage {
         request,
         Status.OK,
         Map.of(
-            "short", urls.shortUrl(link.key()),
-            "target", target,
-            "created", Timestamp.of(link.created()),
-            "day", day.format(link.created().atOffset(ZoneOffset.UTC))));
+            "short",
+            urls.shortUrl(link.key()),
+            "target",
+            target,
+            "contact",
+            abuseContact,
+            "report",
+            reportUrl(link),
+            "created",
+            Timestamp.of(link.created()),
+            "day",
+            day.format(link.created().atOffset(ZoneOffset.UTC))));
+  }
+
+  /** Returns the URL for reporting a link. An email names the link in its subject. */
+  private String reportUrl(Link link) {
+    return abuseContact.isEmpty() || abuseContact.contains("://")
+        ? abuseContact
+        : "mailto:"
+            + abuseContact
+            + "?subject="
+            + URLEncoder.encode(urls.shortUrl(link.key()), UTF_8);
   }
 }

@@ -39,7 +39,8 @@ public final class RedirectHandler {
    *
    * @param freePreviews whether link preview bots are exempt from visit limits
    */
-  public record Options(Status status, UnknownCodeOptions unknown, boolean freePreviews) {}
+  public record Options(
+      Status status, UnknownCodeOptions unknown, boolean freePreviews, String abuseContact) {}
 
   /** The page at the root of a domain that has no root redirect. */
   public interface RootPage {

@@ -39,7 +39,8 @@ public final class TestRouter {
                 true,
                 false,
                 false,
-                new ApiOptions(false, false, Set.of())),
+                new ApiOptions(false, false, Set.of()),
+                PublicOptions.NONE),
             store,
             shortener,
             new RedirectServices(

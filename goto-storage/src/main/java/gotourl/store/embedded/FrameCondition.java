@@ -1,5 +1,6 @@
 package gotourl.store.embedded;
 
+import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkState;
 import gotourl.link.SearchTerm;
@@ -38,6 +39,8 @@ interface FrameCondition {
         int[] numbers = sorted(authors);
         yield (_, fields) -> Match.of(Arrays.binarySearch(numbers, fields.author()) >= 0);
       }
+      case LinkFilter.Anonymous(boolean value) ->
+          (_, fields) -> fields.author() == LinkContent.NO_AUTHOR ? Match.MAYBE : Match.of(!value);
       case LinkFilter.OwnedBy(Set<Owner> owners) -> {
         byte[][] texts =
             owners.stream()

@@ -97,6 +97,7 @@ final class FrameFilter {
         case LinkFilter.Archived(boolean value) -> needsFields |= value;
         case LinkFilter.WithPrefix _ -> isSelective = true;
         case TextFilter _,
+            LinkFilter.Anonymous _,
             LinkFilter.OwnedBy _,
             LinkFilter.WithCode _,
             LinkFilter.WithImportedVisits _,

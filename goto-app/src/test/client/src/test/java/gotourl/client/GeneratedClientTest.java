@@ -103,6 +103,7 @@ class GeneratedClientTest {
                 null,
                 null,
                 null,
+                null,
                 null)
             .getLinks();
 
