@@ -318,10 +318,12 @@ public final class Api {
         .isPresent();
   }
 
-  /** Returns whether a path is reachable from the networks that may not manage links. */
-  public static boolean isForVisitors(@Nullable List<String> segments) {
-    List<Row<?>> rows = match(segments).routes();
-    return !rows.isEmpty() && rows.stream().allMatch(row -> row.route().isForVisitors());
+  /** Returns whether a route is reachable from the networks that may not manage links. */
+  public static boolean isOpenToAllNetworks(String method, @Nullable List<String> segments) {
+    return match(segments)
+        .route(method)
+        .filter(row -> row.route().isOpenToAllNetworks())
+        .isPresent();
   }
 
   /** Returns whether a streamed call is an event stream, which is long-lived but mostly idle. */

@@ -152,7 +152,9 @@ public record LinkFilter(List<Condition> conditions) {
           == (link.author() == LinkContent.NO_AUTHOR
               && link.editedVersion() == 1
               && link.key().domain() == DomainKey.DEFAULT_NUMBER
-              && link.settings().equals(LinkSettings.NONE)
+              && link.settings()
+                  .withExtraPath(LinkSettings.NONE.extraPath())
+                  .equals(LinkSettings.NONE)
               && typed.equals(LinkMetadata.EMPTY));
     }
   }

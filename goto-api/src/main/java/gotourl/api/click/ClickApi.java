@@ -199,7 +199,7 @@ public final class ClickApi {
               "by" accepts source, channel, utmCampaign, country, device, browser, system, \
               language and link.\
               """)
-          .forVisitors()
+          .openToAllNetworks()
           .headers(SharedStatisticsResource.TOKEN, SharePasswords.HEADER)
           .query(SharedStatisticsResource.PARAMETERS)
           .returns(200, "Statistics")

@@ -105,7 +105,7 @@ public final class ApiRoute<F> {
   private final Set<Problem> problems = EnumSet.noneOf(Problem.class);
   private String description = "";
   private boolean isPublic;
-  private boolean isForVisitors;
+  private boolean isOpenToAllNetworks;
   private @Nullable Scope scope;
   private Guard<F> guard = (_, _) -> {};
   private Guard<F> pathGuard = (_, _) -> {};
@@ -134,8 +134,8 @@ public final class ApiRoute<F> {
   }
 
   /** Makes the route anonymous, and reachable from the networks that may not manage links. */
-  public ApiRoute<F> forVisitors() {
-    this.isForVisitors = true;
+  public ApiRoute<F> openToAllNetworks() {
+    this.isOpenToAllNetworks = true;
     return anonymous();
   }
 
@@ -280,8 +280,8 @@ public final class ApiRoute<F> {
     return isPublic;
   }
 
-  public boolean isForVisitors() {
-    return isForVisitors;
+  public boolean isOpenToAllNetworks() {
+    return isOpenToAllNetworks;
   }
 
   public boolean needsAdmin() {

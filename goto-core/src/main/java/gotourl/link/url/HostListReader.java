@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 
 /**
  * Reads a list of hosts, one per line. Each host includes its subdomains. {@code #} starts a
- * comment, and empty lines are ignored. A line may also be that of a hosts file: an IP address,
- * which is ignored, and one or more hosts.
+ * comment, and empty lines are ignored. Lines in the format of a hosts file are accepted too. They
+ * have an IP address, which is ignored, and one or more hosts.
  */
 public final class HostListReader {
 
@@ -34,8 +34,8 @@ public final class HostListReader {
   /**
    * The list is usable.
    *
-   * @param skipped the first invalid name in the lines of a hosts file. It is no error, because
-   *     such files are usually downloaded, and one bad entry must not keep out all others.
+   * @param skipped the first invalid name in the lines of a hosts file. Such files are usually
+   *     downloaded, so one invalid entry does not reject the whole list.
    * @param skippedCount the number of those names
    */
   public record Read(HostSet hosts, Optional<Faulty> skipped, int skippedCount) implements Lines {}
@@ -80,20 +80,20 @@ public final class HostListReader {
     return new Read(hosts, skipped, skippedCount);
   }
 
-  /** Returns the names after the IP address, or empty if the line is not that of a hosts file. */
+  /** Returns the names after the IP address, or empty if the line is not in hosts file format. */
   private static Optional<List<String>> namesInHostsLine(String entry) {
     List<String> fields = List.of(SPACES.split(entry, -1));
     if (fields.size() < 2 || IpAddressParser.parse(fields.getFirst().split("%", 2)[0]) == null) {
       return Optional.empty();
     }
-    return Optional.of(fields.stream().skip(1).filter(name -> !namesThisMachine(name)).toList());
+    return Optional.of(fields.stream().skip(1).filter(name -> !isLocalName(name)).toList());
   }
 
   /**
-   * Returns whether a name is one of those that every hosts file begins with. As an entry, one such
-   * as {@code local} would cover a top-level domain.
+   * Returns whether a name in a hosts file refers to the local machine or network. A name without a
+   * dot, such as {@code local}, would otherwise cover a top-level domain.
    */
-  private static boolean namesThisMachine(String name) {
+  private static boolean isLocalName(String name) {
     return !TargetHost.withoutDots(name).contains(".")
         || name.equals("0.0.0.0")
         || name.equalsIgnoreCase("localhost.localdomain");

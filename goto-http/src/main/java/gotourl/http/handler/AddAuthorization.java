@@ -169,13 +169,14 @@ final class AddAuthorization {
   }
 
   /**
-   * Authorizes a client that needs no API key but has sent one, so that the limit for anonymous
-   * links does not apply to it.
+   * Authorizes a client that needs no API key but has sent one, so that the key's quota applies
+   * instead of the limit for anonymous links.
    */
-  Optional<CreationAuthorization.Granted> exemptFromLimit(Request request) {
-    return hasLimit && authorize(request) instanceof CreationAuthorization.Granted granted
-        ? Optional.of(granted)
-        : Optional.empty();
+  Optional<CreationAuthorization.Result> exemptFromLimit(Request request) {
+    return Optional.of(hasLimit ? authorize(request) : ANONYMOUS)
+        .filter(result ->
+            result instanceof CreationAuthorization.Granted
+                || result instanceof CreationAuthorization.UsedUp);
   }
 
   /**

@@ -182,7 +182,7 @@ final class AddPage {
     }
     return authorization
         .exemptFromLimit(request)
-        .map(granted -> addAs(request, entry, granted, began))
+        .map(caller -> addAs(request, entry, caller, began))
         .orElseGet(() -> addAnonymously(request, entry, began));
   }
 

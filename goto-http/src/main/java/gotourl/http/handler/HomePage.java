@@ -50,7 +50,7 @@ final class HomePage implements RedirectHandler.RootPage {
   /** Responds to a request for the root, which counts as the given visit. */
   @Override
   public HandlerResult answerRoot(Request request, NamedDomain domain, ClickedLink visit) {
-    if (!request.prefersHtml()) {
+    if (!request.prefersHtml() && site.allowsManagement(request)) {
       return toAdd.clicked(visit);
     }
     if (site.hasDashboard(request) && site.isSignedInElsewhere(request, domain)) {

@@ -22,6 +22,8 @@ import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.url.BasePath;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -143,16 +145,23 @@ public final class Router extends RequestHandler {
 
   /** Returns whether the request is for management, from a client that may not reach that. */
   private boolean isClosed(Request request) {
-    return !site.allowsManagement(request) && !isPublic(request);
+    return !site.allowsManagement(request) && !isOpenToAllNetworks(request);
   }
 
   /**
    * Returns whether every client may make this request. Paths that are not named here are closed.
    */
-  private boolean isPublic(Request request) {
+  private boolean isOpenToAllNetworks(Request request) {
     if (api != null && api.serves(request)) {
+      boolean isPreflight =
+          HttpMethod.OPTIONS.equals(request.method())
+              && request.header(HttpHeaderNames.AUTHORIZATION).isEmpty();
+      String method =
+          isPreflight
+              ? request.header(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD)
+              : request.method().name();
       return ApiTarget.isApiRequest(request)
-          && Api.isForVisitors(ApiTarget.segments(request.rawPath()));
+          && Api.isOpenToAllNetworks(method, ApiTarget.segments(request.rawPath()));
     }
     return switch (request.path()) {
       case null -> true;
@@ -167,7 +176,8 @@ public final class Router extends RequestHandler {
     if (dashboard != null && Dashboard.PATH.equals(request.path()) && request.isGetOrHead()) {
       return dashboard.answerVisitor(request);
     }
-    return StandardResponses.managementClosed(request.client().text());
+    return StandardResponses.managementClosed(
+        request.client().text(), request.peer().isClientDoubtful(request::header));
   }
 
   /** Returns whether the request is for an API or another path that no link can have. */

@@ -202,11 +202,15 @@ public final class StandardResponses {
   }
 
   /** Names the client's IP address, because a proxy or VPN often makes it an unexpected one. */
-  public static Response managementClosed(String address) {
+  public static Response managementClosed(String address, boolean isProxy) {
+    String where = address.isEmpty() ? "" : " (" + address + ")";
     return refusal(
         Status.NOT_FOUND,
-        "Not found. This path is not available from your network"
-            + (address.isEmpty() ? "." : " (" + address + ")."));
+        isProxy
+            ? "Not found. This path is not available through a proxy"
+                + where
+                + " that is missing from -trust-proxy."
+            : "Not found. This path is not available from your network" + where + ".");
   }
 
   /** Reports that an API key has used up its hourly quota of new links. */

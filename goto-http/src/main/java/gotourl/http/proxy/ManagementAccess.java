@@ -30,6 +30,6 @@ public record ManagementAccess(List<AddressBlock> ranges, boolean unix) {
     InetAddress client = peer.clientAddress(header);
     boolean isListed =
         client == null ? unix : ranges.stream().anyMatch(range -> range.contains(client));
-    return isListed && !peer.hasUntrustedLocalProxy(header);
+    return isListed && !peer.isClientDoubtful(header);
   }
 }

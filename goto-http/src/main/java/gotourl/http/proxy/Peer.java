@@ -117,7 +117,8 @@ public record Peer(
    */
   boolean hasUntrustedProxy(Function<CharSequence, String> header) {
     if (!trusted) {
-      return hasForwardingHeader(header);
+      return !header.apply(addressHeader()).isEmpty()
+          || FORWARDING_HEADERS.stream().anyMatch(name -> !header.apply(name).isEmpty());
     }
     if (!usesForwardedFor() && Objects.equals(clientAddress(header), address)) {
       // The configured header is missing or invalid, so this peer counts as the client.
@@ -133,31 +134,32 @@ public record Peer(
   }
 
   /**
-   * Returns whether the address that counts as the client is an untrusted proxy on a private
-   * network. A public address that forwards requests is more likely the outbound proxy of an
-   * office.
+   * Returns whether any header contradicts the address that counts as the client, which is then a
+   * proxy. Unlike {@link #hasUntrustedProxy}, a client cannot make this false by adding headers. A
+   * public address may forward requests, because it is usually the outbound proxy of an office.
    */
-  boolean hasUntrustedLocalProxy(Function<CharSequence, String> header) {
+  public boolean isClientDoubtful(Function<CharSequence, String> header) {
     InetAddress client = clientAddress(header);
+    // Cloudflare's ranges are trusted, but its customers can send any X-Forwarded-For from there.
+    String atCloudflare = header.apply(CLOUDFLARE_CLIENT).strip();
+    if (!atCloudflare.isEmpty() && !Objects.equals(IpAddressParser.parse(atCloudflare), client)) {
+      return true;
+    }
     if (isDistinct(client)) {
       return false;
     }
-    String hops = trusted ? header.apply(addressHeader()) : "";
-    if (IpAddressParser.parseWithPort(hops.substring(hops.lastIndexOf(',') + 1).strip()) == null) {
-      // A local command sends no such header at all, whereas a proxy may send the wrong one.
-      return hasForwardingHeader(header);
+    List<String> lists =
+        Stream.of(addressHeader(), FORWARDED_FOR, "X-Original-Forwarded-For", "X-Real-IP")
+            .map(header)
+            .filter(list -> !list.isEmpty())
+            .toList();
+    if (lists.isEmpty()) {
+      return !header.apply("Forwarded").isEmpty();
     }
-    // Every hop must be the client or a trusted proxy, whatever the real client has put first.
-    return Stream.concat(
-            Stream.of(hops.split(",", -1)),
-            Stream.of(header.apply(CLOUDFLARE_CLIENT)).filter(hop -> !hop.isEmpty()))
+    return lists.stream()
+        .flatMap(list -> Stream.of(list.split(",", -1)))
         .map(hop -> IpAddressParser.parseWithPort(hop.strip()))
         .anyMatch(hop -> hop == null || !(hop.equals(client) || proxies.contains(hop)));
-  }
-
-  private boolean hasForwardingHeader(Function<CharSequence, String> header) {
-    return !header.apply(addressHeader()).isEmpty()
-        || FORWARDING_HEADERS.stream().anyMatch(name -> !header.apply(name).isEmpty());
   }
 
   /**

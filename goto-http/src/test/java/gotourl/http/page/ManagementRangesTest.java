@@ -100,10 +100,23 @@ class ManagementRangesTest {
                 .body())
         .isEqualTo(CLOSED);
     assertThat(server.store().size()).isZero();
+    assertThat(
+            server
+                .exchange(TestServer.request("POST", "/-/api/v1/shared-stats", admin, OUTSIDE))
+                .body())
+        .isEqualTo(CLOSED);
+  }
+
+  @Test
+  void aProxyThatIsNotTrustedIsNamedAsTheReason() throws IOException {
+    assertThat(server.get("/add", "X-Real-IP: 203.0.113.9").body())
+        .isEqualTo(
+            "Not found. This path is not available through a proxy (127.0.0.1) that is missing from -trust-proxy.");
   }
 
   @Test
   void visitorsKeepWhatTheyNeed() throws IOException {
+    assertThat(server.get("/", OUTSIDE).status()).isEqualTo(200);
     server.link("docs", "https://example.org/");
     assertThat(server.get("/docs", OUTSIDE).status()).isEqualTo(302);
     assertThat(server.get("/-/search?q=docs", OUTSIDE).status()).isEqualTo(302);

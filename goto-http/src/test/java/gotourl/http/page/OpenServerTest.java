@@ -88,6 +88,27 @@ class OpenServerTest {
     }
   }
 
+  @Test
+  void anApiKeyWhoseQuotaIsUsedUpDoesNotBecomeAnonymous() throws IOException {
+    try (TestServer server = start("")) {
+      String key = "Authorization: Bearer " + secrets.limited(1, Scope.CREATE);
+      assertThat(server.get(ADD, key).status()).isEqualTo(200);
+      assertThat(server.get(ADD, key).body()).contains("This API key has reached its limit");
+    }
+  }
+
+  @Test
+  void theDefaultsOfTheDomainDoNotHideAnAnonymousLink() throws IOException {
+    try (TestServer server = start("")) {
+      ApiClient api = new ApiClient(server, secrets.of(Scope.values()));
+      assertThat(
+              api.patch("/-/api/v1/domains/DEFAULT", "{\"defaultExtraPath\": \"append\"}").status())
+          .isEqualTo(200);
+      server.get(ADD);
+      assertThat(api.get(ApiClient.LINKS + "?anonymous=true").list("links")).hasSize(1);
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({
     "abuse@example.org, mailto:abuse@example.org?subject=http%3A%2F%2Fgoto.example%2Fdocs",

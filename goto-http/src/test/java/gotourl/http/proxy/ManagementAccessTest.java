@@ -54,6 +54,10 @@ class ManagementAccessTest {
           an untrusted load balancer    | false | 127.0.0.1    | 127.0.0.1 | X-Forwarded-For: 203.0.113.9, 10.0.0.5
           a proxy with another header   | false | 127.0.0.1    | 127.0.0.1 | X-Real-IP: 203.0.113.9
           a proxy with no address       | false | 127.0.0.1    | 127.0.0.1 | X-Forwarded-For: unknown
+          a proxy that replaces hops    | false | 127.0.0.1    | 127.0.0.1 | X-Forwarded-For: 10.0.0.5; X-Original-Forwarded-For: 203.0.113.9
+          a proxy with only Forwarded   | false | 10.0.0.5     | ''        | Forwarded: for=203.0.113.9
+          a Cloudflare Worker           | false | 127.0.0.1    | 127.0.0.1 | X-Forwarded-For: 198.51.100.4; CF-Connecting-IP: 2001:db8::103
+          PROXY protocol and a header   | true  | 10.1.2.3     | ''        | X-Forwarded-For: 10.1.2.3
           the outbound proxy of a firm  | true  | 198.51.100.4 | ''        | X-Forwarded-For: 192.168.0.7
           """)
   void onlyListedClientsAreAllowed(
@@ -82,6 +86,8 @@ class ManagementAccessTest {
     assertThat(allows(OFFICE, "127.0.0.1", proxies, "X-Real-IP: 203.0.113.9")).isFalse();
     assertThat(allows(OFFICE, "127.0.0.1", proxies, "X-Forwarded-For: 10.1.2.3")).isFalse();
     assertThat(allows(OFFICE, "127.0.0.1", proxies, null)).isTrue();
+    String twoHops = "X-Real-IP: 10.0.0.5; X-Forwarded-For: 203.0.113.9, 10.0.0.5";
+    assertThat(allows(OFFICE, "127.0.0.1", proxies, twoHops)).isFalse();
   }
 
   @Test
