@@ -38,7 +38,7 @@ const SCREENS = [
       Trash: {},
       'Find and replace': WRITE,
       'Hand over': HAND_OVER,
-      'Export all': ADMIN,
+      'Export all': {},
       'Import & export': ADMIN,
       Bookmarklet: CREATE,
     },

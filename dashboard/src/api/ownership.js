@@ -2,7 +2,7 @@
 
 import { get } from './client.js';
 import { Remote } from './remote.js';
-import { currentUser, may } from './session.js';
+import { currentUser, isLimitedKey, may } from './session.js';
 import { t } from '../texts.js';
 
 /** @typedef {Pick<Api.Link, 'owner' | 'ownerName'>} Owned */
@@ -12,8 +12,7 @@ const GROUP = 'group:';
 const hasUsers = new Remote(async () => (await get('owners', { limit: 1 })).owners.length > 0);
 
 /** Whether the user may look up users and groups. Viewers and restricted API keys see only the owners of links. */
-export const maySearchOwners = () =>
-  (may('create') || may('write')) && !currentUser()?.domains?.length && !currentUser()?.tags.length;
+export const maySearchOwners = () => (may('create') || may('write')) && !isLimitedKey();
 
 /** Finds out whether the server has users, unless the session already shows that it has. */
 export function checkForUsers() {

@@ -78,6 +78,11 @@ export function may(scope) {
  */
 export const couldUseAccount = () => may('admin') && !signedIn?.user && signedIn?.signedInBy !== 'proxy';
 
+export const isLimitedToDomains = () => !!signedIn?.domains?.length;
+
+/** Whether this is an API key with restrictions. Unlike a limited user, it cannot export links or look up people. */
+export const isLimitedKey = () => !signedIn?.owner && (isLimitedToDomains() || !!signedIn?.tags.length);
+
 /** Asks whether the server has any user. Only administrators may ask. */
 export const hasUsers = async () => (await get('users', { limit: 1 })).users.length > 0;
 

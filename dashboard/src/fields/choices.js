@@ -11,9 +11,14 @@ import { readableHost } from '../urls/international.js';
 
 const CHOSEN_DOMAIN = 'goto-domain';
 
+/** A limit keeps the name of a deleted domain. */
+const exists = (/** @type {string} */ name) => allDomains.value?.some((domain) => domain.name === name) ?? true;
+
 /** Returns the domains in which the user can create links. The default domain is ''. */
 export const ownDomains = () =>
-  currentUser()?.domains?.map((name) => (name === DEFAULT_DOMAIN ? '' : name)) ?? ['', ...domainNames()];
+  currentUser()
+    ?.domains?.filter(exists)
+    .map((name) => (name === DEFAULT_DOMAIN ? '' : name)) ?? ['', ...domainNames()];
 
 /** Returns whether new links can have another domain than the default one. */
 export const hasDomainChoice = () => ownDomains().some((name) => name !== '');

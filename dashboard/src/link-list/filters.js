@@ -12,7 +12,7 @@ import { tagField } from '../fields/tag-field.js';
 import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { defaultHost, domainNames, DEFAULT_DOMAIN } from '../api/domains.js';
-import { otherPeople } from '../fields/choices.js';
+import { otherPeople, ownDomains } from '../fields/choices.js';
 import { pages } from './pages.js';
 import {
   authorText,
@@ -76,8 +76,7 @@ export const filterMenu = () => html`<button type="button" id="filter-button" cl
       domainNames().length > 0
         ? select('domain', t.links.domain, [
             ['', t.links.allDomains],
-            [DEFAULT_DOMAIN, defaultHost()],
-            ...domainNames().map((name) => [name, readableHost(name)]),
+            ...ownDomains().map((name) => (name ? [name, readableHost(name)] : [DEFAULT_DOMAIN, defaultHost()])),
           ])
         : nothing
     }

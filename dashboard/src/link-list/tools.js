@@ -9,6 +9,7 @@ import { t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { handOver, mayHandOver } from './people.js';
 import { usesOwners } from '../api/ownership.js';
+import { isLimitedKey } from '../api/session.js';
 import { scopeLimit } from '../ui/limits.js';
 
 const open = (/** @type {'findAndReplace' | 'showBookmarklet'} */ name) => () =>
@@ -33,7 +34,7 @@ export function tools() {
       icon: 'download',
       href: url('export', { form: 'csv' }),
       download: '',
-      limit: admin,
+      limit: read || (isLimitedKey() ? () => t.limits.export : ''),
     },
     { label: t.sections.moving, icon: 'moving', href: link('moving'), limit: admin },
     { label: t.links.bookmarklet, icon: 'links', run: open('showBookmarklet'), limit: scopeLimit('create') },

@@ -2,12 +2,13 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { callJson } from '../api/client.js';
-import { allDomains, domainName } from '../api/domains.js';
+import { allDomains } from '../api/domains.js';
 import { redraw } from '../ui/redraw.js';
 import { isSsoOnly, may } from '../api/session.js';
 import { tagField } from '../fields/tag-field.js';
 import { t } from '../texts.js';
 import { confirmationFields, confirmationOf } from './confirmation.js';
+import { domainsField, domainsOf } from './domains-field.js';
 import { checkbox, Form, textOf } from './form.js';
 import { hasCompatibleApi, keyTypeFields, keyTypeValues } from './key-type.js';
 
@@ -37,13 +38,12 @@ function commonFields(/** @type {FormData} */ data) {
 
 /** @returns {Promise<import('../api/api-keys.js').CreatedApiKey>} */
 function create(/** @type {FormData} */ data) {
-  const chosen = data.getAll('domains');
   const quota = textOf(data, 'creationsPerHour');
   return callJson('POST', 'secrets', {
     body: {
       ...commonFields(data),
       ...keyTypeValues(data, keyType),
-      domains: chosen.length > 0 ? chosen : null,
+      domains: domainsOf(data),
       tags: isAdmin ? [] : tags,
       creationsPerHour: quota ? Number(quota) : null,
     },
@@ -89,19 +89,6 @@ const scopes = (/** @type {Form} */ form) => html`<fieldset aria-describedby="sc
   ${form.notes('scopes')}
 </fieldset>`;
 
-function domains(/** @type {Form} */ form) {
-  const all = allDomains.value ?? [];
-  return all.length < 2
-    ? nothing
-    : html`<fieldset aria-describedby="domains-error domains-hint">
-        <legend>${t.settings.newApiKey.domains}</legend>
-        <div class="field-grid">
-          ${all.map(({ name }) => checkbox('domains', domainName(name), { value: name, isInvalid: 'domains' in form.errors }))}
-        </div>
-        ${form.notes('domains', t.settings.newApiKey.domainsHint)}
-      </fieldset>`;
-}
-
 /** Shows the form, and returns the new key, or null if the user cancels. */
 export function askForApiKey() {
   const texts = t.settings.newApiKey;
@@ -115,7 +102,7 @@ export function askForApiKey() {
     ${hasCompatibleApi() ? keyTypeFields(form, keyType, chooseType) : nothing}
     ${scopes(form)}
     <fieldset class="settings-form" ?disabled=${isAdmin} ?hidden=${isAdmin}>
-      ${domains(form)}
+      ${domainsField(form, texts.domainsHint)}
       <div class="field">
         <label for="tags">${texts.tags}</label>
         ${tagsInput(tags, keepTags, { describedBy: 'tags-error tags-hint', isInvalid: 'tags' in form.errors })}

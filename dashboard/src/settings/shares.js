@@ -56,12 +56,13 @@ function row(/** @type {Share} */ share, /** @type {number} */ index) {
   const label = html`<bdi>${subjectOf(share)}</bdi>`;
   const href = code ? share.shortUrl && link('link', { code, domain }) : link('statistics', { utmCampaign, domain });
   const linkTitle = href ? html`<a href=${href}>${label}</a>` : label;
+  const reason = code ? texts.inactiveHint : domain ? t.statistics.limits.private : '';
   const creator = share.createdByName ?? (share.createdBy && texts.apiKey);
   return item({
     picture: iconTile(tag ? 'tag' : utmCampaign ? 'campaign' : code ? 'links' : 'globe'),
     title: html`${share.name ? html`<strong><bdi>${share.name}</bdi></strong>` : nothing}
       ${tag ? tagLabel(tag, link('statistics', { tag })) : linkTitle}
-      ${share.active ? nothing : html`<span class="badge warning" title=${code ? texts.inactiveHint : t.statistics.limits.private}>${texts.inactive}</span>`}`,
+      ${share.active ? nothing : html`<span class="badge warning" title=${`${reason} ${texts.outsideHint}`.trim()}>${texts.inactive}</span>`}`,
     details: facts(
       share.period && sharedPeriodName(share.period),
       share.hasPassword && t.statistics.sharing.hasPassword,

@@ -2,7 +2,9 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { callJson, path } from '../api/client.js';
+import { allDomains } from '../api/domains.js';
 import { t } from '../texts.js';
+import { domainsField, domainsOf } from './domains-field.js';
 import { checkbox, Form, textOf } from './form.js';
 import { GroupField } from './group-field.js';
 import { changedFields } from '../api/changes.js';
@@ -35,11 +37,16 @@ const profileOf = (/** @type {FormData} */ data) => ({
 /** @returns {Promise<Account | null>} null if the form was dismissed */
 export function inviteUser() {
   const groups = new GroupField([]);
+  allDomains.refresh();
   return Form.open({
     title: t.settings.users.invite,
     action: t.settings.users.createInvitation,
-    fields: (form) => html`${identityFields(form)}${roleField('member')}${groups.render(form)}`,
-    send: async (data) => callJson('POST', 'users', { body: { ...profileOf(data), groups: await groups.resolve() } }),
+    fields: (form) =>
+      html`${identityFields(form)}${roleField('member')}${groups.render(form)}${domainsField(form, t.settings.users.domainsHint)}`,
+    send: async (data) =>
+      callJson('POST', 'users', {
+        body: { ...profileOf(data), domains: domainsOf(data), groups: await groups.resolve() },
+      }),
   });
 }
 
@@ -62,13 +69,19 @@ export function editUser(user) {
   const texts = t.settings.users;
   const groups = user.signIn === 'proxy' ? null : new GroupField(user.groups);
   const notice = user.signIn === 'password' ? nothing : html`<p class="notice">${texts.managedBy[user.signIn]}</p>`;
+  allDomains.refresh();
   return Form.open({
     title: texts.editTitle(user.name),
     action: t.common.save,
     fields: (form) =>
-      html`${notice}${identityFields(form, user)}${groups ? html`${roleField(user.role)}${groups.render(form)}` : nothing}`,
+      html`${notice}${identityFields(form, user)}${groups ? html`${roleField(user.role)}${groups.render(form)}` : nothing}
+        ${domainsField(form, texts.domainsHint, user.domains ?? [])}`,
     async send(data) {
-      const edited = { ...profileOf(data), ...(groups ? { groups: await groups.resolve() } : { role: user.role }) };
+      const edited = {
+        ...profileOf(data),
+        domains: domainsOf(data),
+        ...(groups ? { groups: await groups.resolve() } : { role: user.role }),
+      };
       return callJson('PATCH', path('users/{number}', user.number), { body: changedFields(user, edited) });
     },
   });

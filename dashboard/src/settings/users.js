@@ -3,9 +3,10 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { repeat } from '../lib/directives/repeat.js';
 import { callJson, get, path } from '../api/client.js';
+import { domainName } from '../api/domains.js';
 import { confirm } from '../ui/dialogs.js';
 import { focusOn } from '../ui/focus.js';
-import { moment, relative } from '../ui/format.js';
+import { anyOf, moment, relative } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { initial, tint } from '../ui/labels.js';
 import { SEPARATOR } from '../ui/menu.js';
@@ -220,6 +221,7 @@ function row(/** @type {Account} */ user) {
       ${user.twoFactor ? html`<span class="badge good">${t.settings.twoFactor.badge}</span>` : nothing}`,
     details: html`${facts(
       user.email && html`<bdi>${user.email}</bdi>`,
+      !!user.domains && t.settings.limits.onlyDomains(anyOf(user.domains.map(domainName))),
       user.signIn !== 'password' && texts.signIn[user.signIn],
       user.lastSignInAt && texts.lastSignIn(relative(user.lastSignInAt)),
     )}${groupsOf(user)}${keysOf(user)}${passkeysOf(user, reload)}`,

@@ -4,7 +4,7 @@
 import { nothing } from '../lib/lit-html.js';
 import { allDomains, DEFAULT_DOMAIN } from '../api/domains.js';
 import { mayChange, mayChangeAll } from '../api/ownership.js';
-import { currentUser, isInCluster, may } from '../api/session.js';
+import { currentUser, isInCluster, isLimitedToDomains, may } from '../api/session.js';
 import { t } from '../texts.js';
 import { canListClicks } from './query.js';
 
@@ -16,7 +16,6 @@ const words = t.statistics.limits;
 export const titleOf = (/** @type {string} */ limit) => limit || nothing;
 
 const isLimitedToTags = () => !!currentUser()?.tags.length;
-const isLimitedToDomains = () => !!currentUser()?.domains?.length;
 
 const isPrivateDomain = (/** @type {string | null | undefined} */ domain) =>
   !!allDomains.value?.find(({ name }) => name === (domain ?? DEFAULT_DOMAIN))?.private;
@@ -30,7 +29,7 @@ export const clickLimit = (/** @type {Choice} */ choice) =>
 /** @param {Choice} choice @param {string} dimension @param {string} value empty for the clicks without a value */
 export function filterLimit(choice, dimension, value) {
   const isCampaign = dimension === 'utmCampaign' && value && !choice.tag && !choice.domain && !choice.orphans;
-  return isCampaign ? '' : clickLimit(choice);
+  return isCampaign && !isLimitedToDomains() ? '' : clickLimit(choice);
 }
 
 export const orphansLimit = () => (currentUser()?.seesOnlyOwnLinks || isLimitedToTags() ? words.orphans : '');

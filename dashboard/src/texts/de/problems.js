@@ -88,6 +88,8 @@ export const CODES = {
   'trailing-plus': () => 'Ein Kurzcode darf nicht mit + enden.',
   'reserved-code': () => 'Dieser Kurzcode ist für den Server reserviert. Wählen Sie einen anderen.',
   'alias-taken': (code) => `Der Kurzcode „${code}“ ist bereits vergeben und kann kein Alias sein.`,
+  'limited-admin': () =>
+    'Ein Administrator kann nicht auf Domains beschränkt werden. Entfernen Sie die Domains, oder wählen Sie eine andere Rolle.',
   'invalid-owner': () => 'Wählen Sie einen Benutzer oder eine Gruppe.',
   'unknown-owner': (owner) => `Den Benutzer „${owner}“ gibt es nicht.`,
   'disabled-owner': () => 'Dieser Benutzer ist deaktiviert.',

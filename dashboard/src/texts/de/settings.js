@@ -205,6 +205,8 @@ export const settings = {
         oidc: 'Single Sign-on',
         proxy: 'Anmeldung über den Proxy',
       },
+      domainsHint:
+        'Der Benutzer sieht nur die Links auf diesen Domains. Ohne Auswahl sind alle erlaubt. Administratoren lassen sich nicht beschränken.',
       managedBy: {
         oidc: 'Der Identitätsanbieter kann diese Felder bei der nächsten Anmeldung des Benutzers überschreiben.',
         proxy: 'Die Rolle dieses Benutzers kommt aus der Datei in -user-scopes, seine Gruppen kommen vom Proxy.',
@@ -433,6 +435,8 @@ export const settings = {
       createdBy: (name) => `Erstellt von: ${name}`,
       apiKey: 'API-Schlüssel',
       inactive: 'Inaktiv',
+      outsideHint:
+        'Eine Freigabe ist inaktiv, solange ihr Ersteller auf Domains beschränkt ist, die sie nicht abdecken.',
       inactiveHint:
         'Der Link ist privat, gelöscht oder hat einen anderen Eigentümer. Ändert sich das, funktioniert die URL wieder.',
       zone: (zone) => `Zeitzone: ${zone}`,

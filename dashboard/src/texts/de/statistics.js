@@ -222,7 +222,7 @@ export const statistics = {
       notOwner:
         'Mitglieder können nur eigene Links teilen. Fragen Sie den Eigentümer dieses Links, einen Bearbeiter oder einen Administrator.',
       limitedKey:
-        'Ihr API-Schlüssel ist auf bestimmte Tags oder Domains beschränkt, und diese Freigabe würde weitere Links umfassen.',
+        'Ihr Zugriff ist auf bestimmte Tags oder Domains beschränkt, und diese Freigabe würde weitere Links umfassen.',
       private: 'Die Statistik privater Links und privater Domains lässt sich nicht teilen.',
       shareOrphans:
         'Aufrufe ohne passenden Link lassen sich nicht teilen. Wählen Sie einen Link, einen Tag, eine Kampagne oder eine Domain.',

@@ -196,6 +196,8 @@ export const settings = {
         oidc: 'Single sign-on',
         proxy: 'Signs in through the proxy',
       },
+      domainsHint:
+        'The user sees only the links on these domains. Select none to allow all. Admins cannot be restricted.',
       managedBy: {
         oidc: 'The identity provider can overwrite these fields at the user’s next sign-in.',
         proxy: 'This user’s role comes from the -user-scopes file, and their groups come from the proxy.',
@@ -418,6 +420,7 @@ export const settings = {
       createdBy: (/** @type {string} */ name) => `Created by: ${name}`,
       apiKey: 'API key',
       inactive: 'Inactive',
+      outsideHint: 'A share is inactive while its creator is restricted to domains that do not cover it.',
       inactiveHint: 'The link is private, deleted or has another owner. The URL works again if that changes.',
       zone: (/** @type {string} */ zone) => `Time zone: ${zone}`,
       copyOne: (/** @type {string} */ name) => `Copy the shared URL for ${name}`,

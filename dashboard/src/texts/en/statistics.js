@@ -224,7 +224,7 @@ export const statistics = {
       member:
         'Members can share only their own links, because a tag, campaign or domain includes other people’s links. Share one of your links, or ask an editor or an admin.',
       notOwner: 'Members can share only their own links. Ask the owner of this link, an editor or an admin.',
-      limitedKey: 'Your API key is limited to some tags or domains, and this share would include other links.',
+      limitedKey: 'Your access is limited to some tags or domains, and this share would include other links.',
       private: 'The statistics of private links and private domains cannot be shared.',
       shareOrphans: 'Unmatched visits cannot be shared. Select a link, tag, campaign or domain.',
       orphans:

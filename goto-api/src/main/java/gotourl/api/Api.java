@@ -130,11 +130,11 @@ public final class Api {
     this.urls = new ShortUrls(base, links.domains());
     this.totals = new LinkClicks(links, clicks);
     CreationQuotas quotas = new CreationQuotas(System::nanoTime);
-    Shares shares = new Shares(links);
+    Shares shares = new Shares(links, directory);
     this.sessions = secrets.sessions(credentials);
     secrets.setListener(new ExternalUserAudit(audit));
     this.base = base;
-    this.callers = new CallerAccess.Factory(links, shortener);
+    this.callers = new CallerAccess.Factory(links, shortener, directory);
     this.credentials = credentials;
     this.signOn = signOn;
     this.audit = audit;
@@ -173,8 +173,7 @@ public final class Api {
                 new WebhookApi(webhooks),
                 access,
                 new ServerApi(server, audit),
-                new JobApi(
-                    transfer, jobs, backup, audit, new ListFilters(urls, directory), queries));
+                new JobApi(transfer, jobs, backup, audit, new ListFilters(urls), queries));
     this.auditor = new RouteAuditor(audit, secrets::knownUsers, this::get);
   }
 

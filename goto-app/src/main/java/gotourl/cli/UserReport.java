@@ -24,11 +24,16 @@ final class UserReport {
         user.number(),
         user.name(),
         user.email(),
-        JsonTree.text(user.json(), "role"),
+        role(user),
         status(user),
         user.signIn() + (user.hasTwoFactor() ? "+2fa" : ""),
         Columns.date(user.json().get("lastSignInAt")),
         JsonTree.text(user.json(), "groups"));
+  }
+
+  private static String role(Account user) {
+    String domains = JsonTree.text(user.json(), "domains");
+    return JsonTree.text(user.json(), "role") + (domains.isEmpty() ? "" : " (" + domains + ")");
   }
 
   private static String status(Account user) {

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,11 @@ final class UsersCommand extends RemoteCommandGroup {
   private static final CommandOption GROUP =
       new CommandOption(
           "group", "GROUP", "a group of the user (repeatable; '' for none), or the group to list");
+  private static final CommandOption DOMAINS =
+      new CommandOption(
+          "domains",
+          "LIST",
+          "limit the user to these domains (DEFAULT for the default domain; '' for all)");
   private static final CommandOption REVOKE =
       CommandOption.flag(
           "revoke", "immediately revoke the user's password, passkeys, sessions and API keys");
@@ -46,7 +52,7 @@ final class UsersCommand extends RemoteCommandGroup {
 
   @Override
   public List<CommandOption> ownOptions() {
-    return List.of(SEARCH, NAME, EMAIL, ROLE, GROUP, REVOKE, RECONNECT);
+    return List.of(SEARCH, NAME, EMAIL, ROLE, GROUP, DOMAINS, REVOKE, RECONNECT);
   }
 
   @Override
@@ -60,12 +66,12 @@ final class UsersCommand extends RemoteCommandGroup {
         .add(
             "invite EMAIL: creates a user and prints a one-time link with which they choose a password. Goto sends no email.",
             this::invite)
-        .accepting(List.of(NAME, ROLE, GROUP))
-        .shownAs("invite EMAIL -name NAME -role ROLE [-group GROUP]")
+        .accepting(List.of(NAME, ROLE, GROUP, DOMAINS))
+        .shownAs("invite EMAIL -name NAME -role ROLE [-group GROUP] [-domains LIST]")
         .add(
-            "edit USER: changes a user's -name, -email, -role or groups. -group replaces all groups. -revoke removes their password.",
+            "edit USER: changes a user's -name, -email, -role, -domains or groups. -group replaces all groups. -revoke removes their password.",
             this::edit)
-        .accepting(List.of(NAME, EMAIL, ROLE, GROUP, REVOKE))
+        .accepting(List.of(NAME, EMAIL, ROLE, GROUP, DOMAINS, REVOKE))
         .add(
             "disable USER: blocks a user, and permanently ends their sessions, API keys and invitation.",
             setDisabled(true))
@@ -87,7 +93,7 @@ final class UsersCommand extends RemoteCommandGroup {
             HandoverAction::run)
         .add("rm USER: permanently deletes a user. Their links are kept.", this::remove)
         .add(
-            "recover USER: enables a user, makes them an admin and prints a link like reset -revoke, even if they use single sign-on. Run it on the server, where it uses the admin secret.",
+            "recover USER: enables a user, makes them an admin of all domains and prints a link like reset -revoke, even if they use single sign-on. Run it on the server, where it uses the admin secret.",
             this::recover);
   }
 
@@ -139,12 +145,13 @@ final class UsersCommand extends RemoteCommandGroup {
     }
     if (change.isEmpty()) {
       throw CommandException.usageError(
-          "\"goto users edit\" requires -name, -email, -role, -group or -revoke");
+          "\"goto users edit\" requires -name, -email, -role, -group, -domains or -revoke");
     }
     Account user = user(api, input);
     warnOfSimilarGroups(api, input, results);
     printDetails(api.patch(user.path(), change, ""), results);
-    if (user.signIn().equals("oidc") && !profile(input).isEmpty()) {
+    if (user.signIn().equals("oidc")
+        && !Set.of(DOMAINS.name()).containsAll(profile(input).keySet())) {
       results.note("the identity provider can overwrite this change at the user's next sign-in");
     }
   }
@@ -258,6 +265,14 @@ final class UsersCommand extends RemoteCommandGroup {
       fields.put(
           "groups", input.all(GROUP.name()).stream().filter(name -> !name.isEmpty()).toList());
     }
+    input
+        .last(DOMAINS)
+        .ifPresent(list ->
+            fields.put(
+                "domains",
+                list.isEmpty()
+                    ? null
+                    : Stream.of(list.split(",", -1)).map(String::strip).toList()));
     return fields;
   }
 

@@ -106,6 +106,17 @@ class UsersCommandTest {
   }
 
   @Test
+  void domainsLimitsAUserAndAnEmptyListLiftsTheLimit() {
+    server.run("users", "invite", ADA, "-name=Ada", "-role=member", "-domains=DEFAULT");
+    assertThat(row(ADA)).contains("member (DEFAULT)");
+    assertThat(server.run("users", "edit", ADA, "-domains=DEFAULT,no.example").err())
+        .anyMatch(line -> line.contains("does not exist: no.example"));
+
+    server.run("users", "edit", ADA, "-domains=");
+    assertThat(row(ADA)).doesNotContain("DEFAULT");
+  }
+
+  @Test
   void disableEndsKeysAndEnableDoesNotBringThemBack() throws Exception {
     PersonalKey key = createKey(accept(invite(ADA, "Ada")), "laptop");
     assertThat(server.runAs(key.secret(), "list").code()).isZero();

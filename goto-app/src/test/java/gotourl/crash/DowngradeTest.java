@@ -6,6 +6,7 @@ import gotourl.crash.FailoverClient.Server;
 import gotourl.support.GotoProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
@@ -67,8 +68,22 @@ class DowngradeTest {
     serve(Builds.CURRENT, NewerLinks::assertServed);
   }
 
-  private void serve(String jar, ThrowingConsumer<FailoverClient> requests) throws Exception {
-    try (GotoProcess process = Builds.start(jar, dir, List.of("-http", "127.0.0.1:0"))) {
+  @ParameterizedTest
+  @ValueSource(strings = {"bfec9e6b", "9946012c"})
+  void aRecentReleaseNeitherAdmitsNorChangesAUserWhoIsLimitedToDomains(String commit)
+      throws Exception {
+    LimitedUsers users = new LimitedUsers();
+
+    serve(Builds.CURRENT, users::create, LimitedUsers.FLAGS);
+    serve(Builds.release(commit), users::assertRefused, LimitedUsers.FLAGS);
+    serve(Builds.CURRENT, users::assertLimited, LimitedUsers.FLAGS);
+  }
+
+  private void serve(String jar, ThrowingConsumer<FailoverClient> requests, String... flags)
+      throws Exception {
+    List<String> words = new ArrayList<>(List.of("-http", "127.0.0.1:0"));
+    words.addAll(List.of(flags));
+    try (GotoProcess process = Builds.start(jar, dir, words)) {
       process.out().await(line -> line.startsWith("Server listening at "));
       Server server = new Server();
       server.setAddress(process.address());

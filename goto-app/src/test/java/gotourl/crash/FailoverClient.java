@@ -100,7 +100,7 @@ final class FailoverClient implements AutoCloseable {
     if (Stream.of(headers).noneMatch(header -> header.startsWith("Host:"))) {
       request.append("\r\nHost: localhost");
     }
-    if (path.startsWith("/-/")) {
+    if (path.startsWith("/-/") && !secret.isEmpty()) {
       request.append("\r\n").append(authorization());
     }
     for (String header : headers) {
@@ -123,6 +123,11 @@ final class FailoverClient implements AutoCloseable {
       }
     }
     throw new IOException("no server has answered", failure);
+  }
+
+  /** Returns a client for the same servers that has another API key, or none if it is empty. */
+  FailoverClient as(String otherSecret) {
+    return new FailoverClient(servers, server, otherSecret);
   }
 
   String authorization() {

@@ -359,6 +359,7 @@ class OpenApiTest {
       ApiClient all = new ApiClient(fetching, secrets.of(Scope.ADMIN), file);
       String dismissal = all.post(BODY).header("Location") + "/broken/dismissal";
       all.get(LINKS + "?broken=true&archived=false");
+      all.get(LINKS + "?anonymous=true");
       for (String method : List.of("POST", "DELETE")) {
         all.send(method, dismissal, "");
         all.send(method, dismissal + "?x=1", "");
@@ -919,6 +920,11 @@ class OpenApiTest {
       admin.post("users", profile.replace("alan@", "@") + "}");
       admin.patch(user, "{'role': 'owner'}");
       admin.get("users?group=staff");
+      Reply limited =
+          admin.post(
+              "users",
+              "{'name': 'Bea', 'email': 'bea@example.org', 'role': 'viewer', 'domains': ['DEFAULT']}");
+      admin.patch(TestAccounts.path(limited), "{'domains': null}");
       admin.get("groups?search=s");
       admin.post(accounts.throughProxy("eve", "").user() + "/invitation", "");
       for (String[] request : requests) {

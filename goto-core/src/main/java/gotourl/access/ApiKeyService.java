@@ -171,7 +171,7 @@ public final class ApiKeyService implements Authenticator, AutoCloseable {
   }
 
   public OwnerDirectory owners() {
-    return new UserDirectory(store.users());
+    return new UserDirectory(store.users(), Set.of());
   }
 
   /** Sets whether members see only the links that they can change. */

@@ -21,6 +21,16 @@ public record CredentialLimits(Set<String> domains, Set<String> tags, int creati
     tags = Set.copyOf(tags);
   }
 
+  /** Returns the limits of a user, who has neither tags nor a quota. */
+  public static CredentialLimits ofDomains(Set<String> domains) {
+    return domains.isEmpty() ? NONE : new CredentialLimits(domains, Set.of(), NO_QUOTA);
+  }
+
+  /** Returns whether these limits allow all of some domains. An empty set means every domain. */
+  public boolean allowsDomains(Set<String> names) {
+    return domains.isEmpty() || (!names.isEmpty() && domains.containsAll(names));
+  }
+
   public boolean allowsDomain(String name) {
     return domains.isEmpty() || domains.contains(name);
   }

@@ -55,6 +55,11 @@ record Grant(Set<Scope> scopes, Limit limit) {
         Collections.max(List.of(limit, other.limit)));
   }
 
+  /** Removes the admin scope for a user who is limited to domains, and could lift that limit. */
+  Grant cappedFor(UserProfile user) {
+    return user.isLimited() ? intersection(of(Role.EDITOR)) : this;
+  }
+
   /** Returns the lowest role that includes these permissions. */
   Role role() {
     if (scopes.contains(Scope.ADMIN)) {

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -28,8 +29,13 @@ import java.util.stream.Collectors;
  */
 public final class PackedUser {
 
-  /** The size limit, which a user with valid fields cannot reach. */
+  /**
+   * The size limit, which a user with valid fields can reach only with domains; see {@link #fits}.
+   */
   public static final int MAX_BYTES = 64 << 10;
+
+  /** The room for the times of use, which are saved without a check of the size. */
+  private static final int RESERVED_BYTES = 512;
 
   private static final int FORMAT = 1;
 
@@ -39,6 +45,13 @@ public final class PackedUser {
    * revision of the user, or fail to load the users of a cluster.
    */
   private static final String TOTP = "$totp$";
+
+  /**
+   * Starts the password field of a user who is limited to domains, which versions up to 0.4.0 do
+   * not enforce. They read such a user as disabled, and cannot enable or otherwise save them,
+   * because the next revision would overflow. The real values follow this prefix.
+   */
+  private static final String DOMAINS = "$domains$";
 
   /** The scopes in the order of their bits. */
   private static final List<Scope> SCOPES =
@@ -58,21 +71,36 @@ public final class PackedUser {
   }
 
   public static PackedUser of(User user) {
+    return new PackedUser(user, encode(user));
+  }
+
+  /** Returns false for a limited user whose other fields are nearly all as large as possible. */
+  public static boolean fits(User user) {
+    return !user.profile().isLimited() || encode(user).length <= MAX_BYTES - RESERVED_BYTES;
+  }
+
+  private static byte[] encode(User user) {
     Writer out = new Writer();
-    out.number(FORMAT).number(user.number()).number(user.revision()).text(user.id().text());
     UserProfile profile = user.profile();
+    int revision = profile.isLimited() ? Integer.MAX_VALUE : user.revision();
+    out.number(FORMAT).number(user.number()).number(revision).text(user.id().text());
     out.text(profile.name()).text(profile.email()).text(profile.role().label());
-    out.number(profile.isDisabled() ? 1 : 0).time(user.created()).time(user.lastSignIn());
+    out.number(profile.isDisabled() || profile.isLimited() ? 1 : 0)
+        .time(user.created())
+        .time(user.lastSignIn());
     out.list(profile.groups(), out::text);
     out.list(
         user.identity().stream().toList(), each -> out.text(each.issuer()).text(each.subject()));
     out.text(
-        user.secondFactor().map(each -> TOTP + each.encode() + "$").orElse("")
+        DomainLimit.prefixOf(user)
+            + user.secondFactor().map(each -> TOTP + each.encode() + "$").orElse("")
             + user.passwordHash());
     out.hash(user.sessionKey());
     out.list(
         user.invitation().stream().toList(),
-        each -> out.hash(masked(each.token(), user.secondFactor())).time(each.expires()));
+        each ->
+            out.hash(masked(each.token(), user.secondFactor().isPresent() || profile.isLimited()))
+                .time(each.expires()));
     out.list(
         user.sessions(),
         each ->
@@ -100,15 +128,42 @@ public final class PackedUser {
                 .number(each.isBackupEligible() ? 1 : 0)
                 .time(each.created())
                 .time(each.lastUsed()));
-    return new PackedUser(user, out.bytes.toByteArray());
+    return out.bytes.toByteArray();
+  }
+
+  /** The values that follow {@link #DOMAINS}, and the rest of the password field. */
+  private record DomainLimit(int revision, boolean isDisabled, Set<String> domains, String rest) {
+
+    static String prefixOf(User user) {
+      UserProfile profile = user.profile();
+      if (!profile.isLimited()) {
+        return "";
+      }
+      Reader.require(UserProfile.areDomains(profile.domains()));
+      String names = String.join(",", new TreeSet<>(profile.domains()));
+      return DOMAINS + user.revision() + "$" + (profile.isDisabled() ? 1 : 0) + "$" + names + "$";
+    }
+
+    /** Parses a password field. Without the prefix, the other stored values are the real ones. */
+    static DomainLimit parse(String field, int revision, boolean isDisabled) {
+      if (!field.startsWith(DOMAINS)) {
+        return new DomainLimit(revision, isDisabled, Set.of(), field);
+      }
+      String[] parts = field.substring(DOMAINS.length()).split("\\$", 4);
+      Reader.require(parts.length == 4);
+      Set<String> domains = Set.of(parts[2].split(",", -1));
+      Reader.require(UserProfile.areDomains(domains));
+      return new DomainLimit(Integer.parseInt(parts[0]), !parts[1].equals("0"), domains, parts[3]);
+    }
   }
 
   /**
-   * Inverts the hash of a reset link if its user has a second factor. Version 0.3.0 then does not
-   * find the link, with which it would overwrite the password field without asking for a code.
+   * Inverts the hash of a reset link if its user has a second factor or is limited to domains. A
+   * version that lacks the feature then does not find the link, with which it would overwrite the
+   * password field.
    */
-  private static SecretHash masked(SecretHash link, Optional<SecondFactor> factor) {
-    if (factor.isEmpty()) {
+  private static SecretHash masked(SecretHash link, boolean isMasked) {
+    if (!isMasked) {
       return link;
     }
     byte[] bytes = link.bytes();
@@ -147,7 +202,13 @@ public final class PackedUser {
   }
 
   /** The fields by which people find a user. */
-  record Head(String id, String name, String email, boolean isDisabled, List<String> groups) {}
+  record Head(
+      String id,
+      String name,
+      String email,
+      boolean isDisabled,
+      List<String> groups,
+      Set<String> domains) {}
 
   /** Reads only the first fields without validating them again, for searching all users. */
   Head head() {
@@ -229,15 +290,16 @@ public final class PackedUser {
       List<String> groups = list(UserProfile.MAX_GROUPS, this::text);
       require(groups.stream().allMatch(Owner::isGroupName));
       List<ExternalIdentity> identity = list(1, () -> new ExternalIdentity(text(), text()));
-      String password = text();
+      DomainLimit limit = DomainLimit.parse(text(), revision, isDisabled);
+      String password = limit.rest;
       int hashStart = password.startsWith(TOTP) ? password.indexOf('$', TOTP.length()) + 1 : 0;
       Optional<SecondFactor> secondFactor =
           hashStart == 0
               ? Optional.empty()
               : Optional.of(SecondFactor.decode(password.substring(TOTP.length(), hashStart - 1)));
       SecretHash sessionKey = hash();
-      List<Invitation> invitation =
-          list(1, () -> new Invitation(masked(hash(), secondFactor), time()));
+      boolean isMasked = secondFactor.isPresent() || !limit.domains.isEmpty();
+      List<Invitation> invitation = list(1, () -> new Invitation(masked(hash(), isMasked), time()));
       List<RememberedSession> sessions =
           list(
               User.MAX_SESSIONS,
@@ -264,8 +326,8 @@ public final class PackedUser {
       return new User(
           number,
           id,
-          revision,
-          new UserProfile(name, email, role, groups, isDisabled),
+          limit.revision,
+          new UserProfile(name, email, role, groups, limit.isDisabled, limit.domains),
           identity.stream().findAny(),
           created,
           lastSignIn,
@@ -289,7 +351,10 @@ public final class PackedUser {
       boolean isDisabled = count(1) == 1;
       var _ = time();
       var _ = optionalTime();
-      return new Head(id, name, email, isDisabled, list(UserProfile.MAX_GROUPS, this::text));
+      List<String> groups = list(UserProfile.MAX_GROUPS, this::text);
+      var _ = list(1, () -> text() + text()); // The identity.
+      DomainLimit limit = DomainLimit.parse(text(), 0, isDisabled);
+      return new Head(id, name, email, limit.isDisabled, groups, limit.domains);
     }
 
     private int count(int max) {

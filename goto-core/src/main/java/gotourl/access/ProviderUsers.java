@@ -185,15 +185,20 @@ public final class ProviderUsers {
 
   /** Applies the provider's values to a profile, and logs those that cannot be stored. */
   private UserProfile merge(UserProfile stored, ProviderProfile claimed) {
+    Role role = rules.roleOf(claimed).orElse(stored.role());
+    if (stored.cap(role) != role) {
+      warn(claimed, "is an editor instead of an admin, because they are limited to domains");
+    }
     return new UserProfile(
         nameOf(claimed.name()).orElse(stored.name()),
         mergeEmail(stored.email(), claimed),
-        rules.roleOf(claimed).orElse(stored.role()),
+        stored.cap(role),
         claimed
             .groups()
             .map(all -> mergeGroups(stored.groups(), all, claimed))
             .orElse(stored.groups()),
-        stored.isDisabled());
+        stored.isDisabled(),
+        stored.domains());
   }
 
   private String mergeEmail(String stored, ProviderProfile claimed) {

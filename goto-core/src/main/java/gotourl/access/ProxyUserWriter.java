@@ -73,7 +73,9 @@ final class ProxyUserWriter {
 
   /** A recovered user stays an admin until their password and invitation are revoked. */
   private static Role roleToStore(User user, Role granted) {
-    return user.hasPassword() || user.invitation().isPresent() ? user.profile().role() : granted;
+    return user.hasPassword() || user.invitation().isPresent()
+        ? user.profile().role()
+        : user.profile().cap(granted);
   }
 
   /** Creates or updates the user with this name. */
@@ -102,7 +104,13 @@ final class ProxyUserWriter {
     UserProfile old = user.profile();
     User.Builder next = user.next();
     next.profile =
-        new UserProfile(old.name(), old.email(), roleToStore(user, role), groups, old.isDisabled());
+        new UserProfile(
+            old.name(),
+            old.email(),
+            roleToStore(user, role),
+            groups,
+            old.isDisabled(),
+            old.domains());
     return put(Optional.of(user), next.build());
   }
 

@@ -232,7 +232,11 @@ public final class RemoteUsers {
             ? Grant.NONE
             : credentials.proxyScopes().of(new RemoteUser(entry.name(), groups));
     return new StoredCredential(
-        new Credential(entry.number(), entry.name(), grant.scopes(), entry.limits()),
+        new Credential(
+            entry.number(),
+            entry.name(),
+            profile.map(grant::cappedFor).orElse(grant).scopes(),
+            profile.map(UserProfile::limits).orElse(entry.limits())),
         stored.hash(),
         stored.isAdminSecret(),
         stored.created(),
@@ -242,12 +246,16 @@ public final class RemoteUsers {
 
   /**
    * Deletes the user of an entry that has been revoked, which stops their running requests. A
-   * disabled user is kept, because their next sign-in would otherwise create an enabled one.
+   * disabled or limited user is kept, because their next sign-in would otherwise create one with
+   * full access.
    */
   CompletionStage<CredentialStore.Removed> deleteUserOf(CredentialStore.Gone revoked) {
     int number = revoked.stored().credential().number();
     Optional<User> user = store.users().table().find(number);
-    if (user.filter(found -> found.isProxyUser() && !found.profile().isDisabled()).isEmpty()) {
+    if (user.filter(User::isProxyUser)
+        .map(User::profile)
+        .filter(found -> !found.isDisabled() && !found.isLimited())
+        .isEmpty()) {
       return completedFuture(revoked);
     }
     return store

@@ -59,12 +59,13 @@ final class UserCredentials {
         : Grant.of(user.profile().role());
   }
 
-  Credential of(User user, List<String> groups, Grant grant, boolean isSession) {
+  Credential of(User user, List<String> groups, Grant granted, boolean isSession) {
+    Grant grant = granted.cappedFor(user.profile());
     return new Credential(
         user.number(),
         user.profile().name(),
         grant.scopes(),
-        CredentialLimits.NONE,
+        user.profile().limits(),
         ownership(user.id(), groups, grant),
         isSession);
   }

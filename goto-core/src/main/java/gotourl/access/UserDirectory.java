@@ -2,6 +2,7 @@ package gotourl.access;
 
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -27,11 +28,52 @@ final class UserDirectory implements OwnerDirectory {
 
   private final UserStore store;
 
+  /** The domains whose people this directory has, or empty for all domains. */
+  private final Set<String> domains;
+
   /** The last lookup of a group, because the rows of a bulk request usually name the same one. */
   private volatile GroupLookup lastGroup = new GroupLookup(UserTable.EMPTY, "", false);
 
-  UserDirectory(UserStore store) {
+  UserDirectory(UserStore store, Set<String> domains) {
     this.store = store;
+    this.domains = domains;
+  }
+
+  @Override
+  public OwnerDirectory within(Set<String> others) {
+    return new UserDirectory(store, others);
+  }
+
+  @Override
+  public Set<String> domainsOf(Owner user) {
+    return store.table().withId(user).map(found -> found.profile().domains()).orElse(Set.of());
+  }
+
+  /** Returns whether a user with this limit can work in one of the directory's domains. */
+  private boolean includes(Set<String> limit) {
+    return domains.isEmpty() || limit.isEmpty() || !Collections.disjoint(domains, limit);
+  }
+
+  private Optional<User> visible(Optional<User> user) {
+    return user.filter(found -> includes(found.profile().domains()));
+  }
+
+  /**
+   * Returns the groups whose limited users all work in other domains. Such a group stays hidden
+   * even if it also has a user without a limit, such as an agency's contact person.
+   */
+  private Set<String> foreignGroups(UserTable table) {
+    Set<String> foreign = new HashSet<>();
+    Set<String> own = new HashSet<>();
+    if (!domains.isEmpty()) {
+      table
+          .after(0)
+          .map(PackedUser::head)
+          .filter(user -> !user.domains().isEmpty())
+          .forEach(user -> (includes(user.domains()) ? own : foreign).addAll(user.groups()));
+    }
+    foreign.removeAll(own);
+    return foreign;
   }
 
   @Override
@@ -39,9 +81,7 @@ final class UserDirectory implements OwnerDirectory {
     if (owner.group().isPresent()) {
       return hasGroup(owner.group().get()) ? Status.ACTIVE : Status.UNKNOWN;
     }
-    return store
-        .table()
-        .withId(owner)
+    return visible(store.table().withId(owner))
         .map(user -> user.profile().isDisabled() ? Status.DISABLED : Status.ACTIVE)
         .orElse(Status.UNKNOWN);
   }
@@ -50,20 +90,25 @@ final class UserDirectory implements OwnerDirectory {
     UserTable table = store.table();
     GroupLookup lookup = lastGroup;
     if (!lookup.table.equals(table) || !lookup.group.equals(group)) {
-      boolean exists = enabled(table).anyMatch(user -> user.groups().contains(group));
+      boolean exists =
+          enabled(table).anyMatch(user -> user.groups().contains(group))
+              && !foreignGroups(table).contains(group);
       lookup = new GroupLookup(table, group, exists);
       lastGroup = lookup;
     }
     return lookup.exists;
   }
 
-  private static Stream<PackedUser.Head> enabled(UserTable table) {
-    return table.after(0).map(PackedUser::head).filter(user -> !user.isDisabled());
+  private Stream<PackedUser.Head> enabled(UserTable table) {
+    return table
+        .after(0)
+        .map(PackedUser::head)
+        .filter(user -> !user.isDisabled() && includes(user.domains()));
   }
 
   @Override
   public Optional<Owner> withEmail(String email) {
-    return store.table().withEmail(email).map(User::id);
+    return visible(store.table().withEmail(email)).map(User::id);
   }
 
   @Override
@@ -83,6 +128,7 @@ final class UserDirectory implements OwnerDirectory {
     String wanted = fold(text.strip());
     NavigableSet<Entry> first = new TreeSet<>(BY_NAME);
     Set<String> groups = new HashSet<>();
+    Set<String> foreign = foreignGroups(store.table());
     // Comparing with the last result rules out most names before they are searched.
     Predicate<String> canBeListed =
         name -> first.size() < limit || name.compareToIgnoreCase(first.getLast().name()) <= 0;
@@ -93,7 +139,10 @@ final class UserDirectory implements OwnerDirectory {
             first.add(new Entry(new Owner(user.id()), user.name(), user.email()));
           }
           for (String group : user.groups()) {
-            if (canBeListed.test(group) && fold(group).contains(wanted) && groups.add(group)) {
+            if (canBeListed.test(group)
+                && fold(group).contains(wanted)
+                && !foreign.contains(group)
+                && groups.add(group)) {
               first.add(new Entry(Owner.ofGroup(group), group, ""));
             }
           }

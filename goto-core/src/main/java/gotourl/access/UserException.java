@@ -23,6 +23,8 @@ public final class UserException extends Exception {
     NO_EMAIL,
     /** The role and groups of a proxy user cannot be edited. */
     MANAGED_BY_PROXY,
+    /** The user would be an admin who is limited to domains. */
+    LIMITED_ADMIN,
     INVALID_INVITATION,
     /** The caller has lost access since the request began. */
     ACCESS_LOST,

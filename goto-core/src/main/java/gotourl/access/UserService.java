@@ -79,9 +79,16 @@ public final class UserService {
 
   /** Creates a user who has no password yet. The caller must have validated the profile. */
   public Invited invite(UserProfile profile) throws UserException {
+    requireNoLimitedAdmin(profile);
     String token = SessionStore.randomToken(random);
     return new Invited(
         add(profile, user -> user.invitation = invitation(token, INVITATION_LIFE)), token);
+  }
+
+  private static void requireNoLimitedAdmin(UserProfile profile) throws UserException {
+    if (profile.cap(profile.role()) != profile.role()) {
+      throw new UserException(Reason.LIMITED_ADMIN);
+    }
   }
 
   /** Creates a user, to whom {@code signIn} gives a way to sign in. */
@@ -113,8 +120,8 @@ public final class UserService {
      */
     REVOKE,
     /**
-     * Like {@link #REVOKE}, but also enables the user and makes them an admin. A user who signs in
-     * through a provider or proxy keeps that identity.
+     * Like {@link #REVOKE}, but also enables the user and makes them an admin of all domains. A
+     * user who signs in through a provider or proxy keeps that identity.
      */
     RECOVER,
     /**
@@ -200,6 +207,7 @@ public final class UserService {
                   || !next.profile.groups().equals(old.groups()))) {
             throw new UserException(Reason.MANAGED_BY_PROXY);
           }
+          requireNoLimitedAdmin(next.profile);
           if (revokesPassword) {
             revokeAccess(next);
           }

@@ -52,7 +52,9 @@ record UserWriter(UserStore store, BooleanSupplier isAuthorized) {
   }
 
   private UserStore.Outcome put(User user) {
-    return store.put(PackedUser.of(user)).toCompletableFuture().join();
+    return PackedUser.fits(user)
+        ? store.put(PackedUser.of(user)).toCompletableFuture().join()
+        : UserStore.Refused.FULL;
   }
 
   private static void require(UserStore.Outcome outcome) throws UserException {

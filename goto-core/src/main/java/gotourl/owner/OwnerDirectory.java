@@ -2,6 +2,7 @@ package gotourl.owner;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The users and groups that can own links. Implementations are thread-safe and do no I/O. */
 public interface OwnerDirectory {
@@ -34,4 +35,13 @@ public interface OwnerDirectory {
 
   /** Finds groups and enabled users by a part of their name or email address, sorted by name. */
   List<Entry> search(String text, int limit);
+
+  /**
+   * Returns the directory as a user who is limited to these domains sees it. In its statuses and
+   * searches, the users and groups of other domains do not exist.
+   */
+  OwnerDirectory within(Set<String> domains);
+
+  /** Returns the domains that a user is limited to, or an empty set if there is no such limit. */
+  Set<String> domainsOf(Owner user);
 }

@@ -32,7 +32,14 @@ class PackedUserTest {
           SecretHash.ofText("session key"));
 
   static Stream<User> users() {
-    return Stream.of(NEW, typical(), withSecondFactor(NEW), withSecondFactor(typical()), largest());
+    return Stream.of(
+        NEW,
+        typical(),
+        withSecondFactor(NEW),
+        withSecondFactor(typical()),
+        largest(),
+        TestUsers.limited(NEW, "DEFAULT"),
+        TestUsers.limited(withSecondFactor(typical()), "a.example", "b.example"));
   }
 
   /** Returns a user whose fields all differ, so that swapping any two is noticed. */
@@ -141,6 +148,44 @@ class PackedUserTest {
     assertThat(UserPasswords.isHash(old.passwordHash())).isFalse();
     assertThat(old.invitation()).isPresent().isNotEqualTo(user.invitation);
     assertThat(old.keys()).isEqualTo(user.keys);
+  }
+
+  /** Replaces the marker as above, because versions up to 0.4.0 do not know {@code $domains$}. */
+  @Test
+  void anOlderReleaseReadsALimitedUserAsDisabledAndCannotSaveThem() {
+    User.Builder next = TestUsers.user(1, "ada@example.org").next();
+    next.invitation = Optional.of(new Invitation(SecretHash.ofText("invitation"), time(2)));
+    User user = TestUsers.limited(next.build(), "a.example");
+    String stored = ISO_8859_1.decode(PackedUser.of(user).bytes()).toString();
+
+    User old =
+        PackedUser.read(ISO_8859_1.encode(stored.replace("$domains$", "$unknown$"))).unpack();
+
+    assertThat(old.profile().isDisabled()).isTrue();
+    assertThat(UserPasswords.isHash(old.passwordHash())).isFalse();
+    assertThat(old.invitation()).isPresent().isNotEqualTo(user.invitation());
+    assertThatIllegalArgumentException().isThrownBy(() -> PackedUser.of(old.next().build()));
+
+    // A migration to a cluster is the only write that does not increase the revision.
+    String copied = ISO_8859_1.decode(PackedUser.of(old.copyAs(1, 1)).bytes()).toString();
+    assertThat(
+            PackedUser.read(ISO_8859_1.encode(copied.replace("$unknown$", "$domains$"))).unpack())
+        .isEqualTo(user);
+  }
+
+  @Test
+  void onlyTheLargestUsersHaveNoRoomForDomains() {
+    String[] domains =
+        IntStream.range(0, NewCredential.MAX_LIMITED_TO)
+            .mapToObj(i -> Character.toString('a' + i).repeat(253))
+            .toArray(String[]::new);
+    User largest = largest().copyAs(1, 1);
+    User.Builder withoutKeys = largest.next();
+    withoutKeys.keys.clear();
+
+    assertThat(PackedUser.fits(largest)).isTrue();
+    assertThat(PackedUser.fits(TestUsers.limited(largest, domains))).isFalse();
+    assertThat(PackedUser.fits(TestUsers.limited(withoutKeys.build(), domains))).isTrue();
   }
 
   @Test

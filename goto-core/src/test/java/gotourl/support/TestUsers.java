@@ -85,4 +85,14 @@ public final class TestUsers {
     next.profile = new UserProfile(next.profile.name(), email, next.profile.role(), false);
     return next.build();
   }
+
+  /** Returns the next revision of a user, who is limited to these domains. */
+  public static User limited(User user, String... domains) {
+    User.Builder next = user.next();
+    UserProfile old = user.profile();
+    next.profile =
+        new UserProfile(
+            old.name(), old.email(), old.role(), old.groups(), old.isDisabled(), Set.of(domains));
+    return next.build();
+  }
 }

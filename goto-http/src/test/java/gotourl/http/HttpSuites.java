@@ -1,6 +1,7 @@
 package gotourl.http;
 
 import gotourl.http.api.ApiDomainsTest;
+import gotourl.http.api.access.LimitedUsersTest;
 import gotourl.http.api.link.ApiAliasTest;
 import gotourl.http.api.link.ApiCodeChangeTest;
 import gotourl.http.api.link.ApiDomainMoveTest;
@@ -156,6 +157,11 @@ abstract class HttpSuites {
   @Nested
   class PrivateLinks extends PrivateLinksTest {
     PrivateLinks() throws IOException {}
+  }
+
+  @Nested
+  class LimitedUsers extends LimitedUsersTest {
+    LimitedUsers() throws IOException {}
   }
 
   @Nested

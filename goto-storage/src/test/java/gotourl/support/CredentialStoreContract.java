@@ -330,6 +330,23 @@ public abstract class CredentialStoreContract {
   }
 
   @Test
+  void aLimitOnDomainsIsStoredAndCanBeChangedAndLifted() throws Exception {
+    User user = addUser("anna@example.org");
+
+    for (String[] domains : new String[][] {{"DEFAULT", "a.example"}, {"b.example"}, {}}) {
+      User changed = TestUsers.limited(user, domains);
+      assertThat(put(changed)).isEqualTo(new UserStore.Done());
+      assertThat(put(TestUsers.limited(user, "late.example")))
+          .isEqualTo(UserStore.Refused.OUTDATED);
+
+      store = reopen();
+      assertThat(store.users().table().find(user.number())).contains(changed);
+      assertThat(secrets(store).owners().domainsOf(user.id())).containsExactlyInAnyOrder(domains);
+      user = changed;
+    }
+  }
+
+  @Test
   void anEmailAddressIsUniqueRegardlessOfCase() throws Exception {
     addUser("anna@example.org");
     User ben = addUser("ben@example.org");

@@ -56,6 +56,11 @@ public final class ExportJob {
               }
 
               @Override
+              public Set<String> domains() {
+                return exporting.domains();
+              }
+
+              @Override
               public void cancel() {
                 exporting.cancel();
               }

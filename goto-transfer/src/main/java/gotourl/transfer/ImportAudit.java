@@ -13,6 +13,7 @@ import gotourl.link.domain.NamedDomain;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Row.RowPosition;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,11 +39,16 @@ final class ImportAudit {
   }
 
   void userCreated(int number, UserProfile profile) {
+    List<AuditChange> changes = new ArrayList<>();
+    changes.add(new AuditChange("email", null, profile.email()));
+    changes.add(new AuditChange("role", null, profile.role().label()));
+    if (profile.isLimited()) {
+      changes.add(new AuditChange("domains", null, profile.domains().stream().sorted().toList()));
+    }
     record(
         AuditAction.USER_CREATED,
         AuditParty.user(number, profile.name()),
-        new AuditChange("email", null, profile.email()),
-        new AuditChange("role", null, profile.role().label()));
+        changes.toArray(AuditChange[]::new));
   }
 
   void keyCreated(Credential key) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param code identifies a common reason for a failure, such as {@code ambiguous-date}; may be
  *     empty
  * @param owners the owners whose links the job is limited to; empty if it has no such limit
+ * @param domains the domains that the job's user was limited to; empty without such a limit
  * @param isReplacement whether the job is a replacement, or undoes a job for which this is true
  */
 public record JobSummary(
@@ -39,6 +40,7 @@ public record JobSummary(
     String code,
     boolean isDryRun,
     Set<Owner> owners,
+    Set<String> domains,
     boolean isReplacement) {
 
   /** The message of a successful dry run. */
@@ -80,6 +82,7 @@ public record JobSummary(
         "",
         isDryRun,
         owners,
+        domains,
         isReplacement);
   }
 

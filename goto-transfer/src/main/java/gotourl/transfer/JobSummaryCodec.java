@@ -73,6 +73,7 @@ public final class JobSummaryCodec {
     boolean isDryRun = false;
     boolean isReplacement = false;
     Set<Owner> owners = new HashSet<>();
+    Set<String> domains = Set.of();
     while (in.nextToken() == JsonToken.PROPERTY_NAME) {
       String name = in.currentName();
       in.nextToken();
@@ -89,6 +90,7 @@ public final class JobSummaryCodec {
         case "code" -> code = values.text(name);
         case "dryRun" -> isDryRun = in.currentToken() == JsonToken.VALUE_TRUE;
         case "replacement" -> isReplacement = in.currentToken() == JsonToken.VALUE_TRUE;
+        case "domains" -> domains = Set.copyOf(values.texts(name));
         case "owners" -> {
           while (in.nextToken() == JsonToken.VALUE_STRING) {
             owners.add(new Owner(in.getString()));
@@ -130,6 +132,7 @@ public final class JobSummaryCodec {
         code,
         isDryRun || message.equals(JobSummary.NOTHING_CHANGED),
         Set.copyOf(owners),
+        domains,
         isReplacement);
   }
 
@@ -204,6 +207,11 @@ public final class JobSummaryCodec {
     }
     if (summary.isReplacement()) {
       json.writeBooleanProperty("replacement", true);
+    }
+    if (!summary.domains().isEmpty()) {
+      json.writeArrayPropertyStart("domains");
+      summary.domains().forEach(json::writeString);
+      json.writeEndArray();
     }
     if (!summary.owners().isEmpty()) {
       json.writeArrayPropertyStart("owners");

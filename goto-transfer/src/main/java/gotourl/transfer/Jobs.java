@@ -81,6 +81,11 @@ public final class Jobs {
       return Set.of();
     }
 
+    /** See {@link JobSummary#domains}. */
+    default Set<String> domains() {
+      return Set.of();
+    }
+
     void cancel();
   }
 
@@ -170,6 +175,7 @@ public final class Jobs {
           code.word(),
           work.isDryRun(),
           work.owners(),
+          work.domains(),
           work.isReplacement());
     }
 

@@ -225,6 +225,11 @@ final class ReplaceJob implements Jobs.Work, BatchSaver.Stoppable {
   }
 
   @Override
+  public Set<String> domains() {
+    return caller.domains();
+  }
+
+  @Override
   public void cancel() {
     isCancelled = true;
     PendingPage search = pending;

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -210,8 +211,14 @@ public final class Transfer {
 
   /** Creates an export of the links that match the filter. The caller then runs it. */
   public ExportTask exporting(LinkFilter filter) {
+    return exporting(filter, Set.of());
+  }
+
+  /** Creates an export that reveals no domains but these, to which the filter must be limited. */
+  public ExportTask exporting(LinkFilter filter, Set<String> domains) {
     ShortUrls urls = new ShortUrls(base, store.domains());
-    return new ExportTask(store, credentials, urls, policy, redirectStatus, filter, clicks, audit);
+    return new ExportTask(
+        store, credentials, urls, policy, redirectStatus, filter, domains, clicks, audit);
   }
 
   /** Returns whether the file is a readable data file of the original {@code goto} program. */

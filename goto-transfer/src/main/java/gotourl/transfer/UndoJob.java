@@ -130,6 +130,11 @@ final class UndoJob implements Jobs.Work {
   }
 
   @Override
+  public Set<String> domains() {
+    return undone.domains();
+  }
+
+  @Override
   public UndoReport undone() {
     UndoTask begun = undoing;
     return begun == null ? UndoReport.NOTHING : begun.undone();

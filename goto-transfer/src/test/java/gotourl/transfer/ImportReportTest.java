@@ -258,6 +258,7 @@ class ImportReportTest {
             "",
             false,
             Set.of(),
+            Set.of("a.example"),
             false);
     byte[] stored = JobSummaryCodec.encode(job);
 

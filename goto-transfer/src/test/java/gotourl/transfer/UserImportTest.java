@@ -92,6 +92,36 @@ class UserImportTest {
   }
 
   @Test
+  void aLimitOnDomainsMovesWithItsUser() throws IOException {
+    source
+        .credentials
+        .users()
+        .put(PackedUser.of(TestUsers.limited(anna, "DEFAULT", "gone.example")));
+
+    assertThat(target.run(source.export(true))).isEmpty();
+
+    assertThat(target.users().getFirst().profile().domains())
+        .containsOnly("DEFAULT", "gone.example");
+  }
+
+  @Test
+  void aUserWithAnInvalidLimitIsNotImported() throws IOException {
+    source.credentials.users().put(PackedUser.of(TestUsers.limited(anna, "a.example")));
+    String file = source.export(true);
+
+    for (String invalid :
+        List.of(
+            file.replace("[\"a.example\"]", "[]"),
+            file.replace("[\"a.example\"]", "[\"a$b\"]"),
+            file.replace("editor", "admin"))) {
+      assertThat(target.run(invalid, ImportOptions.DEFAULT.dry()))
+          .singleElement()
+          .asString()
+          .contains("domains");
+    }
+  }
+
+  @Test
   void anOrdinaryExportHasNoUsers() throws IOException {
     assertThat(source.export(false)).doesNotContain("@example.org", "argon2");
   }

@@ -26,6 +26,7 @@ import gotourl.audit.AuditLog;
 import gotourl.json.JsonType;
 import gotourl.link.LinkService;
 import gotourl.link.ShortUrls;
+import gotourl.link.document.Shares;
 import gotourl.link.url.BaseUrl;
 import gotourl.outbound.oidc.SingleSignOn;
 import java.time.InstantSource;
@@ -64,7 +65,7 @@ public final class AccessApi {
     this.creationAuthorization =
         new CreationAuthorization(credentials, sessions, secrets.remoteUsers(), quotas, audit);
     this.secrets = new ApiKeysResource(secrets, links.documents());
-    this.users = new UsersResource(secrets.users(), base);
+    this.users = new UsersResource(secrets.users(), new Shares(links, secrets.owners()), base);
     this.account =
         new AccountResource(secrets.users(), sessions, new CodeCheck(secrets.twoFactor(), audit));
     this.passkeys = new PasskeysResource(secrets.passkeys(), account, base);
@@ -222,8 +223,8 @@ public final class AccessApi {
       userChange("PATCH", USER, "editUser", "Update, disable or enable a user")
           .describe(
               """
-              A new role applies to the user's sessions and API keys within one second. A new \
-              email address ends the invitation.\
+              A new role or limit on domains applies to the user's sessions and API keys within \
+              one second. A new email address ends the invitation.\
               """)
           .body(Content.mergePatch("UserChange"))
           .returns(200, "User")

@@ -64,10 +64,12 @@ final class ApiKeyJson {
               .check(quota -> quota.intValue() >= 1, "must be at least 1, or null for no limit")
               .nullFor(CredentialLimits.NO_QUOTA),
           "The number of links that the API key can create per hour. Null means no limit.");
+  static final JsonType<Set<String>> DOMAIN_NAMES =
+      limitTo(TEXT).parsedBy(ApiKeyJson::domains).nullFor(Set.of());
   static final JsonField<Set<String>> DOMAINS =
       JsonField.of(
           "domains",
-          limitTo(TEXT).parsedBy(ApiKeyJson::domains).nullFor(Set.of()),
+          DOMAIN_NAMES,
           "Limits the API key to the links of these domains. Use DEFAULT for the default domain. Null allows all domains.");
   private static final JsonField<Instant> EXPIRES_AT =
       JsonField.of(
@@ -99,7 +101,7 @@ final class ApiKeyJson {
               "When the API key was last used, accurate to the minute. Null if it has never been used.")
           .field("proxyUser", FLAG.readOnly(), view -> view.stored.isRemoteUser())
           .doc(
-              "Whether this is a user who is authenticated by a proxy and has no API key. The scopes come from -user-scopes, based on the groups in the user's most recent request. Revoking the entry deletes the user, unless they are disabled.")
+              "Whether this is a user who is authenticated by a proxy and has no API key. The scopes come from -user-scopes, based on the groups in the user's most recent request. Revoking the entry deletes the user, unless they are disabled or limited to domains.")
           .field(ApiKeyRegistration.COMPATIBILITY_ONLY, view -> view.stored.isCompatibilityKey())
           .field(ApiKeyRegistration.TIME_LIMITED_TOKENS, View::acceptsTokens)
           .named("Secret");

@@ -62,6 +62,12 @@ final class UserJson {
               .ifNull(List.of()),
           "The names of the user's groups, which are case-sensitive. A change replaces the whole list. Single sign-on overwrites it.");
 
+  static final JsonField<Set<String>> DOMAINS =
+      JsonField.of(
+          ApiKeyJson.DOMAINS.name(),
+          ApiKeyJson.DOMAIN_NAMES,
+          "Limits the user and their personal API keys to the links of these domains. Use DEFAULT for the default domain. Null allows all domains, and responses then omit the field. An admin cannot be limited.");
+
   /** Null is an error, because it must not enable a user by accident. */
   static final JsonField<Boolean> DISABLED =
       JsonField.of(
@@ -76,10 +82,11 @@ final class UserJson {
           "Only false is allowed. It revokes the user's password, passkeys, sessions, API keys and invitation.");
 
   static final JsonObject<RequestValues> NEW_USER =
-      JsonObject.request(AS_DECLARED, NAME.required(), EMAIL.required(), ROLE.required(), GROUPS)
+      JsonObject.request(
+              AS_DECLARED, NAME.required(), EMAIL.required(), ROLE.required(), GROUPS, DOMAINS)
           .named("NewUser");
   static final JsonObject<RequestValues> CHANGE =
-      JsonObject.request(AS_DECLARED, NAME, EMAIL, ROLE, DISABLED, GROUPS, HAS_PASSWORD)
+      JsonObject.request(AS_DECLARED, NAME, EMAIL, ROLE, DISABLED, GROUPS, HAS_PASSWORD, DOMAINS)
           .named("UserChange");
 
   static final JsonObject<KeyView> KEY =
@@ -108,6 +115,7 @@ final class UserJson {
           .field(EMAIL, user -> user.profile().email())
           .field(ROLE, user -> user.profile().role())
           .field(GROUPS, user -> user.profile().groups())
+          .optional(DOMAINS, user -> user.profile().isLimited() ? user.profile().domains() : null)
           .field(DISABLED, user -> user.profile().isDisabled())
           .field(
               "signIn",

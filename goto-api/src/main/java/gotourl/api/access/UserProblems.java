@@ -7,6 +7,7 @@ import gotourl.api.message.ApiResponse;
 import gotourl.api.message.FieldError;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StoreFailures;
+import gotourl.json.InvalidValueException;
 
 /** Turns the failures of {@link UserService} into responses. */
 final class UserProblems {
@@ -50,6 +51,14 @@ final class UserProblems {
           Problem.of(
               Problem.REFUSED,
               "A proxy user's role comes from the -user-scopes file, and their groups come from the proxy. Change them there.");
+      case LIMITED_ADMIN ->
+          FieldError.of(
+                  UserJson.DOMAINS.name(),
+                  InvalidValueException.value(
+                      "cannot be set for an admin, who could lift the limit; remove the domains or choose another role",
+                      "limited-admin",
+                      ""))
+              .response();
       case ACCESS_LOST ->
           Problem.of(
               Problem.UNAUTHENTICATED, "Your access has just been revoked. Nothing was changed.");

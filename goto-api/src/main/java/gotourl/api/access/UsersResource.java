@@ -3,12 +3,15 @@ package gotourl.api.access;
 import static gotourl.api.access.UserProblems.attempt;
 
 import gotourl.access.ExternalIdentity;
+import gotourl.access.NewCredential;
 import gotourl.access.PackedUser;
 import gotourl.access.PasswordPolicy;
 import gotourl.access.User;
 import gotourl.access.UserProfile;
 import gotourl.access.UserService;
 import gotourl.access.UserService.Reset;
+import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
@@ -19,24 +22,29 @@ import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.PositiveInteger;
 import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
+import gotourl.api.message.StoreFailures;
+import gotourl.json.InvalidValueException;
 import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
 import gotourl.link.code.Accents;
+import gotourl.link.document.Shares;
 import gotourl.link.url.BaseUrl;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Serves {@code users}: admins invite, list, edit and delete users. */
-record UsersResource(UserService users, BaseUrl base) {
+record UsersResource(UserService users, Shares shares, BaseUrl base) {
 
   private static final int DEFAULT_LIMIT = 50;
 
@@ -63,7 +71,7 @@ record UsersResource(UserService users, BaseUrl base) {
   private static final Spec MODE =
       new Spec(
           "mode",
-          "With keep, the current password works until the link is used. revoke immediately ends the user's password, passkeys, sessions and API keys. recover does the same, enables the user and makes them an admin. reconnect is like revoke, but also removes their OpenID Connect identity and invites them as if they were new. For a user who has only single sign-on, keep and revoke are refused.",
+          "With keep, the current password works until the link is used. revoke immediately ends the user's password, passkeys, sessions and API keys. recover does the same, enables the user and makes them an admin of all domains. reconnect is like revoke, but also removes their OpenID Connect identity and invites them as if they were new. For a user who has only single sign-on, keep and revoke are refused.",
           JsonType.oneOf(List.of(Reset.values()), UsersResource::label).withDefault("keep"));
 
   static final List<Spec> PARAMETERS = List.of(SEARCH, LIMIT, CURSOR, GROUP);
@@ -72,7 +80,7 @@ record UsersResource(UserService users, BaseUrl base) {
 
   /** See {@link UserService#onlyWhile}. */
   UsersResource onlyWhile(BooleanSupplier isAuthorized) {
-    return new UsersResource(users.onlyWhile(isAuthorized), base);
+    return new UsersResource(users.onlyWhile(isAuthorized), shares, base);
   }
 
   ApiResponse list(ApiRequest call) throws ApiException {
@@ -147,15 +155,40 @@ record UsersResource(UserService users, BaseUrl base) {
     return ApiResponse.json(200, UserJson.GROUP_LIST, List.copyOf(sizes.entrySet()));
   }
 
-  ApiResponse create(ApiRequest call) throws ApiException {
-    RequestValues body = ContentTypes.read(call, ContentTypes.JSON, UserJson.NEW_USER);
+  /** Returns the values of a request, in which the names of domains are checked and normalized. */
+  private static RequestValues checkingDomains(RoutedCall call) {
+    return new RequestValues().checking(UserJson.DOMAINS, given -> domains(given, call.access()));
+  }
+
+  private static Set<String> domains(Set<String> given, CallerAccess access)
+      throws InvalidValueException {
+    Set<String> names = new HashSet<>();
+    for (String name : given) {
+      names.add(
+          access
+              .findDomain(name)
+              .orElseThrow(() ->
+                  InvalidValueException.value("contains a domain that does not exist: " + name))
+              .name());
+    }
+    if (!UserProfile.areDomains(names)) {
+      throw InvalidValueException.value(
+          "must have at most " + NewCredential.MAX_LIMITED_TO + " entries");
+    }
+    return names;
+  }
+
+  ApiResponse create(RoutedCall call) throws ApiException {
+    RequestValues body =
+        ContentTypes.read(call, ContentTypes.JSON, UserJson.NEW_USER, checkingDomains(call));
     UserProfile profile =
         new UserProfile(
             body.get(UserJson.NAME),
             body.get(UserJson.EMAIL),
             body.get(UserJson.ROLE),
             body.find(UserJson.GROUPS).orElse(List.of()),
-            false);
+            false,
+            body.find(UserJson.DOMAINS).orElse(Set.of()));
     return invited(attempt(() -> users.invite(profile)));
   }
 
@@ -189,8 +222,9 @@ record UsersResource(UserService users, BaseUrl base) {
     return UserJson.response(attempt(() -> users.get(number(number))));
   }
 
-  ApiResponse edit(ApiRequest call, String number) throws ApiException {
-    RequestValues body = ContentTypes.read(call, ContentTypes.MERGE_PATCH, UserJson.CHANGE);
+  ApiResponse edit(RoutedCall call, String number) throws ApiException {
+    RequestValues body =
+        ContentTypes.read(call, ContentTypes.MERGE_PATCH, UserJson.CHANGE, checkingDomains(call));
     boolean revokesPassword = body.find(UserJson.HAS_PASSWORD).isPresent();
     UnaryOperator<UserProfile> change =
         old ->
@@ -199,12 +233,14 @@ record UsersResource(UserService users, BaseUrl base) {
                 body.find(UserJson.EMAIL).orElse(old.email()),
                 body.find(UserJson.ROLE).orElse(old.role()),
                 body.find(UserJson.GROUPS).orElse(old.groups()),
-                body.find(UserJson.DISABLED).orElse(old.isDisabled()));
+                body.find(UserJson.DISABLED).orElse(old.isDisabled()),
+                body.find(UserJson.DOMAINS).orElse(old.domains()));
     return UserJson.response(attempt(() -> users.edit(number(number), change, revokesPassword)));
   }
 
   ApiResponse delete(String number) throws ApiException {
     return attempt(() -> {
+      StoreFailures.requireDone(shares.revokeOutsideDomainsOf(users.get(number(number)).id()));
       users.delete(number(number));
       return ApiResponse.empty(204).uncached();
     });

@@ -130,7 +130,10 @@ record ClickScope(CallerAccess access, LinkClicks totals, Predicate<Link> isShow
       return Links.All.ALL;
     }
     boolean isCluster = totals.clicks().hasGroups();
-    if (isCluster && !access.seesOnlyOwnLinks()) {
+    // A cluster has no aggregate for several domains, or for a tag within a domain.
+    boolean lacksAggregate =
+        access.isLimitedUser() && (choice.tag().isPresent() || domains(domain).count() != 1);
+    if (isCluster && !access.seesOnlyOwnLinks() && !lacksAggregate) {
       return group(choice.tag(), domain);
     }
     LinkSelection selection =
@@ -163,7 +166,8 @@ record ClickScope(CallerAccess access, LinkClicks totals, Predicate<Link> isShow
     if (tag.isEmpty() || !limits.contains(tag.get())) {
       limits.forEach(each -> deciding.add(LinkGroup.ofTag(each.folded())));
     }
-    if (deciding.size() != 1) {
+    // If all of the caller's domains have been deleted, a tag alone would cover other domains.
+    if (deciding.size() != 1 || access.domains().isEmpty()) {
       throw new UnsupportedQueryException(
           "A cluster counts clicks per domain and per tag, but not for combinations of "
               + "them. Select one domain, one tag or one link.");

@@ -84,6 +84,7 @@ final class SharedStatisticsResource {
     Share share =
         shares
             .withToken(call.header(TOKEN.name()))
+            .filter(found -> !shares.exceedsCreatorsDomains(found))
             .orElseThrow(SharedStatisticsResource::notShared);
     FieldErrors faults = new FieldErrors();
     ClickQuery query = ClickQuery.read(call, PARAMETERS, Instant.now(), faults);

@@ -264,7 +264,7 @@ final class SharesResource {
     }
     access.requireAllOwners();
     if (!canSee(access, name)) {
-      throw AccessDenied.limited();
+      throw access.limited();
     }
     return access.links().tags().all().stream()
         .map(TagStore.Tag::name)
@@ -320,12 +320,13 @@ final class SharesResource {
     // Only admins can list API keys.
     String creatorName =
         share.creator().isKey() && !access.allows(Scope.ADMIN) ? "" : share.creator().name();
+    boolean isAllowed = !shares.exceedsCreatorsDomains(share);
     return switch (share.subject()) {
       case Share.OfTag(TagName tag) ->
-          Optional.of(new View(share, urls, null, tag.text(), true, creatorName))
+          Optional.of(new View(share, urls, null, tag.text(), isAllowed, creatorName))
               .filter(_ -> canSee(access, tag));
       case Share.OfCampaign _ ->
-          Optional.of(new View(share, urls, null, null, true, creatorName))
+          Optional.of(new View(share, urls, null, null, isAllowed, creatorName))
               .filter(_ -> access.changesAllLinks());
       case Share.OfDomain shared ->
           Optional.of(
@@ -334,7 +335,7 @@ final class SharesResource {
                       urls,
                       null,
                       null,
-                      shares.publicDomain(shared).isPresent(),
+                      isAllowed && shares.publicDomain(shared).isPresent(),
                       creatorName))
               .filter(_ -> canSee(access, shared));
       case Share.OfLink shared -> {
@@ -344,7 +345,8 @@ final class SharesResource {
           yield Optional.empty();
         }
         LinkKey key = link.map(Link::key).orElse(null);
-        boolean isActive = link.filter(found -> shares.isActive(shared, found)).isPresent();
+        boolean isActive =
+            isAllowed && link.filter(found -> shares.isActive(shared, found)).isPresent();
         yield Optional.of(new View(share, urls, key, null, isActive, creatorName));
       }
     };
@@ -442,7 +444,7 @@ final class SharesResource {
             .doc("The creator's name at that time. Only admins get the name of an API key.")
             .field("active", JsonType.FLAG, View::isActive)
             .doc(
-                "False while the link is private, in the trash, deleted or given away, and while a shared domain is private.")
+                "False while the link is private, in the trash, deleted or given away, while a shared domain is private, and while the creator is limited to domains that do not cover the share.")
             .field(CAMPAIGN, View::campaign)
             .field(NAME, view -> unlessEmpty(view.share.presentation().name()))
             .field(PERIOD, view -> unlessEmpty(view.share.presentation().period()))

@@ -27,6 +27,7 @@ public record Caller(Credential credential, Proof proof, Supplier<Optional<Crede
         .get()
         .filter(now -> now.number() == credential.number())
         .filter(now -> credential.scopes().stream().allMatch(now::allows))
+        .filter(now -> now.limits().allowsDomains(credential.limits().domains()))
         .filter(now -> keepsLinks(now.ownership()))
         .isPresent();
   }

@@ -31,6 +31,7 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.document.Share;
 import gotourl.link.domain.NamedDomain;
 import gotourl.owner.Owner;
+import gotourl.owner.OwnerDirectory;
 import gotourl.owner.OwnerRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +51,10 @@ import org.jspecify.annotations.Nullable;
 public final class CallerAccess {
 
   /** Holds the unrestricted services, so {@code LayersTest} keeps it away from handlers. */
-  public record Factory(LinkService links, Shortener shortener) {
+  public record Factory(LinkService links, Shortener shortener, OwnerDirectory directory) {
 
     public CallerAccess of(Credential credential) {
-      return new CallerAccess(credential, links, shortener);
+      return new CallerAccess(credential, links, shortener, directory);
     }
 
     /** Returns the access of a share's visitor, who reads like a key for its tag or domain. */
@@ -77,15 +78,20 @@ public final class CallerAccess {
   private final Credential credential;
   private final Shortener shortener;
   private final Set<TagName> tags;
+  private final OwnerDirectory directory;
 
   /** The links within the caller's limits, whatever its scopes are. */
   private final LinkService withinLimits;
 
   private final LinkService links;
 
-  private CallerAccess(Credential credential, LinkService all, Shortener shortener) {
+  private CallerAccess(
+      Credential credential, LinkService unlimited, Shortener shortener, OwnerDirectory everyone) {
     this.credential = credential;
     this.shortener = shortener;
+    this.directory = isLimitedUser() ? everyone.within(userDomains()) : everyone;
+    LinkService all =
+        isLimitedUser() ? unlimited.withOwnerRules(OwnerRules.of(directory)) : unlimited;
     this.tags =
         credential.limits().tags().stream()
             .map(TagName::ofStored)
@@ -163,6 +169,24 @@ public final class CallerAccess {
     return !credential.limits().domains().isEmpty();
   }
 
+  /**
+   * Returns whether the caller is a user who is limited to domains, or their personal key. Such a
+   * caller gets their own part of some lists that are refused to a limited API key.
+   */
+  public boolean isLimitedUser() {
+    return isLimitedToDomains() && user().isUser();
+  }
+
+  /** Returns the domain names of a {@linkplain #isLimitedUser limited user}, or an empty set. */
+  public Set<String> userDomains() {
+    return isLimitedUser() ? credential.limits().domains() : Set.of();
+  }
+
+  /** Returns the users and groups that the caller may find, and may make the owner of a link. */
+  public OwnerDirectory directory() {
+    return directory;
+  }
+
   public boolean isLimitedToTagsOrDomains() {
     return !tags.isEmpty() || isLimitedToDomains();
   }
@@ -218,8 +242,31 @@ public final class CallerAccess {
   /** Throws 403 if the caller is limited to tags or domains. */
   public void requireAllTagsAndDomains() throws ApiException {
     if (isLimitedToTagsOrDomains()) {
-      throw AccessDenied.limited();
+      throw limited();
     }
+  }
+
+  /** Throws 403 for an API key that is limited to tags or domains, but not for a limited user. */
+  public void refuseLimitedKey() throws ApiException {
+    if (!isLimitedUser()) {
+      requireAllTagsAndDomains();
+    }
+  }
+
+  /** Returns the error for a request that concerns links outside the caller's tags or domains. */
+  public ApiException limited() {
+    return isLimitedUser()
+        ? new ApiException(
+            Problem.FORBIDDEN,
+            "Your account is limited to certain domains, and this request concerns all domains. Ask an admin.")
+        : AccessDenied.limited();
+  }
+
+  /** Returns why a caller who lacks the default domain must name another one. */
+  public String domainRequired() {
+    return isLimitedUser()
+        ? "must be one of your domains"
+        : "must be a domain that this API key can access";
   }
 
   /**

@@ -32,8 +32,7 @@ final class ExportResource {
 
   private static ExportOptions wanted(RoutedCall call) throws ApiException {
     ExportOptions options = ExportParameter.read(call);
-    // An export includes all domains and tags, so keys that are limited to some are rejected.
-    call.access().requireAllTagsAndDomains();
+    call.access().refuseLimitedKey();
     if (options.isSensitive()) {
       call.access().require(Scope.ADMIN);
     }
@@ -55,7 +54,7 @@ final class ExportResource {
     ExportTask exporting =
         transfer
             .withAudit(audit.by(AuditParty.of(call.credential()), call.clientIp()))
-            .exporting(call.access().links().restrictions());
+            .exporting(call.access().links().restrictions(), call.access().userDomains());
     FieldErrors faults = new FieldErrors();
     exporting
         .obstacle(options)

@@ -94,7 +94,8 @@ public final class JobApi {
       route("GET", "/export", "exportLinks", "Export all links or clicks")
           .describe(
               """
-              This needs a key that is not limited to domains or tags. Location names the job, \
+              This is refused to an API key that is limited to domains or tags. A user who is \
+              limited to domains gets only those. Location names the job, \
               whose report lists anything that the format cannot represent. If the final chunk of \
               the response is missing, the export is incomplete.\
               """)

@@ -1,5 +1,6 @@
 package gotourl.api.job;
 
+import gotourl.access.CredentialLimits;
 import gotourl.access.Scope;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
@@ -71,6 +72,7 @@ final class JobsResource {
         access.author(),
         access.allows(Scope.ADMIN),
         access.changesOnlyOwnLinks() ? access.owners() : Set.of(),
+        access.userDomains(),
         call.caller()::hasAccess);
   }
 
@@ -179,6 +181,7 @@ final class JobsResource {
     return (job.kind() == JobSummary.Kind.EXPORT || job.isReplacement())
         && job.author() == access.author()
         && access.mayRead()
+        && CredentialLimits.ofDomains(access.userDomains()).allowsDomains(job.domains())
         && (!access.seesOnlyOwnLinks()
             || (!job.owners().isEmpty() && access.owners().containsAll(job.owners())));
   }

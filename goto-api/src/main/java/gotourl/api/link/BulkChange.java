@@ -32,7 +32,6 @@ import gotourl.link.UrlGuard;
 import gotourl.link.VersionMatch;
 import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
-import gotourl.owner.OwnerDirectory;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -66,13 +65,11 @@ final class BulkChange {
   /** The limit on concurrent moves, each of which reserves much space in the save queue. */
   private static final int MAX_MOVES = 16;
 
-  private final OwnerDirectory owners;
   private final Passwords passwords;
   private final ResultMapper mapper;
   private final ShortUrls urls;
 
-  BulkChange(Passwords passwords, ResultMapper mapper, ShortUrls urls, OwnerDirectory owners) {
-    this.owners = owners;
+  BulkChange(Passwords passwords, ResultMapper mapper, ShortUrls urls) {
     this.passwords = passwords;
     this.mapper = mapper;
     this.urls = urls;
@@ -131,7 +128,7 @@ final class BulkChange {
               fields,
               Purpose.EDIT,
               new FieldValidation(access, passwords, key),
-              new OwnerText(owners, access),
+              new OwnerText(access),
               faults);
       faults.throwIfAny();
       awaitBefore(key);

@@ -68,10 +68,10 @@ public final class LinkApi {
       QueryPool queries) {
     ResultMapper mapper =
         new ResultMapper(urls, links::states, links.brokenLinks(), totals, directory);
-    LinkCreation creation = new LinkCreation(passwords, quotas, directory, urls.domains());
-    this.links = new LinksResource(creation, retries, mapper, urls, ranking, queries, directory);
+    LinkCreation creation = new LinkCreation(passwords, quotas, urls.domains());
+    this.links = new LinksResource(creation, retries, mapper, urls, ranking, queries);
     this.bulk = new BulkCreation(creation, mapper, urls);
-    this.changes = new BulkChange(passwords, mapper, urls, directory);
+    this.changes = new BulkChange(passwords, mapper, urls);
     this.link = new LinkResource(passwords, mapper, directory);
     this.versions = new LinkHistoryResource(mapper);
     this.explanation = new ExplainResource(explainer);
@@ -81,7 +81,7 @@ public final class LinkApi {
     this.icons = new IconResource(icons);
     this.tags = new TagsResource(links.tags(), tagReferences);
     this.hosts = new HostResource(links.changes().hostDisabling());
-    this.owners = new OwnersResource(directory, mapper::of);
+    this.owners = new OwnersResource(mapper::of);
     this.utmTemplates = new UtmTemplatesResource(links.documents());
   }
 
@@ -484,7 +484,8 @@ public final class LinkApi {
     private void owners() {
       section = Section.OWNERS;
       route("GET", "/owners", "listOwners", "Find users and groups that can own links")
-          .describe("This needs the create or write scope, without limits on domains or tags.")
+          .describe(
+              "This needs the create or write scope. It is refused to an API key that is limited to domains or tags. A user who is limited to domains finds only the people who can work there.")
           .guard((_, call) -> OwnersResource.requireDirectoryAccess(call.access()))
           .query(OwnersResource.PARAMETERS)
           .returns(200, "OwnerList")
@@ -494,7 +495,7 @@ public final class LinkApi {
           .describe(
               """
               Includes the trash. A request works for about three seconds, so repeat it until \
-              "done" is true. A key that is limited to domains or tags hands over only the links \
+              "done" is true. A caller who is limited to domains or tags hands over only the links \
               that it can access.\
               """)
           .needs(WRITE)

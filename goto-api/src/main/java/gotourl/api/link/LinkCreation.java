@@ -19,7 +19,6 @@ import gotourl.link.UrlGuard;
 import gotourl.link.code.DomainKey;
 import gotourl.link.field.LinkField;
 import gotourl.owner.Owner;
-import gotourl.owner.OwnerDirectory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,14 +32,12 @@ import org.jspecify.annotations.Nullable;
 final class LinkCreation {
 
   private final CreationQuotas quotas;
-  private final OwnerDirectory owners;
   private final Passwords passwords;
   private final Domains domains;
 
   /** The {@code quotas} are shared between the API and all other ways of creating links. */
-  LinkCreation(Passwords passwords, CreationQuotas quotas, OwnerDirectory owners, Domains domains) {
+  LinkCreation(Passwords passwords, CreationQuotas quotas, Domains domains) {
     this.domains = domains;
-    this.owners = owners;
     this.quotas = quotas;
     this.passwords = passwords;
   }
@@ -55,12 +52,9 @@ final class LinkCreation {
       throws ApiException {
     CallerAccess access = call.access();
     FieldValidation rules = new FieldValidation(access, passwords);
-    LinkInput input =
-        LinkJson.read(body, Purpose.CREATE, rules, new OwnerText(owners, access), faults);
+    LinkInput input = LinkJson.read(body, Purpose.CREATE, rules, new OwnerText(access), faults);
     if (input.domain == null && access.findDomain(DomainKey.DEFAULT_NAME).isEmpty()) {
-      faults.add(
-          FieldError.value(
-              LinkField.DOMAIN.label(), "must be a domain that this API key can access"));
+      faults.add(FieldError.value(LinkField.DOMAIN.label(), access.domainRequired()));
     }
     if (!access.tags().isEmpty() && !input.tags().hasAnyOf(access.tags())) {
       faults.add(ResultMapper.missingTag(access));

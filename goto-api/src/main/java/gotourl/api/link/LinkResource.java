@@ -82,7 +82,7 @@ final class LinkResource {
             body,
             Purpose.EDIT,
             new FieldValidation(access, passwords, key),
-            new OwnerText(owners, access),
+            new OwnerText(access),
             faults);
     faults.throwIfAny();
     UrlGuard guard = access.guard(CreationQuery.isDryRun(call));

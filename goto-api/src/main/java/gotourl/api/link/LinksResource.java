@@ -30,7 +30,6 @@ import gotourl.link.ranking.RankCursor;
 import gotourl.link.ranking.Ranking;
 import gotourl.memory.Footprint;
 import gotourl.memory.MemoryBudget;
-import gotourl.owner.OwnerDirectory;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -57,7 +56,6 @@ final class LinksResource {
   private final Semaphore pages = new Semaphore(MAX_PAGES);
   private final MemoryBudget largePages =
       new MemoryBudget(Footprint.scaled(2 * ListRequest.MAX_BYTES));
-  private final OwnerDirectory owners;
   private final LinkCreation creation;
   private final IdempotentCreation retries;
   private final ResultMapper mapper;
@@ -71,9 +69,7 @@ final class LinksResource {
       ResultMapper mapper,
       ShortUrls urls,
       Ranking ranking,
-      QueryPool queries,
-      OwnerDirectory owners) {
-    this.owners = owners;
+      QueryPool queries) {
     this.creation = creation;
     this.retries = retries;
     this.mapper = mapper;
@@ -83,7 +79,7 @@ final class LinksResource {
   }
 
   ApiResponse list(RoutedCall call) throws ApiException {
-    ListQuery.Listing listing = ListQuery.read(call, urls, new OwnerText(owners, call.access()));
+    ListQuery.Listing listing = ListQuery.read(call, urls, new OwnerText(call.access()));
     Optional<Total> total =
         listing.wantsTotal() ? count(call, listing.request()) : Optional.empty();
     PageExtras extras = new PageExtras(listing.days(), total);

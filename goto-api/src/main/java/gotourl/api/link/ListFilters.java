@@ -5,14 +5,13 @@ import gotourl.api.message.ApiException;
 import gotourl.api.message.RequestField;
 import gotourl.link.ListRequest;
 import gotourl.link.ShortUrls;
-import gotourl.owner.OwnerDirectory;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the filters of the link list, for other routes that select links in the same way. */
-public record ListFilters(ShortUrls urls, OwnerDirectory owners) {
+public record ListFilters(ShortUrls urls) {
 
   private static final Set<ListParameter> RELEASED_FILTERS =
       EnumSet.complementOf(
@@ -44,6 +43,6 @@ public record ListFilters(ShortUrls urls, OwnerDirectory owners) {
 
   /** Returns the filter and the position in the order "newest". */
   public ListRequest read(RoutedCall call) throws ApiException {
-    return ListQuery.read(call, urls, new OwnerText(owners, call.access())).request();
+    return ListQuery.read(call, urls, new OwnerText(call.access())).request();
   }
 }

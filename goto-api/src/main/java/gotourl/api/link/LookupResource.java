@@ -32,7 +32,7 @@ record LookupResource(ResultMapper mapper, ShortUrls urls) {
       new Spec(
           "domain",
           "The domain of a text without a host. By default, matches come from all domains, and "
-              + "suggestions and freeCode from the default domain.",
+              + "suggestions and freeCode from the default domain, or from the first domain of a limited user.",
           JsonType.TEXT);
   static final List<Spec> PARAMETERS = List.of(TEXT, DOMAIN);
 
@@ -46,7 +46,13 @@ record LookupResource(ResultMapper mapper, ShortUrls urls) {
     Optional<NamedDomain> named = ListQuery.domain(given.get(DOMAIN), call.access(), faults);
     faults.throwIfAny();
     String text = given.getOrDefault(TEXT, "");
-    NamedDomain domain = named.orElse(urls.domains().current().ofDefault());
+    NamedDomain domain =
+        named
+            .or(() ->
+                call.access().domains().stream()
+                    .findFirst()
+                    .filter(_ -> call.access().isLimitedUser()))
+            .orElse(urls.domains().current().ofDefault());
     LinkLookup lookup = call.access().links().lookup();
     List<Found> matches = lookup.resolveActive(text, named);
     List<Found> similar = matches.isEmpty() ? lookup.similarTo(text, domain) : List.of();

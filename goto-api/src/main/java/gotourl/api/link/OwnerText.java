@@ -7,14 +7,13 @@ import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.message.FieldError;
 import gotourl.json.InvalidValueException;
 import gotourl.owner.Owner;
-import gotourl.owner.OwnerDirectory;
 import gotourl.owner.OwnerRules;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the ways in which a caller can name an owner, and words the errors. */
-record OwnerText(OwnerDirectory directory, CallerAccess caller) {
+record OwnerText(CallerAccess caller) {
 
   private static final String NONE = "none";
   private static final String ME = "me";
@@ -40,14 +39,14 @@ record OwnerText(OwnerDirectory directory, CallerAccess caller) {
           "invalid-owner",
           "");
     }
-    return directory.withEmail(text).orElseThrow(() -> unknownUser(text));
+    return caller.directory().withEmail(text).orElseThrow(() -> unknownUser(text));
   }
 
   /** Parses an owner who may have been deleted, and whose email address is then no longer known. */
   Owner parseFormer(String text) throws InvalidValueException {
     if (Owner.parse(text).isEmpty()
         && UserProfile.isEmail(text)
-        && directory.withEmail(text).isEmpty()) {
+        && caller.directory().withEmail(text).isEmpty()) {
       throw InvalidValueException.value(
           "must be an existing user, but "
               + text

@@ -6,6 +6,7 @@ import static gotourl.json.JsonType.TEXT;
 
 import gotourl.access.Scope;
 import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
@@ -35,9 +36,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failures maps a failed change to its response
  */
-record OwnersResource(
-    OwnerDirectory directory,
-    BiFunction<LinkChangeService.Edited, CallerAccess, ApiResponse> failures) {
+record OwnersResource(BiFunction<LinkChangeService.Edited, CallerAccess, ApiResponse> failures) {
 
   private static final int DEFAULT_LIMIT = 20;
 
@@ -61,15 +60,16 @@ record OwnersResource(
     if (!access.allows(Scope.CREATE) && !access.allows(Scope.WRITE)) {
       throw AccessDenied.forbidden(Scope.WRITE);
     }
-    access.requireAllTagsAndDomains();
+    access.refuseLimitedKey();
   }
 
-  ApiResponse list(ApiRequest call) throws ApiException {
+  ApiResponse list(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();
     Map<Spec, String> given = RequestField.texts(call, PARAMETERS, faults);
     int limit = limit(given.get(LIMIT), faults);
     faults.throwIfAny();
-    List<OwnerDirectory.Entry> found = directory.search(given.getOrDefault(SEARCH, ""), limit);
+    List<OwnerDirectory.Entry> found =
+        call.access().directory().search(given.getOrDefault(SEARCH, ""), limit);
     return ApiResponse.json(200, Json.LIST, found);
   }
 
@@ -83,7 +83,7 @@ record OwnersResource(
   }
 
   ApiResponse handOver(ApiRequest call, CallerAccess access) throws ApiException {
-    OwnerText owners = new OwnerText(directory, access);
+    OwnerText owners = new OwnerText(access);
     Parties parties =
         ContentTypes.read(call, ContentTypes.JSON, Json.HANDOVER, new Parties(owners));
     Owner from = parties.from;

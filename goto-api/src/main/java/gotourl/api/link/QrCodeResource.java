@@ -120,9 +120,7 @@ final class QrCodeResource {
       rules.code(code, input);
       rules.domainOfCode(input);
       if (input.domain == null && access.findDomain(DomainKey.DEFAULT_NAME).isEmpty()) {
-        faults.add(
-            FieldError.value(
-                RoutedCall.DOMAIN.name(), "must be a domain that this API key can access"));
+        faults.add(FieldError.value(RoutedCall.DOMAIN.name(), access.domainRequired()));
         return Optional.empty();
       }
       DomainKey target = requireNonNullElse(input.domain, access.links().domain());

@@ -52,7 +52,8 @@ final class TagsResource {
   }
 
   ApiResponse list(RoutedCall call) throws ApiException {
-    if (call.access().isLimitedToDomains()) {
+    boolean isLimitedUser = call.access().isLimitedUser();
+    if (call.access().isLimitedToDomains() && !isLimitedUser) {
       throw AccessDenied.notFound();
     }
     FieldErrors faults = new FieldErrors();
@@ -63,7 +64,7 @@ final class TagsResource {
     AccessibleTags.Counted visible = visible(call, query.groupsCodes);
     List<Tag> rest =
         visible.tags().stream()
-            .filter(tag -> call.access().seesTag(tag.name()))
+            .filter(tag -> isLimitedUser || call.access().seesTag(tag.name()))
             .filter(tag -> search == null || search.isIn(tag.name()))
             .filter(tag -> tag.name().folded().compareTo(after) > 0)
             .limit(query.limit + 1L)
@@ -74,13 +75,13 @@ final class TagsResource {
   }
 
   private AccessibleTags.Counted visible(RoutedCall call, boolean groupsCodes) throws ApiException {
-    boolean isMember = call.access().seesOnlyOwnLinks();
-    if (!isMember && !groupsCodes) {
+    boolean isPartial = call.access().seesOnlyOwnLinks() || call.access().isLimitedUser();
+    if (!isPartial && !groupsCodes) {
       return new AccessibleTags.Counted(tags.all(), true);
     }
     LinkService links = call.access().links();
     var searches = StepCancellation.ofSearches(call);
-    return switch (isMember
+    return switch (isPartial
         ? AccessibleTags.count(links, groupsCodes, searches)
         : AccessibleTags.withoutOtherCodes(links, searches)) {
       case AccessibleTags.Counted counted -> counted;

@@ -10,8 +10,11 @@ import gotourl.link.SharedCode;
 import gotourl.link.TagName;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
+import gotourl.owner.Owner;
+import gotourl.owner.OwnerDirectory;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -19,8 +22,9 @@ import java.util.function.Function;
  * Stores and resolves {@link Share}s. Methods may block on the store.
  *
  * @param links an unrestricted service
+ * @param owners finds the limits of the users who have created shares
  */
-public record Shares(LinkService links) {
+public record Shares(LinkService links, OwnerDirectory owners) {
 
   private static final Outcome DONE = new DocumentStore.Done();
 
@@ -55,6 +59,36 @@ public record Shares(LinkService links) {
   /** Returns whether a share currently shows the statistics of its link. */
   public boolean isActive(Share.OfLink shared, Link link) {
     return hasOwner(shared, link) && !link.settings().trashed() && isShareable(link);
+  }
+
+  /**
+   * Returns whether a share would show its creator more than the domains that they are now limited
+   * to. Tags and campaigns span all domains.
+   */
+  public boolean exceedsCreatorsDomains(Share share) {
+    Set<String> domains = Owner.parse(share.creator().id()).map(owners::domainsOf).orElse(Set.of());
+    return !domains.isEmpty() && domainOf(share.subject()).filter(domains::contains).isEmpty();
+  }
+
+  private Optional<String> domainOf(Share.Subject subject) {
+    return switch (subject) {
+      case Share.OfDomain(String name) -> Optional.of(name);
+      case Share.OfLink shared ->
+          linkOfAnyOwner(shared)
+              .flatMap(link -> links.domains().current().of(link.key().domain()))
+              .map(NamedDomain::name);
+      case Share.OfTag _, Share.OfCampaign _ -> Optional.empty();
+    };
+  }
+
+  /** Revokes the shares that only this user's limit keeps inactive, before the user is deleted. */
+  public Outcome revokeOutsideDomainsOf(Owner user) {
+    return forEach(
+        all().stream()
+            .filter(
+                share -> share.creator().id().equals(user.text()) && exceedsCreatorsDomains(share))
+            .toList(),
+        this::revoke);
   }
 
   private static boolean hasOwner(Share.OfLink shared, Link link) {

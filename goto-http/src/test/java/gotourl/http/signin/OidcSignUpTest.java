@@ -133,6 +133,22 @@ class OidcSignUpTest {
   }
 
   @Test
+  void aSignInKeepsALimitOnDomainsAndDoesNotMakeItsUserAnAdmin() throws IOException {
+    serve(Set.of(), Set.of(), ROLES);
+    sso.signIn(user("ada", "staff"));
+    String path = "users/" + sso.account("ada").orElseThrow().number();
+    accounts.admin().patch(path, "{'role': 'viewer', 'domains': ['DEFAULT']}");
+
+    assertThat(sso.signIn(user("ada", "it"))).isEqualTo(SUCCESS);
+    assertThat(sso.profile("ada").role()).isEqualTo(Role.EDITOR);
+    assertThat(sso.profile("ada").domains()).containsExactly("DEFAULT");
+
+    accounts.admin().patch(path, "{'domains': null}");
+    sso.signIn(user("ada", "it"));
+    assertThat(sso.profile("ada").role()).isEqualTo(Role.ADMIN);
+  }
+
+  @Test
   void eachSignInUpdatesTheUserUntilTheyNoLongerQualify() throws IOException {
     serve(Set.of(), Set.of(), ROLES);
     sso.signIn(user("ada", "staff", "it"));

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import gotourl.access.Credential;
 import gotourl.access.CredentialLimits;
 import gotourl.access.StoredCredential;
+import gotourl.access.UserProfile;
 import gotourl.io.MalformedRecordException;
 import gotourl.journal.FileDisk;
 import gotourl.journal.ReplayListener.DamagedRange;
@@ -171,9 +172,16 @@ public final class SegmentDump implements SegmentInspector.Visitor {
                     Timestamp.of(time),
                     name);
         case JournalRecord.OfUser(long _, int number, var user, Instant time) ->
-            // The user's fields are left out, because they include a password hash.
-            "%s number=%d time=%s"
-                .formatted(user.isPresent() ? "user" : "user-deleted", number, Timestamp.of(time));
+            // The user's other fields are left out, because they include a password hash.
+            "%s number=%d time=%s%s"
+                .formatted(
+                    user.isPresent() ? "user" : "user-deleted",
+                    number,
+                    Timestamp.of(time),
+                    user.map(packed -> packed.unpack().profile())
+                        .filter(UserProfile::isLimited)
+                        .map(profile -> " domains=" + new TreeSet<>(profile.domains()))
+                        .orElse(""));
         case JournalRecord.DomainSet(NamedDomain domain, Instant time) -> domain(domain, time);
         case JournalRecord.DomainOptionsSet(int number, DomainOptions options, Instant time) ->
             "domain-options number=%d%s files=%d time=%s"

@@ -1,5 +1,6 @@
 package gotourl.transfer.export;
 
+import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.StoredCredential;
 import gotourl.audit.AuditTrail;
@@ -20,6 +21,7 @@ import gotourl.link.TagStore;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.field.LinkValues;
 import gotourl.link.ranking.LinkClicks;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.Owner;
@@ -57,6 +59,7 @@ public final class ExportTask {
   private final UrlPolicy policy;
   private final int redirectStatus;
   private final LinkFilter filter;
+  private final CredentialLimits limits;
   private final Optional<ClickStore> clicks;
   private final Optional<AuditTrail> audit;
   private final AtomicLong links = new AtomicLong();
@@ -69,6 +72,7 @@ public final class ExportTask {
       UrlPolicy policy,
       int redirectStatus,
       LinkFilter filter,
+      Set<String> domains,
       Optional<ClickStore> clicks,
       Optional<AuditTrail> audit) {
     this.store = store;
@@ -77,6 +81,7 @@ public final class ExportTask {
     this.policy = policy;
     this.redirectStatus = redirectStatus;
     this.filter = filter;
+    this.limits = CredentialLimits.ofDomains(domains);
     this.clicks = clicks;
     this.audit = audit;
   }
@@ -98,9 +103,11 @@ public final class ExportTask {
         isSensitive ? audit.map(AuditTrail::beginExport) : Optional.empty();
     writer.begin(store.domain().foldsCase());
     for (NamedDomain domain : inOrder(exportedLinks().domains())) {
-      writer.domain(domain);
+      if (isShown(domain)) {
+        writer.domain(domain);
+      }
     }
-    for (TagStore.Tag tag : isOfSomeOwners() ? List.<TagStore.Tag>of() : store.tags().all()) {
+    for (TagStore.Tag tag : isPartial() ? List.<TagStore.Tag>of() : store.tags().all()) {
       writer.tag(tag.name());
     }
     writer.documents(store.documents());
@@ -121,7 +128,7 @@ public final class ExportTask {
             return true;
           });
     }
-    CodeNames codes = new CodeNames(number -> store.domains().current().of(number));
+    CodeNames codes = codeNames();
     exportedLinks()
         .forEach((link, domain) -> writer.link(link, domain, store.visits(link.number()), codes));
     writer.end(links.get(), store.nextNumber());
@@ -149,15 +156,14 @@ public final class ExportTask {
       throws IOException {
     switch (options.format()) {
       case GOTO -> everything(out, options.isSensitive());
-      case CSV -> as(new CsvLinkWriter(out, urls, states(), clickTotals(), omissions));
+      case CSV ->
+          as(
+              new CsvLinkWriter(
+                  out, new LinkValues(urls, states(), codeNames()), clickTotals(), omissions));
       case CLICKS ->
-          as(
-              new ClickExporter(
-                  requireClicks(), ClickWriter.lines(out), !isOfSomeOwners(), omissions));
+          as(new ClickExporter(requireClicks(), ClickWriter.lines(out), !isPartial(), omissions));
       case CLICKS_CSV ->
-          as(
-              new ClickExporter(
-                  requireClicks(), ClickWriter.csv(out), !isOfSomeOwners(), omissions));
+          as(new ClickExporter(requireClicks(), ClickWriter.csv(out), !isPartial(), omissions));
       case PARQUET -> as(new ParquetLinks(out, this::countedAs));
       case NGINX_MAP -> asStatic(new NginxMap(out, staticLinks(omissions), urls.base().host()));
       case NETLIFY -> asStatic(new NetlifyRedirects(out, staticLinks(omissions), urls, omissions));
@@ -174,9 +180,22 @@ public final class ExportTask {
     return filter.owners().orElse(Set.of());
   }
 
-  /** An export of some owners' links must reveal neither other tags nor the orphan visits. */
-  private boolean isOfSomeOwners() {
-    return filter.owners().isPresent();
+  /** Returns the domains that the export is limited to, or an empty set for all domains. */
+  public Set<String> domains() {
+    return limits.domains();
+  }
+
+  /** An export of some owners or domains must reveal neither other tags nor the orphan visits. */
+  private boolean isPartial() {
+    return filter.owners().isPresent() || !domains().isEmpty();
+  }
+
+  private boolean isShown(NamedDomain domain) {
+    return limits.allowsDomain(domain.name());
+  }
+
+  private CodeNames codeNames() {
+    return new CodeNames(number -> store.domains().current().of(number).filter(this::isShown));
   }
 
   private ClickStore requireClicks() {
@@ -271,7 +290,7 @@ public final class ExportTask {
             .findCurrent(link.key())
             .toCompletableFuture()
             .join()
-            .filter(now -> !isOfSomeOwners() || filter.passes(now))
+            .filter(now -> !isPartial() || filter.passes(now))
             .map(now -> link.withContent(now.content()))
             .orElse(link);
   }
@@ -312,7 +331,11 @@ public final class ExportTask {
     return new ExportedLinks() {
       @Override
       public DomainList domains() {
-        return store.domains().current();
+        DomainList all = store.domains().current();
+        // Every list has a default domain, so a hidden one is replaced by one without settings.
+        return new DomainList(
+            isShown(all.ofDefault()) ? all.ofDefault() : NamedDomain.ofDefault(store.domain()),
+            all.all().stream().filter(each -> !each.isDefault() && isShown(each)).toList());
       }
 
       @Override
@@ -345,8 +368,8 @@ public final class ExportTask {
   private Page page(ListRequest listing) throws IOException {
     return BlockingReads.page(() -> {
       requireNotCancelled();
-      // The service leaves out the aliases of other owners' links.
-      return isOfSomeOwners()
+      // The service leaves out the aliases of hidden links.
+      return isPartial()
           ? new LinkService(store, policy).restrictedTo(filter).list(listing)
           : store.list(listing);
     });

@@ -163,6 +163,7 @@ public final class ExportWriter {
     json.writeStringProperty(EMAIL, user.profile().email());
     json.writeStringProperty(ROLE, user.profile().role().label());
     texts(GROUPS, user.profile().groups());
+    texts(DOMAINS, user.profile().domains().stream().sorted().toList());
     user.identity()
         .ifPresent(identity -> {
           json.writeStringProperty(ISSUER, identity.issuer());

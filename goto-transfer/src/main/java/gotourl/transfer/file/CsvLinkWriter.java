@@ -7,8 +7,6 @@ import de.siegmar.fastcsv.writer.LineDelimiter;
 import gotourl.json.Timestamp;
 import gotourl.link.Link;
 import gotourl.link.LinkState;
-import gotourl.link.LinkState.LinkStates;
-import gotourl.link.ShortUrls;
 import gotourl.link.field.LinkField;
 import gotourl.link.field.LinkValues;
 import gotourl.transfer.model.FormatWriter;
@@ -83,13 +81,12 @@ public final class CsvLinkWriter implements FormatWriter {
    */
   public CsvLinkWriter(
       OutputStream out,
-      ShortUrls urls,
-      LinkStates states,
+      LinkValues values,
       Function<Link, OptionalLong> clicks,
       Consumer<String> omissions) {
     this.clicks = clicks;
     this.out = out;
-    this.values = new LinkValues(urls, states);
+    this.values = values;
     this.omissions = omissions;
   }
 

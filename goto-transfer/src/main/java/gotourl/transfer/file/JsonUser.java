@@ -1,11 +1,13 @@
 package gotourl.transfer.file;
 
 import static gotourl.transfer.model.ExportNames.*;
+import static gotourl.transfer.model.ExportNames.DOMAINS;
 
 import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.CredentialLimits;
 import gotourl.access.ExternalIdentity;
 import gotourl.access.NewCredential;
+import gotourl.access.PackedUser;
 import gotourl.access.Passkey;
 import gotourl.access.Role;
 import gotourl.access.Scope;
@@ -67,6 +69,7 @@ final class JsonUser {
     String passwordHash = "";
     Optional<SecondFactor> secondFactor = Optional.empty();
     List<String> groups = List.of();
+    Set<String> domains = Set.of();
     String issuer = "";
     String subject = "";
     List<PersonalKey> keys = List.of();
@@ -86,6 +89,7 @@ final class JsonUser {
         case SECOND_FACTOR -> secondFactor = Optional.of(secondFactor(values.text(member)));
         case USER_ID -> id = values.text(member);
         case GROUPS -> groups = values.texts(member);
+        case DOMAINS -> domains = domains(values.texts(member));
         case ISSUER -> issuer = values.text(member);
         case SUBJECT -> subject = values.text(member);
         case KEYS -> keys = keys();
@@ -107,23 +111,26 @@ final class JsonUser {
     require(
         UserProfile.isEmail(email) || (email.isEmpty() && identity.isPresent()),
         QuotedText.of(email) + " is not a valid email address");
-    return new User(
-        (int) number,
-        Owner.parse(id)
-            .filter(Owner::isUser)
-            .orElseThrow(() -> new InvalidRowException("the user's id is missing or invalid")),
-        1,
-        profile(name, email, role, groups, isDisabled),
-        identity,
-        created.orElseThrow(() -> new InvalidRowException("createdAt is missing")),
-        lastSignIn,
-        passwordHash,
-        secondFactor,
-        Optional.empty(),
-        newSessionKey(),
-        List.of(),
-        keys,
-        passkeys);
+    User user =
+        new User(
+            (int) number,
+            Owner.parse(id)
+                .filter(Owner::isUser)
+                .orElseThrow(() -> new InvalidRowException("the user's id is missing or invalid")),
+            1,
+            profile(name, email, role, groups, isDisabled, domains),
+            identity,
+            created.orElseThrow(() -> new InvalidRowException("createdAt is missing")),
+            lastSignIn,
+            passwordHash,
+            secondFactor,
+            Optional.empty(),
+            newSessionKey(),
+            List.of(),
+            keys,
+            passkeys);
+    require(PackedUser.fits(user), "the user is too large to be limited to domains");
+    return user;
   }
 
   private static SecondFactor secondFactor(String text) throws InvalidRowException {
@@ -149,8 +156,22 @@ final class JsonUser {
     return Optional.of(identity);
   }
 
+  private static Set<String> domains(List<String> names) throws InvalidRowException {
+    Set<String> domains = Set.copyOf(names);
+    require(
+        !domains.isEmpty() && UserProfile.areDomains(domains),
+        "domains must have 1 to %d lowercase host names or DEFAULT"
+            .formatted(NewCredential.MAX_LIMITED_TO));
+    return domains;
+  }
+
   private static UserProfile profile(
-      String name, String email, String role, List<String> groups, boolean isDisabled)
+      String name,
+      String email,
+      String role,
+      List<String> groups,
+      boolean isDisabled,
+      Set<String> domains)
       throws InvalidRowException {
     require(UserProfile.isName(name), QuotedText.of(name) + " is not a valid name for a user");
     require(
@@ -162,7 +183,8 @@ final class JsonUser {
     Role parsed =
         Role.parse(role)
             .orElseThrow(() -> new InvalidRowException("unknown role " + QuotedText.of(role)));
-    return new UserProfile(name, email, parsed, groups, isDisabled);
+    require(parsed != Role.ADMIN || domains.isEmpty(), "an admin cannot be limited to domains");
+    return new UserProfile(name, email, parsed, groups, isDisabled, domains);
   }
 
   private static SecretHash newSessionKey() {

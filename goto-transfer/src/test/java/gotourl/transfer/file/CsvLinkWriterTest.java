@@ -20,6 +20,7 @@ import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.field.LinkValues;
 import gotourl.link.rule.Condition.ConditionText;
 import gotourl.link.rule.Rule.RuleText;
 import gotourl.link.rule.Rules;
@@ -331,7 +332,10 @@ class CsvLinkWriterTest {
   private CsvLinkWriter form(OutputStream out, int visits) {
     ShortUrls urls = new ShortUrls(BaseUrl.parse("goto.example"), STORE.domains());
     return new CsvLinkWriter(
-        out, urls, new LinkStates(NOW, _ -> visits), _ -> OptionalLong.of(12), reported::add);
+        out,
+        new LinkValues(urls, new LinkStates(NOW, _ -> visits)),
+        _ -> OptionalLong.of(12),
+        reported::add);
   }
 
   private static ExportedLinks exportedLinks(List<Link> links) {

@@ -20,6 +20,7 @@ import gotourl.link.Tags;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.Fallbacks;
+import gotourl.link.field.LinkValues;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;
@@ -181,7 +182,10 @@ class TextFilesImportTest {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ShortUrls urls = new ShortUrls(BaseUrl.parse("goto.example"), store.domains());
     new CsvLinkWriter(
-            out, urls, new LinkStates(NOW, store::visits), _ -> OptionalLong.of(12), _ -> {})
+            out,
+            new LinkValues(urls, new LinkStates(NOW, store::visits)),
+            _ -> OptionalLong.of(12),
+            _ -> {})
         .write(
             new ExportedLinks() {
               @Override

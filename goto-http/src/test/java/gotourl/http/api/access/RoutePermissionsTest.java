@@ -35,7 +35,7 @@ class RoutePermissionsTest {
    * The permissions of each kind of caller. The callers "key tag" and "key domain" are API keys
    * with the create, read and write scopes. They are limited to the tag or the domain of the test
    * link named "own". The word "restricted" means that the server runs with {@code -member-access
-   * own}.
+   * own}. A "limited" user is limited to the domain of the link "own".
    */
   private static final String CALLERS =
       """
@@ -58,6 +58,10 @@ class RoutePermissionsTest {
       personal member restricted | MEMBER
       personal editor            | EDITOR
       proxy editor               | person EDITOR
+      user viewer limited        | person read list-tags export
+      user member limited        | person MEMBER
+      user editor limited        | person MEMBER hand-over orphans
+      personal editor limited    | MEMBER hand-over orphans
       """
           .replace("EDITOR", "MEMBER read-all write-all share-all hand-over orphans edit-all")
           .replace("MEMBER", "read create write share list-tags list-owners export");
@@ -316,10 +320,10 @@ class RoutePermissionsTest {
             };
         yield withKey(accounts.admin().post("secrets", "{'name': 'key', %s}".formatted(fields)));
       }
-      case "user" -> owningLinks(accounts.join(TestAccounts.ADA, words[1]));
+      case "user" -> join(kind);
       case "personal" ->
           withKey(
-              owningLinks(accounts.join(TestAccounts.ADA, words[1]))
+              join(kind)
                   .post(
                       "account/keys",
                       "{'name': 'key', %s, 'currentPassword': '%s'}"
@@ -334,8 +338,14 @@ class RoutePermissionsTest {
     return accounts.withKey(created);
   }
 
-  private Caller owningLinks(Caller user) throws IOException {
-    assertThat(accounts.admin().patch(user.user(), "{'groups': ['sales']}").status())
+  private Caller join(String kind) throws IOException {
+    Caller user = accounts.join(TestAccounts.ADA, kind.split(" ", -1)[1]);
+    String domains = kind.endsWith("limited") ? "['DEFAULT']" : "null";
+    assertThat(
+            accounts
+                .admin()
+                .patch(user.user(), "{'groups': ['sales'], 'domains': %s}".formatted(domains))
+                .status())
         .isEqualTo(200);
     return user;
   }
