@@ -11,6 +11,8 @@ export default [
       'no-unused-vars': ['error', { argsIgnorePattern: '^_' }],
       eqeqeq: 'error',
       'no-console': 'error',
+      // French puts a no-break space before some punctuation.
+      'no-irregular-whitespace': ['error', { skipTemplates: true }],
       'no-shadow': 'error',
       'no-var': 'error',
       'object-shorthand': 'error',

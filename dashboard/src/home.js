@@ -6,7 +6,7 @@ import { get } from './api/client.js';
 import { otherCodeLabels } from './api/code-reference.js';
 import { DEFAULT_DOMAIN } from './api/domains.js';
 import { focusOn } from './ui/focus.js';
-import { readable } from './ui/format.js';
+import { listOf, readable } from './ui/format.js';
 import { icon } from './ui/icons.js';
 import { redraw } from './ui/redraw.js';
 import { Remote } from './api/remote.js';
@@ -121,7 +121,7 @@ function creation(/** @type {Found} */ { search, links, freeCode }) {
 
 function otherCodes(/** @type {Link} */ each) {
   const codes = otherCodeLabels(each);
-  return codes.length > 0 ? html` <bdi class="soft">${t.links.otherCodes(codes.join(', '))}</bdi>` : nothing;
+  return codes.length > 0 ? html` <bdi class="soft">${t.links.otherCodes(listOf(codes))}</bdi>` : nothing;
 }
 
 /** Returns the part of an entry's URL after its code, such as "/ABC-1". */

@@ -1,38 +1,60 @@
-// The user's language, which selects the translations and the number and date formats.
-
-const CHOSEN = 'goto-language';
-
-/** The available languages, each with its native name. */
-export const languages = { en: 'English', de: 'Deutsch' };
-
-export const language = preferred();
-
-/** The regional form of the language that the browser prefers, such as en-GB. */
-export const locale = navigator.languages.find((each) => each.startsWith(language)) ?? language;
-
-function preferred() {
-  const wanted = [localStorage.getItem(CHOSEN) ?? '', ...navigator.languages];
-  return wanted.map((each) => each.slice(0, 2)).find((each) => each in languages) ?? 'en';
-}
-
-const plural = new Intl.PluralRules(language);
-const whole = new Intl.NumberFormat(locale);
+// The available languages, the selected one, and its plural forms. This module also works without a browser.
 
 /**
- * Formats a count with its noun. For example, many(2, ['link', 'links']) returns "2 links".
+ * The languages by BCP 47 tag, each with its native name.
+ * @type {Record<string, {name: string, load?: () => Promise<TranslationModule>}>}
+ */
+export const languages = {
+  en: { name: 'English' },
+  de: { name: 'Deutsch', load: () => import('./texts/de/index.js') },
+};
+
+export let language = 'en';
+
+/** The regional form of the language that the browser prefers, such as en-GB. It selects the formats. */
+export let locale = 'en';
+
+let categories = new Intl.PluralRules(language);
+let whole = new Intl.NumberFormat(locale);
+
+/** Returns the language and script of a tag, such as zh-Hant for zh-TW. */
+function writingOf(/** @type {string} */ tag) {
+  try {
+    const full = new Intl.Locale(tag).maximize();
+    return `${full.language}-${full.script}`;
+  } catch {
+    return ''; // The tag is malformed.
+  }
+}
+
+const match = (/** @type {string} */ tag) =>
+  Object.hasOwn(languages, tag) ? tag : Object.keys(languages).find((each) => writingOf(each) === writingOf(tag));
+
+/**
+ * Selects the user's choice, or else the first available language that the browser prefers, or else English.
+ *
+ * @param {string | null} chosen
+ * @param {readonly string[]} preferred
+ */
+export function selectLanguage(chosen, preferred) {
+  // Browsers add "zh" after "zh-TW", where it does not mean Simplified Chinese.
+  const wanted = preferred.filter((tag, at) => !preferred.slice(0, at).some((each) => each.startsWith(`${tag}-`)));
+  language = [chosen ?? '', ...wanted].map(match).find(Boolean) ?? 'en';
+  locale = wanted.find((tag) => match(tag) === language) ?? language;
+  categories = new Intl.PluralRules(language);
+  whole = new Intl.NumberFormat(locale);
+}
+
+export const number = (/** @type {number} */ value) => whole.format(value);
+
+/**
+ * Formats a count with its noun, such as "2 links".
  *
  * @param {number} count
- * @param {string[]} forms the singular and the plural
- * @returns {string}
+ * @param {string[] | PluralForms} forms ['link', 'links'], or by plural category: {one: '# link', other: '# links'}
+ * @param {string} [shown] the formatted count
  */
-export const many = (count, forms) => `${whole.format(count)} ${forms[plural.select(count) === 'one' ? 0 : 1]}`;
-
-/**
- * Stores the user's language and reloads the page.
- *
- * @param {string} code
- */
-export function choose(code) {
-  localStorage.setItem(CHOSEN, code);
-  location.reload();
-}
+export const many = (count, forms, shown = number(count)) =>
+  Array.isArray(forms)
+    ? `${shown} ${forms[count === 1 ? 0 : 1]}`
+    : (forms[categories.select(count)] ?? forms.other).replace('#', shown);

@@ -25,8 +25,9 @@ import { showLockScreen } from './sign-in/lock-screen.js';
 import { closeSignOnTab, takeSignOnError } from './sign-in/single-sign-on.js';
 import { onStale } from './api/stale.js';
 import { empty, failed, loading } from './ui/states.js';
-import { choose, language, languages, t } from './texts.js';
+import { language, t } from './texts.js';
 import { toastError, toastRegion } from './ui/toasts.js';
+import { languageItems } from './ui/language-menu.js';
 
 /**
  * @typedef {object} View
@@ -117,20 +118,19 @@ function withoutView() {
 function account() {
   const name = currentUser()?.name ?? '';
   const content = html`${initial(name)}<bdi>${name}</bdi>${icon('expand')}`;
-  return menu({ id: 'account-menu', label: `${t.session.account}: ${name}`, content, classes: 'bare account' }, () => [
-    { label: t.session.manage, icon: 'user', href: link('settings') },
-    currentUser()?.signedInBy !== 'proxy' && {
-      label: t.session.signOut,
-      icon: 'signOut',
-      run: () => signOut().catch(toastError),
-    },
-    SEPARATOR,
-    ...Object.entries(languages).map(([code, label]) => ({
-      label,
-      isChecked: code === language,
-      run: () => choose(code),
-    })),
-  ]);
+  return menu(
+    { id: 'account-menu', label: t.common.labelled(t.session.account, name), content, classes: 'bare account' },
+    () => [
+      { label: t.session.manage, icon: 'user', href: link('settings') },
+      currentUser()?.signedInBy !== 'proxy' && {
+        label: t.session.signOut,
+        icon: 'signOut',
+        run: () => signOut().catch(toastError),
+      },
+      SEPARATOR,
+      ...languageItems(),
+    ],
+  );
 }
 
 function skip(/** @type {Event} */ event) {

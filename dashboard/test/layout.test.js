@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { browserTests } from './support/browser.js';
 import { IS_CLUSTER } from './support/cluster.js';
+import { overflows } from './support/overflows.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -79,28 +80,6 @@ const isFullyVisible = (/** @type {import('playwright-core').Locator} */ element
     }
     return right <= innerWidth;
   }, text);
-
-/** Returns a description of each horizontal overflow, such as an off-screen control or a page that is too wide. */
-const overflows = (/** @type {Page} */ page) =>
-  page.evaluate(async () => {
-    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-    const { clientWidth, scrollWidth } = document.documentElement;
-    const outside = [...document.querySelectorAll('button, input, select, textarea, summary, nav a, dialog')].filter(
-      (each) => {
-        const { left, right } = each.getBoundingClientRect();
-        const isInScrollingRow =
-          getComputedStyle(each.closest('nav') ?? each).overflowX === 'auto' && each.matches('nav a');
-        return each.checkVisibility() && !isInScrollingRow && (left < 0 || right > clientWidth + 0.5);
-      },
-    );
-    const scrolling = [...document.querySelectorAll('dialog, :popover-open')].filter(
-      (each) => each.scrollWidth > each.clientWidth,
-    );
-    return [
-      ...(scrollWidth > clientWidth ? [`the page is ${scrollWidth} px wide`] : []),
-      ...[...outside, ...scrolling].map((each) => /** @type {Element} */ (each.cloneNode()).outerHTML.slice(0, 100)),
-    ];
-  });
 
 for (const width of [1440, 390, 320]) {
   browserTest(

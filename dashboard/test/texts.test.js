@@ -1,41 +1,15 @@
-// Checks that every UI text is used, and that every language has the same texts.
+// Checks that every UI text is used, how a language is selected, and that a translation cannot break the page.
+// An incomplete translation is reported, and never fails a test.
 
 import assert from 'node:assert/strict';
 import { readdir, readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { language, languages, locale, many, selectLanguage } from '../src/language.js';
+import { withFallback } from '../src/texts/fallback.js';
+import { coverageOf, english, pairs, sampleArguments, serverCodes, translated, translationOf } from '../tools/texts.js';
 
 const WEB = fileURLToPath(new URL('../src/', import.meta.url));
-
-/** @typedef {{[key: string]: unknown}} Texts */
-
-// The text modules read these browser globals when they are imported.
-Object.defineProperties(globalThis, {
-  localStorage: { value: { getItem: () => null } },
-  navigator: { value: { languages: ['en'] } },
-});
-
-/** @returns {Promise<Texts>} */
-async function textsIn(/** @type {string} */ language) {
-  await import(`${WEB}texts.js`);
-  return {
-    ...(await import(`${WEB}texts/${language}.js`))[language],
-    ...(await import(`${WEB}texts/${language}-views.js`)).views,
-  };
-}
-
-/**
- * Returns the key of every text, such as common.save. An array counts as one text. So does an entry named
- * `translation`, which holds a language's translations of server messages and is null in English.
- */
-const keysOf = (/** @type {Texts} */ texts, before = '') =>
-  Object.entries(texts).flatMap(([key, value]) => {
-    const path = before + key;
-    const isGroup = value !== null && typeof value === 'object' && !Array.isArray(value) && key !== 'translation';
-    /** @type {string[]} */
-    const found = isGroup ? keysOf(/** @type {Texts} */ (value), `${path}.`) : [path];
-    return found;
-  });
 
 /** Expands a script's aliases for groups of texts, such as `const texts = t.settings.tags`, to the full keys. */
 function withoutAliases(/** @type {string} */ script) {
@@ -59,58 +33,126 @@ test('each text is used', async () => {
   const isUsed = (/** @type {string} */ path) =>
     uses.some((use) => `.${path}.`.startsWith(use) || use.startsWith(`.${path}.`));
   assert.deepEqual(
-    keysOf(await textsIn('en')).filter((path) => !isUsed(path)),
+    pairs(english, {})
+      .map(({ key }) => key)
+      .filter((path) => !isUsed(path)),
     [],
   );
 });
 
-test('German has the same texts as English, plus translations of server messages', async () => {
-  const [english, german] = [keysOf(await textsIn('en')), keysOf(await textsIn('de'))];
-  assert.deepEqual(
-    english.filter((path) => !german.includes(path)),
-    [],
-  );
-  assert.deepEqual(
-    german.filter((path) => !english.includes(path) && !/^(problems|rules\.obstacles)\./.test(path)),
-    [],
-  );
-});
-
-/** Reads a Java source file. The first segment of the name selects the module: "api/link/X" is in goto-api. */
-const javaSource = (/** @type {string} */ name) =>
-  readFile(`${WEB}../../goto-${name.split('/')[0]}/src/main/java/gotourl/${name}.java`, 'utf8');
-
-/** Returns the constants of the enum in a Java file as the API spells them, such as code-taken. */
-async function constantsOf(/** @type {string} */ name) {
-  const found = [...(await javaSource(name)).matchAll(/^ +([A-Z][A-Z_]+)(?:\(\d+, |[,;]$)/gm)];
-  assert.ok(found.length > 10, `${name} has only ${found.length} constants`);
-  return found.map(([, constant = '']) => constant.toLowerCase().replaceAll('_', '-'));
+/** Runs a function while the dashboard has more languages, or at least these. */
+function withLanguages(/** @type {string[]} */ tags, /** @type {() => void} */ run) {
+  const added = tags.filter((tag) => !(tag in languages));
+  added.forEach((tag) => (languages[tag] = { name: tag }));
+  try {
+    run();
+  } finally {
+    added.forEach((tag) => delete languages[tag]);
+  }
 }
 
-test('German has a text for each problem type and each code of a field error', async () => {
-  const { TYPES, CODES } = await import(`${WEB}texts/de/problems.js`);
+test('the language and its formats are selected by full language tags', () => {
+  /** @type {[chosen: string | null, preferred: string, expected: string][]} */
+  const cases = [
+    [null, 'fr-CA,en', 'fr fr-CA'],
+    [null, 'nl,es-419,es', 'es es-419'],
+    [null, 'ja', 'ja ja'],
+    [null, 'zh', 'zh-Hans zh'],
+    [null, 'zh-CN,zh', 'zh-Hans zh-CN'],
+    [null, 'zh-SG', 'zh-Hans zh-SG'],
+    [null, 'zh-Hans-HK', 'zh-Hans zh-Hans-HK'],
+    [null, 'zh-TW', 'en en'],
+    [null, 'zh-Hant', 'en en'],
+    [null, 'zh-HK,ja', 'ja ja'],
+    [null, 'zh-TW,zh,en-US', 'en en-US'],
+    [null, 'zh-TW,zh-CN', 'zh-Hans zh-CN'],
+    [null, 'fry,est,den', 'en en'],
+    [null, 'not a tag,DE-at', 'de DE-at'],
+    ['de', 'fr,de-CH', 'de de-CH'],
+    ['en', 'de-DE', 'en en'],
+    ['zh-Hans', 'zh-TW,en', 'zh-Hans zh-Hans'],
+    ['constructor', 'es-MX', 'es es-MX'],
+  ];
+  withLanguages(['es', 'fr', 'ja', 'zh-Hans'], () => {
+    for (const [chosen, preferred, expected] of cases) {
+      selectLanguage(chosen, preferred.split(','));
+      assert.equal(`${language} ${locale}`, expected, `${chosen} and ${preferred}`);
+    }
+  });
+});
+
+test('a count takes the form of its plural category', () => {
+  const forms = { zero: 'zero', one: 'one', two: 'two', few: 'few', many: 'many', other: 'other' };
+  const formsIn = (/** @type {string} */ tag, /** @type {number[]} */ counts) => {
+    selectLanguage(tag, []);
+    return counts.map((count) => many(count, forms)).join();
+  };
+  withLanguages(['ar', 'fr', 'ja', 'pl'], () => {
+    assert.equal(formsIn('pl', [1, 2, 5, 22]), 'one,few,many,few');
+    assert.equal(formsIn('ar', [0, 1, 2, 3, 11, 100]), 'zero,one,two,few,many,other');
+    assert.equal(formsIn('ja', [0, 1, 2]), 'other,other,other');
+    assert.equal(formsIn('fr', [0, 1, 2, 1_000_000]), 'one,one,other,many');
+    assert.equal(many(1_000_000, { other: 'liens : #' }), 'liens : 1\u202f000\u202f000');
+    assert.equal(many(0, ['link', 'links']), '0 links', 'an English text keeps its own rule');
+  });
+});
+
+test('a missing or malformed text falls back to English at any depth', () => {
+  const greet = (/** @type {string} */ name) => `Hello, ${name}`;
+  const group = { text: 'Text', greet, links: ['link', 'links'], columns: ['A', 'B', 'C'] };
+  const shown = (/** @type {unknown} */ inner) => {
+    const texts = withFallback({ outer: { inner: group } }, { outer: { inner }, obsolete: 'x' }).outer.inner;
+    return { ...texts, greet: texts.greet('Ada') };
+  };
+  const inEnglish = { ...group, greet: 'Hello, Ada' };
+  for (const inner of [
+    undefined,
+    null,
+    'text',
+    { text: null, greet: 'Salut', links: 'liens', columns: ['A'], obsolete: 'x' },
+    { text: () => 'Texte', greet: () => 'Salut', links: { one: '# lien' }, columns: { other: '#' } },
+    { text: {}, greet: (/** @type {any} */ name) => name.first.last, links: [1, 2] },
+    { greet: (/** @type {string} */ name) => [name] },
+  ]) {
+    assert.deepEqual(shown(inner), inEnglish);
+  }
   assert.deepEqual(
-    (await constantsOf('api/message/Problem')).filter((type) => !(type in TYPES)),
-    [],
-  );
-  const source = (await javaSource('api/link/FieldValidation')) + (await javaSource('api/message/ApiTypes'));
-  const codes = [...source.matchAll(/"([a-z]+(?:-[a-z]+)+)"/g)].map(([, code]) => code);
-  assert.ok(codes.includes('reserved-code'));
-  assert.deepEqual(
-    codes.filter((code = '') => !(code in CODES)),
-    [],
+    shown({ text: '', greet: (/** @type {string} */ name) => `Salut ${name}`, links: { other: '#件' } }),
+    { ...inEnglish, text: '', greet: 'Salut Ada', links: { other: '#件' } },
   );
 });
 
-test('German has a text for each code in an import report', async () => {
-  const { CODES } = await import(`${WEB}texts/de/reports.js`);
-  const codes = await constantsOf('transfer/model/Diagnostic');
-  assert.deepEqual(Object.keys(CODES).sort(), codes.filter((code) => code !== 'none').sort());
+test('a translation adds texts for the server’s codes, if they have the right type', () => {
+  const types = { busy: 'Occupé', failed: () => 'Erreur' };
+  const { problems } = withFallback(english, { problems: { types, codes: { 'empty-code': 'Vide' } } });
+  assert.deepEqual([problems.types, problems.codes], [{ busy: 'Occupé' }, {}]);
 });
 
-test('each link field has the same texts in English and German', async () => {
-  const { LINK_FIELDS } = await import(`${WEB}fields/link-fields.js`);
-  for (const [name, { en = {}, de = {} }] of Object.entries(LINK_FIELDS)) {
-    assert.deepEqual(Object.keys(de), Object.keys(en), name);
+test('the codes of the server’s messages are found for the report', async () => {
+  for (const [table, codes] of Object.entries(await serverCodes())) {
+    assert.ok(codes.length > 10, table);
   }
 });
+
+const argumentsIn = (/** @type {string} */ text) => [...new Set(text.match(/‹\w+›|\b(137|248|359|470|999)\b/g))].sort();
+
+for (const tag of translated) {
+  test(`the function texts of ${tag} show the same arguments as in English`, async (context) => {
+    context.diagnostic((await coverageOf(tag)).summary);
+    const faults = [];
+    for (const { key, original, text, isUsed } of pairs(english, await translationOf(tag))) {
+      if (!isUsed || typeof text !== 'function') {
+        continue;
+      }
+      for (const count of [undefined, 0, 1, 2, 1_000_000]) {
+        const values = original ? sampleArguments(original, count) : ['‹0›'];
+        const [expected, actual] = [original?.(...values), text(...values)];
+        const isBroken = /undefined|NaN|\[object/.test(actual ?? (expected ? 'undefined' : ''));
+        if (isBroken || (expected && String(argumentsIn(actual)) !== String(argumentsIn(expected)))) {
+          faults.push(`${key}: ${actual}`);
+        }
+      }
+    }
+    assert.deepEqual(faults, []);
+  });
+}

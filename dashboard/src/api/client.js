@@ -23,10 +23,27 @@ export const EMPTY = { toString: () => '' };
 
 /** @typedef {NonNullable<Api.Problem['errors']>[number]} FieldError */
 
-/** The translations of the server's errors. English has none, because the server's own sentences are more detailed. */
-export const { problems: translation } = /** @type {{problems?: typeof import('../texts/de/problems.js').problems}} */ (
-  t
-);
+/** Problem types whose text also explains the field that they mention. */
+const CONFLICTS = ['code-taken', 'domain-exists', 'tag-taken'];
+
+/**
+ * Returns the translation of a field's error, if there is one.
+ *
+ * @param {FieldError} error
+ * @param {string} type
+ * @param {string} where the path of the request
+ */
+function translate({ field, code = '', value = '' }, type, where) {
+  const { types, codes, fields } = t.problems;
+  // A nested field has a path such as rules[0].conditions[1].value.
+  const name = field.replace(/^.*\.|\[\d+\]/g, '');
+  return (
+    codes[code]?.(value) ??
+    (CONFLICTS.includes(type) ? types[type] : undefined) ??
+    fields[`${where.split('/')[0]}.${name}`] ??
+    fields[name]
+  );
+}
 
 /** Turns the API's reason for rejecting a field into a sentence. */
 function sentence(/** @type {string} */ reason) {
@@ -45,14 +62,16 @@ export class Problem extends Error {
   constructor(status, body, retryAfter = 0, where = '') {
     const type = (body.type ?? '').replace(/^.*:/, '');
     const original = body.detail || body.title || '';
-    const explain = (/** @type {FieldError} */ error) =>
-      translation?.field(error, type, where) ?? sentence(error.reason);
-    const errors = Object.fromEntries((body.errors ?? []).map((error) => [error.field, explain(error)]));
-    super(
-      status
-        ? (translation?.problem(type, status, Object.values(errors)) ?? (original || `HTTP ${status}`))
-        : t.common.offline,
+    const given = body.errors ?? [];
+    const errors = Object.fromEntries(
+      given.map((error) => [error.field, translate(error, type, where) ?? sentence(error.reason)]),
     );
+    // The errors of fields are more specific than the type.
+    const translated =
+      given.length === 0
+        ? t.problems.types[type]
+        : given.some((error) => translate(error, type, where)) && [...new Set(Object.values(errors))].join(' ');
+    super(status ? translated || original || `HTTP ${status}` : t.common.offline);
     this.status = status;
     /** The suffix of the problem type URI, such as code-taken. */
     this.type = type;

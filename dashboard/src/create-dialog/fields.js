@@ -96,7 +96,7 @@ export function forwardingOf(/** @type {Form} */ form) {
 
 /** Enter submits the form, as it does in the other fields. Shift+Enter starts a new line. */
 function submitOnEnter(/** @type {KeyboardEvent} */ event) {
-  if (event.key === 'Enter' && !event.shiftKey && !event.isComposing) {
+  if (event.key === 'Enter' && !event.shiftKey) {
     event.preventDefault();
     /** @type {HTMLTextAreaElement} */ (event.target).form?.requestSubmit();
   }

@@ -8,14 +8,14 @@ import { icon } from '../ui/icons.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { keyed } from '../lib/directives/keyed.js';
 import { live } from '../lib/directives/live.js';
-import { fieldTexts, STATUSES } from '../fields/link-fields.js';
+import { STATUSES } from '../fields/link-fields.js';
 import { isUnfinished } from '../fields/rules-draft.js';
 import { addAbTest, finalUrlHint, isFull, rulesEditor } from '../fields/rules.js';
 import { socialPreview } from '../fields/social-preview.js';
 import { usesOwners } from '../api/ownership.js';
 import { forwardingText, pathForwarding } from '../fields/path-forwarding.js';
 import { currentUser } from '../api/session.js';
-import { t } from '../texts.js';
+import { t, withMarkup } from '../texts.js';
 import { utmBuilder } from '../fields/utm-builder.js';
 import { checkbox, field, forwardingOf, hint, input, typeInto } from './fields.js';
 import { qrPreviewUrl } from '../qr/open.js';
@@ -127,7 +127,7 @@ export function sections(/** @type {Form} */ form) {
       <div class="create-sections" role="group" aria-label=${t.link.create.more}>
         ${names.map((name) => [button(form, name), name === 'rules' ? abTestButton(form) : nothing])}
       </div>
-      ${hasHiddenDefault ? hint(`${fieldTexts('extraPath').label}: ${forwardingText(draft)}`) : nothing}
+      ${hasHiddenDefault ? hint(t.common.labelled(t.fields.extraPath.label, forwardingText(draft))) : nothing}
     </div>
     ${names.map((name) => (openSections.has(name) ? section(form, name) : nothing))}`;
 }
@@ -140,7 +140,7 @@ function finalUrl(/** @type {Form} */ { draft }) {
   }
   return draft.isBatch
     ? hint(texts.utmForAll)
-    : html`<p class="hint">${texts.finalUrl} <bdi class="final-url">${draft.targetOf(url)}</bdi></p>`;
+    : html`<p class="hint">${withMarkup(texts.finalUrl, html`<bdi class="final-url">${draft.targetOf(url)}</bdi>`)}</p>`;
 }
 
 const finalTemplate = (/** @type {Form} */ { draft }) =>
@@ -205,7 +205,7 @@ function advanced(/** @type {Form} */ form) {
   const option = (/** @type {string} */ value, /** @type {string} */ label) =>
     html`<option value=${value} .selected=${live(value === draft.redirectStatus)}>${label}</option>`;
   const status = html`<select id="new-redirectStatus" aria-describedby="new-redirectStatus-help" @change=${typeInto(form, 'redirectStatus')}>
-    ${option('', t.link.statuses.default)} ${STATUSES.map((each) => option(String(each), `${each}: ${t.link.statuses[each]}`))}
+    ${option('', t.link.statuses.default)} ${STATUSES.map((each) => option(String(each), t.common.labelled(String(each), t.link.statuses[each])))}
   </select>`;
   return html`${field('note', note, errors['note'])}
     <div class="field-grid">${field('redirectStatus', status, errors['redirectStatus'])} ${input(form, 'cacheSeconds', { type: 'number' })}</div>

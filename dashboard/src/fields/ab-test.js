@@ -1,7 +1,7 @@
 // The variants of an A/B test: the rules with only a random share, and the link's own destination.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { locale, t } from '../texts.js';
+import { locale, t, withMarkup } from '../texts.js';
 import { isAbTest, isComplete } from './conditions.js';
 
 /** @typedef {import('../types.js').Rule} Rule */
@@ -42,7 +42,7 @@ export function variantLine(rules, place, keep) {
   return share === null
     ? nothing
     : html`<p class="variant">
-        <span><strong>${percent.format(share)}</strong> ${rules.every(isAbTest) ? t.rules.ofVisitors : t.rules.ofOtherVisitors}</span>
+        <span>${withMarkup(rules.every(isAbTest) ? t.rules.ofVisitors : t.rules.ofOtherVisitors, html`<strong>${percent.format(share)}</strong>`)}</span>
         ${keep ? html`<button type="button" class="quiet" @click=${keep}>${t.rules.keep}</button>` : nothing}
       </p>`;
 }

@@ -1,6 +1,6 @@
 // Validates rules and conditions, and formats them as sentences.
 
-import { anyOf, moment } from '../ui/format.js';
+import { anyOf, moment, number } from '../ui/format.js';
 import { t } from '../texts.js';
 import { nameOf } from './names.js';
 
@@ -104,12 +104,13 @@ function valueText(/** @type {Condition} */ condition) {
     case 'query':
       return `?${name}${value === null ? '' : `=${value}`}`;
     case 'share':
-      return value ?? '';
+      return value ? number(Number(value)) : '';
     case 'date': {
       const [from, until] = endsOf(condition);
-      return [from && `${t.rules.from} ${moment(from)}`, until && `${t.rules.until} ${moment(until)}`]
-        .filter(Boolean)
-        .join(' ');
+      if (from && until) {
+        return t.rules.periods.between(moment(from), moment(until));
+      }
+      return from ? t.rules.periods.from(moment(from)) : until ? t.rules.periods.until(moment(until)) : '';
     }
   }
 }
@@ -117,7 +118,7 @@ function valueText(/** @type {Condition} */ condition) {
 /** Formats a condition, as in "the device is an iPhone or iPad". */
 export function conditionText(/** @type {Condition} */ condition) {
   const { label, end } = t.rules.conditions[condition.type];
-  return [label, valueText(condition), end].filter(Boolean).join(' ');
+  return t.rules.phrase(label, valueText(condition), end);
 }
 
 /** Formats a rule, as in "If the language is German, redirect to https://example.com/de". */

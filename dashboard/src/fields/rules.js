@@ -7,7 +7,7 @@ import { focusOn } from '../ui/focus.js';
 import { readable } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { hasFeature } from '../api/session.js';
-import { t } from '../texts.js';
+import { t, withMarkup } from '../texts.js';
 import { toast } from '../ui/toasts.js';
 import { conditionField } from './condition-field.js';
 import { EMPTY, isAbTest, isTarget, ruleText, types } from './conditions.js';
@@ -85,11 +85,13 @@ export const focusTarget = (/** @type {Row} */ row) => focusOn(`#${idOf(row, 'ta
 
 /** Shows a URL as it is saved, if the link's UTM parameters change it. */
 export const finalUrlHint = (/** @type {string} */ url, /** @type {string} */ saved) =>
-  saved === url ? nothing : html`<p class="hint saved-url">${t.links.dialog.finalUrl} <bdi>${saved}</bdi></p>`;
+  saved === url
+    ? nothing
+    : html`<p class="hint saved-url">${withMarkup(t.links.dialog.finalUrl, html`<bdi>${saved}</bdi>`)}</p>`;
 
 /** @param {Rule[]} rules @param {string} fallback @param {(() => void) | undefined} [keep] */
 const otherwise = (rules, fallback, keep) => html`<div class="otherwise">${icon('destination')}<div>
-  <span class="soft">${rules.length > 0 ? t.rules.otherwise : t.rules.none}</span> ${readable(fallback)}
+  <span class="soft">${withMarkup(rules.length > 0 ? t.rules.otherwise : t.rules.none, html`<bdi class="fallback">${readable(fallback)}</bdi>`)}</span>
   ${variantLine(rules, rules.length, keep)}
 </div></div>`;
 

@@ -127,7 +127,7 @@ export function tagField(id, { hasAutofocus = false, isFilter = false } = {}) {
 
   function type(/** @type {Event} */ event) {
     typed = /** @type {HTMLInputElement} */ (event.target).value;
-    if (typed.includes(',')) {
+    if (typed.includes(',') && !(/** @type {InputEvent} */ (event).isComposing)) {
       add(typed);
     } else {
       void offer();
@@ -143,7 +143,7 @@ export function tagField(id, { hasAutofocus = false, isFilter = false } = {}) {
       const places = offered.length + 1;
       active = ((active + 1 + step + places) % places) - 1;
       redraw();
-    } else if (event.key === 'Enter' && !event.isComposing && (typed.trim() || active >= 0)) {
+    } else if (event.key === 'Enter' && (typed.trim() || active >= 0)) {
       void accept();
     } else if (event.key === 'Tab' && active >= 0) {
       void accept();

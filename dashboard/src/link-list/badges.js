@@ -3,7 +3,6 @@
 import { day, moment, number } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { html, nothing } from '../lib/lit-html.js';
-import { fieldTexts } from '../fields/link-fields.js';
 import { t } from '../texts.js';
 
 /** @typedef {Api.Link} Link */
@@ -39,7 +38,7 @@ export function badges(/** @type {Link} */ link) {
       ? html`<span class="badge bad" title=${link.blockedTargets.join('\n')}>${t.links.blocked}</span>`
       : nothing,
     broken ? brokenBadge(broken) : nothing,
-    link.private ? setting('private', t.links.private, fieldTexts('private').label) : nothing,
+    link.private ? setting('private', t.links.private, t.links.privateHint) : nothing,
     hasPassword ? setting('lock', t.links.password) : nothing,
     rules.length > 0 ? setting('rules', t.links.rules(rules.length)) : nothing,
     takesPath(link) ? setting('path', t.links.takesPath, template ?? t.links.takesPath) : nothing,

@@ -2,7 +2,6 @@
 
 import { fromLocal, toLocal } from '../ui/format.js';
 import { html, nothing } from '../lib/lit-html.js';
-import { fieldTexts } from '../fields/link-fields.js';
 import { isTarget } from '../fields/conditions.js';
 import { placeholderError } from '../fields/path-forwarding.js';
 import { checkbox, Form, InvalidField, textOf } from '../settings/form.js';
@@ -69,9 +68,7 @@ export async function changeDestination(/** @type {Link[]} */ links) {
   const change = await Form.open({
     title: texts.destinationTitle(links.length),
     action: t.common.save,
-    fields: (
-      form,
-    ) => html`${form.input('longUrl', fieldTexts('longUrl').label ?? '', { keyboard: 'url', isRequired: true })}
+    fields: (form) => html`${form.input('longUrl', t.fields.longUrl.label, { keyboard: 'url', isRequired: true })}
       ${hasUtm ? checkbox('keepsUtm', texts.keepUtm, { hint: texts.keepUtmHint, isChecked: true }) : nothing}
       ${diverted > 0 ? checkbox('removesRules', texts.removeRules(diverted), { hint: texts.removeRulesHint }) : nothing}`,
     async send(data) {
@@ -107,7 +104,7 @@ export async function setExpiry(/** @type {Link[]} */ links) {
     title: texts.expiryTitle(links.length),
     action: t.common.save,
     fields: (form) =>
-      form.input('validUntil', fieldTexts('validUntil').label ?? '', {
+      form.input('validUntil', t.fields.validUntil.label, {
         type: 'datetime-local',
         value: now,
         hint: texts.expiryHint,

@@ -6,7 +6,6 @@ import { icon } from '../ui/icons.js';
 import { tagLabel } from '../ui/labels.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { live } from '../lib/directives/live.js';
-import { fieldTexts } from '../fields/link-fields.js';
 import { currentUser, hasFeature } from '../api/session.js';
 import { tagField } from '../fields/tag-field.js';
 import { t } from '../texts.js';
@@ -26,6 +25,7 @@ import {
 } from './people.js';
 import { DEFAULT_ORDER, without, withTags } from './query.js';
 import { readableHost } from '../urls/international.js';
+import { listOf } from '../ui/format.js';
 
 const STATES = /** @type {const} */ (['active', 'disabled', 'scheduled', 'expired', 'used-up', 'binned']);
 const ORDERS = /** @type {const} */ (['created', 'newest', 'oldest', 'clicks']);
@@ -70,7 +70,7 @@ export const filterMenu = () => html`<button type="button" id="filter-button" cl
       <label for="filter-tag">${t.links.tags}</label>
       ${tagInput(route().query.getAll('tag'), (tags) => go(withTags(tags)))}
     </div>
-    ${pickers?.ownerFilter(fieldTexts('owner').label ?? '')}
+    ${pickers?.ownerFilter(t.fields.owner.label)}
     ${select('state', t.links.state, [['', t.links.allStates], ...STATES.map((state) => [state, t.links.states[state]])])}
     ${
       domainNames().length > 0
@@ -102,10 +102,9 @@ function describe(/** @type {string} */ name, /** @type {string} */ value) {
     case 'tag':
       return value;
     case 'state':
-      return value
-        .split(',')
-        .map((state) => t.links.states[/** @type {keyof typeof t.links.states} */ (state)] ?? state)
-        .join(', ');
+      return listOf(
+        value.split(',').map((state) => t.links.states[/** @type {keyof typeof t.links.states} */ (state)] ?? state),
+      );
     case 'domain':
       return value === DEFAULT_DOMAIN ? defaultHost() : readableHost(value);
     case 'broken':

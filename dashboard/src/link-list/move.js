@@ -2,7 +2,6 @@
 
 import { DEFAULT_DOMAIN } from '../api/domains.js';
 import { html } from '../lib/lit-html.js';
-import { fieldTexts } from '../fields/link-fields.js';
 import { redraw } from '../ui/redraw.js';
 import { Form } from '../settings/form.js';
 import { t } from '../texts.js';
@@ -56,7 +55,7 @@ async function moveToDomain(links, change) {
 
 export async function showMove(/** @type {Link[]} */ links) {
   let chosen = ownDomains().find((name) => links.some(({ domain }) => name !== (domain ?? ''))) ?? '';
-  const label = fieldTexts('newDomain').label ?? '';
+  const label = t.fields.newDomain.label;
   const change = await Form.open({
     title: t.links.moveTitle(links.length),
     action: t.links.move,

@@ -2,7 +2,7 @@
 
 import { codeLabel, otherCodeLabels } from '../api/code-reference.js';
 import { copyShortUrl } from '../ui/copy.js';
-import { day, moment, number, readable, shortNumber } from '../ui/format.js';
+import { day, listOf, moment, number, readable, shortNumber } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { initial, siteIcon, tagLabel } from '../ui/labels.js';
 import { html, nothing } from '../lib/lit-html.js';
@@ -11,7 +11,7 @@ import { live } from '../lib/directives/live.js';
 import { mayChange, ownerIcon, ownerLabel } from '../api/ownership.js';
 import { may } from '../api/session.js';
 import { shortLink, shortLinkText } from '../ui/short-link.js';
-import { t } from '../texts.js';
+import { many, t, withMarkup } from '../texts.js';
 import { readUtm, withoutUtm } from '../urls/utm.js';
 import { restore } from './actions.js';
 import { badges } from './badges.js';
@@ -62,7 +62,7 @@ export const row = (link, index, total, isOutline) => html`<li
 
 function otherCodes(/** @type {Link} */ link) {
   const codes = otherCodeLabels(link);
-  const text = t.links.otherCodes(codes.join(', '));
+  const text = t.links.otherCodes(listOf(codes));
   return codes.length > 0
     ? html`<span class="badge row-codes" title=${text}>${icon('links')}<span><bdi>${text}</bdi></span></span>`
     : nothing;
@@ -88,7 +88,7 @@ const owner = (/** @type {Link} */ link) => html`<span class="row-owner" title=$
 function tags(/** @type {string[]} */ names) {
   const others = names.slice(TAGS_SHOWN);
   return html`${names.slice(0, TAGS_SHOWN).map((name) => tagLabel(name, withTag(name)))}
-    ${others.length > 0 ? html`<span class="badge" title=${others.join(', ')}>+${others.length}</span>` : nothing}`;
+    ${others.length > 0 ? html`<span class="badge" title=${listOf(others)}>+${others.length}</span>` : nothing}`;
 }
 
 const checkbox = (/** @type {Link} */ link, /** @type {number} */ index) => html`<label class="row-check"
@@ -118,5 +118,5 @@ function clicks(/** @type {Link} */ link) {
   const summary = t.links.clicksOf(number(people), number(days.reduce((sum, each) => sum + each, 0)));
   const imported = link.importedVisits > 0 ? `\n${t.links.imported(number(link.importedVisits))}` : '';
   return html`<span class="row-clicks" title=${summary + imported}>
-    ${sparkline(days)}<span><strong>${shortNumber(people)}</strong> ${t.links.clicks[people === 1 ? 0 : 1]}</span></span>`;
+    ${sparkline(days)}<span>${withMarkup((shown) => many(people, t.links.clicks, shown), html`<strong>${shortNumber(people)}</strong>`)}</span></span>`;
 }

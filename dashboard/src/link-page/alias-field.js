@@ -22,7 +22,7 @@ function add(/** @type {Draft} */ draft) {
 
 /** Enter adds the typed code instead of submitting the form. The save shortcut adds it first. */
 function onKey(/** @type {Draft} */ draft, /** @type {KeyboardEvent} */ event) {
-  if (event.key === 'Enter' && !event.isComposing) {
+  if (event.key === 'Enter') {
     event.preventDefault();
     add(draft);
   } else if (event.key === 's' && (event.ctrlKey || event.metaKey)) {

@@ -3,7 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { currentKey } from '../api/code-reference.js';
 import { defaultHost } from '../api/domains.js';
-import { moment } from '../ui/format.js';
+import { listOf, moment } from '../ui/format.js';
 import { fieldTexts, LINK_FIELDS, readableNames } from '../fields/link-fields.js';
 import { ownerLabel } from '../api/ownership.js';
 import { forwardingText } from '../fields/path-forwarding.js';
@@ -27,9 +27,9 @@ function textsOf(/** @type {Link} */ link, /** @type {Name} */ name) {
 
 /** Describes how one field changed, or returns an empty list if it did not. */
 function changeOf(/** @type {Name} */ name, /** @type {Link} */ now, /** @type {Link} */ before) {
-  const { label, toggled } = fieldTexts(name);
-  if (toggled) {
-    return now[name] === before[name] ? [] : toggled[now[name] ? 1 : 0];
+  const { label, turnedOff, turnedOn } = fieldTexts(name);
+  if (turnedOff && turnedOn) {
+    return now[name] === before[name] ? [] : now[name] ? turnedOn : turnedOff;
   }
   if (!label || name === 'shortCode') {
     return [];
@@ -38,7 +38,7 @@ function changeOf(/** @type {Name} */ name, /** @type {Link} */ now, /** @type {
     // Two owners can have the same name.
     return now.owner === before.owner
       ? []
-      : html`${label}: ${marked(before.owner ? [ownerLabel(before)] : [], now.owner ? [ownerLabel(now)] : [])}`;
+      : html`${t.common.labelled(label, '')}${marked(before.owner ? [ownerLabel(before)] : [], now.owner ? [ownerLabel(now)] : [])}`;
   }
   const [old, fresh] = [textsOf(before, name), textsOf(now, name)];
   const removed = old.filter((each) => !fresh.includes(each));
@@ -47,8 +47,8 @@ function changeOf(/** @type {Name} */ name, /** @type {Link} */ now, /** @type {
     return name === 'rules' && old.join('\n') !== fresh.join('\n') ? t.history.order : [];
   }
   return name === 'rules'
-    ? html`${label}: <div class="each">${marked(removed, added)}</div>`
-    : html`${label}: ${marked(together(removed), together(added))}`;
+    ? html`${t.common.labelled(label, '')}<div class="each">${marked(removed, added)}</div>`
+    : html`${t.common.labelled(label, '')}${marked(together(removed), together(added))}`;
 }
 
 /** Returns one line for each change between two versions. Old values are struck through. */
@@ -64,7 +64,7 @@ export function changesOf(/** @type {Link} */ now, /** @type {Link} */ before) {
   return all.length > 0 ? all : [t.history.nothing];
 }
 
-const together = (/** @type {string[]} */ values) => (values.length > 0 ? [values.join(', ')] : []);
+const together = (/** @type {string[]} */ values) => (values.length > 0 ? [listOf(values)] : []);
 
 /** @param {string[]} removed @param {string[]} added */
 const marked = (removed, added) => html`

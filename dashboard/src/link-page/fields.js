@@ -86,7 +86,7 @@ const redirectStatus = (/** @type {Draft} */ draft) =>
       <option value="" .selected=${live(draft.value('redirectStatus') === null)}>${t.link.statuses.default}</option>
       ${STATUSES.map(
         (status) => html`<option value=${status} .selected=${live(draft.value('redirectStatus') === status)}
-          >${status}: ${t.link.statuses[status]}</option>`,
+          >${t.common.labelled(String(status), t.link.statuses[status])}</option>`,
       )}
     </select>`,
   );

@@ -5,7 +5,7 @@ import { BASE_PATH } from '../base-path.js';
 import { link as linkTo } from '../route.js';
 import { codeLabel, otherCodeLabels, routeOfCode } from '../api/code-reference.js';
 import { copy, copyShortUrl } from '../ui/copy.js';
-import { day, moment, number, readable } from '../ui/format.js';
+import { day, listOf, moment, number, readable } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { initial, siteIcon, tagLabel } from '../ui/labels.js';
 import { takesPath } from '../link-list/badges.js';
@@ -13,7 +13,7 @@ import { lastListUrl } from '../link-list/query.js';
 import { menu, SEPARATOR } from '../ui/menu.js';
 import { groupOf, mayChange, ownerIcon, ownerLabel } from '../api/ownership.js';
 import { may } from '../api/session.js';
-import { t } from '../texts.js';
+import { t, withMarkup } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { deletePermanently, dismissMark, restore, showMark, toggleArchived, toggleEnabled, trash } from './actions.js';
 import { hostOf } from '../fields/names.js';
@@ -75,7 +75,7 @@ function labels(/** @type {Link} */ link) {
     ${hasPassword ? badge('lock', t.link.badges.password) : nothing}
     ${takesPath(link) ? badge('path', t.links.takesPath) : nothing}
     ${maxVisits && visitsCounted !== null ? badge('clicks', t.link.badges.visits(number(visitsCounted), number(maxVisits))) : nothing}
-    ${codes.length > 0 ? html`<a class="badge codes" href=${tabUrl('edit')}>${icon('links')}<bdi>${t.links.otherCodes(codes.join(', '))}</bdi></a>` : nothing}
+    ${codes.length > 0 ? html`<a class="badge codes" href=${tabUrl('edit')}>${icon('links')}<bdi>${t.links.otherCodes(listOf(codes))}</bdi></a>` : nothing}
     ${tags.map((tag) => tagLabel(tag, linkTo('links', { tag })))}
     ${
       link.owner
@@ -162,7 +162,7 @@ function notice(/** @type {Draft} */ draft) {
   if (blockedTargets) {
     return warning(
       'off',
-      t.link.notices.blocked(blockedTargets.join(', ')),
+      t.link.notices.blocked(listOf(blockedTargets)),
       t.link.broken.fix,
       html`<a class="button quiet" href=${tabUrl('edit')}>${t.link.broken.fix}</a>`,
     );
@@ -194,7 +194,7 @@ export function head(draft) {
         ${title ? html`<p class="title"><bdi>${title}</bdi></p>` : nothing}
         ${
           movedTo
-            ? html`<p>${t.link.moved} <a href=${linkTo('link', routeOfCode(link, movedTo))}>${codeLabel(link, movedTo)}</a></p>`
+            ? html`<p>${withMarkup(t.link.moved, html`<a href=${linkTo('link', routeOfCode(link, movedTo))}>${codeLabel(link, movedTo)}</a>`)}</p>`
             : html`<p class="destination">${icon('destination')}<span class="hidden">${t.link.redirectsTo}</span>${destination(longUrl)}</p>`
         }
         ${labels(link)}

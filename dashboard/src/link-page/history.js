@@ -143,5 +143,5 @@ function versionRow(version, before, link, restored) {
           : nothing
       }
     </p>
-    <ul>${before ? changesOf(version, before).map((change) => html`<li>${change}</li>`) : html`<li>${version.version === 1 ? html`${t.history.created}: <ins>${version.longUrl}</ins>` : t.history.older}</li>`}</ul>`;
+    <ul>${before ? changesOf(version, before).map((change) => html`<li>${change}</li>`) : html`<li>${version.version === 1 ? html`${t.common.labelled(t.history.created, '')}<ins>${version.longUrl}</ins>` : t.history.older}</li>`}</ul>`;
 }

@@ -9,7 +9,7 @@ import { countries, languageOf, languages } from '../ui/names.js';
 import { redraw } from '../ui/redraw.js';
 import { selectField } from '../ui/select-field.js';
 import { failed, loading } from '../ui/states.js';
-import { t } from '../texts.js';
+import { t, withMarkup } from '../texts.js';
 import { conditionText, isAboutLanguage, valuesOf } from '../fields/conditions.js';
 import { textOf } from './field.js';
 import { nameOf } from '../fields/names.js';
@@ -157,12 +157,12 @@ function result() {
   return html`${
     leadsTo === null
       ? html`<p><strong>${t.rules.notRedirected(t.rules.obstacles[obstacleCode ?? ''] ?? obstacle ?? '')}</strong></p>`
-      : html`<p>${t.rules.redirectedTo} <strong class="target">${leadsTo}</strong></p>
+      : html`<p>${withMarkup(t.rules.redirectedTo, html`<strong class="target">${leadsTo}</strong>`)}</p>
           <p>${reason} ${needsPassword ? t.rules.needsPassword : nothing}</p>`
   }
     <ol>${rules.map(
       ({ longUrl, holds, conditions }, index) => html`<li class=${index === decidedBy ? 'decides' : ''}>
-        ${t.rules.rule(index + 1)} ${holds ? t.rules.matches : t.rules.doesNotMatch}: <span class="target">${longUrl}</span>
+        ${withMarkup((url) => (holds ? t.rules.ruleMatches : t.rules.ruleDoesNotMatch)(index + 1, url), html`<span class="target">${longUrl}</span>`)}
         <ul>${conditions.map(tried)}</ul>
       </li>`,
     )}</ol>`;

@@ -99,7 +99,7 @@ export function picker(id, find) {
       open();
     } else if (step) {
       highlight(((step < 0 ? Math.max(active, 0) : active) + step + options.length) % options.length);
-    } else if (event.key === 'Enter' && !event.isComposing && isInUse) {
+    } else if (event.key === 'Enter' && isInUse) {
       void selectActive();
     } else if (event.key === 'Escape' && isInUse) {
       close();

@@ -1,10 +1,10 @@
 // The preview of a replacement, and the outcome of its job.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { callJson, translation } from '../api/client.js';
+import { callJson } from '../api/client.js';
 import { redraw } from '../ui/redraw.js';
 import { technicalDetails } from '../ui/states.js';
-import { t } from '../texts.js';
+import { isTranslated, t } from '../texts.js';
 import { readableUrl } from '../urls/international.js';
 
 /** @typedef {Api.ReplacementPreview['examples'][number]} Example */
@@ -14,7 +14,7 @@ const MAX_EXAMPLES = 4;
 
 /** Renders a server message, which is in English. */
 const reason = (/** @type {string} */ text) =>
-  translation ? technicalDetails(text) : html`<span class="soft">${text}</span>`;
+  isTranslated ? technicalDetails(text) : html`<span class="soft">${text}</span>`;
 
 export class Preview {
   replaced = 0;

@@ -70,7 +70,7 @@ export class GroupField {
   }
 
   #press(/** @type {KeyboardEvent} */ event) {
-    if (event.key === 'Enter' && !event.isComposing && this.#typed.trim()) {
+    if (event.key === 'Enter' && this.#typed.trim()) {
       event.preventDefault();
       this.#add();
     }

@@ -22,6 +22,10 @@ const SUBJECTS = t.settings.server.subjects;
 
 const { translation } = t.settings.server;
 
+const translated = (/** @type {Check} */ { what, state }) => translation.check(what, state, hasFeature('clicks'));
+
+const inEnglish = (/** @type {string} */ words) => words && html`<span lang="en">${words}</span>`;
+
 /** The order in which health checks are listed, with problems first. */
 const ORDER = ['error', 'warning', 'ok'];
 
@@ -39,7 +43,7 @@ function checkRow(/** @type {Check} */ check) {
   const help = part && state !== 'ok' && html`<a href=${link('settings', { part })}>${t.settings.parts[part]}</a>`;
   return item({
     title: html`<strong>${subjectOf(check)}</strong>`,
-    details: facts(translation?.check(what, state, hasFeature('clicks')) ?? words, help),
+    details: facts(translated(check) || inEnglish(words), help),
     actions: html`<span class="badge ${{ ok: 'good', warning: 'warning', error: 'bad' }[state]}"
       >${icon(state === 'ok' ? 'check' : 'warning')}${t.settings.server.states[state]}</span>`,
   });
@@ -48,18 +52,18 @@ function checkRow(/** @type {Check} */ check) {
 const settingRow = (/** @type {ServerInfo['settings'][number]} */ { name, flag, value, isDefault, words }) =>
   item({
     title: html`<code>${flag}</code> ${isDefault ? html`<span class="badge">${t.settings.server.isDefault}</span>` : nothing}`,
-    details: facts(translation ? translation.settings[name] : words),
+    details: facts(translation.settings[name] ?? inEnglish(words)),
     actions: value
       ? html`<code class="setting-value">${value}</code>`
       : html`<span class="soft">${t.settings.server.notSet}</span>`,
   });
 
 const originals = (/** @type {string[]} */ lines) =>
-  translation ? html`<div class="card-foot">${technicalDetails(...lines)}</div>` : nothing;
+  lines.length > 0 ? html`<div class="card-foot">${technicalDetails(...lines)}</div>` : nothing;
 
 /** Renders health checks, followed by the server's own messages if they are translated. */
 export const checkList = (/** @type {Check[]} */ checks) =>
-  html`${items(checks.map(checkRow))}${originals(checks.map((check) => `${check.what}: ${check.words}`))}`;
+  html`${items(checks.map(checkRow))}${originals(checks.filter(translated).map((check) => `${check.what}: ${check.words}`))}`;
 
 function content(/** @type {ServerInfo} */ { baseUrl, version, startedAt, health, settings }) {
   const texts = t.settings.server;
@@ -80,7 +84,7 @@ function content(/** @type {ServerInfo} */ { baseUrl, version, startedAt, health
     ${countriesCard()}
     ${card(
       { id: 'configuration', title: texts.settings, about: texts.settingsText },
-      html`${items(settings.map(settingRow))}${originals(settings.map(({ flag, words }) => `${flag}: ${words}`))}`,
+      html`${items(settings.map(settingRow))}${originals(settings.filter(({ name }) => name in translation.settings).map(({ flag, words }) => `${flag}: ${words}`))}`,
     )}`;
 }
 

@@ -147,13 +147,15 @@ export const rememberBox = (isChecked = false) =>
 /**
  * @param {string} title
  * @param {unknown} content
+ * @param {unknown} [footer]
  */
-export const signInPage = (title, content) => html`<main id="main" class="sign-in">
+export const signInPage = (title, content, footer = nothing) => html`<main id="main" class="sign-in">
   <p class="brand">${brand()}</p>
   <div class="card">
     <h1>${title}</h1>
     <p class="hint">${t.session.server(readableHost(location.host))}</p>
     ${content}
   </div>
+  ${footer}
   ${brandText()}
 </main>`;

@@ -6,7 +6,9 @@ import { currentInterruption, currentUser, isSsoOnly } from '../api/session.js';
 import { PASSWORD_LENGTH, PasswordForm, rememberBox, signInPage } from './form.js';
 import { provider, signOnForm } from './single-sign-on.js';
 import { t } from '../texts.js';
+import { languageMenu } from '../ui/language-menu.js';
 
+let fragment = '';
 let token = '';
 let email = '';
 let isRemembered = false;
@@ -15,7 +17,7 @@ let form = new PasswordForm();
 export const hasInvitation = () => token !== '';
 
 export function forgetInvitation() {
-  token = '';
+  token = fragment = '';
 }
 
 /** Moves the invitation from the URL into memory, so that its token does not stay in the browser history. */
@@ -23,6 +25,7 @@ export function takeInvitation() {
   const parameters = new URLSearchParams(location.hash.slice(1));
   const found = location.hash.startsWith('#invitation=') && parameters.get('invitation');
   if (found) {
+    fragment = location.hash;
     history.replaceState(null, '', '#/');
     token = found;
     email = parameters.get('email') ?? '';
@@ -65,7 +68,10 @@ const signOnInstead = () => html`<p class="notice">${t.singleSignOn.invitation(e
 
 const title = () => (isSsoOnly ? t.session.signIn : t.session.choosePassword);
 
+/** Choosing a language reloads the page, which then needs the invitation again. */
+const footer = () => (currentInterruption() ? nothing : languageMenu(() => history.replaceState(null, '', fragment)));
+
 export const invitationView = {
   title,
-  render: () => form.codePage() ?? signInPage(title(), isSsoOnly ? signOnInstead() : fields()),
+  render: () => form.codePage() ?? signInPage(title(), isSsoOnly ? signOnInstead() : fields(), footer()),
 };

@@ -14,7 +14,8 @@ import {
 } from '../api/session.js';
 import { PasswordForm, rememberBox, SignInForm, signInPage } from './form.js';
 import { provider, signInTabUrl, signOnForm } from './single-sign-on.js';
-import { t } from '../texts.js';
+import { t, withMarkup } from '../texts.js';
+import { languageMenu } from '../ui/language-menu.js';
 
 const TOKEN = /^#signin=([0-9A-Za-z_-]+)$/;
 
@@ -95,7 +96,7 @@ const keyForm = (/** @type {boolean} */ isOnly) => html`<form @submit=${submitKe
 const isForVisitors = () => isBranded || wantedLink() !== '';
 
 const operatorHelp = () => html`<ul class="help">
-  <li>${t.session.helpFile} <code>admin-secret</code>.</li>
+  <li>${withMarkup(t.session.helpFile, html`<code>admin-secret</code>`)}</li>
   <li>${t.session.helpCommand} <code>goto signin</code></li>
 </ul>`;
 
@@ -142,5 +143,10 @@ export const signInView = {
   title: () => t.session.signIn,
   render: () =>
     byPassword.codePage() ??
-    signInPage(wantedLink() ? t.session.toOpen(wantedLink()) : t.session.title(siteName), [signedOutNotice(), forms()]),
+    signInPage(
+      wantedLink() ? t.session.toOpen(wantedLink()) : t.session.title(siteName),
+      [signedOutNotice(), forms()],
+      // Choosing a language reloads the page, which would discard the input behind the lock screen.
+      currentInterruption() ? nothing : languageMenu(),
+    ),
 };

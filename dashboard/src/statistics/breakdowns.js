@@ -2,12 +2,11 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { repeat } from '../lib/directives/repeat.js';
-import { translation } from '../api/client.js';
 import { icon } from '../ui/icons.js';
 import { change, link } from '../route.js';
 import { hasFeature, may } from '../api/session.js';
 import { empty, loading } from '../ui/states.js';
-import { t } from '../texts.js';
+import { isTranslated, t } from '../texts.js';
 import { hasValue, isWide, selectedTabs, tabsOf, withTab } from './groups.js';
 import { worldMap } from './map.js';
 import { rankedRows, saveRanking, showRanking } from './ranking.js';
@@ -76,7 +75,7 @@ function explanation({ report, statistics, query, isPublic }, dimension) {
   const note = (/** @type {import('../ui/icons.js').IconName} */ picture, /** @type {string} */ title, hint = '') =>
     empty(title, hint && !isPublic ? html`<p>${hint}</p>` : nothing, picture);
   if (dimension === 'tag' && report.tagsUnavailable) {
-    const reason = translation ? t.statistics.cluster.noTags : report.tagsUnavailable;
+    const reason = isTranslated ? t.statistics.cluster.noTags : report.tagsUnavailable;
     return note('tag', t.statistics.cluster.unsupported, reason);
   }
   if (!statistics.by[dimension] || hasValue(statistics, dimension) || query.has(dimension)) {

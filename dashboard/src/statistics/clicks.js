@@ -150,7 +150,7 @@ function about(/** @type {Click} */ click) {
     const value = click[property];
     return value && value !== 'other' ? [nameOf(property, value)] : [];
   });
-  const campaign = click.utmCampaign && `${t.statistics.of.utmCampaign}: ${click.utmCampaign}`;
+  const campaign = click.utmCampaign && t.common.labelled(t.statistics.of.utmCampaign, click.utmCampaign);
   return [click.bot && t.statistics.bot, ...known, origin(click), campaign].filter(Boolean).join(' · ');
 }
 

@@ -33,6 +33,7 @@ import {
   printItem,
   resetToolbar,
 } from './toolbar.js';
+import { listOf } from '../ui/format.js';
 
 /**
  * @typedef {import('./compared.js').Reference} Reference
@@ -171,7 +172,7 @@ function comparedDates() {
   }));
   return [...new Set(rows.map(({ text }) => text))].map((text) => {
     const names = rows.filter((row) => row.text === text).map(({ name }) => name);
-    return html`<p class="trend-dates">${names.length < rows.length ? html`<bdi>${names.join(', ')}</bdi>: ` : nothing}${text}</p>`;
+    return html`<p class="trend-dates">${names.length < rows.length ? html`<bdi>${listOf(names)}</bdi>: ` : nothing}${text}</p>`;
   });
 }
 

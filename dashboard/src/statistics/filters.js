@@ -31,8 +31,8 @@ const chip = (
   name,
   value,
   label = html`<bdi>${value}</bdi>`,
-) => html`<li class="chip"><span><span class="soft">${name}:</span> ${label}</span>
-  <button type="button" class="bare" aria-label="${t.statistics.removeFilter} ${name}: ${value}"
+) => html`<li class="chip"><span><span class="soft">${t.common.labelled(name, '')}</span>${label}</span>
+  <button type="button" class="bare" aria-label=${t.statistics.removeFilter(t.common.labelled(name, value))}
     @click=${() => apply({ [parameter]: null })}>${icon('close')}</button></li>`;
 
 /**

@@ -126,7 +126,7 @@ export function linkPicker(chosen, pick) {
     } else if (step) {
       active = (active + step + offered.length) % offered.length;
       redraw();
-    } else if (event.key === 'Enter' && !event.isComposing && highlighted) {
+    } else if (event.key === 'Enter' && highlighted) {
       choose(highlighted);
     } else if (event.key === 'Escape' && found) {
       close();

@@ -3,6 +3,7 @@
 import { countryName, languageName, products } from '../ui/names.js';
 import { t } from '../texts.js';
 import { UNKNOWN } from './query.js';
+import { listOf } from '../ui/format.js';
 
 /**
  * @typedef {Pick<Api.Link, 'rules' | 'ruleIds'> & {earlierRules?: Api.Destinations['rules']} | null} Rules the selected
@@ -61,10 +62,10 @@ function ruleName(/** @type {string} */ id, /** @type {Rules} */ link) {
   const current = link?.rules[place]?.longUrl;
   const earlier = link?.earlierRules?.find((rule) => rule.id === id);
   if (current) {
-    return `${t.rules.rule(place + 1)}: ${targetName(current)}`;
+    return t.common.labelled(t.rules.rule(place + 1), targetName(current));
   }
   const kind = earlier?.variant ? t.statistics.earlierVariant : t.statistics.earlierRule;
-  return earlier ? `${kind}: ${targetName(earlier.longUrl)}` : t.statistics.formerRule(id);
+  return earlier ? t.common.labelled(kind, targetName(earlier.longUrl)) : t.statistics.formerRule(id);
 }
 
 /**
@@ -75,6 +76,8 @@ function ruleName(/** @type {string} */ id, /** @type {Rules} */ link) {
  * @param {Rules} rules
  */
 export const namesOf = (dimension, values, rules) =>
-  (values === UNKNOWN || FREE_TEXT.includes(dimension) ? [values] : values.split(','))
-    .map((value) => nameOf(dimension, value, rules))
-    .join(', ');
+  listOf(
+    (values === UNKNOWN || FREE_TEXT.includes(dimension) ? [values] : values.split(',')).map((value) =>
+      nameOf(dimension, value, rules),
+    ),
+  );

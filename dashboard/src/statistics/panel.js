@@ -180,9 +180,9 @@ function scopeNames() {
   }
   return [
     domain
-      ? `${t.statistics.domain}: ${domainName(domain)}`
+      ? t.common.labelled(t.statistics.domain, domainName(domain))
       : tag
-        ? `${t.statistics.of.tag}: ${tag}`
+        ? t.common.labelled(t.statistics.of.tag, tag)
         : t.statistics.everything,
   ];
 }

@@ -82,7 +82,11 @@ export function rowsOf(context, dimension, entry) {
         : isCurrent
           ? t.statistics.defaultTarget
           : t.statistics.earlierDefault;
-      return { key: `default ${isVariant} ${url}`, name: url ? `${kind}: ${targetName(url)}` : kind, clicks: own };
+      return {
+        key: `default ${isVariant} ${url}`,
+        name: url ? t.common.labelled(kind, targetName(url)) : kind,
+        clicks: own,
+      };
     });
   }
   if (dimension === 'rule' && !value && report.unrecorded.length > 0) {
@@ -120,7 +124,7 @@ function reasonDetails(/** @type {Value} */ { value, domain }) {
 
 function pathDetails(/** @type {Value} */ { value: code, domain = null }) {
   const name = `${readableHost(domain ?? '')}/${code}`;
-  const label = `${t.statistics.createThisLink}: ${name}`;
+  const label = t.common.labelled(t.statistics.createThisLink, name);
   const content = html`${icon('add')}${t.statistics.create}`;
   const limit = scopeLimit('create');
   const action = limit

@@ -20,6 +20,7 @@ import { intervalOf } from './query.js';
 import { Report } from './report.js';
 import { intervalField, periodFields, printedSelection, resetToolbar } from './toolbar.js';
 import { readableHost, readableUrl } from '../urls/international.js';
+import { languageMenu } from '../ui/language-menu.js';
 
 /** @typedef {NonNullable<Api.Statistics['subject']>} Subject */
 
@@ -184,7 +185,7 @@ function reset() {
 
 /** @type {import('../main.js').View} */
 export const sharedView = {
-  title: () => (subject?.value ? `${t.statistics.title}: ${nameOf(subject.value)}` : words.title),
+  title: () => (subject?.value ? t.common.labelled(t.statistics.title, nameOf(subject.value)) : words.title),
 
   show(parameters) {
     query = new URLSearchParams([...parameters].filter(([name]) => PARAMETERS.includes(name)));
@@ -201,7 +202,7 @@ export const sharedView = {
   refresh: () => report.refresh(),
 
   render:
-    () => html`<header class="bar shared-bar"><span class="brand">${brand()}</span><span class="badge">${words.title}</span></header>
+    () => html`<header class="bar shared-bar"><span class="brand">${brand()}</span><span class="badge">${words.title}</span>${languageMenu()}</header>
     <main id="main" tabindex="-1">${content()}${brandText()}</main>`,
 
   leave: reset,

@@ -120,7 +120,9 @@ export const statisticsView = {
     if (shown === comparison) {
       return t.statistics.compare.title;
     }
-    return choice.code ? `${t.statistics.title}: ${shortLinkText(choice.domain, choice.code)}` : t.statistics.title;
+    return choice.code
+      ? t.common.labelled(t.statistics.title, shortLinkText(choice.domain, choice.code))
+      : t.statistics.title;
   },
 
   show(parameters) {

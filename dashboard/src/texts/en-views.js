@@ -1,6 +1,7 @@
 // The English texts of the views that load on demand.
 
 import { audit } from './en/audit.js';
+import { fields } from './en/fields.js';
 import { home } from './en/home.js';
 import { limits } from './en/limits.js';
 import { link } from './en/link.js';
@@ -13,6 +14,7 @@ import { webhooks } from './en/webhooks.js';
 
 export const views = {
   ...audit,
+  ...fields,
   ...home,
   ...limits,
   ...link,

@@ -1,6 +1,14 @@
-// The English texts. Every translation has the same keys. The labels of link fields are in link-fields.js.
+// The English texts of the first page.
 
 import { common } from './en/common.js';
 import { links } from './en/links.js';
 
-export const en = { ...common, ...links };
+/** A translation fills these tables. English shows the server's own sentences, which are more detailed. */
+const problems = {
+  details: 'Technical details',
+  types: /** @type {Record<string, string>} */ ({}),
+  codes: /** @type {Record<string, (value: string) => string | undefined>} */ ({}),
+  fields: /** @type {Record<string, string>} */ ({}),
+};
+
+export const en = { ...common, ...links, problems };

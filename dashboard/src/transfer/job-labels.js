@@ -34,7 +34,10 @@ export const stateBadge = (/** @type {Job} */ { state }) =>
   html`<span class="badge ${BADGES[state]}">${t.settings.jobs.states[state]}</span>`;
 
 /** Renders why a job has ended early, or nothing if it has not. */
-export const failureOf = (/** @type {Job} */ job) =>
-  job.state === 'done' || job.state === 'running'
-    ? nothing
-    : html`<p class="server-message">${t.transfer.translation?.failure(job) ?? job.message}</p>${technicalDetails(job.message)}`;
+export function failureOf(/** @type {Job} */ job) {
+  if (job.state === 'done' || job.state === 'running') {
+    return nothing;
+  }
+  const text = t.transfer.translation.failure(job);
+  return html`<p class="server-message">${text || job.message}</p>${text ? technicalDetails(job.message) : nothing}`;
+}

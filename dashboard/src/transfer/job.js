@@ -8,7 +8,7 @@ import { icon } from '../ui/icons.js';
 import { redraw } from '../ui/redraw.js';
 import { outcomeOf, skippedLinks } from '../replace/results.js';
 import { failed, loading, technicalDetails } from '../ui/states.js';
-import { many, t } from '../texts.js';
+import { isTranslated, many, t } from '../texts.js';
 import { toastError } from '../ui/toasts.js';
 import { showStep } from './importer.js';
 import { failureOf, jobName } from './job-labels.js';
@@ -164,7 +164,7 @@ function remarks() {
   const list = html`<ul class="remarks soft">${messages.map((words) => html`<li>${words}</li>`)}</ul>`;
   return messages.length === 0
     ? nothing
-    : html`${t.transfer.translation ? technicalDetails(...messages) : list}
+    : html`${isTranslated ? technicalDetails(...messages) : list}
         ${messages.length < MAX_SHOWN ? nothing : html`<p class="hint">${t.transfer.notAll}</p>`}`;
 }
 

@@ -1,8 +1,8 @@
 // Reads the NDJSON report of a job, and saves it as CSV.
 
-import { call, path, translation } from '../api/client.js';
+import { call, path } from '../api/client.js';
 import { save } from '../ui/files.js';
-import { t } from '../texts.js';
+import { isTranslated, t } from '../texts.js';
 
 /**
  * @typedef {Api.JobRow} ReportRow
@@ -25,7 +25,7 @@ export const isPlainAlias = (/** @type {ReportRow} */ { link, outcome }) =>
   !!link?.movedTo && (outcome === 'new' || outcome === 'same');
 
 /** Returns the position of a row in the user's language, such as "line 7". */
-export const positionOf = (/** @type {ReportRow} */ { row = '' }) => t.transfer.translation?.position(row) ?? row;
+export const positionOf = (/** @type {ReportRow} */ { row = '' }) => t.transfer.translation.position(row);
 
 /**
  * @param {number} id the job ID
@@ -83,12 +83,15 @@ const cell = (/** @type {string} */ text) => `"${text.replace(/^(?=[=+\-@\t\r＝
  * @param {string} [kind] a part of the file name
  */
 export async function saveReport(id, kind = 'import') {
-  const columns = [...t.transfer.reportColumns, ...(translation ? [translation.details] : [])];
+  const columns = [...t.transfer.reportColumns, ...(isTranslated ? [t.problems.details] : [])];
   const lines = ['\uFEFF', columns.map(cell).join(','), '\r\n'];
   for await (const row of rowsOf(id)) {
     const cells = [positionOf(row), row.shortCode ?? '', row.outcome ? t.transfer.outcomes[row.outcome] : ''];
     // The server's message is the most detailed one, so the file always has it.
-    lines.push([...cells, ...(translation ? [t.transfer.rowMessage(row)] : []), row.words].map(cell).join(','), '\r\n');
+    lines.push(
+      [...cells, ...(isTranslated ? [t.transfer.rowMessage(row)] : []), row.words].map(cell).join(','),
+      '\r\n',
+    );
   }
   save(`goto-${kind}-${id}.csv`, 'text/csv', lines);
 }

@@ -1,8 +1,8 @@
 // Formats numbers, dates and URLs for display.
 
 import { locale, t } from '../texts.js';
+import { number } from '../language.js';
 
-const whole = new Intl.NumberFormat(locale);
 const short = new Intl.NumberFormat(locale, { notation: 'compact', maximumFractionDigits: 1 });
 const parts = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 0 });
 const percents = new Intl.NumberFormat(locale, {
@@ -13,6 +13,7 @@ const percents = new Intl.NumberFormat(locale, {
 const days = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' });
 const moments = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' });
 const either = new Intl.ListFormat(locale, { type: 'disjunction' });
+const together = new Intl.ListFormat(locale, { style: 'narrow' });
 const ago = new Intl.RelativeTimeFormat(locale, { numeric: 'auto' });
 
 /** @type {[Intl.RelativeTimeFormatUnit, number][]} */
@@ -24,12 +25,10 @@ const UNITS = [
   ['minute', 60],
 ];
 
-/** @param {number} value */
-export const number = (value) => whole.format(value);
+export { number };
 
 /** Formats 12,345 as 12.3K. */
-export const shortNumber = (/** @type {number} */ value) =>
-  value < 10_000 ? whole.format(value) : short.format(value);
+export const shortNumber = (/** @type {number} */ value) => (value < 10_000 ? number(value) : short.format(value));
 
 /** Formats a share as a percentage, such as 25%. A share that would round to zero is <1%. */
 export function share(/** @type {number} */ part, /** @type {number} */ all) {
@@ -55,6 +54,9 @@ export function relative(/** @type {string | number | Date} */ time) {
 
 /** Joins alternatives, as in "German, French or Italian". */
 export const anyOf = (/** @type {string[]} */ names) => either.format(names);
+
+/** Joins items, as in "a, b, c". */
+export const listOf = (/** @type {string[]} */ names) => together.format(names);
 
 const SIZES = ['byte', 'kilobyte', 'megabyte', 'gigabyte', 'terabyte'];
 

@@ -9,6 +9,7 @@ import { explain } from './limits.js';
 /**
  * @typedef {object} MenuItem
  * @property {string} label
+ * @property {string} [lang] the language of the label
  * @property {import('./icons.js').IconName} [icon]
  * @property {string} [href] makes the item a link
  * @property {string} [download] the file name, if the link is a download
@@ -65,7 +66,7 @@ function item(/** @type {MenuItem | typeof SEPARATOR} */ entry) {
   return href
     ? html`<a role="menuitem" tabindex="-1" href=${href} download=${download ?? nothing} @click=${choose}>${content}</a>`
     : html`<button type="button" role=${isChecked === undefined ? 'menuitem' : 'menuitemradio'} tabindex="-1"
-        aria-checked=${isChecked ?? nothing} class=${limit ? 'locked' : isDestructive ? 'destructive' : nothing} @click=${choose}>${content}</button>`;
+        lang=${entry.lang ?? nothing} aria-checked=${isChecked ?? nothing} class=${limit ? 'locked' : isDestructive ? 'destructive' : nothing} @click=${choose}>${content}</button>`;
 }
 
 /**

@@ -36,6 +36,10 @@ function showShortcuts() {
   );
 }
 
+// While an input method (IME) composes text, it uses Enter, Escape and the arrow keys itself, so no handler gets them.
+// Safari sends the last key after the composition has ended, with the key code 229.
+addEventListener('keydown', (event) => (event.isComposing || event.keyCode === 229) && event.stopPropagation(), true);
+
 addEventListener('keydown', (event) => {
   const at = /** @type {Element} */ (event.target);
   if (

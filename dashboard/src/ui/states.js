@@ -1,9 +1,9 @@
 // The loading, error and empty states of a view.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { Problem, translation } from '../api/client.js';
+import { Problem } from '../api/client.js';
 import { iconTile } from './labels.js';
-import { t } from '../texts.js';
+import { isTranslated, t } from '../texts.js';
 
 /** @typedef {import('../lib/lit-html.js').TemplateResult} Template */
 
@@ -16,8 +16,8 @@ export const loading = () => html`<p class="state" role="status"><span class="sp
  */
 export function technicalDetails(...originals) {
   const lines = originals.filter((each) => each);
-  return translation && lines.length > 0
-    ? html`<details class="technical"><summary>${translation.details}</summary>${lines.map((line) => html`<p lang="en">${line}</p>`)}</details>`
+  return isTranslated && lines.length > 0
+    ? html`<details class="technical"><summary>${t.problems.details}</summary>${lines.map((line) => html`<p lang="en">${line}</p>`)}</details>`
     : nothing;
 }
 
@@ -37,12 +37,12 @@ export function failed(error, retry) {
         ? t.common.forbidden
         : t.common.failed;
   const message = error instanceof Error ? error.message : String(error);
-  const hasMessage = message !== title && (isKnown || !translation);
+  const hasMessage = message !== title && (isKnown || !isTranslated);
   return html`<div class="state" role="alert">
     ${iconTile('warning')}
     <p><strong>${title}</strong></p>
     ${hasMessage ? html`<p>${message}</p>` : nothing}
-    ${technicalDetails(isKnown ? error.original : message)}
+    ${technicalDetails(isKnown ? (error.original === message ? '' : error.original) : message)}
     ${retry ? html`<button type="button" class="quiet" @click=${retry}>${t.common.retry}</button>` : nothing}
   </div>`;
 }

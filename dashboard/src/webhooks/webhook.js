@@ -1,14 +1,13 @@
 // The types of webhooks, and how their name, state and problems are shown.
 
 import { html, nothing } from '../lib/lit-html.js';
-import { translation } from '../api/client.js';
 import { copy } from '../ui/copy.js';
 import { domainName } from '../api/domains.js';
 import { anyOf, moment } from '../ui/format.js';
 import { icon } from '../ui/icons.js';
 import { link } from '../route.js';
 import { technicalDetails } from '../ui/states.js';
-import { t } from '../texts.js';
+import { isTranslated, t } from '../texts.js';
 
 /** @typedef {Api.Webhook} Webhook */
 
@@ -53,7 +52,7 @@ export function failureReason(/** @type {Webhook} */ webhook, /** @type {string 
   if (reason?.includes('-outbound-allow')) {
     return allowAdvice(webhook);
   }
-  return translation || !reason ? technicalDetails(reason) : html`<p>${texts.reason(reason)}</p>`;
+  return isTranslated || !reason ? technicalDetails(reason) : html`<p>${texts.reason(reason)}</p>`;
 }
 
 /**

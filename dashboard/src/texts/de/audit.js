@@ -1,6 +1,6 @@
 // The German texts of the audit log.
 
-/** @type {typeof import('../en/audit.js').audit} */
+/** @type {Translation} */
 export const audit = {
   audit: {
     sentences: {

@@ -1,6 +1,6 @@
 // The German texts that several views share.
 
-/** @type {typeof import('../en/common.js').common} */
+/** @type {Translation} */
 export const common = {
   common: {
     cancel: 'Abbrechen',
@@ -12,6 +12,8 @@ export const common = {
     edit: 'Bearbeiten',
     failed: 'Etwas ist schiefgelaufen.',
     forbidden: 'Dazu fehlt Ihnen die Berechtigung.',
+    labelled: (label, value) => `${label}: ${value}`,
+    language: 'Sprache',
     links: ['Link', 'Links'],
     loading: 'Wird geladen …',
     mainDomain: 'Standarddomain',
@@ -142,7 +144,8 @@ export const common = {
     otherMethods: 'Andere Anmeldemöglichkeiten',
     helpUser:
       'Bitten Sie Ihren Administrator um eine Einladung, einen Link zum Zurücksetzen des Passworts oder einen API-Schlüssel.',
-    helpFile: 'Wenn Sie diesen Server betreiben, finden Sie den Admin-Schlüssel im Datenverzeichnis in der Datei',
+    helpFile: (file) =>
+      `Wenn Sie diesen Server betreiben, finden Sie den Admin-Schlüssel im Datenverzeichnis in der Datei ${file}.`,
     helpCommand: 'Sie können auch mit diesem Befehl auf dem Server einen Anmeldelink erstellen:',
     invalidKey: 'Dieser API-Schlüssel ist ungültig, widerrufen oder abgelaufen.',
   },

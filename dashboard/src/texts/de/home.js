@@ -1,6 +1,6 @@
 // The German texts of the home page.
 
-/** @type {typeof import('../en/home.js').home} */
+/** @type {Translation} */
 export const home = {
   home: {
     title: 'Link finden',

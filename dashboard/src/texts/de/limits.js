@@ -1,6 +1,6 @@
 // The German texts that say why the user's role does not allow something.
 
-/** @type {typeof import('../en/limits.js').limits} */
+/** @type {Translation} */
 export const limits = {
   limits: {
     title: 'Nicht verfügbar',

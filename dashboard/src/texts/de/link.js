@@ -2,7 +2,7 @@
 
 import { many } from '../../language.js';
 
-/** @type {typeof import('../en/link.js').link} */
+/** @type {Translation} */
 export const link = {
   link: {
     title: 'Link',
@@ -14,7 +14,7 @@ export const link = {
     redirectsTo: 'Leitet weiter zu',
     created: (day) => `Erstellt am ${day}`,
     missing: (code) => `Es gibt keinen Link mit dem Kurzcode „${code}“.`,
-    moved: 'Dieser Kurzcode ist ein Alias von',
+    moved: (code) => `Dieser Kurzcode ist ein Alias von ${code}`,
     open: 'Öffnen',
     copyEncoded: 'Kodierte URL kopieren',
     readOnly: 'Sie haben nur Lesezugriff auf diesen Link.',
@@ -219,8 +219,9 @@ export const link = {
     abTest: 'A/B-Test',
     add: 'Regel hinzufügen',
     addAbTest: 'A/B-Test hinzufügen',
-    ofVisitors: 'der Besucher erhalten diese Variante.',
-    ofOtherVisitors: 'der Besucher erhalten diese Variante, sofern keine Regel außerhalb des Tests auf sie zutrifft.',
+    ofVisitors: (share) => `${share} der Besucher erhalten diese Variante.`,
+    ofOtherVisitors: (share) =>
+      `${share} der Besucher erhalten diese Variante, sofern keine Regel außerhalb des Tests auf sie zutrifft.`,
     keep: 'Diese Variante behalten',
     kept: 'Diese Variante ist jetzt das Ziel. Der Test endet, wenn Sie speichern.',
     shareOfRest: 'Der Prozentsatz gilt für die Besucher, auf die keine frühere Regel zutrifft.',
@@ -241,6 +242,12 @@ export const link = {
       address: { label: 'die IP-Adresse in', end: 'liegt' },
     },
     down: (number) => `Regel ${number} nach unten`,
+    phrase: (label, value, end) => [label, value, end].filter(Boolean).join(' '),
+    periods: {
+      from: (start) => `ab ${start}`,
+      until: (end) => `bis ${end}`,
+      between: (start, end) => `ab ${start} bis ${end}`,
+    },
     emptyValue: 'leerer Wert',
     from: 'ab',
     redirectTo: 'weiterleiten zu',
@@ -278,11 +285,11 @@ export const link = {
       desktop: 'ein Computer',
       other: 'etwas anderes',
     },
-    none: 'Dieser Link hat keine Regeln. Alle Besucher gelangen zu',
+    none: (url) => `Dieser Link hat keine Regeln. Alle Besucher gelangen zu ${url}`,
     noCountries: 'Diese Bedingung trifft nie zu, weil der Server das Land der Besucher nicht kennt.',
     enableCountries: 'Der Betreiber muss den Server mit einer dieser Optionen starten:',
     nothingFound: 'Keine Treffer',
-    otherwise: 'Alle anderen Besucher gelangen zu',
+    otherwise: (url) => `Alle anderen Besucher gelangen zu ${url}`,
     parameter: 'Parametername',
     percent: 'Anteil der Besucher in Prozent',
     remove: (number) => `Regel ${number} entfernen`,
@@ -316,7 +323,7 @@ export const link = {
       query: 'Query-String',
       time: 'Zeitpunkt (Standard: jetzt)',
     },
-    redirectedTo: 'Dieser Besucher wird weitergeleitet zu',
+    redirectedTo: (url) => `Dieser Besucher wird weitergeleitet zu ${url}`,
     needsPassword: 'Vorher muss der Besucher das Passwort eingeben.',
     notRedirected: (reason) => `Dieser Besucher wird nicht weitergeleitet: ${reason}.`,
     obstacles: {
@@ -337,6 +344,8 @@ export const link = {
     noRules: 'Der Link hat keine gespeicherten Regeln, daher gilt das Standardziel.',
     matches: 'trifft zu',
     doesNotMatch: 'trifft nicht zu',
+    ruleMatches: (number, url) => `Regel ${number} trifft zu: ${url}`,
+    ruleDoesNotMatch: (number, url) => `Regel ${number} trifft nicht zu: ${url}`,
     facts: {
       is: (name) => `tatsächlich: ${name}`,
       unknown: 'unbekannt',

@@ -2,7 +2,7 @@
 
 import { many } from '../../language.js';
 
-/** @type {typeof import('../en/links.js').links} */
+/** @type {Translation} */
 export const links = {
   links: {
     title: 'Links',
@@ -106,7 +106,7 @@ export const links = {
       destinationHint: 'Für mehrere Links fügen Sie eine URL pro Zeile ein.',
       duplicateTitle: 'Link duplizieren',
       expiryHint: 'Leer lassen, wenn der Link nicht ablaufen soll.',
-      finalUrl: 'Besucher gelangen zu',
+      finalUrl: (url) => `Besucher gelangen zu ${url}`,
       incompleteDate: 'Geben Sie Datum und Uhrzeit ein, oder leeren Sie das Feld.',
       noUrl: 'Geben Sie die URL ein, zu der der Kurzlink weiterleiten soll.',
       passwordHint: 'Besucher brauchen es, um den Link zu öffnen.',
@@ -189,6 +189,7 @@ export const links = {
     ownerChanged: (count) => `Eigentümer von ${many(count, ['Link', 'Links'])} geändert.`,
     password: 'Passwort',
     private: 'Privat',
+    privateHint: 'Privat: Besucher müssen sich anmelden',
     progress: (done, total) => `${done} von ${total}`,
     qrCode: 'QR-Code',
     readOnly: (count) => `${many(count, ['ist', 'sind'])} schreibgeschützt (nicht Ihre)`,

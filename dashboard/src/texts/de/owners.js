@@ -2,7 +2,7 @@
 
 import { many } from '../../language.js';
 
-/** @type {typeof import('../en/owners.js').owners} */
+/** @type {Translation} */
 export const owners = {
   owners: {
     changeTitle: (count) => `Eigentümer von ${many(count, ['Link', 'Links'])} ändern`,

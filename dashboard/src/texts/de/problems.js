@@ -4,7 +4,7 @@
 const RETRY = 'Versuchen Sie es gleich noch einmal.';
 
 /** The texts by problem type. @type {Record<string, string>} */
-export const TYPES = {
+const TYPES = {
   malformed: 'Der Server konnte die Anfrage nicht lesen.',
   invalid: 'Eine Angabe fehlt oder hat das falsche Format.',
   'secret-in-url': 'Ein API-Schlüssel darf nicht in der URL stehen.',
@@ -65,9 +65,6 @@ export const TYPES = {
   busy: `Der Server ist ausgelastet. ${RETRY}`,
 };
 
-/** Problem types whose text also explains the field that they mention. */
-const CONFLICTS = ['code-taken', 'domain-exists', 'tag-taken'];
-
 function invalidCharacter(/** @type {string} */ character) {
   if (/^\s$/.test(character)) {
     return 'Ein Kurzcode darf keine Leerzeichen enthalten. Verwenden Sie Bindestriche, etwa „mein-link“.';
@@ -79,7 +76,7 @@ function invalidCharacter(/** @type {string} */ character) {
 }
 
 /** The texts by the code of a field error. @type {Record<string, (value: string) => string>} */
-export const CODES = {
+const CODES = {
   'empty-code': () => 'Geben Sie einen Kurzcode ein.',
   'code-too-long': () => 'Der Kurzcode ist zu lang.',
   'invalid-character': invalidCharacter,
@@ -189,36 +186,4 @@ const FIELDS = {
   ),
 };
 
-export const problems = {
-  details: 'Technische Details',
-
-  /**
-   * @param {string} type
-   * @param {number} status
-   * @param {string[]} fieldTexts the translated field errors, which are more specific than the type
-   */
-  problem: (type, status, fieldTexts) =>
-    [...new Set(fieldTexts)].join(' ') ||
-    (TYPES[type] ?? `Der Server hat die Anfrage mit dem Status ${status} abgelehnt.`),
-
-  /**
-   * @param {import('../../api/client.js').FieldError} error
-   * @param {string} type
-   * @param {string} where the path of the request
-   */
-  field({ field, code = '', value = '' }, type, where) {
-    // A nested field has a path such as rules[0].conditions[1].value.
-    const name =
-      field
-        .replace(/\[\d+\]/g, '')
-        .split('.')
-        .at(-1) ?? '';
-    return (
-      CODES[code]?.(value) ??
-      (CONFLICTS.includes(type) ? TYPES[type] : undefined) ??
-      FIELDS[`${where.split('/')[0]}.${name}`] ??
-      FIELDS[name] ??
-      'Diese Angabe ist ungültig.'
-    );
-  },
-};
+export const problems = { problems: { details: 'Technische Details', types: TYPES, codes: CODES, fields: FIELDS } };

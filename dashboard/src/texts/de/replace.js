@@ -5,7 +5,7 @@ import { many } from '../../language.js';
 const links = (/** @type {number} */ count) => many(count, ['Link', 'Links']);
 const linksWill = (/** @type {number} */ count) => many(count, ['Link wird', 'Links werden']);
 
-/** @type {typeof import('../en/replace.js').replace} */
+/** @type {Translation} */
 export const replace = {
   replace: {
     changed: (count) => `${links(count)} geändert.`,

@@ -167,6 +167,9 @@ export const reports = {
 
   message(/** @type {Api.JobRow} */ { row, outcome, code = '', values = [] }) {
     const text = CODES[code]?.(values);
+    if (code && !text) {
+      return undefined; // The English text is shown.
+    }
     if (!row) {
       return text ?? 'Siehe „Technische Details“.';
     }

@@ -59,14 +59,11 @@ export const server = {
     if (name === 'replica' && state === 'error') {
       return 'Ein anderer Server hat das Replikat übernommen. Dieser Server leitet weiter, nimmt aber keine Änderungen an.';
     }
-    const [ok, failed] = CHECKS[name] ?? [
-      'Es wurden keine Probleme gefunden.',
-      'Die Prüfung hat ein Problem gefunden.',
-    ];
+    const [ok, failed] = CHECKS[name] ?? [];
     return state === 'ok' ? ok : failed;
   },
 
-  /** A setting that is missing here is shown without a description. @type {Record<string, string>} */
+  /** A setting that is missing here is described in English. @type {Record<string, string>} */
   settings: {
     host: 'Öffentliche Basis der Kurzlinks.',
     name: 'Name, der auf den Seiten des Servers erscheint.',

@@ -2,7 +2,7 @@
 
 import { server } from './server.js';
 
-/** @type {typeof import('../en/settings.js').settings} */
+/** @type {Translation} */
 export const settings = {
   settings: {
     title: 'Einstellungen',

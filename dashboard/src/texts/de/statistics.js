@@ -2,7 +2,7 @@
 
 import { many } from '../../language.js';
 
-/** @type {typeof import('../en/statistics.js').statistics} */
+/** @type {Translation} */
 export const statistics = {
   statistics: {
     title: 'Statistik',
@@ -40,7 +40,7 @@ export const statistics = {
     botFilters: { include: 'Einbezogen', only: 'Ausschließlich' },
     options: 'Statistikoptionen',
     filters: 'Filter',
-    removeFilter: 'Filter entfernen:',
+    removeFilter: (filter) => `Filter entfernen: ${filter}`,
     removeFilters: 'Filter zurücksetzen',
 
     metrics: { clicks: 'Klicks', visitors: 'Besucher' },

@@ -2,10 +2,10 @@
 
 import { reports } from './reports.js';
 
-/** @type {typeof import('../en/transfer.js').transfer} */
+/** @type {Translation} */
 export const transfer = {
   transfer: {
-    translation: reports,
+    translation: { position: reports.position, failure: reports.failure },
     rowMessage: reports.message,
     import: 'Import',
     lead: 'Importieren Sie Links aus einem anderen Dienst oder einer Tabelle. Kurzcodes, Titel, Tags und Klickzahlen bleiben erhalten.',

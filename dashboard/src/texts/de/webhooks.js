@@ -1,6 +1,6 @@
 // The German texts of webhooks.
 
-/** @type {typeof import('../en/webhooks.js').webhooks} */
+/** @type {Translation} */
 export const webhooks = {
   webhooks: {
     new: 'Neuer Webhook',

@@ -11,6 +11,8 @@ export const common = {
     edit: 'Edit',
     failed: 'Something went wrong.',
     forbidden: 'You do not have permission to do this.',
+    labelled: (/** @type {string} */ label, /** @type {string} */ value) => `${label}: ${value}`,
+    language: 'Language',
     links: ['link', 'links'],
     loading: 'Loading…',
     mainDomain: 'Default domain',
@@ -136,7 +138,8 @@ export const common = {
     toOpen: (/** @type {string} */ url) => `Sign in to open ${url}`,
     otherMethods: 'Other ways to sign in',
     helpUser: 'Ask your administrator for an invitation, a password reset link or an API key.',
-    helpFile: 'If you run this server, the admin secret is in its data directory, in the file',
+    helpFile: (/** @type {string} */ file) =>
+      `If you run this server, the admin secret is in its data directory, in the file ${file}.`,
     helpCommand: 'You can also get a sign-in link by running this command on the server:',
     invalidKey: 'This API key is invalid, revoked or expired.',
   },

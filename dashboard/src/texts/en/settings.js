@@ -433,7 +433,10 @@ export const settings = {
     },
     server: {
       /** Translates the server's messages. English shows them as they are. */
-      translation: /** @type {typeof import('../de/server.js').server | null} */ (null),
+      translation: {
+        check: (/** @type {string} */ _name, /** @type {string} */ _state, /** @type {boolean} */ _recordsClicks) => '',
+        settings: /** @type {Record<string, string>} */ ({}),
+      },
       health: 'Health',
       healthy: 'The server is healthy.',
       unhealthy: 'The server needs attention.',

@@ -39,7 +39,7 @@ export const statistics = {
     botFilters: { include: 'Included', only: 'Only' },
     options: 'Statistics options',
     filters: 'Filters',
-    removeFilter: 'Remove filter',
+    removeFilter: (/** @type {string} */ filter) => `Remove filter ${filter}`,
     removeFilters: 'Clear filters',
 
     metrics: { clicks: 'Clicks', visitors: 'Visitors' },

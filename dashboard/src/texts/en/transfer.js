@@ -5,7 +5,7 @@ import { rowMessage } from './reports.js';
 export const transfer = {
   transfer: {
     /** Translates the server's messages, which are in English. */
-    translation: /** @type {typeof import('../de/reports.js').reports | null} */ (null),
+    translation: { position: (/** @type {string} */ row) => row, failure: (/** @type {Api.Job} */ _job) => '' },
     rowMessage,
     import: 'Import',
     lead: 'Import links from another shortener or a spreadsheet. They keep their short codes, titles, tags and click counts.',

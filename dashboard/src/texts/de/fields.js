@@ -1,0 +1,69 @@
+// The German texts of the link fields.
+
+/** @type {Translation} */
+export const fields = {
+  fields: {
+    shortCode: { label: 'Kurzcode' },
+    redirectOldCode: {
+      label: 'Bisherigen Code weiterleiten',
+      hint: 'Andernfalls funktioniert der bisherige Kurzlink nicht mehr.',
+    },
+    newDomain: { label: 'Domain' },
+    longUrl: { label: 'Ziel-URL' },
+    title: { label: 'Titel', hint: 'Geteilte Statistiken zeigen den Titel.' },
+    note: { label: 'Notiz', hint: 'Nur Ihr Team sieht sie.' },
+    tags: { label: 'Tags' },
+    enabled: { turnedOff: 'Deaktiviert', turnedOn: 'Aktiviert' },
+    validSince: { label: 'Gültig ab' },
+    validUntil: { label: 'Gültig bis' },
+    forwardQuery: {
+      label: 'URL-Parameter weitergeben',
+      hint: 'Parameter am Kurzlink, etwa ?farbe=rot, werden an die Ziel-URL angehängt.',
+      turnedOff: 'Weitergabe von URL-Parametern deaktiviert',
+      turnedOn: 'Weitergabe von URL-Parametern aktiviert',
+    },
+    redirectStatus: {
+      label: 'Weiterleitungstyp',
+      hint: 'Der HTTP-Statuscode der Weiterleitung. Behalten Sie im Zweifel den Standard bei.',
+    },
+    cacheSeconds: {
+      label: 'Browser-Cache (Sekunden)',
+      hint: 'Besuche aus dem Cache werden nicht gezählt, und Änderungen wirken später. Leer lassen für keinen Cache.',
+    },
+    crawlable: {
+      label: 'Suchmaschinen zulassen',
+      hint: 'Der Kurzcode steht dann öffentlich in der robots.txt.',
+      turnedOff: 'Suchmaschinen gesperrt',
+      turnedOn: 'Suchmaschinen zugelassen',
+    },
+    maxVisits: {
+      label: 'Besuchslimit',
+      hint: 'Nach so vielen Besuchen leitet der Link nicht mehr weiter. Leer lassen für kein Limit.',
+    },
+    rules: { label: 'Regeln' },
+    password: { label: 'Passwort', hint: 'Nach dem Speichern wird es nicht mehr angezeigt.' },
+    hasPassword: { turnedOff: 'Passwort entfernt', turnedOn: 'Passwort gesetzt' },
+    ogTitle: { label: 'Vorschautitel', hint: 'Die meisten Apps zeigen etwa 60 Zeichen.' },
+    ogDescription: { label: 'Vorschautext' },
+    ogImage: {
+      label: 'URL des Vorschaubilds',
+      hint: 'Das Bild muss öffentlich erreichbar sein. Empfohlen sind 1200 × 630 Pixel.',
+    },
+    extraPath: { label: 'Pfadweiterleitung' },
+    template: {
+      label: 'URL-Vorlage',
+      hint: 'Verwenden Sie {1} bis {9} für die Teile des Pfads oder {path} für den ganzen Pfad.',
+    },
+    aliases: {
+      label: 'Aliasse',
+      hint: 'Weitere Kurzcodes für diesen Link. Sie teilen seine Einstellungen und Statistiken.',
+    },
+    owner: { label: 'Eigentümer' },
+    private: {
+      label: 'Privat: Besucher müssen sich anmelden',
+      turnedOff: 'Auf öffentlich gesetzt',
+      turnedOn: 'Auf privat gesetzt',
+    },
+    archived: { turnedOff: 'Aus dem Archiv geholt', turnedOn: 'Archiviert' },
+  },
+};

@@ -1,0 +1,58 @@
+// The English texts of the link fields. The history shows turnedOff and turnedOn.
+
+export const fields = {
+  fields: {
+    shortCode: { label: 'Short code' },
+    redirectOldCode: {
+      label: 'Keep redirecting the previous code',
+      hint: 'If this is off, the previous short link stops working.',
+    },
+    newDomain: { label: 'Domain' },
+    longUrl: { label: 'Destination URL' },
+    title: { label: 'Title', hint: 'Shared statistics show the title.' },
+    note: { label: 'Note', hint: 'Only your team can see it.' },
+    tags: { label: 'Tags' },
+    enabled: { turnedOff: 'Disabled', turnedOn: 'Enabled' },
+    validSince: { label: 'Starts' },
+    validUntil: { label: 'Expires' },
+    forwardQuery: {
+      label: 'Forward query parameters',
+      hint: 'Parameters on the short link, such as ?color=red, are added to the destination URL.',
+      turnedOff: 'Query forwarding turned off',
+      turnedOn: 'Query forwarding turned on',
+    },
+    redirectStatus: {
+      label: 'Redirect type',
+      hint: 'The HTTP status code of the redirect. If you are unsure, keep the default.',
+    },
+    cacheSeconds: {
+      label: 'Browser cache (seconds)',
+      hint: 'Cached visits are not counted and miss later edits. Leave empty to disable caching.',
+    },
+    crawlable: {
+      label: 'Allow search engines',
+      hint: 'The short code is listed in robots.txt, where anyone can read it.',
+      turnedOff: 'Search engines blocked',
+      turnedOn: 'Search engines allowed',
+    },
+    maxVisits: {
+      label: 'Visit limit',
+      hint: 'The link stops redirecting after this many visits. Leave empty for no limit.',
+    },
+    rules: { label: 'Rules' },
+    password: { label: 'Password', hint: 'It is not shown again after you save.' },
+    hasPassword: { turnedOff: 'Password removed', turnedOn: 'Password set' },
+    ogTitle: { label: 'Preview title', hint: 'Most apps show about 60 characters.' },
+    ogDescription: { label: 'Preview description' },
+    ogImage: {
+      label: 'Preview image URL',
+      hint: 'The image must be public. The recommended size is 1200 × 630 pixels.',
+    },
+    extraPath: { label: 'Path forwarding' },
+    template: { label: 'URL template', hint: 'Use {1} to {9} for the parts of the path, or {path} for all of it.' },
+    aliases: { label: 'Aliases', hint: 'Other short codes for this link. They share its settings and statistics.' },
+    owner: { label: 'Owner' },
+    private: { label: 'Private: visitors must sign in', turnedOff: 'Made public', turnedOn: 'Made private' },
+    archived: { turnedOff: 'Unarchived', turnedOn: 'Archived' },
+  },
+};
