@@ -214,12 +214,21 @@ public final class ExportTask {
     if (options.format().containsClicks() && clicks.isEmpty()) {
       return Optional.of(NO_CLICKS);
     }
-    return options.format() == ExportFormat.HTML_DIR && totalLinks() > ZipPages.MAX_PAGES
+    return options.format() == ExportFormat.HTML_DIR && exceeds(ZipPages.MAX_PAGES)
         ? Optional.of(
             "a ZIP archive is limited to "
                 + ZipPages.MAX_PAGES
                 + " pages; run goto export directly on the data directory to write files instead")
         : Optional.empty();
+  }
+
+  /** Returns whether the export is known to have more links than this. May block. */
+  private boolean exceeds(int limit) {
+    if (totalLinks() <= limit || !isPartial()) {
+      return totalLinks() > limit;
+    }
+    return store.list(ListRequest.count(filter)).join() instanceof Page page
+        && page.total().filter(total -> total.links() > limit).isPresent();
   }
 
   /**

@@ -17,6 +17,7 @@ import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.RawClient;
 import gotourl.http.fixture.TestAccounts;
 import gotourl.http.fixture.TestAccounts.Caller;
+import gotourl.http.fixture.TestServer;
 import gotourl.http.fixture.TestShlink;
 import gotourl.http.fixture.TestYourls;
 import gotourl.http.handler.ApiOptions;
@@ -24,12 +25,14 @@ import gotourl.link.LinkStore;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.support.Eventually;
+import gotourl.support.ForwardingStore;
 import gotourl.transfer.export.ExportFormat;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,11 +58,27 @@ public class LimitedUsersTest {
   private final Caller ada;
   private final String adaPath;
 
+  /** The number of links that the store pretends to have, or 0 for its real size. */
+  private final AtomicLong reportedSize = new AtomicLong();
+
   protected LimitedUsersTest() throws IOException {
-    accounts.restart(TestAccounts.SETUP.apis(new ApiOptions(true, true, Set.of())));
+    accounts.restart(
+        TestAccounts.SETUP
+            .apis(new ApiOptions(true, true, Set.of()))
+            .around(withReportedSize(reportedSize)));
     admin = accounts.admin();
     ada = accounts.join(ADA, "editor");
     adaPath = ada.user();
+  }
+
+  private static TestServer.Around withReportedSize(AtomicLong size) {
+    return store ->
+        new ForwardingStore(store) {
+          @Override
+          public long size() {
+            return size.get() == 0 ? super.size() : size.get();
+          }
+        };
   }
 
   @BeforeEach
@@ -334,6 +353,45 @@ public class LimitedUsersTest {
     assertThat(ada.add("url=https://a.test/").status()).isEqualTo(403);
     String visit = "{'domain': 'DEFAULT', 'challenge': '%s'}".formatted(VisitPasses.challenge("v"));
     assertThat(ada.post("visit-tokens", visit).status()).isEqualTo(403);
+  }
+
+  @Test
+  void aTagKeepsTheSpellingThatAnotherDomainGaveIt() throws IOException {
+    link("rival-c", RIVAL, "'ACME'");
+    ok(limit(adaPath, OURS));
+
+    assertThat(ok(ada.patch("links/own?domain=" + OURS, "{'tags': ['acme']}")).field("tags"))
+        .isEqualTo(List.of("ACME"));
+  }
+
+  @Test
+  void aPreviousCodeGivesNoAccessToALinkThatHasLeft() throws IOException {
+    String own = "links/own?domain=" + OURS;
+    ok(
+        admin.patch(
+            own, "{'newDomain': '%s', 'redirectOldCode': true, 'private': true}".formatted(RIVAL)));
+    ok(limit(adaPath, OURS));
+
+    assertThat(ada.get(own).status()).isEqualTo(404);
+    assertThat(ada.delete(own + "&release=true").status()).isEqualTo(404);
+    assertThat(ada.get("stats?code=own&domain=" + OURS).status()).isEqualTo(404);
+    assertThat(
+            ada.post(
+                    "links",
+                    "{'longUrl': 'https://a.test/', 'shortCode': 'own', 'domain': '%s'}"
+                        .formatted(OURS))
+                .status())
+        .isEqualTo(409);
+    assertThat(ada.get("export").response().body()).doesNotContain("own.test");
+  }
+
+  @Test
+  void theLinksOfOtherDomainsDoNotCountTowardsTheLimitOfAZipArchive() throws IOException {
+    ok(limit(adaPath, OURS));
+    reportedSize.set(262_145);
+
+    assertThat(admin.get("export?form=html-dir").status()).isEqualTo(400);
+    assertThat(ok(ada.get("export?form=html-dir")).response().body()).startsWith("PK");
   }
 
   @Test
