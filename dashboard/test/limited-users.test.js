@@ -73,6 +73,10 @@ browserTest(
     await page.goto('/-/#/statistics');
     await page.locator('option', { hasText: /^ours$/ }).waitFor({ state: 'attached' });
     assert.doesNotMatch(await page.content(), /rival/);
+    await page.getByRole('button', { name: 'Share' }).click();
+    await page.locator('#shared-subject').waitFor();
+    assert.deepEqual(await page.locator('#shared-subject option').allTextContents(), ['ours.example']);
+    await page.keyboard.press('Escape');
 
     await page.goto('/-/#/settings');
     await page.getByText(/Only links on .*ours.example/).waitFor();

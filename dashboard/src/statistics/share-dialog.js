@@ -68,7 +68,7 @@ function subjectOf(choice, query) {
   return tag ? { tag } : utmCampaign ? { utmCampaign } : null;
 }
 
-/** Explains what can be shared, and offers the tags, campaigns and domains. */
+/** Explains what can be shared, and offers the domains, and the tags and campaigns that the user may share. */
 async function askForSubject(/** @type {URLSearchParams} */ query) {
   const limit = groupSharingLimit({});
   if (!limit) {
@@ -76,8 +76,8 @@ async function askForSubject(/** @type {URLSearchParams} */ query) {
   }
   /** @type {Reference | null} */
   const subject = await openDialog(words.title, (close) => {
-    const tags = (allTags.value ?? []).map(({ name }) => name);
-    const campaigns = allCampaigns.value ?? [];
+    const tags = (allTags.value ?? []).map(({ name }) => name).filter((tag) => !groupSharingLimit({ tag }));
+    const campaigns = (allCampaigns.value ?? []).filter((utmCampaign) => !groupSharingLimit({ utmCampaign }));
     const domains = (allDomains.value ?? []).map(({ name }) => name);
     const hasChoices = !limit && tags.length + campaigns.length + domains.length > 0;
     const group = (/** @type {string} */ label, /** @type {string} */ kind, /** @type {string[]} */ names) =>
