@@ -1,12 +1,16 @@
 // The available languages, the selected one, and its plural forms. This module also works without a browser.
 
 /**
- * The languages by BCP 47 tag, each with its native name.
+ * The languages by BCP 47 tag, each with its native name. See dashboard/TRANSLATING.md.
  * @type {Record<string, {name: string, load?: () => Promise<TranslationModule>}>}
  */
 export const languages = {
   en: { name: 'English' },
   de: { name: 'Deutsch', load: () => import('./texts/de/index.js') },
+  es: { name: 'Español (traducción automática)', load: () => import('./texts/es/index.js') },
+  fr: { name: 'Français (traduction automatique)', load: () => import('./texts/fr/index.js') },
+  ja: { name: '日本語（機械翻訳）', load: () => import('./texts/ja/index.js') },
+  'zh-Hans': { name: '简体中文（机器翻译）', load: () => import('./texts/zh-Hans/index.js') },
 };
 
 export let language = 'en';

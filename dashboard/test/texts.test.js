@@ -40,7 +40,7 @@ test('each text is used', async () => {
   );
 });
 
-/** Runs a function while the dashboard has more languages, or at least these. */
+/** Runs a function while the dashboard also has these languages. */
 function withLanguages(/** @type {string[]} */ tags, /** @type {() => void} */ run) {
   const added = tags.filter((tag) => !(tag in languages));
   added.forEach((tag) => (languages[tag] = { name: tag }));
@@ -73,12 +73,10 @@ test('the language and its formats are selected by full language tags', () => {
     ['zh-Hans', 'zh-TW,en', 'zh-Hans zh-Hans'],
     ['constructor', 'es-MX', 'es es-MX'],
   ];
-  withLanguages(['es', 'fr', 'ja', 'zh-Hans'], () => {
-    for (const [chosen, preferred, expected] of cases) {
-      selectLanguage(chosen, preferred.split(','));
-      assert.equal(`${language} ${locale}`, expected, `${chosen} and ${preferred}`);
-    }
-  });
+  for (const [chosen, preferred, expected] of cases) {
+    selectLanguage(chosen, preferred.split(','));
+    assert.equal(`${language} ${locale}`, expected, `${chosen} and ${preferred}`);
+  }
 });
 
 test('a count takes the form of its plural category', () => {
@@ -87,7 +85,7 @@ test('a count takes the form of its plural category', () => {
     selectLanguage(tag, []);
     return counts.map((count) => many(count, forms)).join();
   };
-  withLanguages(['ar', 'fr', 'ja', 'pl'], () => {
+  withLanguages(['ar', 'pl'], () => {
     assert.equal(formsIn('pl', [1, 2, 5, 22]), 'one,few,many,few');
     assert.equal(formsIn('ar', [0, 1, 2, 3, 11, 100]), 'zero,one,two,few,many,other');
     assert.equal(formsIn('ja', [0, 1, 2]), 'other,other,other');

@@ -1,0 +1,11 @@
+// Spanish plural forms. Whole millions take "de", as in "1.000.000 de enlaces".
+
+import { many } from '../../language.js';
+
+/** @param {string} one @param {string} other */
+export const forms = (one, other) => ({ one: `# ${one}`, many: `# de ${other}`, other: `# ${other}` });
+
+/** @param {number} n @param {string} one @param {string} other */
+export const count = (n, one, other) => many(n, forms(one, other));
+
+export const linkCount = (/** @type {number} */ n) => count(n, 'enlace', 'enlaces');

@@ -1,0 +1,19 @@
+// The Simplified Chinese texts that say why the user's role does not allow something.
+
+/** @type {Translation} */
+export const limits = {
+  limits: {
+    title: '不可用',
+    ok: '确定',
+    read: '您的 API 密钥没有查看链接的权限。请向管理员索取具有该权限的密钥。',
+    create: '此操作需要成员角色，或有权创建链接的 API 密钥。请向管理员申请权限。',
+    write: '此操作需要成员角色，或有权编辑链接的 API 密钥。请向管理员申请权限。',
+    admin: '此操作需要管理员角色，或具有管理员权限的 API 密钥。请向管理员申请权限。',
+    notOwner: '成员只能更改自己及所在群组的链接。请联系所有者、编辑者或管理员。',
+    handOver: '只有编辑者和管理员可以转交某个所有者的全部链接。',
+    utmTemplates: 'UTM 模板由所有用户共用，因此只有可访问所有链接的编辑者和管理员才能更改。',
+    export: '限定了域名或标签的 API 密钥无法导出所有链接。请选择要导出的链接。',
+    pages: (names) => `您无法打开以下页面：${names}。`,
+    keyScopes: '个人 API 密钥的权限不能超过您的角色。',
+  },
+};
