@@ -6,7 +6,7 @@
  */
 export const languages = {
   en: { name: 'English' },
-  de: { name: 'Deutsch', load: () => import('./texts/de/index.js') },
+  de: { name: 'Deutsch (maschinell übersetzt)', load: () => import('./texts/de/index.js') },
   es: { name: 'Español (traducción automática)', load: () => import('./texts/es/index.js') },
   fr: { name: 'Français (traduction automatique)', load: () => import('./texts/fr/index.js') },
   ja: { name: '日本語（機械翻訳）', load: () => import('./texts/ja/index.js') },
