@@ -155,7 +155,7 @@ browserTest(
 
     await page.goto(shortUrl);
     await page.getByRole('heading', { name: 'Sign in to open team.localhost/s/plans/2027' }).waitFor();
-    assert.deepEqual(await page.getByRole('button').allInnerTexts(), ['Sign in']);
+    assert.deepEqual(await page.getByRole('button').allInnerTexts(), ['Sign in', 'Language']);
     assert.equal(await page.getByLabel('API key').isVisible(), false);
     await page.getByLabel('Email').fill(email);
     await page.getByLabel('Password').fill(password);

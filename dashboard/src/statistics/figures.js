@@ -102,8 +102,7 @@ export function figures(statistics, charted, allTime) {
         <small>${note}</small></dd>
     </div>`;
   };
-  return html`<dl class="figures">${METRICS.map(figure)} ${allTime}</dl>
-    ${statistics.trend ? html`<p class="trend-dates">${trendDates(statistics, t.statistics.trendDates)}</p>` : nothing}`;
+  return html`<dl class="figures">${METRICS.map(figure)} ${allTime}</dl>`;
 }
 
 /** Explains how visitors are counted. */
