@@ -10,7 +10,7 @@ seconds=${SECONDS_PER_ROUND:-10}
 warmup=${WARMUP_SECONDS:-5}
 connections=64
 ours=${OURS:-goto} # OURS=goto-original puts the yardstick on both sides: tests the command itself
-java=${JAVA_HOME:+$JAVA_HOME/bin/}java
+java=$("$root/goto" java-home)/bin/java
 
 work=$(mktemp -d "${BENCH_DIR:-${TMPDIR:-/tmp}}/goto-bench.XXXXXX")
 pid=
