@@ -129,6 +129,13 @@
     </dependency>
     <dependency>
       <groupId>io.gotourl</groupId>
+      <artifactId>goto-compat</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gotourl</groupId>
       <artifactId>goto-http</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
