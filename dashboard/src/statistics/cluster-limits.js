@@ -8,6 +8,7 @@ import { link } from '../route.js';
 import { empty } from '../ui/states.js';
 import { t } from '../texts.js';
 import { clearFiltersButton } from './filters.js';
+import { keepFilters } from './following.js';
 import { clickLimit } from './limits.js';
 import { campaignOf, filtersOf } from './query.js';
 
@@ -20,13 +21,13 @@ import { campaignOf, filtersOf } from './query.js';
  * @param {URLSearchParams} query the URL's parameters
  */
 function nextSteps({ orphans, domain, tag }, query) {
-  const button = (/** @type {string} */ href, /** @type {string} */ text) =>
-    html`<a class="button quiet" href=${href}>${text}</a>`;
   return orphans
-    ? (allDomains.value ?? []).map(({ name }) =>
-        button(link('statistics', { ...Object.fromEntries(query), domain: name }), domainName(name)),
+    ? (allDomains.value ?? []).map(
+        ({ name }) =>
+          html`<a class="button quiet" href=${link('statistics', { ...Object.fromEntries(query), domain: name })}>${domainName(name)}</a>`,
       )
-    : button(link('links', { domain, tag, order: 'clicks' }), t.statistics.cluster.chooseLink);
+    : html`<a class="button quiet" href=${link('links', { domain, tag, order: 'clicks' })}
+        @click=${() => keepFilters(query)}>${t.statistics.cluster.chooseLink}</a>`;
 }
 
 /** Replaces the statistics if the server cannot answer the query. */

@@ -38,3 +38,8 @@ export function restorePeriod(query) {
 export function keepPeriod() {
   isArriving = true;
 }
+
+/** Makes the next view start with these filters too, for a user who is choosing a link in order to apply them. */
+export function keepFilters(/** @type {URLSearchParams} */ query) {
+  remembered = following(query);
+}
