@@ -19,11 +19,16 @@ lint_scripts() {
   fi
 }
 
-# Compiles into a separate directory, because other stages are using the classes. That is also the only build of
-# goto-app/src/readers, so its tests run here. Error Prone runs long enough for the optimizing JIT to pay off.
+# Compiles into a separate directory, because other stages are using the classes. Error Prone runs long enough for the
+# optimizing JIT to pay off.
 lint_java() {
-  MAVEN_OPTS=-XX:TieredStopAtLevel=4 ./mvnw -B -ntp test -Plint,bench,readers,slow "-Doutput.directory=$PWD/target/lint" \
-    ${SEED:+"-Dgotourl.seed=$SEED"} -Dtests.forks=1 -Dtests.included=readers -Dtests.excluded=none
+  MAVEN_OPTS=-XX:TieredStopAtLevel=4 ./mvnw -B -ntp test-compile -Plint,bench,readers "-Doutput.directory=$PWD/target/lint"
+}
+
+# Runs the tests in goto-app/src/readers, which the other stages' build leaves out.
+reader_tests() {
+  ./mvnw -B -ntp test -Preaders,slow "-Doutput.directory=$PWD/target/readers" ${SEED:+"-Dgotourl.seed=$SEED"} \
+    -Dtests.forks=1 -Dtests.included=readers -Dtests.excluded=none
 }
 
 install_npm_packages() {
@@ -77,7 +82,12 @@ more_rounds() {
   java_tests rounds -Dtests.factor=4 '-Dtests.included=!process' "-Dtests.classes=$classes"
 }
 
-# Repeats ReplicaKillTest with 100 rounds instead of three. It lacks the tag "long", so long_tests does not run it.
+# Repeats the random operations on the embedded store with five times as many seeds.
+more_sequences() {
+  tagged_tests sequences slow '-Dtests.classes=**/RandomSequenceTest.java' -Dtests.factor=5
+}
+
+# Repeats ReplicaKillTest with 100 rounds instead of three.
 replica_restores() {
   tagged_tests replica s3 '-Dtests.classes=**/ReplicaKillTest.java' -Dtests.options=-Dgotourl.rounds=100
 }

@@ -55,7 +55,7 @@ has_failed() {
 # Prints the last output of each Java test class that has failed.
 print_failed_output() {
   local report name output
-  for report in $(grep -lE '<(failure|error)' target/{,lint/}{surefire,failsafe}-reports/TEST-*.xml 2>/dev/null); do
+  for report in $(grep -lE '<(failure|error)' target/{,readers/}{surefire,failsafe}-reports/TEST-*.xml 2>/dev/null); do
     name=${report##*/TEST-}
     output=${report%/*}/${name%.xml}-output.txt
     if [ -s "$output" ]; then

@@ -86,7 +86,7 @@ jobs:
           path: |
             target/ci
             target/*-reports
-            target/lint/*-reports
+            target/readers/*-reports
             target/browser
 
   # Runs the README's two commands with the system's own Bash.

@@ -61,6 +61,7 @@ class MonitoringFilesTest {
 
   @Test
   @Tag("monitoring")
+  @Tag("long")
   void prometheusAcceptsTheAlertsAndTheyFireAsExpected() throws Exception {
     succeeds("promtool", "check", "rules", DIRECTORY.resolve("goto-alerts.yml").toString());
     succeeds("promtool", "test", "rules", DIRECTORY.resolve("goto-alerts-test.yml").toString());

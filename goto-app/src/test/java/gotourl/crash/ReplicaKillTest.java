@@ -68,6 +68,7 @@ class ReplicaKillTest {
   }
 
   @Test
+  @Tag("long")
   @Timeout(value = 1, unit = TimeUnit.HOURS)
   void everyRestoreVerifiesAndIsAPrefixOfTheAcknowledgedChanges() throws Exception {
     try (S3Server s3 = new S3Server(directory);

@@ -22,11 +22,12 @@ final class RandomSequenceTest {
   @Test
   @Tag("slow")
   void embeddedStoreAgreesWithTheModel() throws IOException {
-    runSeeds(Engine.EMBEDDED, Seed.rounds(30, 2_000));
+    runSeeds(Engine.EMBEDDED, Seed.rounds(6, 2_000));
   }
 
   @Test
   @Tag("cluster")
+  @Tag("long")
   void cassandraAgreesWithTheModel() throws IOException {
     try {
       runSeeds(Engine.CASSANDRA, Seed.rounds(1, 100));

@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Upgrades a {@link ReleasedKeyspace}, as {@code docs/start/upgrade.md} describes it. */
 @Tag("process")
 @Tag("cluster")
+@Tag("long")
 class SchemaUpgradeTest {
 
   /**
