@@ -65,8 +65,14 @@ class RollingUpgradeTest {
     for (GotoProcess process : processes) {
       if (process != null) {
         process.close();
+        printLog(process);
       }
     }
+  }
+
+  /** Adds a server's log to the test's output, which CI shows if the test fails. */
+  private static void printLog(GotoProcess server) {
+    server.err().all().forEach(System.out::println);
   }
 
   @Test
@@ -142,6 +148,7 @@ class RollingUpgradeTest {
     }
 
     assertThat(run(CURRENT, "cluster", "init")).contains("already up to date");
+    assertThat(load.done).filteredOn(request -> request.error().startsWith("500 ")).isEmpty();
     assertNothingIsLost(load);
     assertThat(versions(report)).hasSize(3).isEqualTo(versions);
     try (FailoverClient reader = new FailoverClient(servers, 1, key)) {
@@ -177,6 +184,7 @@ class RollingUpgradeTest {
     if (processes[server] != null) {
       servers.get(server).markStopped();
       assertThat(processes[server].terminate().exitCode()).isZero();
+      printLog(processes[server]);
     }
     Path home = Files.createDirectories(dir.resolve(Integer.toString(server)));
     processes[server] = start(jar, home, "-http", "127.0.0.1:0", "-admin", "127.0.0.1:0");
@@ -189,7 +197,9 @@ class RollingUpgradeTest {
       throws IOException {
     try (FailoverClient client = new FailoverClient(List.of(servers.get(server)), 0, secret)) {
       Answer answer = client.send(method, API + path, body);
-      assertThat(answer.status()).as("%s: %s", path, answer.body()).isBetween(200, 201);
+      assertThat(answer.status())
+          .as("%s on server %d: %s", path, server, answer.body())
+          .isBetween(200, 201);
       return JsonTree.object(answer.body());
     }
   }

@@ -4,6 +4,7 @@ import static gotourl.store.cassandra.click.ReleasedKeyspace.SCHEMA_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import gotourl.cli.Main;
 import gotourl.console.ExitCode;
@@ -16,7 +17,6 @@ import gotourl.store.cassandra.click.SumStore;
 import gotourl.store.cassandra.click.SumStore.Sum;
 import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.store.cassandra.session.ClusterAddress;
-import gotourl.store.cassandra.session.PreparedQuery;
 import gotourl.support.CassandraNodes;
 import gotourl.support.GotoProcess;
 import gotourl.support.JsonTree;
@@ -89,7 +89,7 @@ class SchemaUpgradeTest {
     try (CassandraSession released = CassandraSession.open(address)) {
       // A server that still runs the earlier release keeps using the statements that it prepared
       // before the upgrade. They must return the same rows afterwards.
-      PreparedQuery allLinks = released.prepare("SELECT * FROM links");
+      PreparedStatement allLinks = released.cql().prepare("SELECT * FROM links");
       List<String> before = contents(released, allLinks);
       assertThat(run(ExitCode.DONE, "cluster", "init")).contains(upgradeOf(SCHEMA_1));
       assertThat(contents(released, allLinks)).isNotEmpty().isEqualTo(before);
@@ -143,7 +143,7 @@ class SchemaUpgradeTest {
     assertDay(server, "zone=UTC", 8, 4, 4);
   }
 
-  private static List<String> contents(CassandraSession session, PreparedQuery query) {
+  private static List<String> contents(CassandraSession session, PreparedStatement query) {
     return session.run(query.bind()).all().stream()
         .map(row ->
             row.getString("target")

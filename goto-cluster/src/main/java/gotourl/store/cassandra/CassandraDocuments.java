@@ -28,7 +28,7 @@ final class CassandraDocuments implements DocumentStore {
   CassandraDocuments(CassandraSession session, ClusterExecutor calls) {
     this.gate = session.gate();
     this.calls = calls;
-    table = new CachedTable<>(session, "documents", CassandraDocuments::read);
+    table = new CachedTable<>(session, "documents", "body", CassandraDocuments::read);
     insert = session.prepare("INSERT INTO documents (scope, id, body) VALUES (0, :id, :body)");
     remove = session.prepare("DELETE FROM documents WHERE scope = 0 AND id = :id");
   }

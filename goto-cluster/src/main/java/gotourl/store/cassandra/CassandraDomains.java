@@ -96,7 +96,7 @@ final class CassandraDomains implements Domains {
   CassandraDomains(CassandraSession session, ClusterExecutor calls, BooleanSupplier foldsCase) {
     this.calls = calls;
     this.foldsCase = foldsCase;
-    table = new CachedTable<>(session, "domains", this::read);
+    table = new CachedTable<>(session, "domains", DomainColumns.NAMES, this::read);
     set = session.prepare(DomainColumns.INSERT);
     delete = session.prepare("DELETE FROM domains WHERE scope = 0 AND id = :id");
   }

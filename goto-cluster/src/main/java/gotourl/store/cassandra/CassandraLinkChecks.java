@@ -45,7 +45,10 @@ public final class CassandraLinkChecks implements LinkCheckStore {
     this.nanoTime = nanoTime;
     lease = new Lease(session, "link-checks", LEASE);
     readFailures =
-        session.prepare("SELECT * FROM link_checks WHERE scope = 0 LIMIT " + MAX_FAILURES);
+        session.prepare(
+            "SELECT number, target_hash, failures, since, checked_at, reason, status, with_dismissal"
+                + " FROM link_checks WHERE scope = 0 LIMIT "
+                + MAX_FAILURES);
     writeFailure =
         session.prepare(
             "INSERT INTO link_checks (scope, number, target_hash, failures, since, checked_at,"

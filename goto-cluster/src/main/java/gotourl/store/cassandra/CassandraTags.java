@@ -41,7 +41,7 @@ final class CassandraTags implements TagStore, TagList.Source {
 
   CassandraTags(CassandraSession session, ClusterExecutor calls) {
     this.calls = calls;
-    table = new CachedTable<>(session, "tags", CassandraTags::read, CassandraTags::patch);
+    table = new CachedTable<>(session, "tags", "name", CassandraTags::read, CassandraTags::patch);
     set = session.prepare("INSERT INTO tags (scope, id, name) VALUES (0, :id, :name)");
     delete = session.prepare("DELETE FROM tags WHERE scope = 0 AND id = :id");
   }

@@ -38,11 +38,13 @@ final class DomainColumns {
           new Column(DomainOption.PREVIEW_OUTSIDE, "x_preview_outside"),
           new Column(DomainOption.DEFAULT_EXTRA_PATH, "x_default_extra_path"));
 
+  /** All columns of a domain except its key. */
+  static final String NAMES =
+      "name, folds_case, closed, " + ALL.stream().map(Column::name).collect(joining(", "));
+
   static final String INSERT =
-      "INSERT INTO domains (scope, id, name, folds_case, closed, %s) VALUES (0, :id, :name, :folds_case, :closed, :%s)"
-          .formatted(
-              ALL.stream().map(Column::name).collect(joining(", ")),
-              ALL.stream().map(Column::marker).collect(joining(", :")));
+      "INSERT INTO domains (scope, id, %s) VALUES (0, :id, :name, :folds_case, :closed, :%s)"
+          .formatted(NAMES, ALL.stream().map(Column::marker).collect(joining(", :")));
 
   private DomainColumns() {}
 

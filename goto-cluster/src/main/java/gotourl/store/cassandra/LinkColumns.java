@@ -9,29 +9,13 @@ import gotourl.link.field.LinkField;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 
 /**
  * The columns of the table {@code links} that store the simple rows of {@link LinkField}. A
  * column's type follows from the field's type. {@link LinkRowCodec} handles the other columns.
  */
 final class LinkColumns {
-
-  static final String INSERT =
-      """
-      INSERT INTO links (domain, code, number, version, claim, target, disabled, binned, valid_since,
-        valid_until, forwards_query, redirect_status, cache_seconds, crawlable, max_visits, password,
-        rules, moved_to, title, note, tags, imported_visits, former_codes, author, created, changed,
-        web_title, web_description, web_image, with_extra_path, with_template, with_aliases,
-        with_owner, withheld_enabled, withheld_private, withheld_private_domain, withheld_rules,
-        x_fetched_title, x_lineage, x_undone, x_import_baseline, x_is_archived)
-      VALUES (:domain, :code, :number, :version, :claim, :target, :disabled, :binned, :valid_since,
-        :valid_until, :forwards_query, :redirect_status, :cache_seconds, :crawlable, :max_visits, :password,
-        :rules, :moved_to, :title, :note, :tags, :imported_visits, :former_codes, :author, :created, :changed,
-        :web_title, :web_description, :web_image, :with_extra_path, :with_template, :with_aliases,
-        :with_owner, :withheld_enabled, :withheld_private, :withheld_private_domain, :withheld_rules,
-        :x_fetched_title, :x_lineage, :x_undone, :x_import_baseline, :x_is_archived)
-      USING TTL :ttl
-      """;
 
   /** The column of each simple field, except for {@code enabled}, which needs two. */
   static final Map<LinkField, String> NAMES =
@@ -55,6 +39,20 @@ final class LinkColumns {
           entry(LinkField.OWNER, "with_owner"),
           entry(LinkField.PRIVATE, "withheld_private"),
           entry(LinkField.ARCHIVED, "x_is_archived"));
+
+  /** The columns that {@link LinkRowCodec} reads and writes itself. */
+  private static final String OTHERS =
+      """
+      domain, code, number, version, claim, target, disabled, binned, password, rules, moved_to, \
+      tags, former_codes, author, created, changed, withheld_enabled, withheld_private_domain, \
+      withheld_rules, x_fetched_title, x_lineage, x_undone, x_import_baseline\
+      """;
+
+  /** All columns of a version. Their order is fixed, so that servers share prepared statements. */
+  static final String ALL = OTHERS + ", " + String.join(", ", new TreeSet<>(NAMES.values()));
+
+  static final String INSERT =
+      "INSERT INTO links (%s) VALUES (:%s) USING TTL :ttl".formatted(ALL, ALL.replace(", ", ", :"));
 
   private LinkColumns() {}
 

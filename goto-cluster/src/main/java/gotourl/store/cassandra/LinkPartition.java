@@ -74,9 +74,10 @@ final class LinkPartition {
     this.historyVersions = historyVersions;
     rows = new LinkRowCodec(session.prepare(LinkColumns.INSERT), tags);
     String key = " WHERE domain = :domain AND code = :code";
-    read = session.prepare("SELECT * FROM links" + key + " LIMIT 1");
+    String select = "SELECT head, visits, visit, removed, " + LinkColumns.ALL + " FROM links";
+    read = session.prepare(select + key + " LIMIT 1");
     String ofNumber = key + " AND number = :number";
-    readVersions = session.prepare("SELECT * FROM links" + ofNumber);
+    readVersions = session.prepare(select + ofNumber);
     readClaims = session.prepare("SELECT claim, claims FROM links" + key);
     readClaimsOf = session.prepare("SELECT claim, claims FROM links" + ofNumber);
     String fromNumber = key + " AND number >= :number";

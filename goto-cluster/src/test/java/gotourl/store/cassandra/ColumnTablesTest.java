@@ -1,6 +1,7 @@
 package gotourl.store.cassandra;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.datastax.oss.driver.api.core.data.UdtValue;
 import com.datastax.oss.driver.api.core.type.DataType;
@@ -13,6 +14,7 @@ import gotourl.link.domain.Fallbacks;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.field.LinkField;
 import gotourl.store.cassandra.DomainColumns.Column;
+import gotourl.store.cassandra.session.CassandraSession;
 import gotourl.support.SampleDomains;
 import gotourl.support.SampleLinkFields;
 import java.util.Collections;
@@ -72,7 +74,7 @@ class ColumnTablesTest {
   }
 
   /**
-   * During a rolling upgrade, old servers read the result of {@code SELECT *} by position.
+   * During a rolling upgrade, servers up to 0.4.0 read the result of {@code SELECT *} by position.
    * Cassandra sorts the columns by name, so a new column that sorts before an existing column would
    * shift the existing column's position.
    */
@@ -91,6 +93,15 @@ class ColumnTablesTest {
           assertThat(statement).as("static columns come first").doesNotContain("STATIC");
         }
       }
+    }
+  }
+
+  @Test
+  void aPreparedQueryMustNameItsColumns() {
+    try (CassandraSession session = CassandraSession.unconnected()) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> session.prepare("SELECT * FROM links"))
+          .withMessage("a prepared query must name its columns: SELECT * FROM links");
     }
   }
 

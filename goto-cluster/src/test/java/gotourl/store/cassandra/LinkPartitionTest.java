@@ -71,6 +71,22 @@ class LinkPartitionTest {
     }
   }
 
+  /** During an upgrade, a server and a node can have prepared a query for different schemas. */
+  @Test
+  void readingALinkDoesNotDependOnTheOtherColumnsOfTheTable() {
+    Link link = link("upgraded", 40, 1);
+    assertThat(links.add(LinkKeyState.UNUSED, link, 0, UUID.randomUUID())).isTrue();
+    LinkKeyState before = links.read(link.key());
+
+    keyspace.session.define(List.of("ALTER TABLE links ADD IF NOT EXISTS added_later text"));
+    try {
+      assertThat(links.read(link.key())).isEqualTo(before);
+      assertThat(links.versions(link.key(), link.number())).containsExactly(link);
+    } finally {
+      keyspace.session.define(List.of("ALTER TABLE links DROP IF EXISTS added_later"));
+    }
+  }
+
   @Test
   void olderServersSeeALinkWithAPreferredLanguageAsDisabledAndWithoutRules() {
     RuleText rule =

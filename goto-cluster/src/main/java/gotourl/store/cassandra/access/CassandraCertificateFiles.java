@@ -42,7 +42,9 @@ final class CassandraCertificateFiles implements FileStore {
   private record StoredFile(int id, String text) {}
 
   CassandraCertificateFiles(CassandraSession session) {
-    table = new CachedTable<>(session, "certificate_files", CassandraCertificateFiles::files);
+    table =
+        new CachedTable<>(
+            session, "certificate_files", "name, content", CassandraCertificateFiles::files);
     write =
         session.prepare(
             "INSERT INTO certificate_files (scope, id, name, content)"

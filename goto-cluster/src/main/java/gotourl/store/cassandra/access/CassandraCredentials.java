@@ -57,14 +57,20 @@ final class CassandraCredentials implements CredentialStore {
     this.calls = calls;
     this.clock = clock;
     users = new CassandraUsers(session, calls);
+    String columns =
+        "name, hash, scopes, domains, tags, creations_per_hour, is_operators, created, expires, revoked";
     table =
         new CachedTable<>(
-            session, "credentials", CassandraCredentials::list, CassandraCredentials::patch);
+            session,
+            "credentials",
+            columns,
+            CassandraCredentials::list,
+            CassandraCredentials::patch);
     write =
         session.prepare(
-            "INSERT INTO credentials (scope, id, name, hash, scopes, domains, tags,"
-                + " creations_per_hour, is_operators, created, expires, revoked)"
-                + " VALUES (0, :id, :name, :hash, :scopes, :domains, :tags,"
+            "INSERT INTO credentials (scope, id, "
+                + columns
+                + ") VALUES (0, :id, :name, :hash, :scopes, :domains, :tags,"
                 + " :creations_per_hour, :is_operators, :created, :expires, :revoked)");
     forget = session.prepare("DELETE FROM credentials WHERE scope = 0 AND id = :id");
     readUses = session.prepare("SELECT last_used FROM credential_uses WHERE scope = 0");

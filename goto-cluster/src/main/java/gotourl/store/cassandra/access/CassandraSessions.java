@@ -87,8 +87,10 @@ final class CassandraSessions implements SessionStore {
             "INSERT INTO sessions (scope, hash, secret, browser, system, begun, last_used)"
                 + " VALUES (0, :hash, :secret, :browser, :system, :begun, :last_used)"
                 + " USING TTL :seconds");
-    read = session.prepare("SELECT * FROM sessions WHERE scope = 0 AND hash = :hash");
-    readAll = session.prepare("SELECT * FROM sessions WHERE scope = 0");
+    String select =
+        "SELECT hash, secret, browser, system, begun, last_used FROM sessions WHERE scope = 0";
+    read = session.prepare(select + " AND hash = :hash");
+    readAll = session.prepare(select);
     delete =
         session.prepare(
             "DELETE FROM sessions USING TIMESTAMP :micros WHERE scope = 0 AND hash = :hash");

@@ -37,6 +37,7 @@ final class CassandraUsers implements UserStore {
         new CachedTable<>(
             session,
             "users",
+            "packed",
             rows -> patch(UserTable.EMPTY, Set.of(), rows),
             CassandraUsers::patch);
     write = session.prepare("INSERT INTO users (scope, id, packed) VALUES (0, :id, :packed)");

@@ -93,27 +93,35 @@ public final class CachedTable<T> {
   private volatile Cached<T> now;
 
   /** Creates a table that is read in full after each change. It is empty until it is refreshed. */
-  public CachedTable(CassandraSession session, String table, Function<List<Row>, T> reader) {
-    this(session, table, reader, null);
+  public CachedTable(
+      CassandraSession session, String table, String columns, Function<List<Row>, T> reader) {
+    this(session, table, columns, reader, null);
   }
 
-  /** Creates a table. With a {@code patcher}, a refresh reads only the rows that have changed. */
+  /**
+   * Creates a table. With a {@code patcher}, a refresh reads only the rows that have changed.
+   *
+   * @param columns the columns to read besides {@code id}, separated by commas
+   */
   public CachedTable(
       CassandraSession session,
       String table,
+      String columns,
       Function<List<Row>, T> reader,
       @Nullable Patcher<T> patcher) {
     this.session = session;
     this.table = table;
     this.reader = reader;
     String all = " FROM " + table + " WHERE scope = 0";
+    String selectHead = "SELECT revision, writer, next_id";
+    String selectRows = selectHead + ", id, " + columns + all;
     incremental =
         patcher == null
             ? null
-            : new Incremental<>(patcher, session.prepare("SELECT *" + all + " AND id IN ?"));
+            : new Incremental<>(patcher, session.prepare(selectRows + " AND id IN ?"));
     changes = new TableChanges(session, table);
-    readHead = session.prepare("SELECT revision, writer, next_id" + all + " LIMIT 1");
-    readRows = session.prepare("SELECT *" + all);
+    readHead = session.prepare(selectHead + all + " LIMIT 1");
+    readRows = session.prepare(selectRows);
     String set = "UPDATE " + table + " SET revision = :next, writer = :writer, next_id = :next_id";
     begin = session.prepare(set + " WHERE scope = 0 IF revision = null");
     advance = session.prepare(set + " WHERE scope = 0 IF revision = :revision");

@@ -179,7 +179,16 @@ public final class CassandraSession implements AutoCloseable {
     return cql().execute(admit(statement));
   }
 
+  /**
+   * Prepares a statement in the background. A query must name its columns, because a node shares
+   * prepared statements between its clients by their text. If an old server prepares {@code SELECT
+   * *} while an upgrade adds a column, the node can keep that statement without the column, and
+   * upgraded servers would then fail to read the table.
+   */
   public PreparedQuery prepare(String statement) {
+    if (statement.startsWith("SELECT *")) {
+      throw new IllegalArgumentException("a prepared query must name its columns: " + statement);
+    }
     return new PreparedQuery(gate, () -> retry(SETTLE_TIMEOUT, () -> prepareOnce(statement)));
   }
 

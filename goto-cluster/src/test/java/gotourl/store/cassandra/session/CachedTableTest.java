@@ -67,7 +67,8 @@ class CachedTableTest {
 
     View(CassandraSession session) {
       table =
-          new CachedTable<>(session, "tags", rows -> patch(Map.of(), Set.of(), rows), this::patch);
+          new CachedTable<>(
+              session, "tags", "name", rows -> patch(Map.of(), Set.of(), rows), this::patch);
     }
 
     private Map<Integer, String> patch(
