@@ -60,11 +60,11 @@ public final class HostLists implements AutoCloseable {
 
   private static HostSet read(BufferedReader in) throws IOException, InvalidLineException {
     return switch (HostListReader.read(in)) {
-      case HostListReader.Read(HostSet hosts, var skipped, int count) -> {
-        skipped.ifPresent(first ->
+      case HostListReader.Read(HostSet hosts, var invalid, int count) -> {
+        invalid.ifPresent(first ->
             LOG.log(
                 Level.WARNING,
-                "skipped %s in a hosts file; the first is in line %d: %s"
+                "a list of hosts has %s; the first is in line %d: %s"
                     .formatted(Plural.of(count, "invalid name"), first.line(), first.reason())));
         yield hosts;
       }

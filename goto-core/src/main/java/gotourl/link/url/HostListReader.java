@@ -21,7 +21,12 @@ public final class HostListReader {
 
   private static final Pattern SPACES = Pattern.compile("\\s+");
 
+  /** Separators and quotes, which a URL allows in a host, but which are a mistake in a list. */
+  private static final Pattern PUNCTUATION = Pattern.compile("[,;\"']");
+
   private final Reader in;
+  private Optional<Faulty> invalid = Optional.empty();
+  private int invalidCount;
   private int line;
   private boolean isAfterCarriageReturn;
 
@@ -34,11 +39,12 @@ public final class HostListReader {
   /**
    * The list is usable.
    *
-   * @param skipped the first invalid name in the lines of a hosts file. Such files are usually
-   *     downloaded, so one invalid entry does not reject the whole list.
-   * @param skippedCount the number of those names
+   * @param invalid the first name that contains a separator or quote, or that was skipped in a
+   *     hosts file. Such files are usually downloaded, so one invalid entry does not reject the
+   *     whole list.
+   * @param invalidCount the number of those names
    */
-  public record Read(HostSet hosts, Optional<Faulty> skipped, int skippedCount) implements Lines {}
+  public record Read(HostSet hosts, Optional<Faulty> invalid, int invalidCount) implements Lines {}
 
   /** The host list has an error. {@code line} is the line number, starting at 1. */
   public record Faulty(int line, String reason) implements Lines {}
@@ -51,8 +57,6 @@ public final class HostListReader {
   private Lines read() throws IOException {
     HostSet hosts = new HostSet();
     StringBuilder text = new StringBuilder();
-    Optional<Faulty> skipped = Optional.empty();
-    int skippedCount = 0;
     while (next(text)) {
       if (text.length() > MAX_LINE_CHARS) {
         return new Faulty(line, "The line is too long.");
@@ -63,13 +67,14 @@ public final class HostListReader {
         switch (TargetHost.parse(name)) {
           case TargetHost.Invalid(String reason) -> {
             if (mapped.isEmpty()) {
-              return new Faulty(line, reason);
+              return fault(name, reason);
             }
-            if (skippedCount++ == 0) {
-              skipped = Optional.of(new Faulty(line, reason));
-            }
+            report(name, reason);
           }
           case TargetHost.Valid(TargetHost host) -> {
+            if (PUNCTUATION.matcher(name).find()) {
+              report(name, "Write one host per line, without commas, semicolons or quotes.");
+            }
             if (!hosts.tryAdd(host)) {
               return new Faulty(line, "The list has more than " + HostSet.MAX_HOSTS + " hosts.");
             }
@@ -77,7 +82,19 @@ public final class HostListReader {
         }
       }
     }
-    return new Read(hosts, skipped, skippedCount);
+    return new Read(hosts, invalid, invalidCount);
+  }
+
+  private void report(String name, String reason) {
+    if (invalidCount++ == 0) {
+      invalid = Optional.of(fault(name, reason));
+    }
+  }
+
+  /** Quotes the entry, because a line number says little about a generated file. */
+  private Faulty fault(String name, String reason) {
+    return new Faulty(
+        line, "%s The entry is \"%.100s\".".formatted(reason, name.replaceAll("\\p{C}", "?")));
   }
 
   /** Returns the names after the IP address, or empty if the line is not in hosts file format. */
@@ -86,7 +103,12 @@ public final class HostListReader {
     if (fields.size() < 2 || IpAddressParser.parse(fields.getFirst().split("%", 2)[0]) == null) {
       return Optional.empty();
     }
-    return Optional.of(fields.stream().skip(1).filter(name -> !isLocalName(name)).toList());
+    return Optional.of(
+        fields.stream()
+            .skip(1)
+            .takeWhile(name -> !name.startsWith(";"))
+            .filter(name -> !isLocalName(name))
+            .toList());
   }
 
   /**
@@ -111,7 +133,7 @@ public final class HostListReader {
     }
     boolean hasMore = c >= 0;
     while (c >= 0 && c != '\n' && c != '\r' && text.length() <= MAX_LINE_CHARS) {
-      if (line > 1 || !text.isEmpty() || c != BYTE_ORDER_MARK) {
+      if (!text.isEmpty() || c != BYTE_ORDER_MARK) {
         text.append((char) c);
       }
       c = in.read();

@@ -45,8 +45,30 @@ class HostListReaderTest {
         (HostListReader.Read)
             read("# feed\r\n0.0.0.0 a..example ok.example\r\n0.0.0.0 *.b.example");
     assertThat(read.hosts().size()).isEqualTo(1);
-    assertThat(read.skippedCount()).isEqualTo(2);
-    assertThat(read.skipped()).contains(new Faulty(2, "The host name has a misplaced dot."));
+    assertThat(read.invalidCount()).isEqualTo(2);
+    assertThat(read.invalid())
+        .contains(new Faulty(2, "The host name has a misplaced dot. The entry is \"a..example\"."));
+  }
+
+  @Test
+  void aNameWithSeparatorsOrQuotesIsReported() throws IOException {
+    for (String line :
+        List.of("a.example,b.example", "a.example;", "\"a.example\"", "0.0.0.0 'a.example'")) {
+      assertThat(((HostListReader.Read) read(line)).invalid().map(Faulty::reason))
+          .as(line)
+          .hasValueSatisfying(
+              reason -> assertThat(reason).contains("a.example", "one host per line"));
+    }
+  }
+
+  @Test
+  void aSemicolonStartsACommentInAHostsFile() throws IOException {
+    assertThat(hosts("0.0.0.0 a.example ; reported by b.example").size()).isEqualTo(1);
+  }
+
+  @Test
+  void filesWithAByteOrderMarkCanBeConcatenated() throws IOException {
+    assertThat(hosts("\uFEFFa.example\n\uFEFF# mine\r\nb.example\r\n").size()).isEqualTo(2);
   }
 
   @Test
