@@ -180,7 +180,7 @@ final class ImportRun implements CodeImport.Saver {
           serverState.generator(place, generator, nextSecret);
       case Row.OfCredential(RowPosition place, StoredCredential credential) ->
           serverState.credential(place, credential);
-      case Row.OfUser(RowPosition place, User user) -> serverState.users().add(place, user);
+      case Row.OfUser(RowPosition place, User user) -> serverState.user(place, user);
       case Row.OfAuthor(RowPosition _, int number, Instant created) ->
           serverState.users().recognize(number, created);
       case Row.OfAuditEvent(RowPosition place, AuditEvent event) -> audit.add(place, event);

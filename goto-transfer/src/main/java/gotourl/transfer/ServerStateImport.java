@@ -2,6 +2,7 @@ package gotourl.transfer;
 
 import gotourl.access.CredentialStore;
 import gotourl.access.StoredCredential;
+import gotourl.access.User;
 import gotourl.link.DocumentStore;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore;
@@ -10,10 +11,13 @@ import gotourl.link.TagName;
 import gotourl.link.TagStore;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.document.Documents;
+import gotourl.link.document.Share;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.QuotedText;
 import gotourl.transfer.model.Row.RowPosition;
 import gotourl.webhook.Webhook;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,6 +34,13 @@ final class ServerStateImport {
   private final boolean wasEmpty;
   private final AuthorMapping authors;
   private final UserImport users;
+
+  /** The shares that this import has added. An export lists them before their creators. */
+  private final List<AddedShare> addedShares = new ArrayList<>();
+
+  private long addedShareChars;
+
+  private record AddedShare(RowPosition place, String document, String creator) {}
 
   ServerStateImport(
       LinkStore store,
@@ -106,14 +117,49 @@ final class ServerStateImport {
           subject
               + " was skipped, because only a server without links imports shares, webhooks and signatures",
           Diagnostic.NONE);
-    } else if (!isDryRun) {
-      saveDocument(place, name, body);
+    } else if (isDryRun || trySaveDocument(place, name, body)) {
+      rememberIfShare(place, name, body);
     }
   }
 
-  private void saveDocument(RowPosition place, String name, String body) {
+  /** A dry run remembers only as many shares as a store can hold, which limits its memory. */
+  private void rememberIfShare(RowPosition place, String name, String body) {
+    Optional<Share> share = Share.parse(body);
+    if (share.isPresent() && (!isDryRun || addedShareChars < DocumentStore.MAX_TOTAL_CHARS)) {
+      addedShares.add(new AddedShare(place, name, share.get().creator().id()));
+      addedShareChars += body.length();
+    }
+  }
+
+  /**
+   * Imports a user. If a user who is limited to domains is refused, so are their shares, because
+   * only that limit keeps them from showing the links of other domains.
+   */
+  void user(RowPosition place, User user) {
+    if (!users.tryAdd(place, user) && user.profile().isLimited()) {
+      addedShares.stream()
+          .filter(share -> share.creator.equals(user.id().text()))
+          .forEach(share -> withdraw(share, user));
+    }
+  }
+
+  private void withdraw(AddedShare share, User creator) {
+    if (!isDryRun
+        && pipeline.saveItem(() -> store.documents().delete(share.document))
+            instanceof Unsaved unsaved) {
+      throw pipeline.stopped(unsaved.message());
+    }
+    pipeline.refuse(
+        share.place,
+        "document %s: its creator %s is limited to domains and was not imported; create the share again"
+            .formatted(QuotedText.of(share.document), QuotedText.of(creator.profile().label())));
+  }
+
+  private boolean trySaveDocument(RowPosition place, String name, String body) {
     switch (pipeline.saveItem(() -> store.documents().put(name, body))) {
-      case DocumentStore.Done _ -> {}
+      case DocumentStore.Done _ -> {
+        return true;
+      }
       case DocumentStore.NoRoom _ ->
           pipeline.refuse(
               place,
@@ -122,6 +168,7 @@ final class ServerStateImport {
                   + ": there is no room for more shares and UTM templates");
       case Unsaved unsaved -> throw pipeline.stopped(unsaved.message());
     }
+    return false;
   }
 
   void generator(RowPosition place, Generator generator, int nextSecret) {

@@ -3,6 +3,7 @@ package gotourl.transfer;
 import gotourl.access.CredentialStore;
 import gotourl.access.PackedUser;
 import gotourl.access.User;
+import gotourl.access.UserProfile;
 import gotourl.access.UserStore;
 import gotourl.access.UserTable;
 import gotourl.transfer.model.QuotedText;
@@ -10,6 +11,7 @@ import gotourl.transfer.model.Row.RowPosition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** Imports the users of a Goto export. An existing user is never changed. */
 final class UserImport {
@@ -49,18 +51,26 @@ final class UserImport {
     return users.find(number).filter(found -> found.created().equals(created));
   }
 
-  void add(RowPosition place, User user) {
+  /** Imports a user unless they already exist. Returns false if the user was refused. */
+  boolean tryAdd(RowPosition place, User user) {
     UserTable users = credentials.users().latest();
     Optional<User> same = users.withId(user.id());
     if (same.isPresent()) {
       authors.add(user.number(), same.get().number());
-      return;
+      return true;
     }
-    obstacle(users, user)
-        .or(() -> isDryRun ? Optional.empty() : claimAndSave(user))
-        .ifPresent(reason ->
-            pipeline.refuse(
-                place, "user " + QuotedText.of(user.profile().label()) + ": " + reason));
+    Optional<String> refusal =
+        obstacle(users, user).or(() -> isDryRun ? Optional.empty() : claimAndSave(user));
+    refusal.ifPresent(reason -> pipeline.refuse(place, describeRefusal(user.profile(), reason)));
+    return refusal.isEmpty();
+  }
+
+  private static String describeRefusal(UserProfile user, String reason) {
+    String message = "user " + QuotedText.of(user.label()) + ": " + reason;
+    return user.isLimited()
+        ? "%s; the limit to %s was not applied, so set it on their account here"
+            .formatted(message, String.join(", ", new TreeSet<>(user.domains())))
+        : message;
   }
 
   private Optional<String> obstacle(UserTable users, User user) {

@@ -17,6 +17,7 @@ import gotourl.access.Scope;
 import gotourl.access.User;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
+import gotourl.link.document.Share;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryCredentials;
@@ -102,6 +103,26 @@ class UserImportTest {
 
     assertThat(target.users().getFirst().profile().domains())
         .containsOnly("DEFAULT", "gone.example");
+  }
+
+  /** Only the user's limit keeps such a share from showing the links of other domains. */
+  @Test
+  void theSharesOfALimitedUserAreNotImportedWithoutTheUser() throws IOException {
+    source.credentials.users().put(PackedUser.of(TestUsers.limited(anna, "a.example")));
+    source.shareCampaign(anna);
+    source.shareCampaign(ben);
+    target.add(user(2, "ANNA@example.org"));
+
+    List<String> announced = target.run(source.export(true), ImportOptions.DEFAULT.dry());
+
+    assertThat(target.run(source.export(true)))
+        .isEqualTo(announced)
+        .satisfiesExactly(
+            user -> assertThat(user).contains("the limit to a.example was not applied"),
+            share -> assertThat(share).contains("its creator \"anna@example.org\""));
+    assertThat(Share.all(target.store.documents()))
+        .map(share -> share.creator().id())
+        .containsExactly(ben.id().text());
   }
 
   @Test
@@ -292,6 +313,16 @@ class UserImportTest {
     void add(User user) {
       credentials.skipNumbers(user.number() + 1);
       credentials.users().put(PackedUser.of(user));
+    }
+
+    void shareCampaign(User creator) {
+      String token = Integer.toString(creator.number()).repeat(44);
+      String body =
+          """
+          {"token":"%s","utmCampaign":"sale","zone":"UTC","createdAt":"%s","createdBy":"%s"}\
+          """
+              .formatted(token, Instant.EPOCH, creator.id().text());
+      store.documents().put("share/" + token.substring(0, 12), body);
     }
 
     void signInThroughProxy(String name) {

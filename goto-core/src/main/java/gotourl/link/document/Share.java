@@ -186,7 +186,8 @@ public record Share(
     return JsonTree.write(members);
   }
 
-  static Optional<Share> parse(String body) {
+  /** Returns the share in a document's body, or empty if the body is not a valid share. */
+  public static Optional<Share> parse(String body) {
     Map<String, String> texts = JsonReader.stringMembers(body);
     String token = texts.getOrDefault("token", texts.getOrDefault(NEWER_TOKEN, ""));
     try {
