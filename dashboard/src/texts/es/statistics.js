@@ -46,7 +46,7 @@ export const statistics = {
     withoutVisitor: (n) =>
       `${count(n, 'clic no tiene', 'clics no tienen')} visitante, por ejemplo debido a Do Not Track.`,
     versus: (now, then) => `${now} vs. ${then}`,
-    trendDates: (now, then) => `Las tendencias comparan ${now} con ${then}.`,
+    trendDates: (now, then) => `Las tendencias comparan este periodo (${now}) con el anterior (${then}).`,
     noTrendYet: 'Es demasiado pronto para comparar con el periodo anterior.',
     previously: (total) => `${total} en el periodo anterior`,
     total: 'Clics totales',
@@ -239,7 +239,7 @@ export const statistics = {
       noneHint: (n) => `Busca hasta ${n} enlaces, etiquetas o campañas para comparar sus clics.`,
       chart: (time) => `Gráfico: clics comparados, ${time}.`,
       trend: 'Tendencia',
-      trendDates: (now, then) => `La tendencia de clics compara ${now} con ${then}.`,
+      trendDates: (now, then) => `La tendencia de clics compara este periodo (${now}) con el anterior (${then}).`,
       topSource: 'Fuente principal',
       missing: 'Este enlace no existe.',
     },

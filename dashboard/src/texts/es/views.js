@@ -5,6 +5,7 @@ import { home } from './home.js';
 import { limits } from './limits.js';
 import { link } from './link.js';
 import { owners } from './owners.js';
+import { settings } from './settings.js';
 import { statistics } from './statistics.js';
 
-export const views = { ...fields, ...home, ...limits, ...link, ...owners, ...statistics };
+export const views = { ...fields, ...home, ...limits, ...link, ...owners, ...settings, ...statistics };
