@@ -344,6 +344,15 @@ browserTest('a query that a cluster does not support offers to clear the filters
   await figure(page, 'Clicks', '4');
 });
 
+browserTest('the filters of "Choose a link" are dropped if the user goes elsewhere', async ({ page }) => {
+  await page.route(/stats\?.*country=/, (route) => route.fulfill({ status: 501, json: { status: 501 } }));
+  await open(page, 'tag=shop&country=DE');
+  await page.getByRole('link', { name: 'Choose a link' }).click();
+  await page.getByRole('link', { name: 'Settings', exact: true }).click();
+  await open(page, 'code=plain');
+  await figure(page, 'Clicks', '2');
+});
+
 browserTest('the page says if the server does not record clicks', async ({ page }) => {
   await override(page, /v1\/session$/, { features: { clicks: false, countries: true } });
   await open(page, 'code=plain');
