@@ -178,7 +178,8 @@ onRedraw(() => {
   if (!isLocked) {
     render(page(), root);
   }
-  const view = isLocked || hasInvitation() || !(currentUser() || isPublic()) ? entryView() : currentView();
+  const entry = isVisitor ? null : entryView();
+  const view = isLocked || hasInvitation() || !(currentUser() || isPublic()) ? entry : currentView();
   document.title = `${view?.title() ?? t.common.notFound} · ${siteName}`;
 });
 

@@ -18,6 +18,7 @@ browserTest('a visitor from another network can read a share, but gets no dashbo
     await reader.getByRole('heading', { name: 'Lunch menu' }).waitFor();
     await reader.goto(`${server.url}/-/#/links`);
     await reader.getByText('The dashboard is not available from your network').waitFor();
+    assert.match(await reader.title(), /^Page not found/);
     assert.equal(await reader.locator('input').count(), 0);
   } finally {
     await reader.close();
