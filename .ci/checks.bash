@@ -65,9 +65,10 @@ tagged_tests() {
 }
 
 # Usage: long_tests NAME REGEX
-# Runs the long tests of the packages below gotourl whose path starts with a match.
+# Runs the long tests of the packages below gotourl whose path starts with a match. replica_restores runs those
+# that need an S3 server.
 long_tests() {
-  tagged_tests "$1" 'long & !package & !debian' "-Dtests.classes=%regex[gotourl/$2.*Test.class]"
+  tagged_tests "$1" 'long & !package & !debian & !s3' "-Dtests.classes=%regex[gotourl/$2.*Test.class]"
 }
 
 # Usage: cluster_tests NAME NODES TAG_EXPRESSION
@@ -87,9 +88,9 @@ more_sequences() {
   tagged_tests sequences slow '-Dtests.classes=**/RandomSequenceTest.java' -Dtests.factor=5
 }
 
-# Repeats ReplicaKillTest with 100 rounds instead of three.
+# Runs the long tests on an S3 server. ReplicaKillTest gets 100 rounds instead of three.
 replica_restores() {
-  tagged_tests replica s3 '-Dtests.classes=**/ReplicaKillTest.java' -Dtests.options=-Dgotourl.rounds=100
+  tagged_tests replica 's3 & long' -Dtests.options=-Dgotourl.rounds=100
 }
 
 # Repeats the quick tests of the HTTP server, with Netty tracking every buffer.
