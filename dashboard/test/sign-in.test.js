@@ -133,6 +133,18 @@ browserTest(
   { signedIn: false, extraHTTPHeaders: { 'Remote-User': 'ada' } },
 );
 
+browserTest('an admin limits a user of a sign-in proxy before their first request', async ({ page, server }) => {
+  await server.call('POST', 'domains', { name: 'agency.example' });
+  await server.call('POST', 'proxy-users', { subject: 'cleo' });
+  await page.goto('/-/#/settings?part=users');
+  await page.getByRole('button', { name: 'Add proxy user' }).click();
+  const form = page.getByRole('dialog');
+  await form.getByLabel('User name').fill('bea');
+  await form.getByLabel('agency.example').check();
+  await form.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('listitem').filter({ hasText: 'bea' }).getByText('agency.example').waitFor();
+});
+
 browserTest(
   'a user of a sign-in proxy signs in again in a new tab',
   async ({ page }) => {

@@ -51,6 +51,21 @@ export function inviteUser() {
 }
 
 /** @returns {Promise<Account | null>} null if the form was dismissed */
+export function addProxyUser() {
+  const texts = t.settings.users;
+  allDomains.refresh();
+  return Form.open({
+    title: texts.addProxyUser,
+    action: t.common.save,
+    fields: (form) => html`<p class="notice">${texts.managedBy.proxy}</p>
+      ${form.input('subject', texts.proxyName, { hint: texts.proxyNameHint, isRequired: true })}
+      ${domainsField(form, texts.domainsHint)}`,
+    send: (data) =>
+      callJson('POST', 'proxy-users', { body: { subject: textOf(data, 'subject'), domains: domainsOf(data) } }),
+  });
+}
+
+/** @returns {Promise<Account | null>} null if the form was dismissed */
 export const createFirstAdmin = () =>
   Form.open({
     title: t.settings.firstUser.title,

@@ -20,7 +20,7 @@ import { firstUserOffer, updateFirstUserOffer } from './first-user.js';
 import { passkeysOf } from './passkeys.js';
 import { personalKeys } from './personal-keys.js';
 import { shownOnce } from './shown-once.js';
-import { editUser, inviteUser, resetPassword } from './user-form.js';
+import { addProxyUser, editUser, inviteUser, resetPassword } from './user-form.js';
 
 /**
  * @typedef {Api.User} Account
@@ -76,6 +76,20 @@ function forgetLink() {
 }
 
 const invite = async () => showLink(await inviteUser());
+
+async function addBeforeFirstRequest() {
+  const added = await addProxyUser();
+  if (added) {
+    toast(t.settings.users.saved(added.name));
+    await reload();
+  }
+}
+
+/** Renders the button only on a server that has proxy users. */
+const proxyUserButton = () =>
+  currentUser()?.signedInBy === 'proxy' || page.value?.users.some(({ signIn }) => signIn === 'proxy')
+    ? html`<button type="button" class="quiet" @click=${addBeforeFirstRequest}>${t.settings.users.addProxyUser}</button>`
+    : nothing;
 
 const createLink = (/** @type {Account} */ user) =>
   callJson('POST', path('users/{number}/invitation', user.number)).then(showLink, toastError);
@@ -295,6 +309,6 @@ export const usersPart = {
     cursors = [];
     invited = null;
   },
-  action: () => addButton(t.settings.users.invite, invite),
+  action: () => [proxyUserButton(), addButton(t.settings.users.invite, invite)],
   render: () => html`${invited ? linkCard(invited) : firstUserOffer()}${page.show(list)}`,
 };

@@ -46,6 +46,8 @@ export const common = {
       'drops-domain-redirects': 'Die Weiterleitungen und App-Link-Dateien der Domain gelten auf ihrem Host nicht mehr.',
       'keys-keep-tag':
         'API-Schlüssel, die auf den alten Tag-Namen beschränkt sind, verlieren den Zugriff auf dessen Links. Ein Administrator muss sie ersetzen oder widerrufen.',
+      'owner-lacks-domain':
+        'Der neue Eigentümer ist auf andere Domains beschränkt und kann einige dieser Links nicht sehen.',
       'keys-gain-tag':
         'API-Schlüssel, die auf den neuen Tag-Namen beschränkt sind, haben jetzt Zugriff auf dessen Links.',
       'webhooks-keep-tag':

@@ -159,6 +159,9 @@ export const settings = {
     },
     users: {
       invite: 'Benutzer einladen',
+      addProxyUser: 'Proxy-Benutzer hinzufügen',
+      proxyName: 'Benutzername',
+      proxyNameHint: 'Der Name muss genau so lauten, wie ihn der Anmelde-Proxy sendet.',
       createInvitation: 'Einladung erstellen',
       name: 'Name',
       role: 'Rolle',

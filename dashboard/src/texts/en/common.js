@@ -46,6 +46,7 @@ export const common = {
       'drops-domain-redirects': 'The domain’s redirects and app link files no longer apply on its host.',
       'keys-keep-tag':
         'API keys that are limited to the old tag name can no longer access its links. An admin must replace or revoke them.',
+      'owner-lacks-domain': 'The new owner is limited to other domains, and cannot see some of these links.',
       'keys-gain-tag': 'API keys that are limited to the new tag name can now access its links.',
       'webhooks-keep-tag': 'Webhooks that are limited to this tag no longer get the events of its links.',
     },

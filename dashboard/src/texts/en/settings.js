@@ -152,6 +152,9 @@ export const settings = {
     },
     users: {
       invite: 'Invite user',
+      addProxyUser: 'Add proxy user',
+      proxyName: 'User name',
+      proxyNameHint: 'Enter the name exactly as your sign-in proxy sends it.',
       createInvitation: 'Create invitation',
       name: 'Name',
       role: 'Role',

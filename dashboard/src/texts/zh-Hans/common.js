@@ -39,6 +39,7 @@ export const common = {
       'stops-default-links': '默认域名的链接在其他域名上已失效，已登录的访客也无法使用。',
       'drops-domain-redirects': '该域名的跳转设置和应用链接文件在其主机上不再生效。',
       'keys-keep-tag': '限定于旧标签名的 API 密钥已无法访问其链接，需要由管理员更换或撤销。',
+      'owner-lacks-domain': '新所有者仅限访问其他域名，因此无法查看其中部分链接。',
       'keys-gain-tag': '限定于新标签名的 API 密钥现在可以访问其链接。',
       'webhooks-keep-tag': '限定于此标签的 Webhook 不再接收其链接的事件。',
     },

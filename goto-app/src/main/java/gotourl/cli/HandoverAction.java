@@ -1,11 +1,14 @@
 package gotourl.cli;
 
 import gotourl.cli.client.ApiClient;
+import gotourl.cli.client.HttpReply;
 import gotourl.cli.command.CommandInput;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import gotourl.text.Plural;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +23,13 @@ final class HandoverAction {
     String to = input.at(2);
     Map<String, @Nullable Object> request = Map.of("from", owner(api, from), "to", owner(api, to));
     AtomicLong changed = new AtomicLong();
+    Set<String> warnings = new LinkedHashSet<>();
     try (var _ = Progress.of(results.terminal(), changed::get)) {
       Map<String, @Nullable Object> step;
       do {
-        step = api.post("owners/handover", request).object();
+        HttpReply reply = api.post("owners/handover", request);
+        warnings.addAll(reply.warnings());
+        step = reply.object();
         changed.addAndGet(JsonTree.count(step, "changed"));
       } while (Boolean.FALSE.equals(step.get("done")));
     } catch (CommandException failure) {
@@ -35,6 +41,8 @@ final class HandoverAction {
                     .formatted(Plural.of(changed.get(), "link")));
       }
       throw failure;
+    } finally {
+      warnings.forEach(results.terminal()::printError);
     }
     results.print(
         Map.of("changed", changed.get()),

@@ -69,6 +69,10 @@ final class UsersCommand extends RemoteCommandGroup {
         .accepting(List.of(NAME, ROLE, GROUP, DOMAINS))
         .shownAs("invite EMAIL -name NAME -role ROLE [-group GROUP] [-domains LIST]")
         .add(
+            "add-proxy NAME: creates the user whom a sign-in proxy sends as NAME, so that -domains applies from their first request.",
+            this::addProxyUser)
+        .accepting(List.of(DOMAINS))
+        .add(
             "edit USER: changes a user's -name, -email, -role, -domains or groups. -group replaces all groups. -revoke removes their password.",
             this::edit)
         .accepting(List.of(NAME, EMAIL, ROLE, GROUP, DOMAINS, REVOKE))
@@ -135,6 +139,13 @@ final class UsersCommand extends RemoteCommandGroup {
     profile.put("email", input.at(1));
     warnOfSimilarGroups(api, input, results);
     printInvitation(api.post(UserLookup.PATH, profile), results);
+  }
+
+  private void addProxyUser(ApiClient api, CommandInput input, ResultPrinter results)
+      throws CommandException {
+    Map<String, @Nullable Object> user = profile(input);
+    user.put("subject", input.at(1));
+    printDetails(api.post("proxy-users", user), results);
   }
 
   private void edit(ApiClient api, CommandInput input, ResultPrinter results)

@@ -117,6 +117,13 @@ class UsersCommandTest {
   }
 
   @Test
+  void addProxyCreatesALimitedProxyUser() {
+    assertThat(server.run("users", "add-proxy", ADA, "-domains=DEFAULT").code()).isZero();
+
+    assertThat(row(ADA)).contains("(DEFAULT)", "proxy");
+  }
+
+  @Test
   void disableEndsKeysAndEnableDoesNotBringThemBack() throws Exception {
     PersonalKey key = createKey(accept(invite(ADA, "Ada")), "laptop");
     assertThat(server.runAs(key.secret(), "list").code()).isZero();

@@ -910,6 +910,7 @@ class OpenApiTest {
         {"GET", "users", ""},
         {"GET", user, ""},
         {"POST", "users", profile.replace("alan@", "turing@") + "}"},
+        {"POST", "proxy-users", "{'subject': 'pat', 'domains': ['DEFAULT']}"},
         {"GET", "groups", ""},
         {"POST", user + "/invitation?mode=revoke", ""},
         {"PATCH", user, profile + ", 'disabled': false, 'hasPassword': false}"},
@@ -919,6 +920,7 @@ class OpenApiTest {
       Caller reader = accounts.withKey(admin.post("secrets", "{'name': 'a', 'scopes': ['read']}"));
       admin.post("users", profile.replace("alan@", "@") + "}");
       admin.patch(user, "{'role': 'owner'}");
+      admin.post("proxy-users", "{'subject': ''}");
       admin.get("users?group=staff");
       Reply limited =
           admin.post(
@@ -1158,6 +1160,7 @@ class OpenApiTest {
             "NewLink",
             "NewPasskey",
             "NewPersonalKey",
+            "NewProxyUser",
             "NewSecret",
             "NewShare",
             "NewUser",

@@ -148,17 +148,27 @@ final class ProxyUserWriter {
   }
 
   /**
-   * Creates a proxy user. A name that is an email address becomes their address, unless another
-   * user has it. Two users are never merged.
+   * Returns the profile of a new proxy user. A name that is an email address becomes their address,
+   * unless another user has it. Two users are never merged, but that user's limit on domains is
+   * copied, so that signing in through the proxy does not lift it.
    */
+  static UserProfile firstProfile(UserTable users, String name, Role role, List<String> groups) {
+    if (!UserProfile.isEmail(name)) {
+      return new UserProfile(name, "", role, groups, false);
+    }
+    return users
+        .withEmail(name)
+        .map(User::profile)
+        .map(other -> new UserProfile(name, "", other.cap(role), groups, false, other.domains()))
+        .orElseGet(() -> new UserProfile(name, name, role, groups, false));
+  }
+
   private CompletionStage<Outcome> create(int number, String name, Role role, List<String> groups) {
-    boolean isFreeEmail =
-        UserProfile.isEmail(name) && store.users().table().withEmail(name).isEmpty();
     User.Builder first =
         User.create(
                 number,
                 Owner.newUser(random),
-                new UserProfile(name, isFreeEmail ? name : "", role, groups, false),
+                firstProfile(store.users().table(), name, role, groups),
                 clock.instant().truncatedTo(ChronoUnit.MILLIS),
                 UserService.newSessionKey(random))
             .next();

@@ -38,7 +38,7 @@ public record RemoteUser(String name, Set<String> groups) {
    * Returns why a user name is invalid, such as "contains a comma". Commas are rejected because
    * repeated headers are joined with commas, and the client could have forged the first header.
    */
-  static Optional<String> whyInvalid(String name) {
+  public static Optional<String> whyInvalid(String name) {
     if (name.indexOf(',') >= 0) {
       return Optional.of("contains a comma");
     }

@@ -107,8 +107,13 @@ public final class RemoteUsers {
     return writer
         .findEntry(found.name)
         .map(StoredCredential::credential)
-        .map(entry ->
-            credentials.ofUnsaved(entry.number(), entry.name(), found.groups, found.grant));
+        .map(entry -> unsaved(entry.number(), entry.name(), found));
+  }
+
+  private Credential unsaved(int number, String name, Lookup found) {
+    UserProfile profile =
+        ProxyUserWriter.firstProfile(store.users().table(), name, found.grant.role(), found.groups);
+    return credentials.ofUnsaved(number, profile, found.grant);
   }
 
   /**
@@ -118,9 +123,7 @@ public final class RemoteUsers {
   public Optional<Credential> findToRead(RemoteUser user) {
     return lookUp(user)
         .filter(Lookup::hasAccess)
-        .map(found ->
-            credential(found)
-                .orElseGet(() -> credentials.ofUnsaved(0, found.name, found.groups, found.grant)));
+        .map(found -> credential(found).orElseGet(() -> unsaved(0, found.name, found)));
   }
 
   /** Like {@link #find}, but also updates the last-used time of the user's entry. */

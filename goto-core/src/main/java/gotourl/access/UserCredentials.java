@@ -71,13 +71,14 @@ final class UserCredentials {
   }
 
   /** Returns the credential of a proxy user who has not been saved, and therefore has no ID. */
-  Credential ofUnsaved(int number, String name, List<String> groups, Grant grant) {
+  Credential ofUnsaved(int number, UserProfile profile, Grant granted) {
+    Grant grant = granted.cappedFor(profile);
     return new Credential(
         number,
-        name,
+        profile.name(),
         grant.scopes(),
-        CredentialLimits.NONE,
-        ownership(Owner.NONE, groups, grant),
+        profile.limits(),
+        ownership(Owner.NONE, profile.groups(), grant),
         false);
   }
 

@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -83,6 +85,17 @@ public final class UserService {
     String token = SessionStore.randomToken(random);
     return new Invited(
         add(profile, user -> user.invitation = invitation(token, INVITATION_LIFE)), token);
+  }
+
+  /**
+   * Creates a proxy user before their first request, which then sets their role and groups. The
+   * caller must have validated the arguments.
+   */
+  public User addProxyUser(String name, Set<String> domains) throws UserException {
+    String email = ProxyUserWriter.firstProfile(all(), name, Role.VIEWER, List.of()).email();
+    return add(
+        new UserProfile(name, email, Role.VIEWER, List.of(), false, domains),
+        user -> user.identity = Optional.of(ExternalIdentity.ofProxyUser(name)));
   }
 
   private static void requireNoLimitedAdmin(UserProfile profile) throws UserException {

@@ -9,7 +9,9 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
 import gotourl.owner.Owner;
+import gotourl.owner.OwnerDirectory;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +47,7 @@ public final class Handover {
   private final Owner to;
   private final int author;
   private final LongSupplier nanos;
+  private final Set<Integer> changedDomains = new HashSet<>();
   private long changed;
 
   /**
@@ -88,6 +91,15 @@ public final class Handover {
     return new Step(changed, false);
   }
 
+  /** Returns whether the step has changed a link outside the new owner's limit on domains. */
+  public boolean exceedsNewOwnersDomains(OwnerDirectory owners) {
+    Set<String> limit = owners.domainsOf(to);
+    return !limit.isEmpty()
+        && changedDomains.stream()
+            .flatMap(number -> links.domains().current().of(number).stream())
+            .anyMatch(domain -> !limit.contains(domain.name()));
+  }
+
   private Outcome stopped(Edited reason) {
     return changed == 0 ? new Failed(reason) : new Step(changed, false);
   }
@@ -106,10 +118,12 @@ public final class Handover {
             author);
     List<LinkKey> keys = listed.stream().flatMap(this::current).map(Link::key).distinct().toList();
     List<Edited> outcomes = all(keys, key -> links.changes().edit(key, VersionMatch.ANY, edit));
-    changed +=
-        outcomes.stream()
-            .filter(each -> each instanceof Saved(Link link) && link.owner().equals(to))
-            .count();
+    for (Edited outcome : outcomes) {
+      if (outcome instanceof Saved(Link link) && link.owner().equals(to)) {
+        changed++;
+        changedDomains.add(link.key().domain());
+      }
+    }
     return outcomes.stream().filter(Handover::isFailure).findFirst();
   }
 

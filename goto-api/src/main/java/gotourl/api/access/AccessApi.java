@@ -146,6 +146,7 @@ public final class AccessApi {
           UserJson.USER,
           UserJson.PAGE,
           UserJson.NEW_USER,
+          UserJson.NEW_PROXY_USER,
           UserJson.CHANGE,
           UserJson.GROUP_LIST,
           UserJson.KEY,
@@ -216,6 +217,17 @@ public final class AccessApi {
           .problems(Problem.EMAIL_TAKEN, Problem.TOO_MANY_USERS, Problem.REFUSED)
           .audit(AuditAction.USER_INVITED, AuditSubject.USER)
           .handler((api, call) -> api.users.create(call));
+      userChange("POST", "/proxy-users", "createProxyUser", "Add a user of the sign-in proxy")
+          .describe(
+              """
+              Creates the user before their first request, so that a limit on domains applies from \
+              the start. The user is listed as a viewer until that request sets their role.\
+              """)
+          .body(Content.json("NewProxyUser"))
+          .returns(201, "User")
+          .problems(Problem.TOO_MANY_USERS, Problem.REFUSED)
+          .audit(AuditAction.USER_CREATED, AuditSubject.USER)
+          .handler((api, call) -> api.users.createProxyUser(call));
       route("GET", USER, "showUser", "Get a user")
           .needs(ADMIN)
           .returns(200, "User")

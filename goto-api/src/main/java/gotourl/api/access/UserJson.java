@@ -8,6 +8,8 @@ import static gotourl.json.JsonType.TIME;
 import static gotourl.json.JsonType.URL;
 
 import gotourl.access.ExternalIdentity;
+import gotourl.access.NewCredential;
+import gotourl.access.RemoteUser;
 import gotourl.access.Role;
 import gotourl.access.User;
 import gotourl.access.User.PersonalKey;
@@ -85,6 +87,19 @@ final class UserJson {
       JsonObject.request(
               AS_DECLARED, NAME.required(), EMAIL.required(), ROLE.required(), GROUPS, DOMAINS)
           .named("NewUser");
+  static final JsonField<String> SUBJECT =
+      JsonField.of(
+          "subject",
+          TEXT.parsedBy(json -> TEXT.parse(json).strip())
+              .check(
+                  name -> RemoteUser.whyInvalid(name).isEmpty(),
+                  "must have 1 to %d characters, and no comma or control character"
+                      .formatted(NewCredential.MAX_NAME_LENGTH)),
+          "The user name that the proxy sends. It is case-sensitive, unless it is an email address.");
+
+  static final JsonObject<RequestValues> NEW_PROXY_USER =
+      JsonObject.request(AS_DECLARED, SUBJECT.required(), DOMAINS).named("NewProxyUser");
+
   static final JsonObject<RequestValues> CHANGE =
       JsonObject.request(AS_DECLARED, NAME, EMAIL, ROLE, DISABLED, GROUPS, HAS_PASSWORD, DOMAINS)
           .named("UserChange");

@@ -28,6 +28,7 @@ import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
 import gotourl.link.code.Accents;
 import gotourl.link.document.Shares;
+import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.BaseUrl;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -155,21 +156,27 @@ record UsersResource(UserService users, Shares shares, BaseUrl base) {
     return ApiResponse.json(200, UserJson.GROUP_LIST, List.copyOf(sizes.entrySet()));
   }
 
-  /** Returns the values of a request, in which the names of domains are checked and normalized. */
-  private static RequestValues checkingDomains(RoutedCall call) {
-    return new RequestValues().checking(UserJson.DOMAINS, given -> domains(given, call.access()));
+  /**
+   * Returns the values of a request, in which the names of domains are checked and normalized.
+   *
+   * @param current the names in the user's limit, which can stay after their domains are deleted
+   */
+  private static RequestValues checkingDomains(RoutedCall call, Set<String> current) {
+    return new RequestValues()
+        .checking(UserJson.DOMAINS, given -> domains(given, current, call.access()));
   }
 
-  private static Set<String> domains(Set<String> given, CallerAccess access)
+  private static Set<String> domains(Set<String> given, Set<String> current, CallerAccess access)
       throws InvalidValueException {
     Set<String> names = new HashSet<>();
     for (String name : given) {
       names.add(
           access
               .findDomain(name)
+              .map(NamedDomain::name)
+              .or(() -> Optional.of(name).filter(current::contains))
               .orElseThrow(() ->
-                  InvalidValueException.value("contains a domain that does not exist: " + name))
-              .name());
+                  InvalidValueException.value("contains a domain that does not exist: " + name)));
     }
     if (!UserProfile.areDomains(names)) {
       throw InvalidValueException.value(
@@ -180,7 +187,8 @@ record UsersResource(UserService users, Shares shares, BaseUrl base) {
 
   ApiResponse create(RoutedCall call) throws ApiException {
     RequestValues body =
-        ContentTypes.read(call, ContentTypes.JSON, UserJson.NEW_USER, checkingDomains(call));
+        ContentTypes.read(
+            call, ContentTypes.JSON, UserJson.NEW_USER, checkingDomains(call, Set.of()));
     UserProfile profile =
         new UserProfile(
             body.get(UserJson.NAME),
@@ -190,6 +198,20 @@ record UsersResource(UserService users, Shares shares, BaseUrl base) {
             false,
             body.find(UserJson.DOMAINS).orElse(Set.of()));
     return invited(attempt(() -> users.invite(profile)));
+  }
+
+  ApiResponse createProxyUser(RoutedCall call) throws ApiException {
+    RequestValues body =
+        ContentTypes.read(
+            call, ContentTypes.JSON, UserJson.NEW_PROXY_USER, checkingDomains(call, Set.of()));
+    String name = body.get(UserJson.SUBJECT);
+    if (users.all().withIdentity(ExternalIdentity.ofProxyUser(name)).isPresent()) {
+      String reason = "\"%s\" already exists; edit that user instead".formatted(name);
+      return FieldError.value(UserJson.SUBJECT.name(), reason).response();
+    }
+    Set<String> domains = body.find(UserJson.DOMAINS).orElse(Set.of());
+    User user = attempt(() -> users.addProxyUser(name, domains));
+    return ApiResponse.json(201, UserJson.USER, new UserJson.View(user));
   }
 
   ApiResponse invite(ApiRequest call, String number) throws ApiException {
@@ -223,8 +245,11 @@ record UsersResource(UserService users, Shares shares, BaseUrl base) {
   }
 
   ApiResponse edit(RoutedCall call, String number) throws ApiException {
+    Set<String> current =
+        users.all().find(number(number)).map(user -> user.profile().domains()).orElse(Set.of());
     RequestValues body =
-        ContentTypes.read(call, ContentTypes.MERGE_PATCH, UserJson.CHANGE, checkingDomains(call));
+        ContentTypes.read(
+            call, ContentTypes.MERGE_PATCH, UserJson.CHANGE, checkingDomains(call, current));
     boolean revokesPassword = body.find(UserJson.HAS_PASSWORD).isPresent();
     UnaryOperator<UserProfile> change =
         old ->

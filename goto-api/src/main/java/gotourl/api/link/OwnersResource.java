@@ -95,6 +95,11 @@ record OwnersResource(BiFunction<LinkChangeService.Edited, CallerAccess, ApiResp
     call.whenGivenUp(() -> isWanted.set(false));
     Handover handover = new Handover(access.links(), from, to, access.author(), System::nanoTime);
     return switch (handover.run(isWanted::get)) {
+      case Handover.Step step when handover.exceedsNewOwnersDomains(access.directory()) ->
+          ApiResponse.json(200, Json.STEP, step)
+              .withWarning(
+                  "owner-lacks-domain",
+                  "The new owner is limited to other domains, and cannot see some of these links. An admin can add the domains to the user.");
       case Handover.Step step -> ApiResponse.json(200, Json.STEP, step);
       case Handover.Failed(LinkChangeService.OwnerRefused refused) ->
           OwnerText.error(Json.TO.name(), to, refused.reason()).response();

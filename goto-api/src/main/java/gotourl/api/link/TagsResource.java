@@ -182,10 +182,12 @@ final class TagsResource {
     if (access.changesAllLinks()) {
       return;
     }
-    if (!access.mayRead() || !access.seesTag(name) || find(name).isEmpty()) {
+    // A limited user gets the same response for every name, which reveals no tag of another domain.
+    boolean isVisible = access.isLimitedUser() || (access.seesTag(name) && find(name).isPresent());
+    if (!access.mayRead() || !isVisible) {
       throw new ApiException(noSuchTag());
     }
-    throw access.allows(Scope.WRITE) ? AccessDenied.limited() : AccessDenied.forbidden(Scope.WRITE);
+    throw access.allows(Scope.WRITE) ? access.limited() : AccessDenied.forbidden(Scope.WRITE);
   }
 
   private static TagName name(RoutedCall call) throws ApiException {

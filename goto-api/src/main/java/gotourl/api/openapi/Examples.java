@@ -149,6 +149,7 @@ final class Examples {
        "actor": {"type": "key", "number": 1, "name": "admin"}, "ip": "192.0.2.7", "target": {"type": "user", "number": 2, "name": "Ada Lovelace"},
        "changes": [{"field": "role", "from": "editor", "to": "viewer"}], "details": {}, "imported": false}], "next": null, "warning": null}},
      "NewUser": {"value": {"name": "Ada Lovelace", "email": "ada@example.org", "role": "editor"}},
+     "NewProxyUser": {"value": {"subject": "ada", "domains": ["DEFAULT"]}},
      "UserChange": {"value": {"role": "viewer"}},
      "PasswordChange": {"value": {"currentPassword": "correct horse battery", "newPassword": "a much better passphrase"}},
      "IdentityRequest": {"value": {"currentPassword": "correct horse battery"}},

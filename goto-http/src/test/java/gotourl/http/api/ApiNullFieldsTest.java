@@ -68,6 +68,7 @@ class ApiNullFieldsTest {
     check("NewShare", admin, "POST", "shares", "'shortCode': 'a'");
     check("NewShare", admin, "POST", "shares", "'tag': 'old'");
     check("NewShare", admin, "POST", "shares", "'utmCampaign': 'sale'");
+    check("NewProxyUser", admin, "POST", "proxy-users", "'subject': 'p#'");
     check("NewUser", admin, "POST", "users", "'name': 'A', 'email': '#@a.org', 'role': 'viewer'");
     String visit = "'domain': 'DEFAULT', 'challenge': '" + VisitPasses.challenge("v") + "'";
     check("NewVisitToken", member, "POST", "visit-tokens", visit);

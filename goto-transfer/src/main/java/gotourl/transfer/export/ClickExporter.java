@@ -9,6 +9,7 @@ import gotourl.click.LinkNumbers;
 import gotourl.click.Orphan;
 import gotourl.click.Periods;
 import gotourl.click.StatisticsQuery;
+import gotourl.link.Link;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.text.Plural;
@@ -23,6 +24,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /**
  * Exports the clicks of the selected links, identified by domain and code, followed by the visits
@@ -42,6 +45,7 @@ final class ClickExporter implements FormatWriter {
 
   private final ClickStore clicks;
   private final ClickWriter out;
+  private final Function<Link, LongStream> hiddenCodes;
   private final boolean includesOrphans;
   private final Consumer<String> omissions;
 
@@ -58,11 +62,22 @@ final class ClickExporter implements FormatWriter {
   /** The number of exported clicks that were recorded after the export started. */
   private long newer;
 
+  /**
+   * Creates an exporter.
+   *
+   * @param hiddenCodes returns the numbers of a link's previous codes that the export must not
+   *     name. Their clicks are exported under the link's current code.
+   */
   ClickExporter(
-      ClickStore clicks, ClickWriter out, boolean includesOrphans, Consumer<String> omissions) {
+      ClickStore clicks,
+      ClickWriter out,
+      Function<Link, LongStream> hiddenCodes,
+      boolean includesOrphans,
+      Consumer<String> omissions) {
     this.omissions = omissions;
     this.clicks = clicks;
     this.out = out;
+    this.hiddenCodes = hiddenCodes;
     this.includesOrphans = includesOrphans;
   }
 
@@ -75,6 +90,7 @@ final class ClickExporter implements FormatWriter {
       LinkName name = new LinkName(name(domain), link.key().code());
       next.put(link.number(), name);
       link.lineage().deletedCodes().forEach(number -> next.put(number, name));
+      hiddenCodes.apply(link).forEach(number -> next.put(number, name));
       if (next.size() >= MAX_LINKS_PER_QUERY) {
         takeClicked();
       }

@@ -19,6 +19,7 @@ import gotourl.link.ListRequest.Order;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagStore;
 import gotourl.link.code.CodeGenerator.Generator;
+import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.field.LinkValues;
@@ -45,6 +46,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /**
  * An export. It blocks the thread that runs it; {@link #links} and {@link #cancel} are thread-safe.
@@ -160,10 +162,8 @@ public final class ExportTask {
           as(
               new CsvLinkWriter(
                   out, new LinkValues(urls, states(), codeNames()), clickTotals(), omissions));
-      case CLICKS ->
-          as(new ClickExporter(requireClicks(), ClickWriter.lines(out), !isPartial(), omissions));
-      case CLICKS_CSV ->
-          as(new ClickExporter(requireClicks(), ClickWriter.csv(out), !isPartial(), omissions));
+      case CLICKS -> asClicks(ClickWriter.lines(out), omissions);
+      case CLICKS_CSV -> asClicks(ClickWriter.csv(out), omissions);
       case PARQUET -> as(new ParquetLinks(out, this::countedAs));
       case NGINX_MAP -> asStatic(new NginxMap(out, staticLinks(omissions), urls.base().host()));
       case NETLIFY -> asStatic(new NetlifyRedirects(out, staticLinks(omissions), urls, omissions));
@@ -198,8 +198,21 @@ public final class ExportTask {
     return new CodeNames(number -> store.domains().current().of(number).filter(this::isShown));
   }
 
-  private ClickStore requireClicks() {
-    return clicks.orElseThrow(() -> new TransferException(NO_CLICKS));
+  private void asClicks(ClickWriter out, Consumer<String> omissions) throws IOException {
+    ClickStore all = clicks.orElseThrow(() -> new TransferException(NO_CLICKS));
+    as(new ClickExporter(all, out, this::codesInHiddenDomains, !isPartial(), omissions));
+  }
+
+  /** Returns the numbers of the codes that a link has left behind outside the exported domains. */
+  private LongStream codesInHiddenDomains(Link link) {
+    Predicate<LinkKey> isHidden =
+        key -> store.domains().current().of(key.domain()).filter(this::isShown).isEmpty();
+    if (!link.isCurrentCode() || link.otherKeys().stream().noneMatch(isHidden)) {
+      return LongStream.empty();
+    }
+    LinkWithCodes whole =
+        LinkWithCodes.of(link, key -> BlockingReads.start(store, key)).toCompletableFuture().join();
+    return whole.records().filter(code -> isHidden.test(code.key())).mapToLong(Link::number);
   }
 
   /** Writes {@link ExportFormat#HTML_DIR} as files to a new or empty directory. */

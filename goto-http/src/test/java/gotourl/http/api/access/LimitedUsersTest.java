@@ -220,6 +220,94 @@ public class LimitedUsersTest {
   }
 
   @Test
+  void aProxyUserWhoWasAddedInAdvanceIsLimitedFromTheFirstRequest() throws IOException {
+    String body = "{'subject': 'pat', 'domains': ['%s']}".formatted(OURS);
+    Reply added = ok(admin.post("proxy-users", body));
+
+    assertThat(added.json())
+        .containsEntry("signIn", "proxy")
+        .containsEntry("invitationExpiresAt", null);
+    assertLimitedFromTheFirstRequest("pat");
+    assertThat(accounts.throughProxy("pat", "").user()).isEqualTo(TestAccounts.path(added));
+    assertThat(admin.post("proxy-users", body).errors())
+        .containsExactly("subject: \"pat\" already exists; edit that user instead");
+    assertThat(admin.post("proxy-users", "{'subject': 'a,b'}").status()).isEqualTo(422);
+  }
+
+  @Test
+  void aNewProxyUserGetsTheLimitOfTheUserWithTheirEmailAddress() throws Exception {
+    Reply invited = ok(invite("pat", "'role': 'editor', 'domains': ['%s']".formatted(OURS)));
+    accounts.server().remoteUsers().permit(TestScopes.of("* = admin"));
+
+    assertLimitedFromTheFirstRequest("Pat@example.org");
+
+    ok(admin.delete(TestAccounts.path(invited)));
+    assertThat(admin.get(accounts.throughProxy("pat@example.org", "").user()).json())
+        .containsEntry("role", "editor")
+        .containsEntry("domains", List.of(OURS));
+  }
+
+  /** Visits a private link first, because a visit does not create the user. */
+  private void assertLimitedFromTheFirstRequest(String name) throws IOException {
+    ok(admin.patch("links/rival-b", "{'private': true}"));
+    Caller user = accounts.throughProxy(name, "");
+
+    assertThat(user.page("/rival-b").status()).isEqualTo(401);
+    assertThat(codes(user.get("links"))).containsExactly("own");
+  }
+
+  @Test
+  void anEditCanKeepADeletedDomainInTheLimit() throws IOException {
+    ok(admin.post("domains", "{'name': 'gone.example'}"));
+    ok(limit(adaPath, "gone.example"));
+    ok(admin.delete("domains/gone.example"));
+
+    assertThat(ok(limit(adaPath, "gone.example", OURS)).field("domains"))
+        .isEqualTo(List.of("gone.example", OURS));
+  }
+
+  @Test
+  void changingATagIsForbiddenWhetherOrNotItExists() throws IOException {
+    ok(limit(adaPath, OURS));
+
+    for (String tag : List.of("own", "rival", "unused")) {
+      assertThat(ada.patch("tags/" + tag, "{'name': 'other'}").status()).isEqualTo(403);
+    }
+  }
+
+  @Test
+  void aHandoverWarnsIfTheNewOwnerCannotSeeALink() throws IOException {
+    ok(limit(adaPath, OURS));
+    ok(admin.patch("links/own?domain=" + OURS, "{'owner': 'group:ours'}"));
+
+    assertThat(warningsOfHandoverToAda("group:ours")).isEmpty();
+    assertThat(warningsOfHandoverToAda("none"))
+        .singleElement()
+        .asString()
+        .startsWith("owner-lacks-domain=");
+  }
+
+  private List<String> warningsOfHandoverToAda(String from) throws IOException {
+    String body = "{'from': '%s', 'to': '%s'}".formatted(from, ADA);
+    return ok(admin.post("owners/handover", body)).response().all("Goto-Warning");
+  }
+
+  @Test
+  void aClickExportHasTheClicksFromBeforeALinkMovedIntoTheDomain() throws IOException {
+    click("rival-a", RIVAL, 2);
+    ok(
+        admin.patch(
+            "links/rival-a?domain=" + RIVAL,
+            "{'shortCode': 'moved', 'newDomain': '%s'}".formatted(OURS)));
+    click("moved", OURS, 1);
+    ok(limit(adaPath, OURS));
+
+    assertThat(ada.get("export?form=clicks").response().body().lines())
+        .hasSize(3)
+        .allSatisfy(line -> assertThat(line).contains("moved").doesNotContain("rival"));
+  }
+
+  @Test
   void deletingTheLastDomainLeavesNothing() throws IOException {
     click("rival-a", RIVAL, 5);
     ok(admin.post("domains", "{'name': 'gone.example'}"));

@@ -170,6 +170,7 @@ class RoutePermissionsTest {
       GET /users                                          | admin
       GET /groups                                         | admin
       POST /users                                         | admin
+      POST /proxy-users                                   | admin
       GET /users/{number}                                 | admin
       PATCH /users/{number}                               | admin
       DELETE /users/{number}                              | admin
