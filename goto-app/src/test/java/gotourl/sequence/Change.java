@@ -30,6 +30,10 @@ record Change(String field, @Nullable Object value, UnaryOperator<Content> effec
     return new Change("private", isPrivate, content -> content.withPrivate(isPrivate));
   }
 
+  static Change archived(boolean isArchived) {
+    return new Change("archived", isArchived, content -> content.withArchived(isArchived));
+  }
+
   /** Sets the visit limit, or removes it if {@code visits} is 0. */
   static Change maxVisits(int visits) {
     return new Change(

@@ -19,10 +19,11 @@ record Content(
     Trash trash,
     boolean isPrivate,
     int maxVisits,
-    String variant) {
+    String variant,
+    boolean isArchived) {
 
   static Content to(String target) {
-    return new Content(target, "", Set.of(), true, Trash.NO, false, 0, "");
+    return new Content(target, "", Set.of(), true, Trash.NO, false, 0, "", false);
   }
 
   /** Reads the content of a link or a version in an API response. */
@@ -36,40 +37,53 @@ record Content(
         Trash.of(link.text("state").equals("binned")),
         link.isTrue("private"),
         link.number("maxVisits"),
-        rules.isEmpty() ? "" : rules.getFirst().text("longUrl"));
+        rules.isEmpty() ? "" : rules.getFirst().text("longUrl"),
+        link.isTrue("archived"));
   }
 
   Content withTarget(String other) {
-    return new Content(other, title, tags, isEnabled, trash, isPrivate, maxVisits, variant);
+    return new Content(
+        other, title, tags, isEnabled, trash, isPrivate, maxVisits, variant, isArchived);
   }
 
   Content withTitle(String other) {
-    return new Content(target, other, tags, isEnabled, trash, isPrivate, maxVisits, variant);
+    return new Content(
+        target, other, tags, isEnabled, trash, isPrivate, maxVisits, variant, isArchived);
   }
 
   Content withTags(Collection<String> others) {
     Set<String> sorted = new TreeSet<>(others);
-    return new Content(target, title, sorted, isEnabled, trash, isPrivate, maxVisits, variant);
+    return new Content(
+        target, title, sorted, isEnabled, trash, isPrivate, maxVisits, variant, isArchived);
   }
 
   Content withEnabled(boolean other) {
-    return new Content(target, title, tags, other, trash, isPrivate, maxVisits, variant);
+    return new Content(
+        target, title, tags, other, trash, isPrivate, maxVisits, variant, isArchived);
   }
 
   Content withTrash(Trash other) {
-    return new Content(target, title, tags, isEnabled, other, isPrivate, maxVisits, variant);
+    return new Content(
+        target, title, tags, isEnabled, other, isPrivate, maxVisits, variant, isArchived);
   }
 
   Content withPrivate(boolean other) {
-    return new Content(target, title, tags, isEnabled, trash, other, maxVisits, variant);
+    return new Content(
+        target, title, tags, isEnabled, trash, other, maxVisits, variant, isArchived);
   }
 
   Content withMaxVisits(int other) {
-    return new Content(target, title, tags, isEnabled, trash, isPrivate, other, variant);
+    return new Content(
+        target, title, tags, isEnabled, trash, isPrivate, other, variant, isArchived);
   }
 
   Content withVariant(String other) {
-    return new Content(target, title, tags, isEnabled, trash, isPrivate, maxVisits, other);
+    return new Content(
+        target, title, tags, isEnabled, trash, isPrivate, maxVisits, other, isArchived);
+  }
+
+  Content withArchived(boolean other) {
+    return new Content(target, title, tags, isEnabled, trash, isPrivate, maxVisits, variant, other);
   }
 
   /**

@@ -29,16 +29,28 @@ record CountChecks(Server server, Model model) {
   }
 
   /**
-   * Checks that the search and tag filters match each link by its current target and tags, and not
-   * by values that it had earlier.
+   * Checks that the filters match each link by its current content, and not by values that it had
+   * earlier.
    */
   void checkFilters() {
+    checkList("&archived=true", link -> link.content().isArchived());
+    checkList("&archived=false", link -> !link.content().isArchived());
     for (String host : Generator.TARGET_HOSTS) {
       checkList("&search=" + host, link -> link.content().target().contains(host));
     }
     for (String tag : model.tags) {
       checkList("&tag=" + tag, link -> link.content().tags().contains(tag));
     }
+  }
+
+  /** Checks that the limited user gets the links that are now in their domain, with all clicks. */
+  void checkLimitedUser() {
+    Predicate<ModelLink> isVisible = link -> link.url.domain() == Domain.SHOP;
+    checkPage("the limited user's list", server.getAsLimitedUser(LIST).json(), isVisible);
+    expect(
+        "the clicks in the limited user's export",
+        server.getAsLimitedUser("export?form=clicks").body().lines().count(),
+        model.links.stream().filter(isVisible).mapToLong(link -> link.clicks).sum());
   }
 
   void checkClicks() {
@@ -94,13 +106,16 @@ record CountChecks(Server server, Model model) {
 
   /** Checks that a list has one row for each matching link, and returns the rows. */
   private List<Json> checkList(String query, Predicate<ModelLink> matches) {
-    Json page = server.get(LIST + query);
+    return checkPage(LIST + query, server.get(LIST + query), matches);
+  }
+
+  private List<Json> checkPage(String name, Json page, Predicate<ModelLink> matches) {
     List<Json> rows = page.objects("links");
     List<String> expected =
         listed().filter(matches).map(link -> link.url.shortUrl()).sorted().toList();
     List<String> urls = rows.stream().map(row -> row.text("shortUrl")).sorted().toList();
-    expect("the rows of " + LIST + query, urls, expected);
-    expect("the total of " + LIST + query, page.number("total"), expected.size());
+    expect("the rows of " + name, urls, expected);
+    expect("the total of " + name, page.number("total"), expected.size());
     return rows;
   }
 

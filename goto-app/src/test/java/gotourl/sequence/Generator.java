@@ -180,12 +180,13 @@ final class Generator {
   }
 
   private Change change() {
-    return switch (random.nextInt(6)) {
+    return switch (random.nextInt(7)) {
       case 0 -> Change.target(target());
       case 1 -> Change.title("Title " + ++counter);
       case 2 -> Change.tags(some(2, () -> pick(TAGS)));
       case 3 -> Change.privacy(chance(3));
       case 4 -> Change.maxVisits(random.nextInt(4));
+      case 5 -> Change.archived(!chance(3));
       default -> Change.variant(chance(4) ? "" : target());
     };
   }

@@ -157,7 +157,9 @@ final class LinkOperations {
       if (link == null) {
         return false;
       }
-      model.save(link, link.history.get(index(link)).withTrash(Trash.NO).replacing(link.content()));
+      Content restored =
+          link.history.get(index(link)).withTrash(Trash.NO).replacing(link.content());
+      model.save(link, restored.withArchived(link.content().isArchived()));
       return true;
     }
 

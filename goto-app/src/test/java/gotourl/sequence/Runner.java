@@ -33,6 +33,7 @@ record Runner(Engine engine, Path directory) {
     int started = 0;
     try (Server server = new Server(engine, data)) {
       server.addDomains();
+      server.addLimitedUser();
       try {
         for (Operation step : steps) {
           started++;
@@ -80,6 +81,7 @@ record Runner(Engine engine, Path directory) {
     if (engine.isCluster()) {
       Eventually.untilAsserted(engine.clickDelay, counts::checkClicks);
     }
+    Eventually.untilAsserted(engine.changeDelay, counts::checkLimitedUser);
     CountChecks.checkCsv(server.export(ExportFile.CSV), model);
   }
 

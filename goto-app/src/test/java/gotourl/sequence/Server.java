@@ -33,6 +33,7 @@ import java.util.Random;
 final class Server implements AutoCloseable {
   private static final String SECRET = ApiKey.random(new Random(1)).reveal();
   private static final String AUTHORIZATION = "Authorization: Bearer " + SECRET;
+  private static final String LIMITED_USER = "agency";
   private static final Duration JOB_TIMEOUT = Duration.ofMinutes(1);
 
   record Reply(int status, String body) {
@@ -97,11 +98,19 @@ final class Server implements AutoCloseable {
     }
   }
 
+  /** Adds a user who is limited to {@link Domain#SHOP}. A proxy user needs no password hash. */
+  void addLimitedUser() {
+    Json body = Json.of("subject", LIMITED_USER).with("domains", List.of(Domain.SHOP.host));
+    expect("adding a limited user", send("POST", "proxy-users", body).status(), 201);
+  }
+
   private ServerAssembly start() {
     Map<Setting, String> flags = new HashMap<>(store);
     flags.put(Setting.FILE, dataDirectory(generation).toString());
     flags.put(Setting.HOST, Domain.DEFAULT.host);
     flags.put(Setting.HTTP, "127.0.0.1:0");
+    flags.put(Setting.TRUST_PROXY, "127.0.0.1");
+    flags.put(Setting.TRUST_USER_HEADER, "Remote-User");
     flags.put(Setting.LOOPS, "1");
     flags.put(Setting.UNKNOWN_LIMIT, "off");
     flags.put(Setting.HISTORY_VERSIONS, "1000");
@@ -197,11 +206,19 @@ final class Server implements AutoCloseable {
 
   /** Reads a resource that must exist. */
   Json get(String path) {
-    Reply reply = call("GET", path, List.of(AUTHORIZATION), "");
+    return get(path, List.of(AUTHORIZATION)).json();
+  }
+
+  private Reply get(String path, List<String> headers) {
+    Reply reply = call("GET", path, headers, "");
     if (!reply.isAccepted()) {
       throw new Mismatch("GET " + path + " failed: " + reply);
     }
-    return reply.json();
+    return reply;
+  }
+
+  Reply getAsLimitedUser(String path) {
+    return get(path, List.of("Remote-User: " + LIMITED_USER, "Sec-Fetch-Site: same-origin"));
   }
 
   Reply getShared(String token) {
