@@ -14,6 +14,7 @@ public final class MemoryUsers implements UserStore {
 
   private UserTable table = UserTable.EMPTY;
   private @Nullable Failure refusing;
+  private @Nullable UserTable outdated;
   private boolean isDisconnected;
 
   /** Makes every later write return the given failure. Pass null to let writes succeed again. */
@@ -28,17 +29,23 @@ public final class MemoryUsers implements UserStore {
     isDisconnected = true;
   }
 
+  /** Simulates a cluster server whose cache has this table until it next loads the latest one. */
+  public synchronized void cache(UserTable earlier) {
+    outdated = earlier;
+  }
+
   @Override
   public synchronized UserTable latest() {
     if (isDisconnected) {
       throw new UnreachableException("the database is not responding", Duration.ofSeconds(1));
     }
+    outdated = null;
     return table;
   }
 
   @Override
   public synchronized UserTable table() {
-    return table;
+    return outdated == null ? table : outdated;
   }
 
   @Override

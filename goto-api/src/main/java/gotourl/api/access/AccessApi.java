@@ -75,6 +75,7 @@ public final class AccessApi {
             credentials,
             secrets.signInTokens(),
             sessions,
+            secrets.users(),
             account,
             passkeys,
             hasGroups,

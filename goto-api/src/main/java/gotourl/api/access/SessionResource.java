@@ -5,7 +5,9 @@ import gotourl.access.Authenticator;
 import gotourl.access.Credential;
 import gotourl.access.SessionStore;
 import gotourl.access.SignInTokens;
+import gotourl.access.UserService;
 import gotourl.access.UserSessions;
+import gotourl.api.endpoint.Caller;
 import gotourl.api.endpoint.Caller.Proof;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.ApiException;
@@ -17,6 +19,7 @@ import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.Problem;
 import gotourl.api.server.Features;
 import gotourl.json.RequestValues;
+import gotourl.link.UnreachableException;
 import gotourl.link.url.BaseUrl;
 import gotourl.visitor.UserAgent;
 import java.util.Map;
@@ -30,6 +33,7 @@ final class SessionResource {
   private final Authenticator credentials;
   private final SignInTokens tokens;
   private final SessionStore sessions;
+  private final UserService users;
   private final AccountResource accounts;
   private final PasskeysResource passkeys;
   private final boolean isInCluster;
@@ -40,6 +44,7 @@ final class SessionResource {
       Authenticator credentials,
       SignInTokens tokens,
       SessionStore sessions,
+      UserService users,
       AccountResource accounts,
       PasskeysResource passkeys,
       boolean isInCluster,
@@ -51,6 +56,7 @@ final class SessionResource {
     this.credentials = credentials;
     this.tokens = tokens;
     this.sessions = sessions;
+    this.users = users;
     this.accounts = accounts;
     this.passkeys = passkeys;
   }
@@ -141,7 +147,23 @@ final class SessionResource {
   }
 
   ApiResponse show(RoutedCall call) {
-    return identity(call.credential(), call.caller().proof(), 200);
+    return identity(latestCredential(call.caller()), call.caller().proof(), 200);
+  }
+
+  /**
+   * Includes the changes that another server has just made to the user, for example during single
+   * sign-on. The dashboard reads the session only once, so it would keep an outdated name or role.
+   */
+  private Credential latestCredential(Caller caller) {
+    if (caller.proof() == Proof.SECRET) {
+      return caller.credential();
+    }
+    try {
+      var _ = users.all();
+      return caller.current().get().orElse(caller.credential());
+    } catch (UnreachableException e) {
+      return caller.credential(); // The dashboard must still open during an outage.
+    }
   }
 
   ApiResponse end(ApiRequest call) throws ApiException {

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import gotourl.access.User;
 import gotourl.access.UserException;
 import gotourl.access.UserSessions;
+import gotourl.access.UserTable;
 import gotourl.http.fixture.ApiClient.Reply;
 import gotourl.http.fixture.RawClient;
 import gotourl.http.fixture.TestAccounts;
 import gotourl.http.fixture.TestAccounts.Caller;
 import gotourl.http.fixture.TestServer;
+import gotourl.support.MemoryUsers;
 import gotourl.visitor.UserAgent;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,6 +49,27 @@ class StaySignedInTest {
         .contains("HttpOnly", "SameSite=Strict", "Max-Age=2592000");
     assertThat(accounts.withSession(ordinary).isAuthenticated()).isFalse();
     assertThat(accounts.withSession(remembered).isAuthenticated()).isTrue();
+  }
+
+  @Test
+  void theSessionShowsAChangeThatAnotherServerHasJustMade() throws IOException {
+    Caller ada = accounts.join(ADA, "viewer");
+    MemoryUsers users = accounts.server().credentials().users();
+    UserTable before = users.table();
+    accounts.admin().patch(ada.user(), "{'name': 'Ada L.'}");
+    users.cache(before);
+
+    assertThat(ada.get("session").field("name")).isEqualTo("Ada L.");
+  }
+
+  @Test
+  void aRememberedSessionIsShownDuringAnOutage() throws Exception {
+    accounts.join(ADA, "viewer");
+    Caller ada = accounts.withSession(remember());
+
+    accounts.server().credentials().users().disconnect();
+
+    assertThat(ada.isAuthenticated()).isTrue();
   }
 
   @Test
