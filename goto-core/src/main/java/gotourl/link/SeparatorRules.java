@@ -34,6 +34,11 @@ public final class SeparatorRules {
     return withoutSeparators(key.similar());
   }
 
+  /** Returns a key that is the same for all codes that may conflict with this one. */
+  public static LinkKey conflictKey(LinkKey key, DomainList domains) {
+    return domains.ignoresSeparators(key.domain()) ? canonical(key) : key;
+  }
+
   /** Returns whether a similar lookup for one key can find the other. */
   static boolean areSimilar(DomainList domains, LinkKey one, LinkKey other) {
     return domains.ignoresSeparators(one.domain())

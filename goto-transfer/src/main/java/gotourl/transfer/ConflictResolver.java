@@ -170,7 +170,7 @@ final class ConflictResolver implements AutoCloseable {
 
   /** Returns a key that is the same for all codes that may conflict with this one. */
   LinkKey conflictKey(LinkKey key) {
-    return ignoresSeparators(key) ? SeparatorRules.canonical(key) : key;
+    return SeparatorRules.conflictKey(key, store.domains().current());
   }
 
   private boolean ignoresSeparators(LinkKey key) {

@@ -132,9 +132,9 @@ final class BulkChange {
               faults);
       faults.throwIfAny();
       awaitBefore(key);
-      boolean isRenamed = input.code != null;
-      // Other rows may refer to the new short code, so this row must not run concurrently.
-      if (isRenamed) {
+      boolean mayGainCode = input.code != null || !input.aliases.orElse(List.of()).isEmpty();
+      // Other rows may refer to a new short code or alias, so this row must not run concurrently.
+      if (mayGainCode) {
         inProgress.values().forEach(before -> before.toCompletableFuture().join());
       }
       if (input.newDomain != null && moves.size() == MAX_MOVES) {
@@ -151,7 +151,7 @@ final class BulkChange {
                   edited instanceof Saved(Link link) && access.mayRead() && !isDryRun
                       ? BulkCall.PendingRow.link(200, link.key(), urls, guard.warnings())
                       : result(key, mapper.of(edited, guard, access), guard.warnings()));
-      if (isRenamed) {
+      if (mayGainCode) {
         awaitBefore(key);
       } else if (input.newDomain != null) {
         moves.add(key);

@@ -11,8 +11,12 @@ import gotourl.link.LinkStore.Saved;
 import gotourl.link.ShortUrls;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.UrlGuard;
+import gotourl.link.code.LinkKey;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 /** Creates many links in one {@link BulkCall}. Each row holds the JSON fields of one new link. */
@@ -31,19 +35,28 @@ final class BulkCreation {
   void run(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
     AddOptions options = CreationQuery.readForRows(call);
     boolean isDryRun = CreationQuery.isDryRun(call);
+    // Rows are saved concurrently, so a row waits for the earlier ones that want one of its codes.
+    Map<LinkKey, CompletableFuture<?>> inProgress = new HashMap<>();
     BulkCall.run(
         stream,
         List.of(ContentTypes.NDJSON),
         (row, faults) -> {
+          LinkCreation.Validated request = creation.validate(row, faults, call.access(), options);
+          List<LinkKey> keys = creation.conflictKeys(request);
+          keys.stream()
+              .map(inProgress::get)
+              .filter(Objects::nonNull)
+              .forEach(CompletableFuture::join);
           UrlGuard guard = call.access().guard(isDryRun);
           CompletableFuture<BulkCall.PendingRow> result =
-              BulkCall.settled(
-                      creation.begin(row, faults, call, options, guard),
-                      Saved::new,
-                      unsaved -> unsaved)
+              BulkCall.settled(creation.begin(request, call, guard), Saved::new, unsaved -> unsaved)
                   .thenApply(shortened -> settle(shortened, guard, call))
                   .toCompletableFuture();
-          return (number, results) -> result.join().writeResult(number, results);
+          keys.forEach(key -> inProgress.put(key, result));
+          return (number, results) -> {
+            result.join().writeResult(number, results);
+            keys.forEach(key -> inProgress.remove(key, result));
+          };
         });
   }
 

@@ -14,9 +14,11 @@ import gotourl.link.Domains;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.Passwords;
+import gotourl.link.SeparatorRules;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.UrlGuard;
 import gotourl.link.code.DomainKey;
+import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
 import gotourl.owner.Owner;
 import java.time.Duration;
@@ -42,15 +44,15 @@ final class LinkCreation {
     this.passwords = passwords;
   }
 
-  /** Validates the fields, counts the link against the quota and starts saving the link. */
-  CompletionStage<Shortened> begin(
+  /** A request whose fields are valid. */
+  record Validated(LinkInput input, DomainKey domain, boolean namesExtraPath, AddOptions options) {}
+
+  Validated validate(
       Map<String, @Nullable Object> body,
       FieldErrors faults,
-      RoutedCall call,
-      AddOptions options,
-      UrlGuard guard)
+      CallerAccess access,
+      AddOptions options)
       throws ApiException {
-    CallerAccess access = call.access();
     FieldValidation rules = new FieldValidation(access, passwords);
     LinkInput input = LinkJson.read(body, Purpose.CREATE, rules, new OwnerText(access), faults);
     if (input.domain == null && access.findDomain(DomainKey.DEFAULT_NAME).isEmpty()) {
@@ -62,17 +64,36 @@ final class LinkCreation {
     boolean acceptsUnowned = input.owner == null && !access.changesOnlyOwnLinks();
     assignOwner(input, access, faults);
     faults.throwIfAny();
+    return new Validated(
+        input,
+        input.domain == null ? access.links().domain() : input.domain,
+        body.get(LinkField.EXTRA_PATH.label()) != null,
+        acceptsUnowned ? options.alsoReusingUnowned() : options);
+  }
+
+  /** Returns the {@linkplain SeparatorRules#conflictKey conflict keys} of the code and aliases. */
+  List<LinkKey> conflictKeys(Validated request) {
+    List<LinkKey> keys = new ArrayList<>();
+    List<String> codes = new ArrayList<>(request.input.aliases.orElse(List.of()));
+    if (request.input.code != null) {
+      codes.add(request.input.code);
+    }
+    for (String code : codes) {
+      if (LinkKey.parse(request.domain, code) instanceof LinkKey.Valid(LinkKey key)) {
+        keys.add(SeparatorRules.conflictKey(key, domains.current()));
+      }
+    }
+    return keys;
+  }
+
+  /** Counts the link against the quota and starts saving it. */
+  CompletionStage<Shortened> begin(Validated request, RoutedCall call, UrlGuard guard)
+      throws ApiException {
     Duration wait = quotas.take(call.credential());
     if (wait.isPositive()) {
-      throw new ApiException(ResultMapper.quotaUsedUp(access, wait));
+      throw new ApiException(ResultMapper.quotaUsedUp(call.access(), wait));
     }
-    boolean namesExtraPath = body.get(LinkField.EXTRA_PATH.label()) != null;
-    return create(
-        input,
-        namesExtraPath,
-        access,
-        acceptsUnowned ? options.alsoReusingUnowned() : options,
-        guard);
+    return create(request, call.access(), guard);
   }
 
   /** Gives the link to its creator, unless the request names another owner that is allowed. */
@@ -88,14 +109,11 @@ final class LinkCreation {
   }
 
   private CompletionStage<Shortened> create(
-      LinkInput input,
-      boolean namesExtraPath,
-      CallerAccess access,
-      AddOptions options,
-      UrlGuard guard) {
+      Validated request, CallerAccess access, UrlGuard guard) {
+    LinkInput input = request.input;
     LinkContent draft = input.content(access.author());
-    DomainKey domain = input.domain == null ? access.links().domain() : input.domain;
-    if (!namesExtraPath) {
+    DomainKey domain = request.domain;
+    if (!request.namesExtraPath) {
       List<String> codes = new ArrayList<>(input.aliases.orElse(List.of()));
       codes.add(input.code == null ? input.format().prefix() : input.code);
       draft = DomainRules.withDefaultExtraPath(domains.current(), domain, draft, codes);
@@ -114,7 +132,7 @@ final class LinkCreation {
         domain,
         Objects.requireNonNullElse(input.code, ""),
         content,
-        () -> access.create(domain, content, input.code, input.format(), options));
+        () -> access.create(domain, content, input.code, input.format(), request.options));
   }
 
   /** Refunds the quota if the link was not created. */

@@ -153,8 +153,9 @@ final class LinksResource {
     FieldErrors faults = new FieldErrors();
     Map<String, @Nullable Object> body = ContentTypes.read(call, ContentTypes.JSON, faults);
     UrlGuard guard = call.access().guard(CreationQuery.isDryRun(call));
+    LinkCreation.Validated request = creation.validate(body, faults, call.access(), options);
     Shortener.Shortened shortened =
-        creation.begin(body, faults, call, options, guard).toCompletableFuture().join();
+        creation.begin(request, call, guard).toCompletableFuture().join();
     creation.settle(shortened, call);
     return mapper.of(shortened, guard, call.access());
   }

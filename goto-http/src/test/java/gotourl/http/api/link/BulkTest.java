@@ -15,9 +15,14 @@ import gotourl.http.fixture.TestServer;
 import gotourl.http.fixture.TestServer.Setup;
 import gotourl.http.handler.ApiHandler;
 import gotourl.http.message.ConnectionLimits;
+import gotourl.link.AddOptions;
 import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
+import gotourl.link.code.LinkKey;
 import gotourl.support.Eventually;
+import gotourl.support.ForwardingStore;
 import gotourl.support.JsonTree;
 import gotourl.support.KnownSecrets;
 import gotourl.support.LostWrite;
@@ -29,13 +34,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests bulk creation, which streams the results while the request body is still arriving. */
 public class BulkTest {
@@ -57,6 +68,22 @@ public class BulkTest {
   private void restart(Setup setup) {
     server.close();
     server = new TestServer(setup, secrets);
+  }
+
+  private void restartWithBodyGrace(Duration grace) {
+    restart(
+        Setup.USUAL.limits(
+            new ConnectionLimits(
+                LONG,
+                grace,
+                500,
+                LONG,
+                LONG,
+                LONG,
+                Duration.ofSeconds(2),
+                LONG,
+                Duration.ofMillis(10),
+                100)));
   }
 
   private ApiClient admin() throws IOException {
@@ -120,6 +147,56 @@ public class BulkTest {
     assertThat(String.valueOf(told.rows().getLast().get("shortCode"))).startsWith("p/");
     assertThat(admin().get(LINKS + "/a").json()).containsEntry("title", "A");
     assertThat(server.get("/a").one("Location")).isEqualTo("https://example.org/a");
+  }
+
+  /** Simulates a cluster, in which later writes can overtake the link to slow.example. */
+  private static LinkStore withOneSlowTarget(LinkStore store) {
+    Executor later = CompletableFuture.delayedExecutor(SHORT.toMillis(), TimeUnit.MILLISECONDS);
+    return new ForwardingStore(store) {
+      @Override
+      public CompletionStage<Added> add(LinkKey key, LinkContent draft, AddOptions options) {
+        return CompletableFuture.completedFuture(key)
+            .thenComposeAsync(
+                _ -> store.add(key, draft, options),
+                draft.target().contains("slow.example") ? later : Runnable::run);
+      }
+    };
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, x, a, y", "a, x, x, y", "a, x, b, a", "a, x, b, x", "a-b, x, a_b, y"})
+  void theEarlierOfTwoRowsGetsAContestedCode(
+      String code, String alias, String laterCode, String laterAlias) throws IOException {
+    restart(Setup.USUAL.around(BulkTest::withOneSlowTarget));
+    admin().patch("/-/api/v1/domains/DEFAULT", "{\"ignoreSeparators\":true}");
+    String rows =
+        """
+        {"longUrl":"https://slow.example/","shortCode":"%s","aliases":["%s"]}
+        {"longUrl":"https://fast.example/","shortCode":"%s","aliases":["%s"]}
+        """
+            .formatted(code, alias, laterCode, laterAlias);
+
+    assertThat(admin().postRows(rows).rows())
+        .extracting(row -> row.get("row") + " " + row.get("status"))
+        .containsExactly("1 201", "2 409");
+  }
+
+  @Test
+  void theEarlierOfTwoEditsGetsAContestedAlias() throws IOException {
+    restart(Setup.USUAL.around(BulkTest::withOneSlowTarget));
+    admin().post("{\"longUrl\":\"https://slow.example/\",\"shortCode\":\"a\"}");
+    admin().post("{\"longUrl\":\"https://fast.example/\",\"shortCode\":\"b\"}");
+
+    admin()
+        .send(
+            "POST",
+            "/-/api/v1/changes",
+            """
+            [{"shortCode":"a","aliases":["x"]}, {"shortCode":"b","aliases":["x"]}]
+            """,
+            "Content-Type: application/json");
+
+    assertThat(server.get("/x").one("Location")).isEqualTo("https://slow.example/");
   }
 
   @Test
@@ -317,19 +394,7 @@ public class BulkTest {
 
   @Test
   void aStalledBodyEndsWithAFinal408Row() throws IOException {
-    restart(
-        Setup.USUAL.limits(
-            new ConnectionLimits(
-                LONG,
-                SHORT,
-                500,
-                LONG,
-                LONG,
-                LONG,
-                Duration.ofSeconds(2),
-                LONG,
-                Duration.ofMillis(10),
-                100)));
+    restartWithBodyGrace(SHORT);
     try (RawClient client = server.connect()) {
       client.send(chunkedHead() + chunk(row(1)));
       Response told = client.read();
@@ -343,6 +408,7 @@ public class BulkTest {
 
   @Test
   void aStoppingServerReportsTheFirstUnprocessedRow() throws Exception {
+    restartWithBodyGrace(LONG);
     try (RawClient client = server.connect()) {
       client.send(chunkedHead() + chunk(row(1) + row(2)));
       assertThat(client.readHead().status()).isEqualTo(200);
@@ -468,6 +534,7 @@ public class BulkTest {
 
   @Test
   void aStoppingServerReportsTheFirstUnprocessedRowOverHttp2() throws Exception {
+    restartWithBodyGrace(LONG);
     try (FrameClient client = FrameClient.connect(server.address())) {
       int stream = begin(client);
       client.data(stream, row(1), false);
