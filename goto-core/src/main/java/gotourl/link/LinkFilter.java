@@ -13,13 +13,8 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
-/**
- * Selects the links that meet every condition. It has at most {@link #MAX_CONDITIONS} conditions.
- */
+/** Selects the links that meet every condition. */
 public record LinkFilter(List<Condition> conditions) {
-
-  /** The maximum number of conditions, which is several times what one API request can produce. */
-  public static final int MAX_CONDITIONS = 16;
 
   public static final LinkFilter ALL = new LinkFilter(List.of());
   public static final LinkFilter NONE = of(new OfDomain(Set.of()));
@@ -30,28 +25,11 @@ public record LinkFilter(List<Condition> conditions) {
   public static final LinkFilter OTHER_CODES = of(new OtherCode());
 
   /**
-   * A condition on a link. Storage engines may evaluate each subtype in a faster way, as long as
-   * the result matches {@link #isMetBy}.
+   * A condition on a link. It must be fast and thread-safe, and equal conditions must select the
+   * same links. Lists, counts and rankings need only {@link #isMetBy}. A storage engine may have a
+   * shortcut with the same result for a type that it knows.
    */
-  public sealed interface Condition
-      permits TextFilter,
-          OnKey,
-          CreatedBetween,
-          SavedBy,
-          Anonymous,
-          OwnedBy,
-          NotInTrash,
-          Archived,
-          PrimaryCode,
-          OtherCode,
-          WithSeveralCodes,
-          InState,
-          Overdue,
-          WithEarlierVisits,
-          WithImportedVisits,
-          WithNumber,
-          Tagged,
-          TargetHostFilter {
+  public interface Condition {
 
     boolean isMetBy(Link link);
 
@@ -62,7 +40,7 @@ public record LinkFilter(List<Condition> conditions) {
   }
 
   /** A condition that depends only on the domain and code. */
-  public sealed interface OnKey extends Condition {
+  public interface OnKey extends Condition {
     @Override
     boolean canBeMetBy(LinkKey key);
 
@@ -291,10 +269,6 @@ public record LinkFilter(List<Condition> conditions) {
 
   public LinkFilter {
     conditions = List.copyOf(conditions);
-    if (conditions.size() > MAX_CONDITIONS) {
-      throw new IllegalArgumentException(
-          "a filter may have at most " + MAX_CONDITIONS + " conditions, not " + conditions.size());
-    }
   }
 
   public static LinkFilter of(Condition... conditions) {

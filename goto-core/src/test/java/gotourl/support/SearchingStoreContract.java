@@ -16,6 +16,7 @@ import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Reuse;
 import gotourl.link.LinkStore.Saved;
+import gotourl.link.LinkStore.Total;
 import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
@@ -50,6 +51,33 @@ public abstract class SearchingStoreContract extends OwnerContract {
     assertThat(passing(text("SumMer"))).containsExactly(code, target);
     assertThat(passing(text("winter"))).isEmpty();
     assertThat(passing(text("summer"), text("last"))).containsExactly(target);
+  }
+
+  @Test
+  void aConditionThatTheStoreDoesNotKnowIsListedAndCounted() {
+    LinkContent secure = LinkContent.to("https://example.com/");
+    Link plain = added(store.add(key("a"), secure));
+    added(store.add(key("b"), "http://example.com/"));
+    Link owned = added(store.add(key("c"), ownedBy(ANNA).withTarget(secure.target())));
+    added(store.add(key("d"), ownedBy(ANNA).withTarget("http://example.com/")));
+    Link trashed =
+        added(store.add(key("e"), secure.withSettings(LinkSettings.NONE.withTrashed(true))));
+    LinkFilter.Condition unknown = link -> link.target().startsWith("https:");
+
+    assertSelects(LinkFilter.of(unknown), plain, owned, trashed);
+    assertSelects(LinkFilter.of(unknown, new LinkFilter.NotInTrash()), plain, owned);
+    assertSelects(LinkFilter.of(unknown, new LinkFilter.OwnedBy(Set.of(ANNA))), owned);
+    assertSelects(LinkFilter.of(unknown, text("example")), plain, owned, trashed);
+  }
+
+  private void assertSelects(LinkFilter filter, Link... oldestFirst) {
+    List<Link> links = List.of(oldestFirst);
+    assertThat(Listings.all(store, Order.OLDEST, filter, 2)).isEqualTo(links);
+    assertThat(Listings.all(store, Order.NEWEST, filter, 2)).isEqualTo(links.reversed());
+    assertThat(Listings.all(store, Order.CREATED, filter, 2))
+        .containsExactlyInAnyOrder(oldestFirst);
+    assertThat(Listings.page(store, ListRequest.count(filter)).total())
+        .contains(new Total(links.size(), true));
   }
 
   @Test

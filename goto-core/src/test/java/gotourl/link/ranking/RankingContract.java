@@ -127,6 +127,19 @@ public abstract class RankingContract {
   }
 
   @Test
+  void aConditionThatTheEngineDoesNotKnowAppliesToBothOrders() {
+    LinkContent secure = LinkContent.to("https://a/");
+    add("a", 9, 0);
+    add("b", secure, 2, 0);
+    add("c", imported(PLAIN, 9), 0, 0);
+    add("d", imported(secure, 5), 0, 0);
+    add("e", secure, 0, 0);
+    LinkFilter filter = LinkFilter.of(link -> link.target().startsWith("https:"));
+    assertThat(codes(Measure.CLICKS, filter, 1)).containsExactly("b", "e", "d");
+    assertThat(codes(Measure.VISITS, filter, 1)).containsExactly("d", "b", "e");
+  }
+
+  @Test
   void aRemovedLinkIsLeftOut() {
     add("a", 3, 0);
     add("b", 2, 0);

@@ -4,7 +4,6 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkState;
 import gotourl.link.SearchTerm;
-import gotourl.link.TargetHostFilter;
 import gotourl.link.TextFilter;
 import gotourl.owner.Owner;
 import gotourl.text.Ascii;
@@ -20,7 +19,10 @@ interface FrameCondition {
 
   Match test(LinkFrame frame, FrameFields fields);
 
-  /** Translates a condition. The result agrees with it wherever it is not {@link Match#MAYBE}. */
+  /**
+   * Returns the shortcut for a condition, which agrees with it wherever it is not {@link
+   * Match#MAYBE}. A condition without a shortcut is tested on the decoded link.
+   */
   static FrameCondition of(LinkFilter.Condition condition, TagTable tags) {
     return switch (condition) {
       case LinkFilter.NotInTrash _ -> (_, fields) -> Match.of(!fields.isTrashed());
@@ -58,11 +60,7 @@ interface FrameCondition {
       case LinkFilter.InState inState -> hasState(inState.states());
       case LinkFilter.WithPrefix(String prefix) -> hasPrefix(prefix);
       case TextFilter text -> hasWords(text.alternatives().getFirst(), tags);
-      case LinkFilter.Overdue _,
-          LinkFilter.WithCode _,
-          LinkFilter.WithImportedVisits _,
-          TargetHostFilter _ ->
-          (_, _) -> Match.MAYBE;
+      default -> (_, _) -> Match.MAYBE;
     };
   }
 

@@ -7,7 +7,6 @@ import gotourl.link.LinkFilter;
 import gotourl.link.LinkState;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.TagName;
-import gotourl.link.TargetHostFilter;
 import gotourl.link.TextFilter;
 import gotourl.link.code.DomainKey;
 import java.time.Instant;
@@ -96,15 +95,7 @@ final class FrameFilter {
         }
         case LinkFilter.Archived(boolean value) -> needsFields |= value;
         case LinkFilter.WithPrefix _ -> isSelective = true;
-        case TextFilter _,
-            LinkFilter.Anonymous _,
-            LinkFilter.OwnedBy _,
-            LinkFilter.WithCode _,
-            LinkFilter.WithImportedVisits _,
-            LinkFilter.WithNumber _,
-            LinkFilter.NotInTrash _,
-            LinkFilter.PrimaryCode _,
-            TargetHostFilter _ -> {}
+        default -> {}
       }
     }
     FrameCondition[] conditions =
