@@ -54,7 +54,7 @@ class DowngradeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"bfec9e6b", "9946012c"})
+  @ValueSource(strings = {"bfec9e6b", "9946012c", "f712182a"})
   void aRecentReleaseServesEveryLinkOfThisBuild(String commit) throws Exception {
     serve(Builds.CURRENT, NewerLinks::create);
     serve(Builds.release(commit), NewerLinks::assertServed);
@@ -62,7 +62,7 @@ class DowngradeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"bfec9e6b", "9946012c"})
+  @ValueSource(strings = {"bfec9e6b", "9946012c", "f712182a"})
   void thisBuildServesEveryLinkOfARecentRelease(String commit) throws Exception {
     serve(Builds.release(commit), NewerLinks::create);
     serve(Builds.CURRENT, NewerLinks::assertServed);
@@ -70,13 +70,22 @@ class DowngradeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"bfec9e6b", "9946012c"})
-  void aRecentReleaseNeitherAdmitsNorChangesAUserWhoIsLimitedToDomains(String commit)
+  void aReleaseWithoutDomainLimitsNeitherAdmitsNorChangesALimitedUser(String commit)
       throws Exception {
     LimitedUsers users = new LimitedUsers();
 
     serve(Builds.CURRENT, users::create, LimitedUsers.FLAGS);
     serve(Builds.release(commit), users::assertRefused, LimitedUsers.FLAGS);
     serve(Builds.CURRENT, users::assertLimited, LimitedUsers.FLAGS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = "f712182a")
+  void aReleaseWithDomainLimitsEnforcesThoseOfThisBuild(String commit) throws Exception {
+    LimitedUsers users = new LimitedUsers();
+
+    serve(Builds.CURRENT, users::create, LimitedUsers.FLAGS);
+    serve(Builds.release(commit), users::assertLimited, LimitedUsers.FLAGS);
   }
 
   private void serve(String jar, ThrowingConsumer<FailoverClient> requests, String... flags)

@@ -92,13 +92,17 @@ class RollingUpgradeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"bfec9e6b, 4", "9946012c, 5"})
-  void everythingSurvivesAnUpgradeFromARecentRelease(String commit, int schema) throws Throwable {
+  @CsvSource({
+    "bfec9e6b, upgraded the tables from version 4 to",
+    "9946012c, upgraded the tables from version 5 to",
+    "f712182a, already up to date"
+  })
+  void everythingSurvivesAnUpgradeFromARecentRelease(String commit, String initOutput)
+      throws Throwable {
     assertEverythingSurvives(
         commit,
         load -> {
-          assertThat(run(CURRENT, "cluster", "init"))
-              .contains("upgraded the tables from version " + schema + " to ");
+          assertThat(run(CURRENT, "cluster", "init")).contains(initOutput);
           serve(0, CURRENT);
           load.awaitMore(Kind.EDIT, 4);
           assertBothVersionsListEachOthersLinks();

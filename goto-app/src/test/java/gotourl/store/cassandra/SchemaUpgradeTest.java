@@ -105,7 +105,7 @@ class SchemaUpgradeTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"SCHEMA_4", "SCHEMA_5"})
+  @EnumSource(names = {"SCHEMA_4", "SCHEMA_5", "SCHEMA_6"})
   void aLaterKeyspaceKeepsItsDataAndAcceptsNewClicks(ReleasedKeyspace released) throws Exception {
     load(released);
 
@@ -121,7 +121,10 @@ class SchemaUpgradeTest {
   }
 
   private static String upgradeOf(ReleasedKeyspace released) {
-    return "from version " + released.schema() + " to " + Schema.versions().size();
+    int latest = Schema.versions().size();
+    return released.schema() == latest
+        ? "already up to date"
+        : "from version " + released.schema() + " to " + latest;
   }
 
   private GotoProcess serve() throws Exception {

@@ -29,7 +29,9 @@ public enum ReleasedKeyspace {
   /** Written by 0.3.0. */
   SCHEMA_4(4),
   /** Written by 0.4.0. */
-  SCHEMA_5(5);
+  SCHEMA_5(5),
+  /** Written by 0.5.0. */
+  SCHEMA_6(6);
 
   private final int schema;
 
