@@ -1,4 +1,6 @@
-// The available languages, the selected one, and its plural forms. This module also works without a browser.
+// The available languages and the selected one. This module also works without a browser.
+
+import { selectFormats } from './numbers.js';
 
 /**
  * The languages by BCP 47 tag, each with its native name. See dashboard/TRANSLATING.md.
@@ -17,9 +19,6 @@ export let language = 'en';
 
 /** The regional form of the language that the browser prefers, such as en-GB. It selects the formats. */
 export let locale = 'en';
-
-let categories = new Intl.PluralRules(language);
-let whole = new Intl.NumberFormat(locale);
 
 /** Returns the language and script of a tag, such as zh-Hant for zh-TW. */
 function writingOf(/** @type {string} */ tag) {
@@ -45,20 +44,5 @@ export function selectLanguage(chosen, preferred) {
   const wanted = preferred.filter((tag, at) => !preferred.slice(0, at).some((each) => each.startsWith(`${tag}-`)));
   language = [chosen ?? '', ...wanted].map(match).find(Boolean) ?? 'en';
   locale = wanted.find((tag) => match(tag) === language) ?? language;
-  categories = new Intl.PluralRules(language);
-  whole = new Intl.NumberFormat(locale);
+  selectFormats(language, locale);
 }
-
-export const number = (/** @type {number} */ value) => whole.format(value);
-
-/**
- * Formats a count with its noun, such as "2 links".
- *
- * @param {number} count
- * @param {string[] | PluralForms} forms ['link', 'links'], or by plural category: {one: '# link', other: '# links'}
- * @param {string} [shown] the formatted count
- */
-export const many = (count, forms, shown = number(count)) =>
-  Array.isArray(forms)
-    ? `${shown} ${forms[count === 1 ? 0 : 1]}`
-    : (forms[categories.select(count)] ?? forms.other).replace('#', shown);

@@ -3,7 +3,8 @@
 import { language, languages, selectLanguage } from './language.js';
 import { en } from './texts/en.js';
 
-export { language, locale, many } from './language.js';
+export { language, locale } from './language.js';
+export { many } from './numbers.js';
 
 const CHOSEN = 'goto-language';
 

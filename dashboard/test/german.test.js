@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { coverageOf, sampleArguments, textsIn } from '../tools/texts.js';
-import { many } from '../src/language.js';
+import { many } from '../src/numbers.js';
 import { browserTests, eventuallyMatches } from './support/browser.js';
 import { IS_CLUSTER } from './support/cluster.js';
 

@@ -5,7 +5,8 @@ import assert from 'node:assert/strict';
 import { readdir, readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { language, languages, locale, many, selectLanguage } from '../src/language.js';
+import { language, languages, locale, selectLanguage } from '../src/language.js';
+import { many } from '../src/numbers.js';
 import { withFallback } from '../src/texts/fallback.js';
 import { coverageOf, english, pairs, sampleArguments, serverCodes, translated, translationOf } from '../tools/texts.js';
 

@@ -1,7 +1,7 @@
 // Formats numbers, dates and URLs for display.
 
 import { locale, t } from '../texts.js';
-import { number } from '../language.js';
+import { number } from '../numbers.js';
 
 const short = new Intl.NumberFormat(locale, { notation: 'compact', maximumFractionDigits: 1 });
 const parts = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 0 });

@@ -1,6 +1,6 @@
 // The German texts of a link's page.
 
-import { many } from '../../language.js';
+import { many } from '../../numbers.js';
 
 /** @type {Translation} */
 export const link = {

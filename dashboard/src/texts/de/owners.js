@@ -1,6 +1,6 @@
 // The German texts of the owner picker and of the dialogs that change owners.
 
-import { many } from '../../language.js';
+import { many } from '../../numbers.js';
 
 /** @type {Translation} */
 export const owners = {

@@ -1,6 +1,6 @@
 // The German texts of find and replace.
 
-import { many } from '../../language.js';
+import { many } from '../../numbers.js';
 
 const links = (/** @type {number} */ count) => many(count, ['Link', 'Links']);
 const linksWill = (/** @type {number} */ count) => many(count, ['Link wird', 'Links werden']);

@@ -1,7 +1,7 @@
 // The German texts of import reports and failed jobs. They are selected by code, and never by the server's English
 // wording.
 
-import { many } from '../../language.js';
+import { many } from '../../numbers.js';
 
 const quoted = (/** @type {string[]} */ values) => values.map((value) => `„${value}“`).join(', ');
 

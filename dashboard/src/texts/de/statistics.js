@@ -1,6 +1,6 @@
 // The German texts of the statistics.
 
-import { many } from '../../language.js';
+import { many } from '../../numbers.js';
 
 /** @type {Translation} */
 export const statistics = {

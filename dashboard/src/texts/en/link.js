@@ -1,6 +1,6 @@
 // The English texts of a link's page.
 
-import { many } from '../../language.js';
+import { many } from '../../numbers.js';
 
 export const link = {
   link: {

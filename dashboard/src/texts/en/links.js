@@ -1,6 +1,6 @@
 // The English texts of the link list and the create dialog.
 
-import { many } from '../../language.js';
+import { many } from '../../numbers.js';
 
 export const links = {
   links: {

@@ -1,6 +1,6 @@
 // The English texts of find and replace.
 
-import { many } from '../../language.js';
+import { many } from '../../numbers.js';
 
 const links = (/** @type {number} */ count) => many(count, ['link', 'links']);
 

@@ -1,6 +1,6 @@
 // The English texts of import reports. The server's own messages are written for the command line and the API.
 
-import { many } from '../../language.js';
+import { many } from '../../numbers.js';
 
 const quoted = (/** @type {string[]} */ values) => values.map((value) => `“${value}”`).join(', ');
 

@@ -1,6 +1,6 @@
 // The English texts of the statistics.
 
-import { many } from '../../language.js';
+import { many } from '../../numbers.js';
 
 export const statistics = {
   statistics: {

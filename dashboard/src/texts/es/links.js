@@ -1,6 +1,6 @@
 // The Spanish texts of the link list and the create dialog.
 
-import { number } from '../../language.js';
+import { number } from '../../numbers.js';
 import { count, forms, linkCount } from './plurals.js';
 
 /** @type {Translation} */

@@ -1,6 +1,6 @@
 // Spanish plural forms. Whole millions take "de", as in "1.000.000 de enlaces".
 
-import { many } from '../../language.js';
+import { many } from '../../numbers.js';
 
 /** @param {string} one @param {string} other */
 export const forms = (one, other) => ({ one: `# ${one}`, many: `# de ${other}`, other: `# ${other}` });

@@ -1,6 +1,6 @@
 // French plural forms. 0 and 1 are singular, and whole millions take "de", as in "1 000 000 de liens".
 
-import { many } from '../../language.js';
+import { many } from '../../numbers.js';
 
 /** @param {string} one @param {string} other */
 export const forms = (one, other) => ({

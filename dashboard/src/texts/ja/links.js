@@ -1,6 +1,6 @@
 // The Japanese texts of the link list and the create dialog.
 
-import { number } from '../../language.js';
+import { number } from '../../numbers.js';
 
 /** @type {Translation} */
 export const links = {

@@ -1,6 +1,6 @@
 // The Japanese texts of the owner picker and of the dialogs that change owners.
 
-import { number } from '../../language.js';
+import { number } from '../../numbers.js';
 
 /** @type {Translation} */
 export const owners = {

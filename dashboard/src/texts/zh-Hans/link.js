@@ -1,6 +1,6 @@
 // The Simplified Chinese texts of a link's page.
 
-import { number } from '../../language.js';
+import { number } from '../../numbers.js';
 
 /** @type {Translation} */
 export const link = {

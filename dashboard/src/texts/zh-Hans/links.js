@@ -1,6 +1,6 @@
 // The Simplified Chinese texts of the link list and the create dialog.
 
-import { number } from '../../language.js';
+import { number } from '../../numbers.js';
 
 /** @type {Translation} */
 export const links = {
