@@ -1,5 +1,7 @@
 package gotourl.cli;
 
+import static gotourl.concurrent.Blocking.awaiting;
+
 import gotourl.access.StoredCredential;
 import gotourl.cli.command.CommandInput;
 import gotourl.cli.command.CommandOption;
@@ -126,8 +128,7 @@ final class BackupSelection {
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       Transfer transfer = new Transfer(store, store.credentials(), policy, base);
       if (isOfOneLink()) {
-        LinkWithCodes link =
-            LinkWithCodes.of(link(store, base), store::find).toCompletableFuture().join();
+        LinkWithCodes link = LinkWithCodes.of(link(store, base), awaiting(store::find));
         transfer.exporting(LinkFilter.ALL).forRestore(out, link, isSecretWanted);
         isInTrash = link.link().settings().trashed();
         return;

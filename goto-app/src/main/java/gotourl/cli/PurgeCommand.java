@@ -1,5 +1,7 @@
 package gotourl.cli;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.cli.client.ApiClient;
 import gotourl.cli.client.ServerAccess;
 import gotourl.cli.client.ServerClient;
@@ -84,14 +86,9 @@ final class PurgeCommand implements Command {
       LinkWrites writes = webhooks.recordingWrites();
       // A link that damage has hidden is not found, but can be purged.
       LinkStore.Removed outcome =
-          store
-              .find(key)
-              .thenCompose(found ->
-                  found
-                      .map(link -> new LinkWriter(store, writes).purge(link, LinkStore.ANY_VERSION))
-                      .orElseGet(() -> writes.purge(key)))
-              .toCompletableFuture()
-              .join();
+          await(store.find(key))
+              .map(link -> new LinkWriter(store, writes).purge(link, LinkStore.ANY_VERSION))
+              .orElseGet(() -> await(writes.purge(key)));
       switch (outcome) {
         case LinkStore.Deleted deleted -> {
           awaitPurged(store, key);

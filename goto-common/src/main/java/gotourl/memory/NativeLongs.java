@@ -4,18 +4,31 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.util.function.Supplier;
 
 /**
- * A zero-initialized, off-heap array of longs. Only the thread that created it may use it, and that
- * thread must close it.
+ * A zero-initialized, off-heap array of longs. Unless it is {@link #shared}, only the thread that
+ * created it may use it, and that thread must close it.
  */
 @SuppressWarnings("MustBeClosedChecker") // The arena is closed by this class's close() method.
 public final class NativeLongs implements AutoCloseable {
 
-  private Arena arena = Arena.ofConfined();
+  private final Supplier<Arena> arenas;
+  private Arena arena;
   private MemorySegment values;
 
   public NativeLongs(int length) {
+    this(length, Arena::ofConfined);
+  }
+
+  /** Creates an array that several threads can use under a lock. It is slower to close. */
+  public static NativeLongs shared(int length) {
+    return new NativeLongs(length, Arena::ofShared);
+  }
+
+  private NativeLongs(int length, Supplier<Arena> arenas) {
+    this.arenas = arenas;
+    arena = arenas.get();
     values = arena.allocate(JAVA_LONG, length);
   }
 
@@ -35,7 +48,7 @@ public final class NativeLongs implements AutoCloseable {
   public void setOrAppend(int index, long value) {
     if (index == length()) {
       try (Arena _ = arena) {
-        arena = Arena.ofConfined();
+        arena = arenas.get();
         values = arena.allocate(JAVA_LONG, index + 1L + index / 2).copyFrom(values);
       }
     }

@@ -1,9 +1,10 @@
 package gotourl.access;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static gotourl.concurrent.Blocking.await;
 
 import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.UserStore.Outcome;
+import gotourl.concurrent.Blocking;
 import gotourl.owner.Owner;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -11,13 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
 /**
- * Creates proxy users, and saves changes to their role and groups. Thread-safe; never blocks.
+ * Creates proxy users, and saves changes to their role and groups. Thread-safe. Each save runs on a
+ * thread of its own, so that callers on an event loop do not block.
  *
  * <p>The first {@link CredentialStore#MAX_CREDENTIALS} proxy users also have an <i>entry</i>: a
  * credential with the user's number and without an API key. The API promises to list entries along
@@ -80,26 +81,23 @@ final class ProxyUserWriter {
 
   /** Creates or updates the user with this name. */
   CompletionStage<Outcome> save(String name, Role role, List<String> groups) {
-    ExternalIdentity identity = ExternalIdentity.ofProxyUser(name);
-    CompletableFuture<Void> start = new CompletableFuture<>();
-    CompletionStage<Outcome> save =
-        start
-            .thenCompose(_ ->
-                findUser(name)
+    return pending.computeIfAbsent(
+        ExternalIdentity.ofProxyUser(name),
+        identity ->
+            Blocking.start(() -> {
+              try {
+                return findUser(name)
                     .map(user -> update(user, role, groups))
-                    .orElseGet(() -> register(name, role, groups)))
-            .whenComplete((_, _) -> pending.remove(identity));
-    CompletionStage<Outcome> running = pending.putIfAbsent(identity, save);
-    if (running != null) {
-      return running;
-    }
-    start.complete(null);
-    return save;
+                    .orElseGet(() -> register(name, role, groups));
+              } finally {
+                pending.remove(identity);
+              }
+            }));
   }
 
-  private CompletionStage<Outcome> update(User user, Role role, List<String> groups) {
+  private Outcome update(User user, Role role, List<String> groups) {
     if (matches(user, role, groups)) {
-      return completedFuture(new UserStore.Done());
+      return new UserStore.Done();
     }
     UserProfile old = user.profile();
     User.Builder next = user.next();
@@ -115,36 +113,32 @@ final class ProxyUserWriter {
   }
 
   /** Obtains a number, from the user's entry if they can have one. */
-  private CompletionStage<Outcome> register(String name, Role role, List<String> groups) {
+  private Outcome register(String name, Role role, List<String> groups) {
     Optional<StoredCredential> existing = findEntry(name);
-    CompletionStage<CredentialStore.Added> entry =
+    CredentialStore.Added entry =
         existing.isPresent()
-            ? completedFuture(new CredentialStore.New(existing.get()))
-            : store.add(
-                new NewCredential(name, ENTRY_SCOPES, CredentialLimits.NONE, null),
-                SecretHash.ofUser(RemoteUser.normalize(name)));
-    return entry.thenCompose(added ->
-        switch (added) {
-          case CredentialStore.New(StoredCredential stored) ->
-              create(stored.credential().number(), stored.credential().name(), role, groups);
-          case CredentialStore.Full _ -> registerWithoutEntry(name, role, groups);
-          case CredentialStore.Unsaved unsaved -> completedFuture(unsaved);
-        });
+            ? new CredentialStore.New(existing.get())
+            : await(
+                store.add(
+                    new NewCredential(name, ENTRY_SCOPES, CredentialLimits.NONE, null),
+                    SecretHash.ofUser(RemoteUser.normalize(name))));
+    return switch (entry) {
+      case CredentialStore.New(StoredCredential stored) ->
+          create(stored.credential().number(), stored.credential().name(), role, groups);
+      case CredentialStore.Full _ -> registerWithoutEntry(name, role, groups);
+      case CredentialStore.Unsaved unsaved -> unsaved;
+    };
   }
 
-  private CompletionStage<Outcome> registerWithoutEntry(
-      String name, Role role, List<String> groups) {
+  private Outcome registerWithoutEntry(String name, Role role, List<String> groups) {
     if (!store.users().table().hasRoomForUser()) {
-      return completedFuture(UserStore.Refused.FULL); // Do not use up a number on every request.
+      return UserStore.Refused.FULL; // Do not use up a number on every request.
     }
-    return store
-        .claimNumber()
-        .thenCompose(claim ->
-            switch (claim) {
-              case CredentialStore.Claimed(int number) -> create(number, name, role, groups);
-              case CredentialStore.Full _ -> completedFuture(UserStore.Refused.FULL);
-              case CredentialStore.Unsaved unsaved -> completedFuture(unsaved);
-            });
+    return switch (await(store.claimNumber())) {
+      case CredentialStore.Claimed(int number) -> create(number, name, role, groups);
+      case CredentialStore.Full _ -> UserStore.Refused.FULL;
+      case CredentialStore.Unsaved unsaved -> unsaved;
+    };
   }
 
   /**
@@ -163,7 +157,7 @@ final class ProxyUserWriter {
         .orElseGet(() -> new UserProfile(name, name, role, groups, false));
   }
 
-  private CompletionStage<Outcome> create(int number, String name, Role role, List<String> groups) {
+  private Outcome create(int number, String name, Role role, List<String> groups) {
     User.Builder first =
         User.create(
                 number,
@@ -176,18 +170,11 @@ final class ProxyUserWriter {
     return put(Optional.empty(), first.buildUnsaved());
   }
 
-  /** Calls the listener on a new thread, because the store's thread must not block. */
-  private CompletionStage<Outcome> put(Optional<User> before, User after) {
-    return store
-        .users()
-        .put(PackedUser.of(after))
-        .thenApplyAsync(
-            outcome -> {
-              if (outcome instanceof UserStore.Done) {
-                listener.saved(before, after);
-              }
-              return outcome;
-            },
-            Thread::startVirtualThread);
+  private Outcome put(Optional<User> before, User after) {
+    Outcome outcome = await(store.users().put(PackedUser.of(after)));
+    if (outcome instanceof UserStore.Done) {
+      listener.saved(before, after);
+    }
+    return outcome;
   }
 }

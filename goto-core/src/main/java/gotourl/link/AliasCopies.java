@@ -1,8 +1,9 @@
 package gotourl.link;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static gotourl.concurrent.Blocking.await;
+import static gotourl.concurrent.Blocking.awaiting;
 
-import gotourl.link.LinkStore.Missing;
+import gotourl.concurrent.BatchRunner;
 import gotourl.link.LinkStore.Stale;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
@@ -12,86 +13,64 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
 /**
  * Keeps the owner, tags and archived flag of aliases and previous codes in step with their link.
  * Each has a copy of them, so that lists can filter by them. The copies are saved after the link
- * and can be out of date, so {@link LinkAccess} decides by the link itself. Never blocks.
+ * and can be out of date, so {@link LinkAccess} decides by the link itself.
  */
 record AliasCopies(LinkStore store, LinkWrites writes) {
 
   private static final System.Logger LOG = System.getLogger(AliasCopies.class.getName());
 
-  /** Finds the link that lists this alias or previous code. It is empty for any other argument. */
-  CompletionStage<Optional<Link>> linkOf(Link alias) {
-    return alias.successor().isEmpty()
-        ? completedFuture(Optional.empty())
-        : store
-            .findLatest(alias.successor().get())
-            .thenApply(found -> found.filter(link -> link.isSuccessorOf(alias)));
+  /** Updates the other codes if a saved change has changed a copied value. Logs failures. */
+  void follow(Link before, Link link) {
+    Tags earlier = before.metadata().tags();
+    if (!before.owner().equals(link.owner())
+        || !earlier.equals(link.metadata().tags())
+        || before.metadata().archived() != link.metadata().archived()) {
+      BatchRunner.forEach(link.otherKeys(), key -> follow(key, link, earlier));
+    }
   }
 
-  /** Updates the other codes if a saved change has changed a copied value. Logs failures. */
-  CompletionStage<Void> follow(Link before, Link link) {
-    Tags earlier = before.metadata().tags();
-    if (before.owner().equals(link.owner())
-        && earlier.equals(link.metadata().tags())
-        && before.metadata().archived() == link.metadata().archived()) {
-      return completedFuture(null);
+  private void follow(LinkKey key, Link link, Tags earlier) {
+    Optional<String> failure;
+    try {
+      failure = update(key, UnaryOperator.identity(), earlier, link.author()).map(Unsaved::message);
+    } catch (RuntimeException e) { // The link is saved, so its change must not fail.
+      failure = Optional.of(e.toString());
     }
-    return CompletableFuture.allOf(
-        link.otherKeys().stream()
-            .map(key ->
-                update(key, UnaryOperator.identity(), earlier, link.author(), 1)
-                    .handle((unsaved, failure) -> {
-                      if (failure != null || unsaved.isPresent()) {
-                        LOG.log(
-                            Level.WARNING,
-                            "cannot update an alias of link %d: %s"
-                                .formatted(
-                                    link.number(),
-                                    failure != null ? failure : unsaved.get().message()));
-                      }
-                      return unsaved;
-                    })
-                    .toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new));
+    failure.ifPresent(why ->
+        LOG.log(
+            Level.WARNING, "cannot update an alias of link %d: %s".formatted(link.number(), why)));
   }
 
   /**
    * Points the link's other codes to it if an interrupted code change has left them pointing to its
    * old key. Returns the failure if there is one.
    */
-  CompletionStage<Optional<Unsaved>> repoint(LinkKey old, Link link) {
-    CompletionStage<Optional<Unsaved>> failure = completedFuture(Optional.empty());
-    for (LinkKey key : link.otherKeys()) {
-      failure =
-          failure.thenCompose(earlier ->
-              earlier.isPresent() ? completedFuture(earlier) : repoint(key, old, link.key()));
+  Optional<Unsaved> repoint(LinkKey old, Link link) {
+    try {
+      for (LinkKey key : link.otherKeys()) {
+        Link code = await(store.findLatest(key)).orElse(null);
+        if (code == null || code.successor().filter(old::equals).isEmpty()) {
+          continue;
+        }
+        var outcome =
+            await(
+                writes.replace(key, code.version(), CodeChangeRules.pointingTo(link.key(), code)));
+        if (outcome instanceof Unsaved unsaved) {
+          return Optional.of(unsaved);
+        }
+        if (outcome instanceof Stale) {
+          return Optional.of(new Unsaved(Unsaved.Cause.CONFLICTS, Duration.ZERO));
+        }
+      }
+      return Optional.empty();
+    } catch (UnreachableException e) {
+      return Optional.of(Unsaved.unreachable(e));
     }
-    return failure.exceptionally(cause -> Optional.of(Unsaved.unreachable(cause)));
-  }
-
-  private CompletionStage<Optional<Unsaved>> repoint(LinkKey key, LinkKey old, LinkKey to) {
-    return store
-        .findLatest(key)
-        .thenCompose(found -> {
-          if (found.flatMap(Link::successor).filter(old::equals).isEmpty()) {
-            return completedFuture(Optional.empty());
-          }
-          return writes
-              .replace(key, found.get().version(), CodeChangeRules.pointingTo(to, found.get()))
-              .thenApply(outcome ->
-                  switch (outcome) {
-                    case Unsaved unsaved -> Optional.of(unsaved);
-                    case Stale _ ->
-                        Optional.of(new Unsaved(Unsaved.Cause.CONFLICTS, Duration.ZERO));
-                    default -> Optional.empty();
-                  });
-        });
   }
 
   /**
@@ -101,25 +80,26 @@ record AliasCopies(LinkStore store, LinkWrites writes) {
    * @param ifUnattached computes the owner of a code that no link lists
    * @param earlier the link's tags before the change. Other tags of the alias are kept.
    */
-  CompletionStage<Optional<Unsaved>> update(
-      LinkKey key, UnaryOperator<Owner> ifUnattached, Tags earlier, int author, int attempt) {
-    return store
-        .findLatest(key)
-        .thenCompose(found -> {
-          Link alias = found.filter(link -> link.successor().isPresent()).orElse(null);
-          if (alias == null || attempt > LinkChangeService.MAX_ATTEMPTS) {
-            return completedFuture(Optional.empty());
-          }
-          return linkOf(alias)
-              .thenApply(owning ->
-                  owning
-                      .map(link -> following(link, alias, earlier))
-                      .orElseGet(() -> alias.withOwner(ifUnattached.apply(alias.owner()))))
-              .thenCompose(wanted ->
-                  wanted.metadata().equals(alias.metadata())
-                      ? completedFuture(Optional.empty())
-                      : save(wanted, ifUnattached, earlier, author, attempt));
-        });
+  Optional<Unsaved> update(
+      LinkKey key, UnaryOperator<Owner> ifUnattached, Tags earlier, int author) {
+    for (int attempt = 0; attempt < LinkChangeService.MAX_ATTEMPTS; attempt++) {
+      Link alias = await(store.findLatest(key)).orElse(null);
+      if (alias == null || alias.isCurrentCode()) {
+        break;
+      }
+      Link wanted =
+          LinkWithCodes.listing(alias, awaiting(store::findLatest))
+              .map(link -> following(link, alias, earlier))
+              .orElseGet(() -> alias.withOwner(ifUnattached.apply(alias.owner())));
+      if (wanted.metadata().equals(alias.metadata())) {
+        break;
+      }
+      LinkContent content = wanted.content().withAuthor(author);
+      if (await(writes.replace(key, alias.version(), content)) instanceof Unsaved unsaved) {
+        return Optional.of(unsaved);
+      }
+    }
+    return Optional.empty();
   }
 
   private static Link following(Link link, Link alias, Tags earlier) {
@@ -132,17 +112,5 @@ record AliasCopies(LinkStore store, LinkWrites writes) {
         .withContent(alias.content().withMetadata(metadata))
         .withOwner(link.owner())
         .withTags(tags.size() > Tags.MAX_COUNT ? current : Tags.of(tags));
-  }
-
-  private CompletionStage<Optional<Unsaved>> save(
-      Link alias, UnaryOperator<Owner> ifUnattached, Tags earlier, int author, int attempt) {
-    return writes
-        .replace(alias.key(), alias.version(), alias.content().withAuthor(author))
-        .thenCompose(outcome ->
-            switch (outcome) {
-              case Unsaved unsaved -> completedFuture(Optional.of(unsaved));
-              case Missing _ -> completedFuture(Optional.empty());
-              default -> update(alias.key(), ifUnattached, earlier, author, attempt + 1);
-            });
   }
 }

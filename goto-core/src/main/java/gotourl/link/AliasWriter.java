@@ -1,7 +1,8 @@
 package gotourl.link;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static gotourl.concurrent.Blocking.await;
 
+import gotourl.concurrent.BatchRunner;
 import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkStore.Saved;
 import gotourl.link.LinkStore.Unsaved;
@@ -12,11 +13,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -29,125 +27,81 @@ import java.util.stream.Stream;
  * </ol>
  *
  * <p>A crash can leave a record that the link does not list. It never redirects, and is used again
- * when the same alias is added to that link. The steps run one after another and never block.
- *
- * @param <O> the type of the outcome
+ * when the same alias is added to that link.
  */
-final class AliasWriter<O> {
+final class AliasWriter {
 
   private static final System.Logger LOG = System.getLogger(AliasWriter.class.getName());
 
   private final LinkWriter links;
   private final LinkKey key;
   private final LinkContent pointer;
-  private final Function<Unsaved, O> unsaved;
-  private final Function<Aliases.Taken, O> taken;
 
   /** The links that had the affected codes before the first write. */
   private final Map<String, Link> holders = new HashMap<>();
 
   private final List<Link> reserved = new ArrayList<>();
 
-  private AliasWriter(
-      LinkWriter links,
-      LinkKey key,
-      LinkContent content,
-      Function<Unsaved, O> unsaved,
-      Function<Aliases.Taken, O> taken) {
+  private AliasWriter(LinkWriter links, LinkKey key, LinkContent content) {
     this.links = links;
     this.key = key;
     this.pointer = content.movedTo(key.code(), true);
-    this.unsaved = unsaved;
-    this.taken = taken;
   }
 
   /** Creates a link together with the aliases that its content lists. */
-  static CompletionStage<Shortened> add(
-      LinkWriter links, LinkKey key, LinkContent content, AddOptions options) {
+  static Shortened add(LinkWriter links, LinkKey key, LinkContent content, AddOptions options) {
     List<String> aliases = content.metadata().aliases();
     if (aliases.contains(key.code())) {
-      return completedFuture(new LinkStore.Reserved(key)); // A generated code equals an alias.
+      return new LinkStore.Reserved(key); // A generated code equals an alias.
     }
-    AliasWriter<Shortened> writer = new AliasWriter<>(links, key, content, u -> u, t -> t);
-    return writer.afterReading(
-        concat(List.of(key.code()), aliases),
-        () -> {
-          Link holder = writer.holders.get(key.code());
-          return holder != null
-              ? completedFuture(new LinkStore.Taken(holder))
-              : writer.write(
-                  aliases, List.of(), ImportOrigin.LOCAL, () -> links.add(key, content, options));
-        });
+    AliasWriter writer = new AliasWriter(links, key, content);
+    try {
+      writer.readHolders(concat(List.of(key.code()), aliases));
+    } catch (UnreachableException e) {
+      return Unsaved.unreachable(e);
+    }
+    Link holder = writer.holders.get(key.code());
+    if (holder != null) {
+      return new LinkStore.Taken(holder);
+    }
+    Shortened outcome =
+        writer
+            .reserve(Shortened.class, aliases, ImportOrigin.LOCAL)
+            .orElseGet(() -> await(links.add(key, content, options)));
+    writer.cleanUp(outcome, List.of());
+    return outcome;
   }
 
   /** Saves the next version of a link, and adds and deletes aliases to match its content. */
-  static CompletionStage<? extends Edited> replace(
-      LinkWriter links, Link link, LinkContent content) {
+  static Edited replace(LinkWriter links, Link link, LinkContent content) {
     List<String> added = without(content.metadata().aliases(), link.metadata().aliases());
     List<String> removed = without(link.metadata().aliases(), content.metadata().aliases());
     if (added.isEmpty() && removed.isEmpty()) {
       return links.save(link, content);
     }
-    AliasWriter<Edited> writer = new AliasWriter<>(links, link.key(), content, u -> u, t -> t);
-    // An alias has the creation time of its link.
-    ImportOrigin origin = ImportOrigin.at(link.created());
-    return writer.afterReading(
-        concat(added, removed),
-        () -> writer.write(added, removed, origin, () -> links.save(link, content)));
-  }
-
-  /** Fills {@link #holders} for these codes, and then continues. */
-  private CompletionStage<O> afterReading(List<String> codes, Supplier<CompletionStage<O>> next) {
-    CompletionStage<Void> read = completedFuture(null);
-    for (String code : codes) {
-      read =
-          read.thenCompose(_ -> holder(key.withCode(code)))
-              .thenAccept(found -> found.ifPresent(holder -> holders.put(code, holder)));
+    AliasWriter writer = new AliasWriter(links, link.key(), content);
+    try {
+      writer.readHolders(concat(added, removed));
+    } catch (UnreachableException e) {
+      return Unsaved.unreachable(e);
     }
-    return read.<CompletionStage<O>>handle((_, failure) ->
-            failure == null
-                ? next.get()
-                : completedFuture(unsaved.apply(Unsaved.unreachable(failure))))
-        .thenCompose(outcome -> outcome);
+    // An alias has the creation time of its link.
+    Edited outcome =
+        writer
+            .reserve(Edited.class, added, ImportOrigin.at(link.created()))
+            .orElseGet(() -> links.save(link, content));
+    writer.cleanUp(outcome, removed);
+    return outcome;
   }
 
   /** Other spellings are checked now, because even a reservation creates the link's new tags. */
-  private CompletionStage<Optional<Link>> holder(LinkKey code) {
-    return links
-        .store()
-        .findLatest(code)
-        .thenCompose(exact ->
-            exact.isPresent()
-                ? completedFuture(exact)
-                : SeparatorRules.holder(links.store(), code, pointer));
-  }
-
-  private CompletionStage<O> write(
-      List<String> added,
-      List<String> removed,
-      ImportOrigin origin,
-      Supplier<CompletionStage<? extends O>> saveLink) {
-    for (String alias : added) {
-      Link holder = holders.get(alias);
-      if (holder != null && !pointsHere(holder)) {
-        return completedFuture(taken.apply(new Aliases.Taken(key.withCode(alias))));
-      }
+  private void readHolders(List<String> codes) {
+    for (String code : codes) {
+      LinkKey alias = key.withCode(code);
+      await(links.store().findLatest(alias))
+          .or(() -> await(SeparatorRules.holder(links.store(), alias, pointer)))
+          .ifPresent(holder -> holders.put(code, holder));
     }
-    List<Link> obsolete =
-        removed.stream()
-            .flatMap(alias -> Stream.ofNullable(holders.get(alias)))
-            .filter(this::pointsHere)
-            .toList();
-    CompletionStage<Optional<O>> refusal = completedFuture(Optional.empty());
-    for (String alias : added) {
-      refusal =
-          refusal.thenCompose(
-              earlier -> earlier.isPresent() ? completedFuture(earlier) : reserve(alias, origin));
-    }
-    return refusal.thenCompose(refused ->
-        refused.isPresent()
-            ? delete(reserved, refused.get())
-            : saveLink.get().thenCompose(outcome -> finish(outcome, obsolete)));
   }
 
   private boolean pointsHere(Link holder) {
@@ -155,29 +109,36 @@ final class AliasWriter<O> {
   }
 
   /**
-   * Saves the record of an alias, and returns the outcome of the whole change if that fails. An
+   * Saves the records of the aliases, and returns the outcome of the whole change if that fails. An
    * existing record may be a concurrent request's reservation. It therefore gets a new version,
    * which that request cannot delete, and this request does not delete it either.
+   *
+   * @param type {@link Shortened} or {@link Edited}, which share these failures
    */
-  private CompletionStage<Optional<O>> reserve(String code, ImportOrigin origin) {
-    LinkKey alias = key.withCode(code);
-    Link holder = holders.get(code);
-    CompletionStage<?> saving =
-        holder == null
-            ? links.add(alias, pointer, AddOptions.from(origin))
-            : links.save(holder, pointer);
-    return saving.thenApply(outcome -> {
-      if (outcome instanceof Saved(Link saved)) {
-        if (holder == null) {
-          reserved.add(saved);
-        }
-        return Optional.empty();
+  private <O> Optional<O> reserve(Class<O> type, List<String> aliases, ImportOrigin origin) {
+    for (String code : aliases) {
+      Link holder = holders.get(code);
+      if (holder != null && !pointsHere(holder)) {
+        return Optional.of(type.cast(new Aliases.Taken(key.withCode(code))));
       }
-      return Optional.of(
-          outcome instanceof Unsaved failed
-              ? unsaved.apply(certain(failed))
-              : taken.apply(new Aliases.Taken(alias)));
-    });
+    }
+    for (String code : aliases) {
+      LinkKey alias = key.withCode(code);
+      Link holder = holders.get(code);
+      Object outcome =
+          holder == null
+              ? await(links.add(alias, pointer, AddOptions.from(origin)))
+              : links.save(holder, pointer);
+      if (!(outcome instanceof Saved(Link saved))) {
+        return Optional.of(
+            type.cast(
+                outcome instanceof Unsaved failed ? certain(failed) : new Aliases.Taken(alias)));
+      }
+      if (holder == null) {
+        reserved.add(saved);
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns a failure that says that the link is unchanged, even if the reservation was saved. */
@@ -187,34 +148,32 @@ final class AliasWriter<O> {
         : failed;
   }
 
-  private CompletionStage<O> finish(O outcome, List<Link> obsolete) {
-    return outcome instanceof Unsaved failed && failed.mayBeSaved()
-        ? completedFuture(outcome)
-        : delete(outcome instanceof Saved ? obsolete : reserved, outcome);
-  }
-
   /**
-   * Purges the records, because they contain the target. Those that the link has inherited are
-   * erased with it instead.
+   * Purges the records that are no longer needed, because they contain the target. Those that the
+   * link has inherited are erased with it instead.
    */
-  private CompletionStage<O> delete(List<Link> records, O outcome) {
-    return CompletableFuture.allOf(
-            records.stream().map(this::purge).toArray(CompletableFuture<?>[]::new))
-        .thenApply(_ -> outcome);
+  private void cleanUp(Object outcome, List<String> removed) {
+    if (outcome instanceof Unsaved failed && failed.mayBeSaved()) {
+      return;
+    }
+    List<Link> unused =
+        outcome instanceof Saved
+            ? removed.stream()
+                .map(holders::get)
+                .filter(Objects::nonNull)
+                .filter(this::pointsHere)
+                .toList()
+            : reserved;
+    BatchRunner.forEach(unused, this::purge);
   }
 
-  private CompletableFuture<Void> purge(Link alias) {
-    return links
-        .purge(alias, alias.version())
-        .thenAccept(removed -> {
-          if (removed instanceof Unsaved failed) {
-            LOG.log(
-                Level.WARNING,
-                "link %d is an unused alias and could not be deleted: %s"
-                    .formatted(alias.number(), failed.message()));
-          }
-        })
-        .toCompletableFuture();
+  private void purge(Link alias) {
+    if (links.purge(alias, alias.version()) instanceof Unsaved failed) {
+      LOG.log(
+          Level.WARNING,
+          "link %d is an unused alias and could not be deleted: %s"
+              .formatted(alias.number(), failed.message()));
+    }
   }
 
   private static List<String> without(List<String> codes, List<String> others) {

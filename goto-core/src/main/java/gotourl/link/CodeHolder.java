@@ -3,7 +3,6 @@ package gotourl.link;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.DomainList;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
@@ -15,9 +14,8 @@ import java.util.function.Function;
  */
 public record CodeHolder(Link record, Link link) {
 
-  public static CompletionStage<CodeHolder> of(
-      Link record, Function<LinkKey, CompletionStage<Optional<Link>>> find) {
-    return LinkWithCodes.linkOf(record, find).thenApply(link -> new CodeHolder(record, link));
+  public static CodeHolder of(Link record, Function<LinkKey, Optional<Link>> find) {
+    return new CodeHolder(record, LinkWithCodes.linkOf(record, find));
   }
 
   /** Returns whether the code is an alias or a previous code of {@link #link}. */
@@ -27,7 +25,7 @@ public record CodeHolder(Link record, Link link) {
 
   /** Returns whether the code refers to a link that does not list it, and so does not redirect. */
   public boolean isDetached() {
-    return link.successor().isPresent();
+    return !link.isCurrentCode();
   }
 
   /** Returns whether the code is the given key or refers to it, even if it is detached. */

@@ -1,7 +1,7 @@
 package gotourl.link;
 
+import gotourl.concurrent.BatchRunner;
 import gotourl.link.LinkStore.Listed;
-import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Replaced;
 import gotourl.link.LinkStore.Saved;
@@ -10,14 +10,10 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.url.TargetHost;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Disables every link whose target is on a host or one of its subdomains. It works in batches from
@@ -39,11 +35,6 @@ public final class DisableHostLinks {
 
   /** The number of links that this call disabled, and where to continue (empty when finished). */
   public record Disabled(long count, Optional<Cursor> next) implements Outcome {}
-
-  private static final CompletionStage<Attempt> UNCHANGED =
-      CompletableFuture.completedFuture(new Attempt(0, null));
-
-  private record Attempt(int count, @Nullable Unsaved failure) {}
 
   private final LinkStore store;
   private final LinkWrites writes;
@@ -77,11 +68,16 @@ public final class DisableHostLinks {
         return count == 0 ? unlisted : new Disabled(count, at);
       }
       Page page = (Page) listed;
-      List<Attempt> attempts = attempt(page.links(), hostFilter, change);
-      count += attempts.stream().mapToInt(Attempt::count).sum();
-      Unsaved failure = failure(attempts);
-      if (failure != null) {
-        return count == 0 ? failure : new Disabled(count, at);
+      List<Replaced> outcomes =
+          BatchRunner.map(
+              page.links().stream().filter(link -> link.settings().enabled()).toList(),
+              link -> disable(link, hostFilter, change));
+      count += outcomes.stream().filter(Saved.class::isInstance).count();
+      for (Replaced outcome : outcomes) {
+        // A damaged link does not redirect, and a retry would not help.
+        if (outcome instanceof Unsaved failure && failure.cause() != Unsaved.Cause.DAMAGE) {
+          return count == 0 ? failure : new Disabled(count, at);
+        }
       }
     } while (walk.hasNext()
         && isWanted.getAsBoolean()
@@ -89,47 +85,18 @@ public final class DisableHostLinks {
     return new Disabled(count, walk.position());
   }
 
-  private List<Attempt> attempt(List<Link> links, LinkFilter hostFilter, LinkEdit change) {
-    List<CompletionStage<Attempt>> stages = new ArrayList<>();
-    for (Link link : links) {
-      stages.add(disable(link, hostFilter, change, 1));
+  /** Saves the link again after a concurrent change, as long as it still needs to be disabled. */
+  private Replaced disable(Link link, LinkFilter hostFilter, LinkEdit change) {
+    LinkWriter writer = new LinkWriter(store, writes);
+    Replaced outcome = writer.replace(link, change.of(link.content()));
+    for (int attempt = 1;
+        attempt < LinkChangeService.MAX_ATTEMPTS
+            && outcome instanceof Stale(Link now)
+            && now.settings().enabled()
+            && hostFilter.passes(now);
+        attempt++) {
+      outcome = writer.replace(now, change.of(now.content()));
     }
-    return stages.stream().map(stage -> stage.toCompletableFuture().join()).toList();
-  }
-
-  /**
-   * Returns the first failure. Damaged links are ignored, since they do not redirect and a retry
-   * would not help.
-   */
-  private static @Nullable Unsaved failure(List<Attempt> attempts) {
-    for (Attempt attempt : attempts) {
-      Unsaved failure = attempt.failure;
-      if (failure != null && failure.cause() != Unsaved.Cause.DAMAGE) {
-        return failure;
-      }
-    }
-    return null;
-  }
-
-  private CompletionStage<Attempt> disable(
-      Link link, LinkFilter hostFilter, LinkEdit change, int attempt) {
-    return link.settings().enabled() && hostFilter.passes(link)
-        ? new LinkWriter(store, writes)
-            .replace(link, change.of(link.content()))
-            .thenCompose(replaced -> handleOutcome(replaced, hostFilter, change, attempt))
-        : UNCHANGED;
-  }
-
-  private CompletionStage<Attempt> handleOutcome(
-      Replaced replaced, LinkFilter hostFilter, LinkEdit change, int attempt) {
-    return switch (replaced) {
-      case Saved _ -> CompletableFuture.completedFuture(new Attempt(1, null));
-      case Missing _ -> UNCHANGED;
-      case Unsaved unsaved -> CompletableFuture.completedFuture(new Attempt(0, unsaved));
-      case Stale(Link now) ->
-          attempt == LinkChangeService.MAX_ATTEMPTS
-              ? UNCHANGED
-              : disable(now, hostFilter, change, attempt + 1);
-    };
+    return outcome;
   }
 }

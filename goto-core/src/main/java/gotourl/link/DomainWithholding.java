@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import gotourl.concurrent.BatchRunner;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Replaced;
 import gotourl.link.LinkStore.Stale;
@@ -8,8 +9,6 @@ import gotourl.link.LinkStore.Unsaved;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Saves the existing links of a domain again after it has become private or public, so that older
@@ -49,30 +48,25 @@ public record DomainWithholding(LinkService links) {
   }
 
   private Optional<Failure> update(List<Link> batch) {
-    List<CompletionStage<Optional<Unsaved>>> saves =
-        batch.stream().map(link -> update(link, 1)).toList();
-    return saves.stream()
-        .flatMap(save -> save.toCompletableFuture().join().stream())
+    return BatchRunner.map(batch, this::update).stream()
+        .flatMap(Optional::stream)
         .findFirst()
         .map(unsaved -> new Failure(unsaved.message(), unsaved.retryAfter()));
   }
 
-  private CompletionStage<Optional<Unsaved>> update(Link link, int attempt) {
-    var wanted = DomainRules.toSave(links.domains().current(), link.key(), link.content());
-    return wanted.settings().equals(link.settings())
-        ? CompletableFuture.completedFuture(Optional.empty())
-        : links.changes().saveAgain(link).thenCompose(outcome -> after(outcome, attempt));
-  }
-
-  private CompletionStage<Optional<Unsaved>> after(Replaced outcome, int attempt) {
-    if (outcome instanceof Stale(Link now) && attempt < MAX_ATTEMPTS) {
-      return update(now, attempt + 1);
+  private Optional<Unsaved> update(Link listed) {
+    Link link = listed;
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      var wanted = DomainRules.toSave(links.domains().current(), link.key(), link.content());
+      if (wanted.settings().equals(link.settings())) {
+        return Optional.empty();
+      }
+      Replaced outcome = links.changes().saveAgain(link);
+      if (!(outcome instanceof Stale(Link now))) {
+        return outcome instanceof Unsaved unsaved ? Optional.of(unsaved) : Optional.empty();
+      }
+      link = now;
     }
-    return CompletableFuture.completedFuture(
-        switch (outcome) {
-          case Unsaved unsaved -> Optional.of(unsaved);
-          case Stale _ -> Optional.of(new Unsaved(Unsaved.Cause.CONFLICTS, Duration.ZERO));
-          default -> Optional.empty();
-        });
+    return Optional.of(new Unsaved(Unsaved.Cause.CONFLICTS, Duration.ZERO));
   }
 }

@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import gotourl.concurrent.BatchRunner;
 import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Missing;
@@ -15,9 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -117,7 +116,8 @@ public final class Handover {
             old -> old.withOwner(next(old.owner())),
             author);
     List<LinkKey> keys = listed.stream().flatMap(this::current).map(Link::key).distinct().toList();
-    List<Edited> outcomes = all(keys, key -> links.changes().edit(key, VersionMatch.ANY, edit));
+    List<Edited> outcomes =
+        BatchRunner.map(keys, key -> links.changes().edit(key, VersionMatch.ANY, edit));
     for (Edited outcome : outcomes) {
       if (outcome instanceof Saved(Link link) && link.owner().equals(to)) {
         changed++;
@@ -131,14 +131,15 @@ public final class Handover {
    * Returns the link that a listed code belongs to, which may otherwise be on a much later page.
    */
   private Stream<Link> current(Link listed) {
-    return Stream.of(LinkWithCodes.linkOf(listed, links::findUncached).toCompletableFuture().join())
+    return Stream.of(LinkWithCodes.linkOf(listed, links::findUncached))
         .filter(link -> LinkFilter.PRIMARY_CODES.passes(link) && link.owner().equals(from));
   }
 
   /** Changes the aliases and previous codes that an interrupted change has left behind. */
   private Optional<Edited> changeAliases(List<Link> listed) {
     List<Link> aliases = listed.stream().filter(LinkFilter.OTHER_CODES::passes).toList();
-    return all(aliases, alias -> links.changes().updateAliasOwner(alias, this::next, author))
+    return BatchRunner.map(
+            aliases, alias -> links.changes().updateAliasOwner(alias, this::next, author))
         .stream()
         .<Edited>flatMap(Optional::stream)
         .filter(Handover::isFailure)
@@ -152,10 +153,5 @@ public final class Handover {
       case Unsaved unsaved -> unsaved.cause() != Unsaved.Cause.DAMAGE;
       default -> true;
     };
-  }
-
-  private static <T, R> List<R> all(List<T> items, Function<T, CompletionStage<R>> change) {
-    List<CompletionStage<R>> started = items.stream().map(change).toList();
-    return started.stream().map(stage -> stage.toCompletableFuture().join()).toList();
   }
 }

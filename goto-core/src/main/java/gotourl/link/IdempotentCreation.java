@@ -1,20 +1,19 @@
 package gotourl.link;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static gotourl.concurrent.Blocking.await;
 
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Recalled;
 import gotourl.link.LinkStore.Unlisted;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Detects repeated requests to create a link. It tracks requests in progress, and looks up
  * completed ones in the store.
  *
- * <p>May be called on any thread and never blocks.
+ * <p>Thread-safe.
  */
 public final class IdempotentCreation {
 
@@ -39,23 +38,25 @@ public final class IdempotentCreation {
     this.store = store;
   }
 
-  public CompletionStage<Begun> begin(IdempotencyKey key) {
+  public Begun begin(IdempotencyKey key) {
     if (!inProgress.add(key.name())) {
-      return completedFuture(new InProgress());
+      return new InProgress();
     }
     // Query the store only after marking the key as in progress. Otherwise, an earlier request with
     // the same key could finish in between and go unnoticed.
-    return store
-        .recall(key)
-        .whenComplete((recalled, _) -> {
-          if (!(recalled instanceof Recalled.Unknown)) {
-            end(key);
-          }
-        })
-        .thenCompose(recalled ->
-            recalled instanceof Recalled.Created(Link link) && link.version() != 1
-                ? first(link)
-                : completedFuture(recalled));
+    Recalled recalled;
+    try {
+      recalled = await(store.recall(key));
+    } catch (RuntimeException e) {
+      end(key);
+      throw e;
+    }
+    if (!(recalled instanceof Recalled.Unknown)) {
+      end(key);
+    }
+    return recalled instanceof Recalled.Created(Link link) && link.version() != 1
+        ? first(link)
+        : recalled;
   }
 
   /** Marks a request as finished, whether or not it succeeded. */
@@ -64,18 +65,15 @@ public final class IdempotentCreation {
   }
 
   /** Returns the first version of the link, or the current one if the first is no longer stored. */
-  private CompletionStage<Begun> first(Link link) {
-    return store
-        .earlier(Map.of(link.key(), 1))
-        .thenApply(listed ->
-            switch (listed) {
-              case Page page ->
-                  new Recalled.Created(
-                      page.links().stream()
-                          .filter(each -> each.number() == link.number())
-                          .findFirst()
-                          .orElse(link));
-              case Unlisted unlisted -> unlisted;
-            });
+  private Begun first(Link link) {
+    return switch (await(store.earlier(Map.of(link.key(), 1)))) {
+      case Page page ->
+          new Recalled.Created(
+              page.links().stream()
+                  .filter(each -> each.number() == link.number())
+                  .findFirst()
+                  .orElse(link));
+      case Unlisted unlisted -> unlisted;
+    };
   }
 }

@@ -1,12 +1,11 @@
 package gotourl.link;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static gotourl.concurrent.Blocking.awaiting;
 
 import gotourl.link.LinkStore.Page;
 import gotourl.owner.OwnerRules;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 
 /**
  * The links that one caller may see and change. This is the one place where an alias or previous
@@ -32,20 +31,14 @@ record LinkAccess(LinkStore store, LinkWrites writes, LinkFilter filter, OwnerRu
    * Returns the link if the caller has access to it. An alias or previous code is returned with its
    * link's owner, and with its link's tags if its own do not pass the filter.
    */
-  CompletionStage<Optional<Link>> visible(Optional<Link> found) {
-    Link named = found.orElse(null);
-    if (named == null || named.isCurrentCode() || (filter.isEmpty() && !owners.isLimited())) {
-      return completedFuture(found.filter(this::canRead));
-    }
-    return writer()
-        .copies()
-        .linkOf(named)
-        .thenApply(link ->
-            link.isEmpty()
-                ? found.filter(this::canRead)
-                : link.filter(this::canRead)
-                    .map(each -> asCodeOf(each, named))
-                    .filter(_ -> mayKnow(named)));
+  Optional<Link> visible(Link record) {
+    Optional<Link> link =
+        filter.isEmpty() && !owners.isLimited()
+            ? Optional.empty()
+            : LinkWithCodes.listing(record, awaiting(store::findLatest));
+    return link.isEmpty()
+        ? Optional.of(record).filter(this::canRead)
+        : link.filter(each -> canRead(each) && mayKnow(record)).map(each -> asCodeOf(each, record));
   }
 
   /**
@@ -61,13 +54,14 @@ record LinkAccess(LinkStore store, LinkWrites writes, LinkFilter filter, OwnerRu
   }
 
   /** Removes the aliases and previous codes of hidden links from a page that passed the filter. */
-  CompletionStage<Page> visible(Page page) {
-    return page.retain(link -> visible(Optional.of(link)));
+  Page visible(Page page) {
+    return page.retain(this::visible);
   }
 
   /** Returns the versions of a link, newest first, or none if the link is hidden. */
-  CompletionStage<Page> visibleHistory(Page versions) {
-    return visible(versions.links().stream().findFirst())
-        .thenApply(newest -> newest.isPresent() ? versions : new Page(List.of(), Optional.empty()));
+  Page visibleHistory(Page versions) {
+    return versions.links().stream().findFirst().flatMap(this::visible).isPresent()
+        ? versions
+        : new Page(List.of(), Optional.empty());
   }
 }

@@ -1,6 +1,6 @@
 package gotourl.link;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static gotourl.concurrent.Blocking.await;
 
 import gotourl.link.LinkStore.Missing;
 import gotourl.link.LinkStore.Saved;
@@ -16,7 +16,6 @@ import gotourl.link.url.UrlPolicy.Refused;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerRules;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,9 +26,7 @@ import java.util.stream.IntStream;
  * Edits, trashes, restores and deletes links on behalf of one caller. {@code LinkService.changes}
  * creates it. {@link Shortener} creates links, and {@link TrashCleanup} empties the trash.
  *
- * <p>Its methods may be called on any thread and never block. A returned stage completes on the
- * caller's or the store's thread, once the change is as durable as the store is configured to make
- * it.
+ * <p>Its methods block until the change is as durable as the store is configured to make it.
  */
 public final class LinkChangeService {
 
@@ -126,7 +123,7 @@ public final class LinkChangeService {
    * <p>If the key is a previous code, the edit may change only its metadata and its {@code enabled}
    * and {@code trashed} settings.
    */
-  public CompletionStage<Edited> edit(LinkKey key, VersionMatch versions, LinkEdit change) {
+  public Edited edit(LinkKey key, VersionMatch versions, LinkEdit change) {
     if (change.target().isEmpty()) {
       return change(Edited.class, key, versions, link -> edit(link, change));
     }
@@ -139,9 +136,9 @@ public final class LinkChangeService {
         link -> url.equals(link.target()) ? edit(link, change) : edit(link, change, target));
   }
 
-  private CompletionStage<Edited> edit(Link link, LinkEdit change, UrlPolicy.Checked target) {
+  private Edited edit(Link link, LinkEdit change, UrlPolicy.Checked target) {
     return switch (target) {
-      case Refused(String reason, _) -> completedFuture(new TargetRefused(reason));
+      case Refused(String reason, _) -> new TargetRefused(reason);
       case Accepted(String accepted) -> edit(link, change.withTarget(Optional.of(accepted)));
     };
   }
@@ -155,7 +152,7 @@ public final class LinkChangeService {
   }
 
   /** Saves the link's content again, as {@link DomainRules#toSave} now requires. */
-  public CompletionStage<LinkStore.Replaced> saveAgain(Link link) {
+  public LinkStore.Replaced saveAgain(Link link) {
     return writer.replace(link, link.content());
   }
 
@@ -164,33 +161,30 @@ public final class LinkChangeService {
    * refreshes a fetched title, but gives an untitled link none. The caller must be allowed to
    * change the link.
    */
-  public CompletionStage<LinkStore.Replaced> saveInBulk(Link link, LinkContent content) {
+  public LinkStore.Replaced saveInBulk(Link link, LinkContent content) {
     if (!access.mayChange(link)) {
       throw new IllegalArgumentException("the caller may not change link " + link.number());
     }
-    return writer
-        .replace(link, content)
-        .thenApply(outcome -> {
-          if (outcome instanceof Saved(Link after)) {
-            brokenLinks.edited(link, after);
-            if (after.hasOutdatedTitle()) {
-              titles.request(after);
-            }
-          }
-          return outcome;
-        });
+    LinkStore.Replaced outcome = writer.replace(link, content);
+    if (outcome instanceof Saved(Link after)) {
+      brokenLinks.edited(link, after);
+      if (after.hasOutdatedTitle()) {
+        titles.request(after);
+      }
+    }
+    return outcome;
   }
 
   /**
    * Moves the link to the trash. It stops redirecting but keeps its code, and can be restored until
    * the cleanup deletes it.
    */
-  public CompletionStage<Edited> moveToTrash(LinkKey key, VersionMatch versions, int author) {
+  public Edited moveToTrash(LinkKey key, VersionMatch versions, int author) {
     return edit(key, versions, LinkEdit.ofTrashed(true, author));
   }
 
   /** Restores the link from the trash. Has no effect on a link that is not in the trash. */
-  public CompletionStage<Edited> restoreFromTrash(LinkKey key, VersionMatch versions, int author) {
+  public Edited restoreFromTrash(LinkKey key, VersionMatch versions, int author) {
     return edit(key, versions, LinkEdit.ofTrashed(false, author));
   }
 
@@ -198,26 +192,21 @@ public final class LinkChangeService {
    * Restores an earlier version of a link by saving its content as a new version. If the link is in
    * the trash, it is also restored from the trash.
    */
-  public CompletionStage<Edited> restore(
-      LinkKey key, VersionMatch versions, int version, int author) {
+  public Edited restore(LinkKey key, VersionMatch versions, int version, int author) {
     return withLatest(
         Edited.class,
         key,
         link ->
-            new LinkHistory(access)
-                .find(link, version)
-                .thenCompose(listed ->
-                    switch (listed) {
-                      case LinkStore.Page page -> restore(page, key, versions, author);
-                      case LinkStore.Unlisted unlisted -> completedFuture(unlisted);
-                    }),
+            switch (new LinkHistory(access).find(link, version)) {
+              case LinkStore.Page page -> restore(page, key, versions, author);
+              case LinkStore.Unlisted unlisted -> unlisted;
+            },
         Missing::new);
   }
 
-  private CompletionStage<Edited> restore(
-      LinkStore.Page page, LinkKey key, VersionMatch versions, int author) {
+  private Edited restore(LinkStore.Page page, LinkKey key, VersionMatch versions, int author) {
     if (page.links().isEmpty()) {
-      return completedFuture(new NoSuchVersion());
+      return new NoSuchVersion();
     }
     Link earlier = page.links().getFirst();
     LinkEdit change = LinkEdit.to(earlier.content(), author).restoringFromTrash();
@@ -225,7 +214,7 @@ public final class LinkChangeService {
         Edited.class, key, versions, link -> edit(link, change, recheck(link, earlier.target())));
   }
 
-  private CompletionStage<Edited> edit(Link link, LinkEdit change) {
+  private Edited edit(Link link, LinkEdit change) {
     Optional<LinkKey> code = Optional.empty();
     if (change.code().isPresent()) {
       LinkEdit.NewCode wanted = change.code().get();
@@ -234,7 +223,7 @@ public final class LinkChangeService {
       String text = wanted.code().orElseGet(() -> DomainMoveRules.keptCode(link, from, domain));
       switch (LinkKey.parse(domain, text)) {
         case LinkKey.Invalid(LinkKey.Fault fault) -> {
-          return completedFuture(new Shortener.CodeRefused(fault));
+          return new Shortener.CodeRefused(fault);
         }
         case LinkKey.Valid(LinkKey parsed) ->
             code = Optional.of(parsed).filter(to -> !to.equals(link.key()));
@@ -254,60 +243,57 @@ public final class LinkChangeService {
     if (change.aliases().isPresent()) {
       switch (Aliases.checkEdit(domainOf(link), link, key, content, change.aliases().get())) {
         case Aliases.Refused refused -> {
-          return completedFuture(refused);
+          return refused;
         }
         case Aliases.Valid(LinkContent checked) -> content = checked;
       }
     }
     boolean becomesTyped = link.metadata().hasFetchedText() && !content.metadata().hasFetchedText();
     if (code.isEmpty() && !becomesTyped && content.hasSameContentAs(link.content())) {
-      return completedFuture(new Saved(link));
+      return new Saved(link);
     }
     Owner owner = content.metadata().owner();
     Link keepingOwner = link.withContent(content).withOwner(link.owner());
     if (link.settings().trashed()
         && content.settings().trashed()
         && (code.isPresent() || !keepingOwner.content().hasSameContentAs(link.content()))) {
-      return completedFuture(new InTrash(link));
+      return new InTrash(link);
     }
     if (!link.isCurrentCode() && (code.isPresent() || !isAllowedForPreviousCode(link, content))) {
-      return completedFuture(new HasMoved(link));
+      return new HasMoved(link);
     }
     if (content.settings().endsBeforeItBegins()
         && !content.settings().hasSameValidityAs(link.settings())) {
-      return completedFuture(new NeverValid());
+      return new NeverValid();
     }
     if (content.settings().isTooDeepForPaths(key.code())) {
-      return completedFuture(new TooDeepForPaths());
+      return new TooDeepForPaths();
     }
     if (!access.canRead(keepingOwner.withKey(key))) {
-      return completedFuture(new WouldLoseAccess());
+      return new WouldLoseAccess();
     }
     Optional<String> obstacle = DomainMoveRules.obstacle(link, key);
     if (obstacle.isPresent()) {
-      return completedFuture(new DomainRefused(obstacle.get()));
+      return new DomainRefused(obstacle.get());
     }
     Optional<OwnerRules.Refusal> refusal =
         owner.equals(link.owner()) ? Optional.empty() : access.owners().checkNewOwner(owner);
     if (refusal.isPresent()) {
-      return completedFuture(new OwnerRefused(owner, refusal.get()));
+      return new OwnerRefused(owner, refusal.get());
     }
     Link edited = link.withContent(content).withKey(key);
     return guard.edit(link, edited, () -> save(link, key, edited.content(), change));
   }
 
-  private CompletionStage<Edited> save(
-      Link link, LinkKey key, LinkContent content, LinkEdit change) {
-    CompletionStage<? extends Edited> saved =
+  private Edited save(Link link, LinkKey key, LinkContent content, LinkEdit change) {
+    Edited saved =
         key.equals(link.key())
             ? writer.replaceWithAliases(link, content)
             : writer.move(link, key, content, change.code().orElseThrow().keepsAlias());
-    return saved.thenApply(edited -> {
-      if (edited instanceof Saved(Link after)) {
-        afterSaving(link, after);
-      }
-      return edited;
-    });
+    if (saved instanceof Saved(Link after)) {
+      afterSaving(link, after);
+    }
+    return saved;
   }
 
   /**
@@ -353,7 +339,7 @@ public final class LinkChangeService {
    * Handles a code change that has already happened, perhaps in a request whose response was lost.
    * The change is completed, and the rest of the edit is applied to the link under its new code.
    */
-  private CompletionStage<Edited> repeated(Link previous, LinkEdit change) {
+  private Edited repeated(Link previous, LinkEdit change) {
     LinkEdit rest = change.withCode(Optional.empty());
     return withLatest(
         Edited.class,
@@ -361,20 +347,15 @@ public final class LinkChangeService {
         link ->
             link.isSuccessorOf(previous)
                 ? attempt(
-                    Edited.class, link, VersionMatch.ANY, each -> complete(previous, each, rest), 1)
-                : completedFuture(new HasMoved(previous)),
+                    Edited.class, link, VersionMatch.ANY, each -> complete(previous, each, rest))
+                : new HasMoved(previous),
         () -> new HasMoved(previous));
   }
 
-  private CompletionStage<Edited> complete(Link previous, Link link, LinkEdit rest) {
-    if (guard.isDryRun()) {
-      return edit(link, rest);
-    }
-    return writer
-        .copies()
-        .repoint(previous.key(), link)
-        .thenCompose(
-            failure -> failure.isPresent() ? completedFuture(failure.get()) : edit(link, rest));
+  private Edited complete(Link previous, Link link, LinkEdit rest) {
+    Optional<Unsaved> failure =
+        guard.isDryRun() ? Optional.empty() : writer.copies().repoint(previous.key(), link);
+    return failure.isPresent() ? failure.get() : edit(link, rest);
   }
 
   /**
@@ -383,28 +364,26 @@ public final class LinkChangeService {
    *
    * @param ifUnattached computes the owner if no link lists this code
    */
-  public CompletionStage<Optional<Unsaved>> updateAliasOwner(
+  public Optional<Unsaved> updateAliasOwner(
       Link alias, UnaryOperator<Owner> ifUnattached, int author) {
-    return writer.copies().update(alias.key(), ifUnattached, Tags.NONE, author, 1);
+    return writer.copies().update(alias.key(), ifUnattached, Tags.NONE, author);
   }
 
   /**
    * Permanently deletes the link if its current version is one of {@code versions}, freeing its
    * code.
    */
-  public CompletionStage<Removed> remove(LinkKey key, VersionMatch versions) {
+  public Removed remove(LinkKey key, VersionMatch versions) {
     return remove(key, versions, writer::remove);
   }
 
   /** Permanently deletes the link and all its earlier versions. */
-  public CompletionStage<Removed> purge(LinkKey key, VersionMatch versions) {
+  public Removed purge(LinkKey key, VersionMatch versions) {
     return remove(key, versions, writer::purge);
   }
 
-  private CompletionStage<Removed> remove(
-      LinkKey key,
-      VersionMatch versions,
-      BiFunction<Link, Integer, CompletionStage<LinkStore.Removed>> removal) {
+  private Removed remove(
+      LinkKey key, VersionMatch versions, BiFunction<Link, Integer, LinkStore.Removed> removal) {
     // Restricted callers always need a version check.
     boolean isAny = versions.any() && access.filter().isEmpty() && !access.owners().isLimited();
     return change(
@@ -419,39 +398,31 @@ public final class LinkChangeService {
    *
    * @param type {@link Edited} or {@link Removed}, which share the failures that this adds
    */
-  private <O> CompletionStage<O> change(
-      Class<O> type,
-      LinkKey key,
-      VersionMatch versions,
-      Function<Link, CompletionStage<? extends O>> write) {
+  private <O> O change(Class<O> type, LinkKey key, VersionMatch versions, Function<Link, O> write) {
     return withLatest(
-        type, key, link -> attempt(type, link, versions, write, 1), () -> type.cast(missing(key)));
+        type, key, link -> attempt(type, link, versions, write), () -> type.cast(missing(key)));
   }
 
-  private <O> CompletionStage<O> attempt(
-      Class<O> type,
-      Link link,
-      VersionMatch versions,
-      Function<Link, CompletionStage<? extends O>> write,
-      int attempt) {
-    if (!access.mayChange(link)) {
-      return completedFuture(type.cast(access.canRead(link) ? new NotOwner() : new Missing()));
+  private <O> O attempt(Class<O> type, Link read, VersionMatch versions, Function<Link, O> write) {
+    Link link = read;
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      if (!access.mayChange(link)) {
+        return type.cast(access.canRead(link) ? new NotOwner() : new Missing());
+      }
+      if (!isCurrent(versions, link)) {
+        return type.cast(new Stale(link));
+      }
+      O outcome = write.apply(link);
+      if (!(outcome instanceof Stale(Link now))) {
+        return outcome;
+      }
+      Optional<Link> visible = access.visible(now);
+      if (visible.isEmpty()) {
+        return type.cast(new Missing());
+      }
+      link = visible.get();
     }
-    if (!isCurrent(versions, link)) {
-      return completedFuture(type.cast(new Stale(link)));
-    }
-    return write
-        .apply(link)
-        .thenCompose(outcome ->
-            outcome instanceof Stale(Link now) && attempt < MAX_ATTEMPTS
-                ? access
-                    .visible(Optional.of(now))
-                    .thenCompose(next ->
-                        next.isPresent()
-                            ? attempt(type, next.get(), versions, write, attempt + 1)
-                            : completedFuture(type.cast(new Missing())))
-                : completedFuture(
-                    outcome instanceof Stale ? type.cast(new TooManyConflicts()) : outcome));
+    return type.cast(new TooManyConflicts());
   }
 
   /** Tells why there is no link, unless the caller might not be allowed to know that it exists. */
@@ -462,17 +433,14 @@ public final class LinkChangeService {
   }
 
   /** Runs a change on the latest version of a link, or refuses it if that cannot be read. */
-  private <O> CompletionStage<O> withLatest(
-      Class<O> type, LinkKey key, Function<Link, CompletionStage<O>> change, Supplier<O> missing) {
-    return store
-        .findLatest(key)
-        .handle((found, failure) ->
-            failure == null
-                ? access
-                    .visible(found)
-                    .thenCompose(
-                        link -> link.map(change).orElseGet(() -> completedFuture(missing.get())))
-                : completedFuture(type.cast(Unsaved.unreachable(failure))))
-        .thenCompose(outcome -> outcome);
+  private <O> O withLatest(
+      Class<O> type, LinkKey key, Function<Link, O> change, Supplier<O> missing) {
+    Optional<Link> found;
+    try {
+      found = await(store.findLatest(key));
+    } catch (UnreachableException e) {
+      return type.cast(Unsaved.unreachable(e));
+    }
+    return found.flatMap(access::visible).map(change).orElseGet(missing);
   }
 }

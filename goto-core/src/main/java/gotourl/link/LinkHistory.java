@@ -1,6 +1,7 @@
 package gotourl.link;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static gotourl.concurrent.Blocking.await;
+import static gotourl.concurrent.Blocking.awaiting;
 
 import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Page;
@@ -12,12 +13,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
  * Joins the versions of one link, each of which is stored under the code that the link had at the
- * time. An instance serves one request. Its searches run one after another and never block.
+ * time. An instance serves one request.
  */
 final class LinkHistory {
 
@@ -31,18 +31,19 @@ final class LinkHistory {
   }
 
   /** Returns a page with this version of the link, or an empty page if it is no longer stored. */
-  CompletionStage<Listed> find(Link link, int version) {
-    PendingPage own = store.earlier(Map.of(link.key(), version));
-    if (!link.isCurrentCode()) {
-      return own;
+  Listed find(Link link, int version) {
+    try {
+      Listed own = await(store.earlier(Map.of(link.key(), version)));
+      if (!link.isCurrentCode()
+          || !(own instanceof Page page)
+          || page.links().stream().anyMatch(Link::isCurrentCode)) {
+        return own;
+      }
+      Listed all = await(store.history(link.key()).then(this::join));
+      return all instanceof Page joined ? only(version, joined) : all;
+    } catch (UnreachableException e) {
+      return LinkStore.Unlisted.unreachable(e);
     }
-    return own.thenList((page, _) ->
-        page.links().stream().anyMatch(Link::isCurrentCode)
-            ? completedFuture(page)
-            : store
-                .history(link.key())
-                .thenList(this::join)
-                .then(all -> completedFuture(only(version, all))));
   }
 
   private static Page only(int version, Page all) {
@@ -55,14 +56,25 @@ final class LinkHistory {
    *
    * @param result stops the searches when it is canceled
    */
-  CompletionStage<Listed> join(Page own, PendingPage result) {
+  Listed join(Page own, PendingPage result) {
     if (own.links().isEmpty() || !own.links().getFirst().isCurrentCode()) {
-      return completedFuture(own);
+      return own;
     }
     Link link = own.links().getFirst();
     add(link, own);
-    return LinkWithCodes.of(link, store::findLatest)
-        .thenCompose(all -> read(link, searches(all), result));
+    for (var next : searches(LinkWithCodes.of(link, awaiting(store::findLatest)))) {
+      if (versions.size() == link.version() || result.isDone()) {
+        break;
+      }
+      PendingPage search = next.get();
+      result.alsoCancel(search);
+      Listed listed = await(search);
+      if (!(listed instanceof Page page)) {
+        return listed;
+      }
+      add(link, page);
+    }
+    return new Page(List.copyOf(versions.values()), Optional.empty());
   }
 
   private List<Supplier<PendingPage>> searches(LinkWithCodes all) {
@@ -77,19 +89,6 @@ final class LinkHistory {
       searches.add(() -> store.deletedHistory(number));
     }
     return searches;
-  }
-
-  private CompletionStage<Listed> read(
-      Link link, List<Supplier<PendingPage>> searches, PendingPage result) {
-    if (searches.isEmpty() || versions.size() == link.version() || result.isDone()) {
-      return completedFuture(new Page(List.copyOf(versions.values()), Optional.empty()));
-    }
-    PendingPage search = searches.getFirst().get();
-    var _ = result.whenComplete((_, _) -> search.cancel(true));
-    return search.thenList((page, _) -> {
-      add(link, page);
-      return read(link, searches.subList(1, searches.size()), result);
-    });
   }
 
   /**

@@ -1,9 +1,8 @@
 package gotourl.link;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static gotourl.concurrent.Blocking.await;
 
 import gotourl.link.LinkState.LinkStates;
-import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Peek;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
@@ -13,14 +12,13 @@ import gotourl.link.url.LinkReference;
 import gotourl.link.url.UrlPolicy;
 import gotourl.owner.OwnerRules;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Finds and lists links on behalf of one caller. Its methods may be called on any thread and never
- * block.
- */
+/** Finds and lists links on behalf of one caller. Thread-safe. Lookups block. */
 public final class LinkService {
 
   private final LinkStore store;
@@ -183,10 +181,10 @@ public final class LinkService {
         : named;
   }
 
-  public CompletionStage<Optional<Link>> find(LinkKey key) {
+  public Optional<Link> find(LinkKey key) {
     return switch (store.peek(key)) {
-      case Peek.Found(Link link) -> access.visible(Optional.of(link));
-      case Peek.Absent _ -> completedFuture(Optional.empty());
+      case Peek.Found(Link link) -> access.visible(link);
+      case Peek.Absent _ -> Optional.empty();
       case Peek.Elsewhere _ -> findUncached(key);
     };
   }
@@ -195,20 +193,28 @@ public final class LinkService {
    * Finds a link without using the cache of a cluster's server, which may lack a change that the
    * caller has just made on another server. During an outage, the result may be out of date.
    */
-  public CompletionStage<Optional<Link>> findUncached(LinkKey key) {
-    return store.find(key).thenCompose(access::visible);
+  public Optional<Link> findUncached(LinkKey key) {
+    return await(store.find(key)).flatMap(access::visible);
   }
 
   /** See {@link LinkStore#findClicked}. */
-  public CompletionStage<Optional<Link>> find(long number) {
-    return store.findClicked(number).thenCompose(access::visible);
+  public Optional<Link> find(long number) {
+    return await(store.findClicked(number)).flatMap(access::visible);
+  }
+
+  /** Works like {@link #find(long)} for many numbers at once. The result keeps their order. */
+  public Map<Long, Link> findAll(List<Long> numbers) {
+    Map<Long, CompletionStage<Optional<Link>>> lookups = new LinkedHashMap<>();
+    numbers.forEach(number -> lookups.put(number, store.findClicked(number)));
+    Map<Long, Link> found = new LinkedHashMap<>();
+    lookups.forEach((number, lookup) ->
+        await(lookup).flatMap(access::visible).ifPresent(link -> found.put(number, link)));
+    return found;
   }
 
   /** Returns the accessible links of {@link LinkStore#findReusable}. */
-  public CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
-    return store
-        .findReusable(domain, content)
-        .thenApply(found -> found.stream().filter(this::canAccess).toList());
+  public List<Link> findReusable(int domain, LinkContent content) {
+    return await(store.findReusable(domain, content)).stream().filter(this::canAccess).toList();
   }
 
   /** Returns an object that computes the state of any link as of the current time. */
@@ -222,7 +228,7 @@ public final class LinkService {
    */
   public PendingPage list(ListRequest request) {
     PendingPage page = store.list(request.withFilter(request.filter().and(access.filter())));
-    return access.filter().isEmpty() ? page : page.then(access::visible);
+    return access.filter().isEmpty() ? page : page.then((found, _) -> access.visible(found));
   }
 
   /**
@@ -232,19 +238,16 @@ public final class LinkService {
   public PendingPage search(ListRequest request) {
     LinkFilter filter = request.filter();
     return filter.has(TextFilter.class)
-        ? list(request).then(page -> withoutOutdated(page, filter))
+        ? list(request).then((page, _) -> page.retain(listed -> unlessOutdated(listed, filter)))
         : list(request);
   }
 
-  private CompletionStage<Page> withoutOutdated(Page page, LinkFilter filter) {
-    return page.retain(listed ->
-        linkOf(listed)
-            .thenApply(link ->
-                Optional.of(listed)
-                    .filter(_ ->
-                        link.target().equals(listed.target())
-                            || filter.passes(
-                                listed.withContent(listed.content().withTarget(link.target()))))));
+  private Optional<Link> unlessOutdated(Link listed, LinkFilter filter) {
+    String target = linkOf(listed).target();
+    boolean matches =
+        target.equals(listed.target())
+            || filter.passes(listed.withContent(listed.content().withTarget(target)));
+    return matches ? Optional.of(listed) : Optional.empty();
   }
 
   /** Starts a walk over the accessible links that pass a filter. */
@@ -262,25 +265,25 @@ public final class LinkService {
    * previous code has its own. {@link PendingPage#cancel} stops the search.
    */
   public PendingPage history(LinkKey key) {
-    return store.history(key).then(access::visibleHistory).thenList(new LinkHistory(access)::join);
+    return store
+        .history(key)
+        .then((own, result) -> new LinkHistory(access).join(access.visibleHistory(own), result));
   }
 
   /** Resolves a record that this service has returned to its link with all its codes. */
-  public CompletionStage<LinkWithCodes> withCodes(Link any) {
+  public LinkWithCodes withCodes(Link any) {
     return LinkWithCodes.of(any, this::find);
   }
 
   /** Works like {@link #withCodes}, but returns only the record of the link's current code. */
-  public CompletionStage<Link> linkOf(Link any) {
+  public Link linkOf(Link any) {
     return LinkWithCodes.linkOf(any, this::find);
   }
 
   /** Returns the link that an alias redirects to, or the argument itself if it is not an alias. */
-  public CompletionStage<Link> current(Link link) {
+  public Link current(Link link) {
     return link.isActiveAlias()
-        ? store
-            .findCurrent(link.key())
-            .thenApply(found -> found.filter(this::canAccess).orElse(link))
-        : completedFuture(link);
+        ? await(store.findCurrent(link.key())).filter(this::canAccess).orElse(link)
+        : link;
   }
 }

@@ -8,7 +8,6 @@ import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +34,14 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
   DomainKey domain();
 
   Domains domains();
+
+  /**
+   * Returns whether lookups are answered on the calling thread, without asking a database. Blocking
+   * code that only reads then needs no thread of its own.
+   */
+  default boolean isLocal() {
+    return false;
+  }
 
   /** Returns whether a load balancer should send requests to this server. Never blocks. */
   default boolean isReady() {
@@ -104,9 +111,10 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
     return find(number)
         .thenCompose(found -> {
           if (found.isPresent() && number != clicked) {
-            return LinkWithCodes.linkOf(found.get(), this::find)
+            return findListing(found.get())
                 .thenApply(link ->
-                    Optional.of(link).filter(_ -> link.lineage().deletedCodes().contains(clicked)));
+                    link.or(() -> found)
+                        .filter(it -> it.lineage().deletedCodes().contains(clicked)));
           }
           return found.isPresent() || heirsLeft == 0
               ? CompletableFuture.completedFuture(found)
@@ -116,6 +124,13 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
                           ? findClicked(clicked, heir.getAsLong(), heirsLeft - 1)
                           : CompletableFuture.completedFuture(found));
         });
+  }
+
+  private CompletionStage<Optional<Link>> findListing(Link code) {
+    return code.isCurrentCode()
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : find(code.successor().orElseThrow())
+            .thenApply(found -> LinkWithCodes.listing(code, _ -> found));
   }
 
   /**
@@ -168,11 +183,8 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
     return find(key)
         .thenCompose(found ->
             found.isPresent() && found.get().isActiveAlias()
-                ? find(found.get().successor().orElseThrow())
-                    .thenApply(link ->
-                        link.filter(there -> there.isSuccessorOf(found.get()))
-                            .map(there -> asSeenFrom(key, there))
-                            .or(() -> found))
+                ? findListing(found.get())
+                    .thenApply(link -> link.map(there -> asSeenFrom(key, there)).or(() -> found))
                 : CompletableFuture.completedFuture(found));
   }
 
@@ -441,17 +453,10 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
       return new Page(links, next, total, isExact);
     }
 
-    /** Replaces or drops each link in turn. */
-    CompletionStage<Page> retain(Function<Link, CompletionStage<Optional<Link>>> check) {
-      List<Link> kept = new ArrayList<>();
-      CompletionStage<Void> checked = CompletableFuture.completedFuture(null);
-      for (Link link : links) {
-        checked =
-            checked
-                .thenCompose(_ -> check.apply(link))
-                .thenAccept(found -> found.ifPresent(kept::add));
-      }
-      return checked.thenApply(_ -> new Page(kept, next, total, isSearchExact));
+    /** Replaces or drops each link. */
+    Page retain(Function<Link, Optional<Link>> check) {
+      List<Link> kept = links.stream().map(check).flatMap(Optional::stream).toList();
+      return new Page(kept, next, total, isSearchExact);
     }
 
     /** Returns whether the page has reached this size limit, in which case links may be missing. */
@@ -475,6 +480,10 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
           DisableHostLinks.Outcome,
           IdempotentCreation.Begun,
           LinkChangeService.Edited {
+
+    static Unlisted unreachable(UnreachableException failure) {
+      return new Unlisted(Reason.UNREACHABLE, failure.retryAfter());
+    }
 
     public enum Reason {
       /** The search queue is full, or the search timed out. */
@@ -578,7 +587,7 @@ public interface LinkStore extends LinkWrites, AutoCloseable {
     }
 
     /** Converts the failure of a lookup. Throws it unless it is an {@link UnreachableException}. */
-    static Unsaved unreachable(Throwable failure) {
+    public static Unsaved unreachable(Throwable failure) {
       return UnreachableException.in(failure)
           .map(e -> new Unsaved(Cause.UNREACHABLE, e.retryAfter()))
           .orElseThrow(() ->

@@ -63,7 +63,7 @@ public final class LinkSuggestions {
   /** Finds the link that has exactly this code, whether or not it is active. */
   public Optional<Link> find(String code) {
     return LinkKey.parse(domain.domain(), code) instanceof LinkKey.Valid(LinkKey key)
-        ? links.findUncached(key).toCompletableFuture().join()
+        ? links.findUncached(key)
         : Optional.empty();
   }
 
@@ -127,7 +127,7 @@ public final class LinkSuggestions {
 
   /** Returns the link, or the one that it is an alias of, if that is active. */
   private Optional<Link> active(Link link) {
-    return Optional.of(links.current(link).toCompletableFuture().join())
+    return Optional.of(links.current(link))
         .filter(current -> links.states().of(current) == LinkState.ACTIVE)
         .filter(current -> !links.blockedTargets(current).contains(current.target()));
   }

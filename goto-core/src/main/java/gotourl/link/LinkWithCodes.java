@@ -1,12 +1,8 @@
 package gotourl.link;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import gotourl.link.code.LinkKey;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -30,30 +26,19 @@ public record LinkWithCodes(Link link, List<Link> otherCodes) {
    * Finds the link that a record belongs to. An alias or previous code that no link lists, as after
    * a crash, is returned on its own.
    */
-  public static CompletionStage<LinkWithCodes> of(
-      Link any, Function<LinkKey, CompletionStage<Optional<Link>>> find) {
-    return linkOf(any, find).thenCompose(link -> withCodes(link, find));
+  public static LinkWithCodes of(Link any, Function<LinkKey, Optional<Link>> find) {
+    Link link = linkOf(any, find);
+    return new LinkWithCodes(link, CodeChangeRules.previousCodes(link, find));
   }
 
   /** Works like {@link #of}, but reads only the record of the current code. */
-  public static CompletionStage<Link> linkOf(
-      Link any, Function<LinkKey, CompletionStage<Optional<Link>>> find) {
-    return any.successor()
-        .map(find)
-        .orElseGet(() -> completedFuture(Optional.empty()))
-        .thenApply(found -> found.filter(link -> link.isSuccessorOf(any)).orElse(any));
+  public static Link linkOf(Link any, Function<LinkKey, Optional<Link>> find) {
+    return listing(any, find).orElse(any);
   }
 
-  private static CompletionStage<LinkWithCodes> withCodes(
-      Link link, Function<LinkKey, CompletionStage<Optional<Link>>> find) {
-    List<Link> codes = new ArrayList<>();
-    CompletionStage<Void> read = completedFuture(null);
-    for (LinkKey key : link.otherKeys()) {
-      read =
-          read.thenCompose(_ -> find.apply(key))
-              .thenAccept(found -> found.filter(link::isSuccessorOf).ifPresent(codes::add));
-    }
-    return read.thenApply(_ -> new LinkWithCodes(link, codes));
+  /** Finds the link that lists this alias or previous code. It is empty for any other record. */
+  public static Optional<Link> listing(Link code, Function<LinkKey, Optional<Link>> find) {
+    return code.successor().flatMap(find).filter(link -> link.isSuccessorOf(code));
   }
 
   /** Returns the records of all codes, starting with the current one. */

@@ -1,7 +1,9 @@
 package gotourl.link;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static gotourl.concurrent.Blocking.await;
+import static gotourl.concurrent.Blocking.awaiting;
 
+import gotourl.concurrent.Blocking;
 import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkStore.Added;
 import gotourl.link.LinkStore.Moved;
@@ -13,7 +15,6 @@ import gotourl.link.Shortener.Shortened;
 import gotourl.link.code.LinkKey;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /**
  * Writes a link with all its codes. Edits, imports, restores, undos and replacements all save
@@ -25,7 +26,8 @@ import java.util.function.Supplier;
  *   <li>The other codes follow the link's owner and tags.
  * </ul>
  *
- * <p>It does not check the caller's access, and never blocks.
+ * <p>It does not check the caller's access. Creating a link returns a future, so that a caller can
+ * queue many links in order. The other methods block.
  */
 public record LinkWriter(LinkStore store, LinkWrites writes) {
 
@@ -34,7 +36,7 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
       LinkKey key, LinkContent content, AddOptions options) {
     return content.metadata().aliases().isEmpty()
         ? add(key, content, options)
-        : AliasWriter.add(this, key, content, options);
+        : Blocking.start(() -> AliasWriter.add(this, key, content, options));
   }
 
   /**
@@ -53,12 +55,12 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
    *
    * @throws IllegalArgumentException if the content would change the link that the code belongs to
    */
-  public CompletionStage<Replaced> replace(Link link, LinkContent content) {
+  public Replaced replace(Link link, LinkContent content) {
     return save(link, content.keepingCodesOf(link));
   }
 
   /** Works like {@link #replace}, but a link may also take over a code that no link lists. */
-  public CompletionStage<Replaced> replace(CodeHolder holder, LinkContent content) {
+  public Replaced replace(CodeHolder holder, LinkContent content) {
     return holder.isDetached()
         ? write(holder.record(), content)
         : replace(holder.record(), content);
@@ -68,28 +70,28 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
    * Saves an earlier version of a record, even if the code then belonged to another link. Only the
    * undo of the changes since that version may do this. A link keeps its other codes.
    */
-  public CompletionStage<Replaced> revert(Link link, LinkContent earlier) {
+  public Replaced revert(Link link, LinkContent earlier) {
     return write(
         link, earlier.settings().movedTo().isEmpty() ? earlier.keepingCodesOf(link) : earlier);
   }
 
   /** Stops listing a code that has become a separate link. */
-  public CompletionStage<Replaced> unlist(Link link, LinkKey code) {
+  public Replaced unlist(Link link, LinkKey code) {
     return write(
         link,
         link.content().withMetadata(link.metadata().withoutCode(link.key().referenceTo(code))));
   }
 
-  private CompletionStage<Replaced> write(Link link, LinkContent content) {
-    return following(link, writes.replace(link.key(), link.version(), content));
+  private Replaced write(Link link, LinkContent content) {
+    return following(link, await(writes.replace(link.key(), link.version(), content)));
   }
 
   /** Works like {@link #replace}, but adds and deletes aliases to match the content. */
-  CompletionStage<? extends Edited> replaceWithAliases(Link link, LinkContent content) {
+  Edited replaceWithAliases(Link link, LinkContent content) {
     return AliasWriter.replace(this, link, content);
   }
 
-  CompletionStage<Replaced> save(Link link, LinkContent content) {
+  Replaced save(Link link, LinkContent content) {
     if (!content.settings().movedTo().equals(link.settings().movedTo())) {
       throw new IllegalArgumentException(
           "the code of record " + link.number() + " must stay with its link");
@@ -98,21 +100,23 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
   }
 
   /** Changes the code or domain of a link. See {@link LinkWrites#move}. */
-  CompletionStage<Moved> move(Link link, LinkKey to, LinkContent content, boolean keepsAlias) {
-    return following(
-        link,
-        SeparatorRules.move(
-            store,
-            link.key(),
-            to,
-            () -> writes.move(link.key(), link.version(), to, content, keepsAlias)));
+  Moved move(Link link, LinkKey to, LinkContent content, boolean keepsAlias) {
+    try {
+      Optional<Link> spelling = await(SeparatorRules.holder(store, to, link.key()));
+      if (spelling.isPresent()) {
+        return new LinkStore.Taken(spelling.get());
+      }
+    } catch (UnreachableException e) {
+      return Unsaved.unreachable(e);
+    }
+    return following(link, await(writes.move(link.key(), link.version(), to, content, keepsAlias)));
   }
 
-  private <O> CompletionStage<O> following(Link before, CompletionStage<O> saving) {
-    return saving.thenCompose(outcome ->
-        outcome instanceof Saved(Link after)
-            ? copies().follow(before, after).thenApply(_ -> outcome)
-            : completedFuture(outcome));
+  private <O> O following(Link before, O outcome) {
+    if (outcome instanceof Saved(Link after)) {
+      copies().follow(before, after);
+    }
+    return outcome;
   }
 
   AliasCopies copies() {
@@ -125,24 +129,22 @@ public record LinkWriter(LinkStore store, LinkWrites writes) {
    *
    * @param version the version of {@code link}, or {@link LinkWrites#ANY_VERSION}
    */
-  public CompletionStage<Removed> remove(Link link, int version) {
-    return keepingShares(link, () -> writes.remove(link.key(), version));
+  public Removed remove(Link link, int version) {
+    return moveShares(link).orElseGet(() -> await(writes.remove(link.key(), version)));
   }
 
   /** Works like {@link #remove}, and also erases a deleted link's versions and clicks. */
-  public CompletionStage<Removed> purge(Link link, int version) {
-    return keepingShares(link, () -> writes.purge(link.key(), version));
+  public Removed purge(Link link, int version) {
+    return moveShares(link).orElseGet(() -> await(writes.purge(link.key(), version)));
   }
 
-  private CompletionStage<Removed> keepingShares(
-      Link code, Supplier<CompletionStage<Removed>> deletion) {
-    return LinkWithCodes.linkOf(code, store::findLatest)
-        .thenCompose(link ->
-            link.number() == code.number()
-                ? completedFuture(Optional.<Unsaved>empty())
-                : SharedCode.follow(store, code, link))
-        .exceptionally(cause -> Optional.of(Unsaved.unreachable(cause)))
-        .thenCompose(
-            failure -> failure.isPresent() ? completedFuture(failure.get()) : deletion.get());
+  /** Moves the shares of an alias or previous code to its link, and returns any failure. */
+  private Optional<Removed> moveShares(Link code) {
+    try {
+      return LinkWithCodes.listing(code, awaiting(store::findLatest))
+          .flatMap(link -> SharedCode.follow(store, code, link));
+    } catch (UnreachableException e) {
+      return Optional.of(Unsaved.unreachable(e));
+    }
   }
 }

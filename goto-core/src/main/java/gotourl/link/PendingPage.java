@@ -1,13 +1,13 @@
 package gotourl.link;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.link.LinkStore.Listed;
 import gotourl.link.LinkStore.Page;
 import gotourl.link.LinkStore.Unlisted;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /**
  * A future that completes with a page of links. {@link #cancel} stops the search and completes the
@@ -21,31 +21,30 @@ public final class PendingPage extends CompletableFuture<Listed> {
     return page;
   }
 
-  /** Returns a page that a further step derives from this one. Canceling it stops this search. */
-  PendingPage then(Function<Page, CompletionStage<Page>> step) {
-    return thenList((page, _) -> step.apply(page).thenApply(derived -> derived));
+  /**
+   * Returns a page that a blocking step derives from this one, on a thread of its own. Canceling it
+   * stops this search. The step also gets the new page, to notice if that is canceled.
+   */
+  PendingPage then(BiFunction<Page, PendingPage, Listed> step) {
+    PendingPage next = new PendingPage();
+    next.alsoCancel(this);
+    var _ =
+        next.completeAsync(
+            () -> {
+              try {
+                Listed listed = await(this);
+                return listed instanceof Page page ? step.apply(page, next) : listed;
+              } catch (UnreachableException e) {
+                return Unlisted.unreachable(e);
+              }
+            },
+            Thread::startVirtualThread);
+    return next;
   }
 
-  /** Works like {@link #then}. The step also gets the new page, to notice if it is canceled. */
-  PendingPage thenList(BiFunction<Page, PendingPage, CompletionStage<Listed>> step) {
-    PendingPage next = new PendingPage();
-    var _ = next.whenComplete((_, _) -> cancel(true));
-    var _ =
-        this.<Listed>thenCompose(listed ->
-                listed instanceof Page page ? step.apply(page, next) : completedFuture(listed))
-            .whenComplete((listed, failure) -> {
-              if (failure == null) {
-                next.complete(listed);
-              } else {
-                UnreachableException.in(failure)
-                    .ifPresentOrElse(
-                        e ->
-                            next.complete(
-                                new Unlisted(Unlisted.Reason.UNREACHABLE, e.retryAfter())),
-                        () -> next.completeExceptionally(failure));
-              }
-            });
-    return next;
+  /** Stops another search when this one is canceled. */
+  void alsoCancel(PendingPage other) {
+    var _ = whenComplete((_, _) -> other.cancel(true));
   }
 
   /**

@@ -1,16 +1,11 @@
 package gotourl.link;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
-import gotourl.link.CodeResolver.Match;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.rule.Rule;
 import gotourl.link.url.LinkReference;
 import gotourl.link.url.PathSuffix;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -40,38 +35,25 @@ final class RedirectLoops {
   }
 
   /** Returns a target of the link that leads into a loop. */
-  CompletionStage<Optional<String>> find(Link link) {
-    List<String> targets =
-        Takeover.SUFFIXES.stream()
-            .filter(link.settings()::takes)
-            .flatMap(suffix -> targets(link, suffix))
-            .distinct()
-            .toList();
-    return follow(targets, 0);
+  Optional<String> find(Link link) {
+    return Takeover.SUFFIXES.stream()
+        .filter(link.settings()::takes)
+        .flatMap(suffix -> targets(link, suffix))
+        .distinct()
+        .filter(target -> loops(target, 0))
+        .findFirst();
   }
 
-  private CompletionStage<Optional<String>> follow(List<String> targets, int hops) {
-    return PlannedWrite.first(
-        targets,
-        target -> {
-          LinkReference url = LinkReference.parse(target, urls.base().path());
-          Optional<NamedDomain> domain = urls.domainOfTarget(url);
-          if (domain.isEmpty() || ++lookups > MAX_LOOKUPS) {
-            return completedFuture(Optional.empty());
-          }
-          if (hops == MAX_HOPS) {
-            return completedFuture(Optional.of(target));
-          }
-          return write
-              .resolve(domain.get().domain(), url.code(), isSaved)
-              .thenCompose(
-                  next -> follow(next.stream().flatMap(RedirectLoops::targets).toList(), hops + 1))
-              .thenApply(loop -> loop.map(_ -> target));
-        });
-  }
-
-  private static Stream<String> targets(Match match) {
-    return targets(match.link(), match.suffix());
+  private boolean loops(String target, int hops) {
+    LinkReference url = LinkReference.parse(target, urls.base().path());
+    Optional<NamedDomain> domain = urls.domainOfTarget(url);
+    if (domain.isEmpty() || ++lookups > MAX_LOOKUPS) {
+      return false;
+    }
+    return hops == MAX_HOPS
+        || write.resolve(domain.get().domain(), url.code(), isSaved).stream()
+            .flatMap(match -> targets(match.link(), match.suffix()))
+            .anyMatch(next -> loops(next, hops + 1));
   }
 
   /** Returns all URLs to which a request with this path after the code can be redirected. */

@@ -3,7 +3,6 @@ package gotourl.link;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.link.LinkStore.Added;
-import gotourl.link.LinkStore.Moved;
 import gotourl.link.LinkStore.Taken;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
@@ -40,7 +39,7 @@ public final class SeparatorRules {
   }
 
   /** Returns whether a similar lookup for one key can find the other. */
-  static boolean areSimilar(DomainList domains, LinkKey one, LinkKey other) {
+  public static boolean areSimilar(DomainList domains, LinkKey one, LinkKey other) {
     return domains.ignoresSeparators(one.domain())
         ? canonical(one).equals(canonical(other))
         : one.similar().equals(other.similar());
@@ -105,31 +104,27 @@ public final class SeparatorRules {
   /** Runs {@code add}, unless an unrelated link has another spelling of the key. */
   public static CompletionStage<Added> add(
       LinkStore store, LinkKey key, LinkContent content, Supplier<CompletionStage<Added>> add) {
-    return ignoresSeparators(store, key)
-        ? unlessTaken(holder(store, key, content), Taken::new, unsaved -> unsaved, add)
-        : add.get();
-  }
-
-  /** Runs {@code move}, unless a link other than {@code from} has another spelling of the key. */
-  static CompletionStage<Moved> move(
-      LinkStore store, LinkKey from, LinkKey to, Supplier<CompletionStage<Moved>> move) {
-    return ignoresSeparators(store, to)
-        ? unlessTaken(holder(store, to, from), Taken::new, unsaved -> unsaved, move)
-        : move.get();
+    if (!ignoresSeparators(store, key)) {
+      return add.get();
+    }
+    return holder(store, key, content)
+        .thenApply(holder -> holder.<Added>map(Taken::new))
+        .exceptionally(failure -> Optional.of(Unsaved.unreachable(failure)))
+        .thenCompose(refusal -> refusal.isPresent() ? completedFuture(refusal.get()) : add.get());
   }
 
   /** Finds the link that prevents a new link from having this key by having another spelling. */
   public static CompletionStage<Optional<Link>> holder(
       LinkStore store, LinkKey key, LinkContent content) {
     // An alias may be another spelling of the code that it redirects to.
-    LinkKey owner = content.settings().movedTo().map(key::resolve).orElse(key);
-    return ignoresSeparators(store, key)
-        ? holder(store, key, owner)
-        : completedFuture(Optional.empty());
+    return holder(store, key, content.settings().movedTo().map(key::resolve).orElse(key));
   }
 
-  private static CompletionStage<Optional<Link>> holder(
-      LinkStore store, LinkKey key, LinkKey owner) {
+  /** Finds a link other than {@code owner} that has another spelling of the key. */
+  static CompletionStage<Optional<Link>> holder(LinkStore store, LinkKey key, LinkKey owner) {
+    if (!ignoresSeparators(store, key)) {
+      return completedFuture(Optional.empty());
+    }
     return store
         .findSpellings(key)
         .thenApply(spellings ->
@@ -143,16 +138,5 @@ public final class SeparatorRules {
 
   private static boolean ignoresSeparators(LinkStore store, LinkKey key) {
     return store.domains().current().ignoresSeparators(key.domain());
-  }
-
-  private static <O> CompletionStage<O> unlessTaken(
-      CompletionStage<Optional<Link>> lookup,
-      Function<Link, O> taken,
-      Function<Unsaved, O> refused,
-      Supplier<CompletionStage<O>> write) {
-    return lookup
-        .thenApply(holder -> holder.map(taken))
-        .exceptionally(failure -> Optional.of(refused.apply(Unsaved.unreachable(failure))))
-        .thenCompose(refusal -> refusal.isPresent() ? completedFuture(refusal.get()) : write.get());
   }
 }

@@ -1,6 +1,6 @@
 package gotourl.link;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static gotourl.concurrent.Blocking.await;
 
 import gotourl.json.JsonReader;
 import gotourl.json.JsonTree;
@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 
 /**
  * The part of a share's document that names its link. It has one of the link's codes, because
@@ -37,25 +36,23 @@ public final class SharedCode {
 
   /**
    * Moves the shares that name a code to the link's current code, before that code is deleted.
-   * Returns the failure if there is one. Never blocks.
+   * Returns the failure if there is one.
    */
-  static CompletionStage<Optional<Unsaved>> follow(LinkStore store, Link code, Link link) {
+  static Optional<Unsaved> follow(LinkStore store, Link code, Link link) {
     DomainList domains = store.domains().current();
-    CompletionStage<Optional<Unsaved>> failure = completedFuture(Optional.empty());
     String quoted = JsonTree.write(code.key().code());
     for (Map.Entry<String, String> share : store.documents().withPrefix(PREFIX).entrySet()) {
       if (share.getValue().contains(quoted)) {
-        failure =
-            failure.thenCompose(earlier ->
-                earlier.isPresent()
-                    ? completedFuture(earlier)
-                    : follow(store.documents(), share.getKey(), domains, code, link));
+        Optional<Unsaved> failure = follow(store.documents(), share.getKey(), domains, code, link);
+        if (failure.isPresent()) {
+          return failure;
+        }
       }
     }
-    return failure;
+    return Optional.empty();
   }
 
-  private static CompletionStage<Optional<Unsaved>> follow(
+  private static Optional<Unsaved> follow(
       DocumentStore documents, String name, DomainList domains, Link code, Link link) {
     // The share is read only now, so that one that was revoked meanwhile is not saved again.
     Map<String, String> members =
@@ -63,20 +60,17 @@ public final class SharedCode {
     if (!code.key().code().equals(members.get(CODE))
         || !domainName(domains, code.key()).equals(members.get(DOMAIN))
         || !isSameLink(Instant.parse(members.getOrDefault(CREATED, "")), code, link)) {
-      return completedFuture(Optional.empty());
+      return Optional.empty();
     }
     members.put(DOMAIN, domainName(domains, link.key()));
     members.put(CODE, link.key().code());
     members.put(CREATED, link.created().toString());
-    return documents
-        .put(name, JsonTree.write(members))
-        .thenApply(outcome ->
-            switch (outcome) {
-              case DocumentStore.Done _ -> Optional.empty();
-              case DocumentStore.NoRoom _ ->
-                  Optional.of(new Unsaved(Unsaved.Cause.DOCUMENTS_FULL, Duration.ofHours(1)));
-              case Unsaved unsaved -> Optional.of(unsaved);
-            });
+    return switch (await(documents.put(name, JsonTree.write(members)))) {
+      case DocumentStore.Done _ -> Optional.empty();
+      case DocumentStore.NoRoom _ ->
+          Optional.of(new Unsaved(Unsaved.Cause.DOCUMENTS_FULL, Duration.ofHours(1)));
+      case Unsaved unsaved -> Optional.of(unsaved);
+    };
   }
 
   private static String domainName(DomainList domains, LinkKey key) {

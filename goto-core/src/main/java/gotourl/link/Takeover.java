@@ -1,7 +1,5 @@
 package gotourl.link;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import gotourl.link.CodeResolver.Match;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
@@ -11,7 +9,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -65,41 +62,37 @@ public record Takeover(NamedDomain domain, String code, boolean isBelow, Match v
    *
    * @param counts selects the takeovers that are of interest
    */
-  static CompletionStage<Optional<Takeover>> find(
+  static Optional<Takeover> find(
       PlannedWrite write, LinkKey key, List<NamedDomain> domains, Predicate<Takeover> counts) {
     LinkSettings settings = write.after().settings();
     List<PathSuffix> suffixes =
         settings.takesPaths()
             ? SUFFIXES.stream().filter(settings::takes).toList()
             : List.of(PathSuffix.NONE);
-    return PlannedWrite.first(
-        domains,
-        domain ->
-            PlannedWrite.first(
-                suffixes,
-                // All longer paths need the same lookups, so none matches if those found nothing.
-                suffix ->
-                    suffixes.indexOf(suffix) > 1 && !write.hasFoundLinks()
-                        ? completedFuture(Optional.empty())
-                        : compare(write, domain, key.code(), suffix)
-                            .thenApply(found -> found.filter(counts))));
+    for (NamedDomain domain : domains) {
+      // All longer paths need the same lookups, so none matches if the first two found nothing.
+      for (int i = 0; i < suffixes.size() && (i < 2 || write.hasFoundLinks()); i++) {
+        Optional<Takeover> found =
+            compare(write, domain, key.code(), suffixes.get(i)).filter(counts);
+        if (found.isPresent()) {
+          return found;
+        }
+      }
+    }
+    return Optional.empty();
   }
 
-  private static CompletionStage<Optional<Takeover>> compare(
+  private static Optional<Takeover> compare(
       PlannedWrite write, NamedDomain domain, String code, PathSuffix suffix) {
     String path = suffix.isEmpty() ? code : code + "/" + suffix;
-    return write
-        .resolve(domain.domain(), path, false)
-        .thenCompose(now ->
-            now.isEmpty() || write.isOwn(now.get().link())
-                ? completedFuture(Optional.empty())
-                : write
-                    .resolve(domain.domain(), path, true)
-                    .thenApply(then ->
-                        then.map(match -> match.link().key())
-                                .equals(now.map(match -> match.link().key()))
-                            ? Optional.empty()
-                            : Optional.of(
-                                new Takeover(domain, code, !suffix.isEmpty(), now.get()))));
+    Match now = write.resolve(domain.domain(), path, false).orElse(null);
+    if (now == null || write.isOwn(now.link())) {
+      return Optional.empty();
+    }
+    Optional<LinkKey> then =
+        write.resolve(domain.domain(), path, true).map(match -> match.link().key());
+    return then.equals(Optional.of(now.link().key()))
+        ? Optional.empty()
+        : Optional.of(new Takeover(domain, code, !suffix.isEmpty(), now));
   }
 }

@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import gotourl.concurrent.BatchRunner;
 import gotourl.concurrent.Retry.Pause;
 import gotourl.link.LinkFilter.Overdue;
 import gotourl.link.LinkStore.Page;
@@ -8,10 +9,8 @@ import gotourl.link.ListRequest.Order;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,17 +96,9 @@ public final class TrashCleanup {
       if (page.isEmpty()) {
         return new Round(purged, trashed, false);
       }
-      List<CompletableFuture<Boolean>> removals = new ArrayList<>();
-      List<CompletableFuture<Boolean>> trashings = new ArrayList<>();
-      for (Link link : page.get().links()) {
-        if (link.settings().trashed()) {
-          removals.add(purge(link));
-        } else {
-          trashings.add(moveToTrash(link));
-        }
-      }
-      purged += count(removals);
-      trashed += count(trashings);
+      List<Object> outcomes = BatchRunner.map(page.get().links(), this::cleanUp);
+      purged += outcomes.stream().filter(LinkStore.Deleted.class::isInstance).count();
+      trashed += outcomes.stream().filter(LinkStore.Saved.class::isInstance).count();
       next = page.get().next();
       if (next.isPresent()) {
         pause.of(PAGE_PAUSE);
@@ -150,23 +141,10 @@ public final class TrashCleanup {
     return Optional.empty();
   }
 
-  /** Permanently deletes the link unless it has changed since it was listed. */
-  private CompletableFuture<Boolean> purge(Link link) {
-    return writer
-        .remove(link, link.version())
-        .thenApply(LinkStore.Deleted.class::isInstance)
-        .toCompletableFuture();
-  }
-
-  private CompletableFuture<Boolean> moveToTrash(Link link) {
-    LinkContent content = LinkEdit.ofTrashed(true, LinkContent.NO_AUTHOR).of(link.content());
-    return writer
-        .replace(link, content)
-        .thenApply(LinkStore.Saved.class::isInstance)
-        .toCompletableFuture();
-  }
-
-  private static long count(List<CompletableFuture<Boolean>> done) {
-    return done.stream().filter(CompletableFuture::join).count();
+  /** Deletes the link or moves it to the trash, unless it has changed since it was listed. */
+  private Object cleanUp(Link link) {
+    return link.settings().trashed()
+        ? writer.remove(link, link.version())
+        : writer.replace(link, LinkEdit.ofTrashed(true, LinkContent.NO_AUTHOR).of(link.content()));
   }
 }

@@ -1,7 +1,10 @@
 package gotourl.link;
 
+import static gotourl.concurrent.Blocking.await;
+import static gotourl.concurrent.Blocking.awaiting;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import gotourl.concurrent.Blocking;
 import gotourl.link.DomainWarnings.Warning;
 import gotourl.link.LinkChangeService.Edited;
 import gotourl.link.LinkStore.Saved;
@@ -17,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * Guards published URLs during one write of a link. It warns of each {@link Takeover}, and refuses
  * {@linkplain RedirectLoops loops} and short URLs that would not lead to the link. The check is not
- * atomic with the write. Never blocks.
+ * atomic with the write. All methods but {@code create} block.
  */
 public final class UrlGuard {
 
@@ -39,6 +41,14 @@ public final class UrlGuard {
       new Warning(
           "spellings-unchecked",
           "The server has just started, so it could not check whether a link has a similar short code.");
+
+  /**
+   * The result of the checks. It must not refer to the {@link PlannedWrite}, which holds every link
+   * that it has read, because a bulk request has thousands of rows waiting for their saves.
+   */
+  private record Verdict(Optional<Edited> refusal, List<Warning> warnings) {
+    static final Verdict ALLOWED = new Verdict(Optional.empty(), List.of());
+  }
 
   private final LinkStore store;
   private final ShortUrls urls;
@@ -91,14 +101,25 @@ public final class UrlGuard {
       }
     }
     Link link = unsaved(key, content);
+    // On the caller's thread, the links of a bulk request are queued in order.
+    CompletionStage<Verdict> checked =
+        store.isLocal() && store.hasIndexedSpellings().toCompletableFuture().isDone()
+            ? completedFuture(checkNew(link))
+            : Blocking.start(() -> checkNew(link));
+    return checked.thenCompose(verdict -> {
+      if (verdict.refusal.isPresent()) {
+        return completedFuture((Shortened) verdict.refusal.get());
+      }
+      CompletionStage<Shortened> saving =
+          isDryRun ? completedFuture(new LinkStore.Existing(link)) : save.get();
+      return saving.thenApply(outcome -> withWarnings(verdict, outcome));
+    });
+  }
+
+  private Verdict checkNew(Link link) {
     List<LinkKey> keys = link.allKeys().filter(each -> !each.code().isEmpty()).toList();
-    PlannedWrite write = plan(store.domains().current(), Optional.empty(), link, keys);
-    return run(
-        Shortened.class,
-        write,
-        keys,
-        () -> conflict(write, keys),
-        isDryRun ? () -> completedFuture(new LinkStore.Existing(link)) : save);
+    PlannedWrite write = plan(Optional.empty(), link, keys);
+    return check(write, keys, () -> conflict(write, keys));
   }
 
   /** Guards the creation of a link without settings in the default domain. */
@@ -111,23 +132,32 @@ public final class UrlGuard {
   }
 
   /** Guards an edit. {@code after} has the new key and content. */
-  CompletionStage<Edited> edit(Link before, Link after, Supplier<CompletionStage<Edited>> save) {
-    Supplier<CompletionStage<Edited>> step =
-        isDryRun ? () -> completedFuture(new Saved(before)) : save;
-    if (before.successor().isEmpty()) {
-      return edit(before, after, List.of(), step);
-    }
-    // An alias or previous code has no target of its own, so only its return is checked.
-    return before.isActiveAlias() || !after.isActiveAlias()
-        ? step.get()
-        : LinkWithCodes.linkOf(before, store::findLatest)
-            .thenCompose(link -> edit(link, link, List.of(before.key()), step));
+  Edited edit(Link before, Link after, Supplier<Edited> save) {
+    Verdict verdict = checkEdit(before, after);
+    return verdict.refusal.orElseGet(
+        () -> withWarnings(verdict, isDryRun ? new Saved(before) : save.get()));
   }
 
-  private CompletionStage<Edited> edit(
-      Link before, Link after, List<LinkKey> restored, Supplier<CompletionStage<Edited>> save) {
+  private <O> O withWarnings(Verdict verdict, O outcome) {
+    warnings = isDryRun || outcome instanceof Saved ? verdict.warnings : List.of();
+    return outcome;
+  }
+
+  private Verdict checkEdit(Link before, Link after) {
+    if (before.isCurrentCode()) {
+      return checkEdit(before, after, List.of());
+    }
+    // An alias or previous code has no target of its own, so only its return is checked.
+    if (before.isActiveAlias() || !after.isActiveAlias()) {
+      return Verdict.ALLOWED;
+    }
+    Link link = LinkWithCodes.linkOf(before, awaiting(store::findLatest));
+    return checkEdit(link, link, List.of(before.key()));
+  }
+
+  private Verdict checkEdit(Link before, Link after, List<LinkKey> restored) {
     if (after.settings().trashed()) {
-      return save.get();
+      return Verdict.ALLOWED;
     }
     // Aliases stay in their domain when the link leaves it.
     boolean moves = after.key().domain() != before.key().domain();
@@ -145,62 +175,39 @@ public final class UrlGuard {
     if (checked.isEmpty()
         && after.target().equals(before.target())
         && after.settings().rules().equals(before.settings().rules())) {
-      return save.get();
+      return Verdict.ALLOWED;
     }
-    PlannedWrite write = plan(store.domains().current(), Optional.of(before), after, gained);
-    return run(
-        Edited.class,
-        write,
-        checked,
-        () ->
-            conflict(write, added)
-                .thenCompose(taken ->
-                    taken.isPresent() ? completedFuture(taken) : loop(write, before, moves)),
-        save);
+    PlannedWrite write = plan(Optional.of(before), after, gained);
+    return check(write, checked, () -> conflict(write, added).or(() -> loop(write, before, moves)));
   }
 
   /**
-   * Finds what a job takes over by saving a link. The link may be saved while this runs. The stage
-   * fails if the database is unavailable.
+   * Finds what a job takes over by saving a link. The link may be saved while this runs.
    *
-   * @param domain the link's domain, which does not exist yet in a dry run
    * @param replaces whether the job replaces the link that has this code
    * @param counts selects the links that are of interest
+   * @throws UnreachableException if the database is unavailable
    */
-  public CompletionStage<Optional<Takeover>> ofJob(
-      NamedDomain domain,
-      LinkKey key,
-      LinkContent content,
-      boolean replaces,
-      Predicate<Link> counts) {
-    DomainList now = store.domains().current();
-    DomainList domains =
-        now.of(domain.number()).isPresent()
-            ? now
-            : new DomainList(now.ofDefault(), List.of(domain));
-    PlannedWrite write = plan(domains, Optional.empty(), unsaved(key, content), List.of(key));
+  public Optional<Takeover> ofJob(
+      LinkKey key, LinkContent content, boolean replaces, Predicate<Link> counts) {
+    PlannedWrite write = plan(Optional.empty(), unsaved(key, content), List.of(key));
     // A row whose code is taken, even in another spelling, creates no link with that code.
-    return write
-        .find(key, false)
-        .thenCompose(exact ->
-            exact.isPresent() ? completedFuture(exact) : SeparatorRules.holder(store, key, content))
-        .thenCompose(holder ->
-            holder.isEmpty()
-                ? takeover(write, key, counts)
-                : replaces
-                    ? ofReplacing(holder.get(), content, counts)
-                    : completedFuture(Optional.empty()));
+    Optional<Link> holder =
+        write.find(key, false).or(() -> await(SeparatorRules.holder(store, key, content)));
+    if (holder.isEmpty()) {
+      return takeover(write, key, counts);
+    }
+    return replaces ? ofReplacing(holder.get(), content, counts) : Optional.empty();
   }
 
   /** Finds what a job takes over by giving a link new content. Call it before the save. */
-  public CompletionStage<Optional<Takeover>> ofReplacing(
-      Link link, LinkContent content, Predicate<Link> counts) {
+  public Optional<Takeover> ofReplacing(Link link, LinkContent content, Predicate<Link> counts) {
     Link after = link.withContent(content);
     if (!link.isCurrentCode() || content.settings().trashed() || !isWider(link, after)) {
-      return completedFuture(Optional.empty());
+      return Optional.empty();
     }
-    PlannedWrite write = plan(store.domains().current(), Optional.of(link), after, List.of());
-    return PlannedWrite.first(link.allKeys().toList(), key -> takeover(write, key, counts));
+    PlannedWrite write = plan(Optional.of(link), after, List.of());
+    return link.allKeys().flatMap(key -> takeover(write, key, counts).stream()).findFirst();
   }
 
   /**
@@ -214,49 +221,32 @@ public final class UrlGuard {
     return new Link(0, 1, key, content, Instant.EPOCH, Instant.EPOCH);
   }
 
-  private PlannedWrite plan(
-      DomainList domains, Optional<Link> before, Link after, List<LinkKey> gained) {
-    return new PlannedWrite(store, domains, urls.base(), before, after, gained);
+  private PlannedWrite plan(Optional<Link> before, Link after, List<LinkKey> gained) {
+    return new PlannedWrite(store, store.domains().current(), urls.base(), before, after, gained);
   }
 
-  /** Runs the checks, and then the write. {@code type} is the type of all possible refusals. */
-  private <O> CompletionStage<O> run(
-      Class<O> type,
-      PlannedWrite write,
-      List<LinkKey> keys,
-      Supplier<CompletionStage<Optional<Edited>>> refusal,
-      Supplier<CompletionStage<O>> save) {
-    List<Warning> found = new ArrayList<>();
-    Function<LinkKey, CompletionStage<Optional<Edited>>> collect =
-        key ->
-            takeover(write, key, _ -> true)
-                .thenApply(takeover -> {
-                  takeover.map(this::warning).ifPresent(found::add);
-                  return Optional.empty();
-                });
-    return refusal
-        .get()
-        .thenCompose(refused ->
-            refused.isPresent() ? completedFuture(refused) : PlannedWrite.first(keys, collect))
-        .exceptionally(failure -> Optional.of(Unsaved.unreachable(failure)))
-        .thenCompose(refused -> {
-          if (write.hasSkippedSpellings()) {
-            found.add(UNCHECKED);
-          }
-          return refused.isPresent() ? completedFuture(type.cast(refused.get())) : save.get();
-        })
-        // This step must not refer to the planned write, which holds every link that it has read.
-        // A bulk request has thousands of rows waiting for their saves.
-        .thenApply(outcome -> {
-          boolean isDone =
-              outcome instanceof Saved || (isDryRun && outcome instanceof LinkStore.Existing);
-          warnings = isDone ? found.stream().limit(MAX_WARNINGS).toList() : List.of();
-          return outcome;
-        });
+  /** Looks for a reason to refuse the write, and then for what these keys take over. */
+  private Verdict check(
+      PlannedWrite write, List<LinkKey> keys, Supplier<Optional<Edited>> refusal) {
+    try {
+      Optional<Edited> refused = refusal.get();
+      if (refused.isPresent()) {
+        return new Verdict(refused, List.of());
+      }
+      List<Warning> found = new ArrayList<>();
+      for (LinkKey key : keys) {
+        takeover(write, key, _ -> true).map(this::warning).ifPresent(found::add);
+      }
+      if (write.hasSkippedSpellings()) {
+        found.add(UNCHECKED);
+      }
+      return new Verdict(Optional.empty(), found.stream().limit(MAX_WARNINGS).toList());
+    } catch (UnreachableException e) {
+      return new Verdict(Optional.of(Unsaved.unreachable(e)), List.of());
+    }
   }
 
-  private CompletionStage<Optional<Takeover>> takeover(
-      PlannedWrite write, LinkKey key, Predicate<Link> counts) {
+  private Optional<Takeover> takeover(PlannedWrite write, LinkKey key, Predicate<Link> counts) {
     DomainList domains = write.domains();
     Stream<NamedDomain> borrowers =
         key.domain() != DomainKey.DEFAULT_NUMBER
@@ -290,51 +280,48 @@ public final class UrlGuard {
   }
 
   /** Refuses a loop, unless the link has one already and must stay editable. */
-  private CompletionStage<Optional<Edited>> loop(PlannedWrite write, Link before, boolean moves) {
+  private Optional<Edited> loop(PlannedWrite write, Link before, boolean moves) {
     return new RedirectLoops(write, urls, true)
         .find(write.after())
-        .thenCompose(target ->
-            target.isEmpty()
-                ? completedFuture(target)
-                : new RedirectLoops(write, urls, false)
-                    .find(before)
-                    .thenApply(earlier -> target.filter(_ -> earlier.isEmpty())))
-        .thenApply(target ->
-            target
-                .map("the link would redirect to itself; change its target %s first"::formatted)
-                .map(reason ->
-                    moves
-                        ? new LinkChangeService.DomainRefused(reason)
-                        : new LinkChangeService.TargetRefused(reason)));
+        .filter(_ -> new RedirectLoops(write, urls, false).find(before).isEmpty())
+        .map("the link would redirect to itself; change its target %s first"::formatted)
+        .map(reason ->
+            moves
+                ? new LinkChangeService.DomainRefused(reason)
+                : new LinkChangeService.TargetRefused(reason));
   }
 
   /** Refuses a new code that another link has. */
-  private CompletionStage<Optional<Edited>> conflict(PlannedWrite write, List<LinkKey> keys) {
-    return PlannedWrite.first(
-        keys,
-        key ->
-            holder(write, key)
-                .thenApply(holder ->
-                    holder.map(link ->
-                        key.equals(write.after().key())
-                            ? new LinkStore.Taken(link)
-                            : new Aliases.Taken(key))));
+  private Optional<Edited> conflict(PlannedWrite write, List<LinkKey> keys) {
+    for (LinkKey key : keys) {
+      Optional<Link> holder = holder(write, key);
+      if (holder.isPresent()) {
+        return Optional.of(
+            key.equals(write.after().key())
+                ? new LinkStore.Taken(holder.get())
+                : new Aliases.Taken(key));
+      }
+    }
+    return Optional.empty();
   }
 
   /**
    * Finds the link that the short URL of a new code would lead to instead. The store refuses a code
    * that is taken in its own domain, so only a dry run looks there.
    */
-  private CompletionStage<Optional<Link>> holder(PlannedWrite write, LinkKey key) {
-    List<Supplier<CompletionStage<Optional<Link>>>> lookups = new ArrayList<>();
-    if (isDryRun) {
-      lookups.add(() -> store.findLatest(key));
-      lookups.add(() -> SeparatorRules.holder(store, key, write.after().content()));
-    }
-    DomainRules.keyAtMainHost(write.domains(), urls.base(), key)
-        .ifPresent(there -> lookups.add(() -> store.findLatest(there)));
-    return PlannedWrite.first(
-        lookups,
-        lookup -> lookup.get().thenApply(found -> found.filter(link -> !write.isOwn(link))));
+  private Optional<Link> holder(PlannedWrite write, LinkKey key) {
+    Predicate<Link> isOther = link -> !write.isOwn(link);
+    Optional<Link> inOwnDomain =
+        !isDryRun
+            ? Optional.empty()
+            : await(store.findLatest(key))
+                .filter(isOther)
+                .or(() ->
+                    await(SeparatorRules.holder(store, key, write.after().content()))
+                        .filter(isOther));
+    return inOwnDomain.or(() ->
+        DomainRules.keyAtMainHost(write.domains(), urls.base(), key)
+            .flatMap(awaiting(store::findLatest))
+            .filter(isOther));
   }
 }

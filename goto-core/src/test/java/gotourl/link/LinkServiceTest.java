@@ -41,7 +41,7 @@ class LinkServiceTest {
   void anEditSetsTheTargetAndIncrementsTheVersion() {
     now(store.add(KEY, A));
     Saved changed =
-        (Saved) now(links.changes().edit(KEY, VersionMatch.ANY, to("HTTPS://Example.org/b")));
+        (Saved) links.changes().edit(KEY, VersionMatch.ANY, to("HTTPS://Example.org/b"));
     assertThat(changed.link().target()).isEqualTo(B);
     assertThat(changed.link().version()).isEqualTo(2);
     assertThat(store.peek(KEY)).isEqualTo(new Peek.Found(changed.link()));
@@ -51,7 +51,7 @@ class LinkServiceTest {
   void anEditThatChangesNothingCreatesNoVersion() {
     now(store.add(KEY, A));
     for (LinkEdit change : new LinkEdit[] {LinkEdit.NONE, to(A), to("https://EXAMPLE.org/a")}) {
-      Saved changed = (Saved) now(links.changes().edit(KEY, VersionMatch.ANY, change));
+      Saved changed = (Saved) links.changes().edit(KEY, VersionMatch.ANY, change);
       assertThat(changed.link().version()).isEqualTo(1);
     }
   }
@@ -62,28 +62,27 @@ class LinkServiceTest {
     LinkEdit addAlias = LinkEdit.NONE.withAliases(Optional.of(List.of("manual")));
     LinkEdit rename = to(B).withCode(Optional.of(new LinkEdit.NewCode("guide", true)));
     now(store.add(KEY, A));
-    now(links.changes().edit(KEY, VersionMatch.ANY, addAlias));
+    links.changes().edit(KEY, VersionMatch.ANY, addAlias);
     LinkContent outdated = now(store.find(alias)).orElseThrow().content();
-    now(links.changes().edit(KEY, VersionMatch.ANY, rename));
+    links.changes().edit(KEY, VersionMatch.ANY, rename);
     // Put back the alias as it was before the rename, as if the server had crashed before updating
     // it. Repeating the rename would now have to repair the alias, which a dry run must not do.
     now(store.replace(alias, LinkStore.ANY_VERSION, outdated));
     List<Link> before = Listings.newest(store);
 
     UrlGuard dryRun = links.guard(true, true);
-    assertThat(now(links.changes(dryRun).edit(KEY, VersionMatch.ANY, rename)))
-        .isInstanceOf(Saved.class);
+    assertThat(links.changes(dryRun).edit(KEY, VersionMatch.ANY, rename)).isInstanceOf(Saved.class);
     assertThat(Listings.newest(store)).isEqualTo(before);
     assertThat(now(store.find(alias)).orElseThrow().successor()).contains(KEY);
 
-    assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, rename))).isInstanceOf(Saved.class);
+    assertThat(links.changes().edit(KEY, VersionMatch.ANY, rename)).isInstanceOf(Saved.class);
     assertThat(now(store.find(alias)).orElseThrow().successor()).contains(Keys.key("guide"));
   }
 
   @Test
   void anEditChecksTheTarget() {
     now(store.add(KEY, A));
-    assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, to("javascript:alert(1)"))))
+    assertThat(links.changes().edit(KEY, VersionMatch.ANY, to("javascript:alert(1)")))
         .isInstanceOf(TargetRefused.class);
     assertThat(version()).isEqualTo(1);
   }
@@ -91,45 +90,43 @@ class LinkServiceTest {
   @Test
   void editsAndDeletesRequireAMatchingVersion() {
     now(store.add(KEY, A));
-    assertThat(now(links.changes().edit(KEY, VersionMatch.of(Set.of(2, 3)), to(B))))
+    assertThat(links.changes().edit(KEY, VersionMatch.of(Set.of(2, 3)), to(B)))
         .isInstanceOf(Stale.class);
-    assertThat(now(links.changes().remove(KEY, VersionMatch.of(Set.of()))))
-        .isInstanceOf(Stale.class);
+    assertThat(links.changes().remove(KEY, VersionMatch.of(Set.of()))).isInstanceOf(Stale.class);
     assertThat(version()).isEqualTo(1);
-    assertThat(now(links.changes().edit(KEY, VersionMatch.of(Set.of(7, 1)), to(B))))
+    assertThat(links.changes().edit(KEY, VersionMatch.of(Set.of(7, 1)), to(B)))
         .isInstanceOf(Saved.class);
-    assertThat(now(links.changes().remove(KEY, VersionMatch.of(Set.of(2)))))
-        .isInstanceOf(Deleted.class);
+    assertThat(links.changes().remove(KEY, VersionMatch.of(Set.of(2)))).isInstanceOf(Deleted.class);
     assertThat(store.size()).isZero();
   }
 
   @Test
   void anEmptyEditAlsoRequiresAMatchingVersion() {
     now(store.add(KEY, A));
-    assertThat(now(links.changes().edit(KEY, VersionMatch.of(Set.of(2)), LinkEdit.NONE)))
+    assertThat(links.changes().edit(KEY, VersionMatch.of(Set.of(2)), LinkEdit.NONE))
         .isInstanceOf(Stale.class);
   }
 
   @Test
   void aMissingLinkCannotBeEditedOrDeleted() {
-    assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, to(B)))).isEqualTo(new Missing());
-    assertThat(now(links.changes().remove(KEY, VersionMatch.ANY))).isEqualTo(new Missing());
-    assertThat(now(links.find(KEY))).isEmpty();
+    assertThat(links.changes().edit(KEY, VersionMatch.ANY, to(B))).isEqualTo(new Missing());
+    assertThat(links.changes().remove(KEY, VersionMatch.ANY)).isEqualTo(new Missing());
+    assertThat(links.find(KEY)).isEmpty();
   }
 
   @Test
   void storeFailuresAreReturnedToTheCaller() {
     now(store.add(KEY, A));
     store.refuseWith(DISK);
-    assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, to(B)))).isEqualTo(DISK);
-    assertThat(now(links.changes().remove(KEY, VersionMatch.ANY))).isEqualTo(DISK);
+    assertThat(links.changes().edit(KEY, VersionMatch.ANY, to(B))).isEqualTo(DISK);
+    assertThat(links.changes().remove(KEY, VersionMatch.ANY)).isEqualTo(DISK);
   }
 
   @Test
   void anEditIsRetriedAfterAConcurrentChange() {
     now(store.add(KEY, A));
     LinkService raced = links(overtaken(1));
-    Saved changed = (Saved) now(raced.changes().edit(KEY, VersionMatch.ANY, to(B)));
+    Saved changed = (Saved) raced.changes().edit(KEY, VersionMatch.ANY, to(B));
     assertThat(changed.link().target()).isEqualTo(B);
     assertThat(changed.link().version()).isEqualTo(3);
   }
@@ -137,9 +134,9 @@ class LinkServiceTest {
   @Test
   void aConditionalChangeFailsAfterAConcurrentChange() {
     now(store.add(KEY, A));
-    assertThat(now(links(overtaken(1)).changes().edit(KEY, VersionMatch.of(Set.of(1)), to(B))))
+    assertThat(links(overtaken(1)).changes().edit(KEY, VersionMatch.of(Set.of(1)), to(B)))
         .isInstanceOf(Stale.class);
-    assertThat(now(links(overtaken(1)).changes().remove(KEY, VersionMatch.of(Set.of(2)))))
+    assertThat(links(overtaken(1)).changes().remove(KEY, VersionMatch.of(Set.of(2))))
         .isInstanceOf(Stale.class);
     assertThat(version()).isEqualTo(3);
   }
@@ -147,8 +144,7 @@ class LinkServiceTest {
   @Test
   void anEditGivesUpAfterTooManyConflicts() {
     now(store.add(KEY, A));
-    assertThat(
-            now(links(overtaken(Integer.MAX_VALUE)).changes().edit(KEY, VersionMatch.ANY, to(B))))
+    assertThat(links(overtaken(Integer.MAX_VALUE)).changes().edit(KEY, VersionMatch.ANY, to(B)))
         .isEqualTo(new TooManyConflicts());
     assertThat(version()).isEqualTo(1 + LinkChangeService.MAX_ATTEMPTS);
   }
@@ -156,11 +152,11 @@ class LinkServiceTest {
   @Test
   void aTrashedLinkKeepsItsCodeAndCanBeRestored() {
     now(store.add(KEY, A));
-    Saved binned = (Saved) now(links.changes().moveToTrash(KEY, VersionMatch.of(Set.of(1)), 7));
+    Saved binned = (Saved) links.changes().moveToTrash(KEY, VersionMatch.of(Set.of(1)), 7);
     assertThat(binned.link().settings().trashed()).isTrue();
     assertThat(binned.link().author()).isEqualTo(7);
     assertThat(now(store.add(KEY, B))).isInstanceOf(LinkStore.Taken.class);
-    Saved back = (Saved) now(links.changes().restoreFromTrash(KEY, VersionMatch.of(Set.of(2)), 8));
+    Saved back = (Saved) links.changes().restoreFromTrash(KEY, VersionMatch.of(Set.of(2)), 8);
     assertThat(back.link().content().hasSameContentAs(LinkContent.to(A))).isTrue();
     assertThat(back.link().version()).isEqualTo(3);
   }
@@ -168,12 +164,12 @@ class LinkServiceTest {
   @Test
   void aTrashedLinkCannotBeEdited() {
     now(store.add(KEY, A));
-    now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 1));
-    assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, to(B))))
+    links.changes().moveToTrash(KEY, VersionMatch.ANY, 1);
+    assertThat(links.changes().edit(KEY, VersionMatch.ANY, to(B)))
         .isInstanceOf(LinkChangeService.InTrash.class);
-    assertThat(now(links.changes().edit(KEY, VersionMatch.of(Set.of(1)), to(B))))
+    assertThat(links.changes().edit(KEY, VersionMatch.of(Set.of(1)), to(B)))
         .isInstanceOf(Stale.class);
-    assertThat(now(links.changes().edit(KEY, VersionMatch.ANY, LinkEdit.NONE)))
+    assertThat(links.changes().edit(KEY, VersionMatch.ANY, LinkEdit.NONE))
         .isInstanceOf(Saved.class);
     assertThat(version()).isEqualTo(2);
   }
@@ -181,23 +177,23 @@ class LinkServiceTest {
   @Test
   void trashingTwiceOrRestoringAnUntrashedLinkCreatesNoVersion() {
     now(store.add(KEY, A));
-    now(links.changes().restoreFromTrash(KEY, VersionMatch.ANY, 1));
+    links.changes().restoreFromTrash(KEY, VersionMatch.ANY, 1);
     assertThat(version()).isEqualTo(1);
-    now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 1));
-    now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 2));
+    links.changes().moveToTrash(KEY, VersionMatch.ANY, 1);
+    links.changes().moveToTrash(KEY, VersionMatch.ANY, 2);
     assertThat(version()).isEqualTo(2);
-    assertThat(now(links.changes().moveToTrash(KEY, VersionMatch.of(Set.of(1)), 2)))
+    assertThat(links.changes().moveToTrash(KEY, VersionMatch.of(Set.of(1)), 2))
         .isInstanceOf(Stale.class);
   }
 
   @Test
   void restoringAVersionNeverLeavesTheLinkInTheTrash() {
     now(store.add(KEY, A));
-    now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 1));
-    Saved first = (Saved) now(links.changes().restore(KEY, VersionMatch.ANY, 1, 1));
+    links.changes().moveToTrash(KEY, VersionMatch.ANY, 1);
+    Saved first = (Saved) links.changes().restore(KEY, VersionMatch.ANY, 1, 1);
     assertThat(first.link().settings().trashed()).isFalse();
-    now(links.changes().edit(KEY, VersionMatch.ANY, to(B)));
-    Saved binned = (Saved) now(links.changes().restore(KEY, VersionMatch.ANY, 2, 1));
+    links.changes().edit(KEY, VersionMatch.ANY, to(B));
+    Saved binned = (Saved) links.changes().restore(KEY, VersionMatch.ANY, 2, 1);
     assertThat(binned.link().content().hasSameContentAs(LinkContent.to(A))).isTrue();
   }
 
@@ -209,7 +205,7 @@ class LinkServiceTest {
         store.replace(
             KEY, 1, LinkContent.to(B).withMetadata(LinkMetadata.EMPTY.withBaseline(baseline))));
 
-    Saved restored = (Saved) now(links.changes().restore(KEY, VersionMatch.ANY, 1, 1));
+    Saved restored = (Saved) links.changes().restore(KEY, VersionMatch.ANY, 1, 1);
 
     assertThat(restored.link().target()).isEqualTo(A);
     assertThat(restored.link().metadata().baseline()).isEqualTo(baseline);
@@ -218,12 +214,10 @@ class LinkServiceTest {
   @Test
   void aPurgeRequiresAMatchingVersion() {
     now(store.add(KEY, A));
-    now(links.changes().moveToTrash(KEY, VersionMatch.ANY, 1));
-    assertThat(now(links.changes().purge(KEY, VersionMatch.of(Set.of(1)))))
-        .isInstanceOf(Stale.class);
-    assertThat(now(links.changes().purge(KEY, VersionMatch.of(Set.of(2)))))
-        .isInstanceOf(Deleted.class);
-    assertThat(now(links.changes().purge(KEY, VersionMatch.ANY))).isEqualTo(new Missing());
+    links.changes().moveToTrash(KEY, VersionMatch.ANY, 1);
+    assertThat(links.changes().purge(KEY, VersionMatch.of(Set.of(1)))).isInstanceOf(Stale.class);
+    assertThat(links.changes().purge(KEY, VersionMatch.of(Set.of(2)))).isInstanceOf(Deleted.class);
+    assertThat(links.changes().purge(KEY, VersionMatch.ANY)).isEqualTo(new Missing());
   }
 
   /**

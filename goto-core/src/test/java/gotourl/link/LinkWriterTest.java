@@ -1,5 +1,6 @@
 package gotourl.link;
 
+import static gotourl.concurrent.Blocking.await;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -19,7 +20,7 @@ class LinkWriterTest {
   @BeforeEach
   void createLinkWithAlias() {
     LinkMetadata listing = LinkMetadata.EMPTY.withAliases(List.of("lunch"));
-    writer.create(key("menu"), PLAIN.withMetadata(listing), AddOptions.DEFAULT);
+    await(writer.create(key("menu"), PLAIN.withMetadata(listing), AddOptions.DEFAULT));
   }
 
   @Test

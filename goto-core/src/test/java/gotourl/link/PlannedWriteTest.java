@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
-import gotourl.support.ForwardingStore;
 import gotourl.support.MemoryStore;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +15,7 @@ class PlannedWriteTest {
   @Test
   void aWriteDoesNotWaitForTheIndexOfSpellingsButWarns() {
     LinkStore indexing =
-        new ForwardingStore(new MemoryStore()) {
+        new MemoryStore() {
           @Override
           public CompletionStage<Boolean> hasIndexedSpellings() {
             return CompletableFuture.completedFuture(false);

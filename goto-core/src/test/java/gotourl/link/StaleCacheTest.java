@@ -48,26 +48,25 @@ class StaleCacheTest {
 
   @BeforeEach
   void trashElsewhere() {
-    assertThat(join(service(shared).changes().moveToTrash(KEY, VersionMatch.ANY, 1)))
+    assertThat(service(shared).changes().moveToTrash(KEY, VersionMatch.ANY, 1))
         .isInstanceOf(Saved.class);
   }
 
   @Test
   void anEditBackToTheCachedContentIsSaved() {
-    var _ = join(links.changes().restoreFromTrash(KEY, VersionMatch.ANY, 1));
+    var _ = links.changes().restoreFromTrash(KEY, VersionMatch.ANY, 1);
     assertThat(join(shared.find(KEY)).orElseThrow().settings().trashed()).isFalse();
   }
 
   @Test
   void theCurrentVersionCausesNoConflictOnEdit() {
-    assertThat(join(links.changes().restoreFromTrash(KEY, VersionMatch.of(Set.of(2)), 1)))
+    assertThat(links.changes().restoreFromTrash(KEY, VersionMatch.of(Set.of(2)), 1))
         .isInstanceOf(Saved.class);
   }
 
   @Test
   void theCurrentVersionCausesNoConflictOnDelete() {
-    assertThat(join(links.changes().remove(KEY, VersionMatch.of(Set.of(2)))))
-        .isInstanceOf(Deleted.class);
+    assertThat(links.changes().remove(KEY, VersionMatch.of(Set.of(2)))).isInstanceOf(Deleted.class);
   }
 
   @Test
@@ -87,9 +86,9 @@ class StaleCacheTest {
               }
             });
 
-    assertThat(join(cutOff.changes().restoreFromTrash(KEY, VersionMatch.ANY, 1)))
+    assertThat(cutOff.changes().restoreFromTrash(KEY, VersionMatch.ANY, 1))
         .isEqualTo(new Unsaved(Unsaved.Cause.UNREACHABLE, Duration.ZERO));
-    assertThat(join(cutOff.findUncached(KEY))).contains(cached);
+    assertThat(cutOff.findUncached(KEY)).contains(cached);
   }
 
   @Test

@@ -170,7 +170,7 @@ public abstract class AliasContract extends LinkStoreContract {
   }
 
   private static Edited edit(LinkStore store, String code, LinkEdit edit) {
-    return await(new LinkService(store, POLICY).changes().edit(key(code), VersionMatch.ANY, edit));
+    return new LinkService(store, POLICY).changes().edit(key(code), VersionMatch.ANY, edit);
   }
 
   private static LinkEdit aliases(String... codes) {

@@ -130,13 +130,13 @@ public abstract class DomainMoveContract extends AliasContract {
     await(store.add(MENU, CONTENT));
     LinkService old = limitedTo(store.domain());
 
-    assertThat(await(old.changes().edit(MENU, VersionMatch.ANY, moveTo(shop, true))))
+    assertThat(old.changes().edit(MENU, VersionMatch.ANY, moveTo(shop, true)))
         .isEqualTo(new WouldLoseAccess());
     long previous = stored(MENU).number();
     move(MENU, shop);
 
-    assertThat(await(old.find(MENU))).isEmpty();
-    assertThat(await(limitedTo(shop).find(previous))).isEmpty();
+    assertThat(old.find(MENU)).isEmpty();
+    assertThat(limitedTo(shop).find(previous)).isEmpty();
   }
 
   @Test
@@ -146,9 +146,9 @@ public abstract class DomainMoveContract extends AliasContract {
     await(store.add(old, CONTENT));
     move(old, store.domain());
 
-    await(links().changes().moveToTrash(MENU, VersionMatch.ANY, 0));
+    links().changes().moveToTrash(MENU, VersionMatch.ANY, 0);
     assertThat(resolved(old).settings().trashed()).isTrue();
-    await(links().changes().restoreFromTrash(MENU, VersionMatch.ANY, 0));
+    links().changes().restoreFromTrash(MENU, VersionMatch.ANY, 0);
     assertThat(resolved(old).settings().trashed()).isFalse();
     assertThat(await(store.domains().remove(shop.number()))).isEqualTo(new Domains.InUse());
 
@@ -251,7 +251,7 @@ public abstract class DomainMoveContract extends AliasContract {
   }
 
   private Edited edit(LinkKey key, LinkEdit edit) {
-    return await(links().changes().edit(key, VersionMatch.ANY, edit));
+    return links().changes().edit(key, VersionMatch.ANY, edit);
   }
 
   private Link stored(LinkKey key) {

@@ -75,7 +75,7 @@ public abstract class IdentityContract extends DomainMoveContract {
     Link four = rename("three", "four");
     Link other = create("one");
 
-    assertThat(await(links().withCodes(four)).numbers())
+    assertThat(links().withCodes(four).numbers())
         .containsExactlyInAnyOrder(one.number(), two.number(), three.number(), four.number());
     assertThat(await(store.findClicked(one.number()))).contains(four);
     assertThat(await(store.findClicked(two.number()))).contains(four);
@@ -128,7 +128,7 @@ public abstract class IdentityContract extends DomainMoveContract {
     Link link = change("menu", LinkEdit.NONE.withAliases(Optional.of(List.of())));
 
     assertThat(await(store.findLatest(key("lunch")))).isEmpty();
-    assertThat(await(links().withCodes(link)).numbers()).contains(alias);
+    assertThat(links().withCodes(link).numbers()).contains(alias);
     assertThat(await(store.findClicked(alias))).contains(link);
   }
 
@@ -145,7 +145,7 @@ public abstract class IdentityContract extends DomainMoveContract {
   }
 
   private Link change(String code, LinkEdit edit) {
-    return ((Saved) await(links().changes().edit(key(code), VersionMatch.ANY, edit))).link();
+    return ((Saved) links().changes().edit(key(code), VersionMatch.ANY, edit)).link();
   }
 
   private void retarget(String code, String target) {
@@ -157,8 +157,7 @@ public abstract class IdentityContract extends DomainMoveContract {
   }
 
   private Edited restore(String code, int version) {
-    return await(
-        links().changes().restore(key(code), VersionMatch.ANY, version, LinkContent.NO_AUTHOR));
+    return links().changes().restore(key(code), VersionMatch.ANY, version, LinkContent.NO_AUTHOR);
   }
 
   private List<String> versions(String code) {

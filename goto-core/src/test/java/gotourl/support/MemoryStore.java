@@ -103,6 +103,11 @@ public class MemoryStore implements TestStore {
   }
 
   @Override
+  public boolean isLocal() {
+    return true;
+  }
+
+  @Override
   public Domains domains() {
     return domains;
   }

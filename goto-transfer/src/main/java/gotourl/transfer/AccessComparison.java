@@ -1,7 +1,5 @@
 package gotourl.transfer;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import gotourl.link.CodeHolder;
 import gotourl.link.Link;
 import gotourl.link.LinkSettings;
@@ -11,14 +9,13 @@ import gotourl.transfer.model.BlockingReads;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** Compares who can follow a short code with two sets of settings. Never blocks. */
+/** Compares who can follow a short code with two sets of settings. */
 record AccessComparison(LinkStore store) {
 
   /** Returns the warnings for replacing a link's settings. */
-  CompletableFuture<List<AccessWarning>> ofReplacing(Link link, LinkSettings replacement) {
+  List<AccessWarning> ofReplacing(Link link, LinkSettings replacement) {
     return compare(
         link,
         replacement,
@@ -28,7 +25,7 @@ record AccessComparison(LinkStore store) {
   }
 
   /** Returns the warnings for keeping a link instead of applying the imported settings. */
-  CompletableFuture<List<AccessWarning>> ofKeeping(Link link, LinkSettings imported) {
+  List<AccessWarning> ofKeeping(Link link, LinkSettings imported) {
     return compare(
         link,
         imported,
@@ -45,7 +42,7 @@ record AccessComparison(LinkStore store) {
   }
 
   /** Returns the warning for keeping a link that expires sooner than with the imported settings. */
-  CompletableFuture<List<AccessWarning>> ofEnding(Link link, LinkSettings imported) {
+  List<AccessWarning> ofEnding(Link link, LinkSettings imported) {
     return compare(
         link,
         imported,
@@ -56,19 +53,18 @@ record AccessComparison(LinkStore store) {
         });
   }
 
-  private CompletableFuture<List<AccessWarning>> compare(
+  private List<AccessWarning> compare(
       Link link,
       LinkSettings other,
       BiFunction<LinkSettings, LinkSettings, List<AccessWarning>> comparison) {
     return link.settings().movedTo().equals(other.movedTo())
-        ? completedFuture(comparison.apply(link.settings(), other))
-        : visited(link)
-            .thenCombine(visited(link.withContent(link.content().withSettings(other))), comparison);
+        ? comparison.apply(link.settings(), other)
+        : comparison.apply(
+            visited(link), visited(link.withContent(link.content().withSettings(other))));
   }
 
-  private CompletableFuture<LinkSettings> visited(Link record) {
-    return CodeHolder.of(record, key -> BlockingReads.start(store, key))
-        .thenApply(holder -> holder.visitedSettings(store.domains().current()))
-        .toCompletableFuture();
+  private LinkSettings visited(Link record) {
+    return CodeHolder.of(record, key -> BlockingReads.find(store, key))
+        .visitedSettings(store.domains().current());
   }
 }

@@ -101,7 +101,7 @@ final class AliasImport implements AutoCloseable {
       String obstacle;
       if (!isSameDomain(copy, link)) {
         obstacle = "it is on another domain";
-      } else if (holder.isPresent() || codes.isPlanned(copy.key())) {
+      } else if (holder.isPresent() || codes.hasEarlierRow(copy.key())) {
         obstacle = "it is already in use";
       } else {
         obstacle = "the existing link is not changed, or has too many aliases";
@@ -120,7 +120,7 @@ final class AliasImport implements AutoCloseable {
 
   /** Returns a copy of the link for each of its distinct, valid other codes. */
   private List<Valid> copies(RowPosition place, SourceLink source, Valid link) {
-    Set<SourceName> names = new HashSet<>(Set.of(nameOf(link)));
+    Set<LinkKey> keys = new HashSet<>(Set.of(link.key()));
     List<Valid> copies = new ArrayList<>();
     for (SourceName name : source.otherNames()) {
       switch (validator.validate(source.copyAs(name))) {
@@ -128,18 +128,13 @@ final class AliasImport implements AutoCloseable {
             pipeline.warn(
                 place, "ignored the additional " + reason, Code.SECOND_CODE.of(name.code()));
         case Valid copy -> {
-          if (names.add(nameOf(copy))) {
+          if (keys.add(copy.key())) {
             copies.add(copy);
           }
         }
       }
     }
     return copies;
-  }
-
-  /** Identifies a link by its domain's name, since a dry run gives new domains no numbers. */
-  private static SourceName nameOf(Valid link) {
-    return new SourceName(link.key().code(), link.details().domain());
   }
 
   /** Warns if a new separate link reveals the target of a link that is restricted here. */

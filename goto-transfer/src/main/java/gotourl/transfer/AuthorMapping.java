@@ -84,7 +84,7 @@ final class AuthorMapping {
     skipNumbersBefore(author + 1);
     // Read the next free number first, so that credentials created concurrently have numbers at or
     // above it.
-    end = credentials.nextNumber();
+    end = Math.max(author + 1, credentials.nextNumber());
     taken =
         credentials.all().stream()
             .map(stored -> stored.credential().number())

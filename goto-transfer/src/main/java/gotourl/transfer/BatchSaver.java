@@ -1,5 +1,7 @@
 package gotourl.transfer;
 
+import gotourl.concurrent.BatchRunner;
+import gotourl.concurrent.Blocking;
 import gotourl.concurrent.Retry;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
@@ -9,23 +11,20 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.transfer.model.RowReport.Outcome;
 import gotourl.transfer.model.TransferException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves new versions of links in batches, and records them in the undo log. The saves of a batch
- * run concurrently, so that they share their syncs. Temporary failures are retried. Not
- * thread-safe.
+ * Saves the edits of a replacement or an undo through a {@link BatchRunner}, and records them in
+ * the undo log. No edit is saved before its batch is complete. Not thread-safe.
  */
 final class BatchSaver {
 
   interface Writer {
     /** Saves the content if the link still has this version. */
-    CompletionStage<Replaced> replace(Link link, LinkContent content);
+    Replaced replace(Link link, LinkContent content);
   }
 
   /** The job that uses this saver. */
@@ -36,11 +35,10 @@ final class BatchSaver {
     TransferException stopped(String why);
   }
 
-  private final class Saving {
+  private final class Saving implements BatchRunner.Row<Replaced> {
     private final Link link;
     private final LinkContent content;
     private final Consumer<Replaced> whenSettled;
-    private CompletableFuture<Replaced> outcome = new CompletableFuture<>();
 
     Saving(Link link, LinkContent content, Consumer<Replaced> whenSettled) {
       this.link = link;
@@ -48,92 +46,75 @@ final class BatchSaver {
       this.whenSettled = whenSettled;
     }
 
-    void begin() {
-      outcome = writer.replace(link, content).toCompletableFuture();
+    @Override
+    public void announce() {
+      changes.announce(link.key(), content.target());
+    }
+
+    @Override
+    public CompletionStage<Replaced> start() {
+      return Blocking.start(() -> writer.replace(link, content));
+    }
+
+    @Override
+    public @Nullable Duration retryDelay(Replaced outcome) {
+      if (outcome instanceof Unsaved unsaved && isRetryable(unsaved)) {
+        job.throwIfCancelled();
+        return SaveRetry.delay(unsaved);
+      }
+      return null;
     }
 
     /** Saves the link again, unless the failed attempt succeeded after all or still might have. */
-    void retry(Unsaved failed) {
-      if (failed.write().isEmpty()) {
-        begin();
-      } else {
-        outcome =
-            failed.<Replaced>settle(LinkStore.Saved::new, still -> still).toCompletableFuture();
+    @Override
+    public CompletionStage<Replaced> retry(Replaced outcome) {
+      return outcome instanceof Unsaved failed && failed.write().isPresent()
+          ? failed.settle(LinkStore.Saved::new, still -> still)
+          : start();
+    }
+
+    @Override
+    public void finish(Replaced outcome) {
+      switch (outcome) {
+        case LinkStore.Saved(Link saved) -> changes.settled(Outcome.REPLACED, saved);
+        case Unsaved unsaved when isRetryable(unsaved) -> throw job.stopped(unsaved.message());
+        default -> changes.settled(Outcome.TAKEN, null);
       }
+      whenSettled.accept(outcome);
     }
   }
 
   private final Writer writer;
-  private final Retry retry;
   private final ChangeListener changes;
   private final Stoppable job;
-  private final List<Saving> batch = new ArrayList<>();
-  private int bytes;
+  private final BatchRunner batch;
 
   BatchSaver(Writer writer, Retry retry, ChangeListener changes, Stoppable job) {
     this.writer = writer;
-    this.retry = retry;
     this.changes = changes;
     this.job = job;
+    this.batch =
+        new BatchRunner(ImportPipeline.MAX_ROWS, ImportPipeline.MAX_BYTES)
+            .retrying(retry)
+            .inGroups(Integer.MAX_VALUE, changes::flush);
   }
 
   /**
-   * Adds a change to the batch, and saves the batch if it is full.
+   * Adds a change to the batch, and saves the batch first if it is full.
    *
    * @param whenSettled receives the final outcome, and must not add changes
    */
   void add(Link link, LinkContent content, Consumer<Replaced> whenSettled) {
-    batch.add(new Saving(link, content, whenSettled));
-    bytes += content.footprint() + link.footprint();
-    if (bytes >= ImportPipeline.MAX_BYTES) {
+    int bytes = content.footprint() + link.footprint();
+    if (!batch.hasRoom(bytes)) {
       flush();
     }
+    batch.add(List.of(), bytes, new Saving(link, content, whenSettled));
   }
 
   /** Saves the batch. Throws {@link TransferException} if the store keeps failing. */
   void flush() {
-    if (batch.isEmpty()) {
-      return;
-    }
-    batch.forEach(each -> changes.announce(each.link.key(), each.content.target()));
-    changes.flush();
-    batch.forEach(Saving::begin);
-    batch.forEach(this::settle);
-    batch.clear();
-    bytes = 0;
-  }
-
-  private void settle(Saving saving) {
-    Replaced outcome =
-        retry.repeat(
-            saving.outcome.join(),
-            _ -> {
-              retryAll();
-              return saving.outcome.join();
-            },
-            (last, _) -> delay(last));
-    switch (outcome) {
-      case LinkStore.Saved(Link link) -> changes.settled(Outcome.REPLACED, link);
-      case Unsaved unsaved when isRetryable(unsaved) -> throw job.stopped(unsaved.message());
-      default -> changes.settled(Outcome.TAKEN, null);
-    }
-    saving.whenSettled.accept(outcome);
-  }
-
-  private @Nullable Duration delay(Replaced outcome) {
-    if (outcome instanceof Unsaved unsaved && isRetryable(unsaved)) {
-      job.throwIfCancelled();
-      return SaveRetry.delay(unsaved);
-    }
-    return null;
-  }
-
-  private void retryAll() {
-    for (Saving each : batch) {
-      if (each.outcome.join() instanceof Unsaved failed && isRetryable(failed)) {
-        each.retry(failed);
-      }
-    }
+    batch.finishAll();
   }
 
   private static boolean isRetryable(Unsaved unsaved) {

@@ -1,5 +1,7 @@
 package gotourl.transfer;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.link.CodeResolver;
 import gotourl.link.CodeResolver.Match;
 import gotourl.link.LinkContent;
@@ -15,7 +17,6 @@ import gotourl.transfer.LinkValidator.Valid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -41,24 +42,15 @@ final class ChainedLinks {
   private final ImportDomains domains;
   private final ImportPipeline pipeline;
 
-  /** The codes that a dry run would have saved. */
-  private final Predicate<LinkKey> predicted;
-
   private List<Waiting> waiting = new ArrayList<>();
   private int bytes;
   private int lookups;
 
-  ChainedLinks(
-      LinkStore store,
-      UrlPolicy policy,
-      ImportDomains domains,
-      ImportPipeline pipeline,
-      Predicate<LinkKey> predicted) {
+  ChainedLinks(LinkStore store, UrlPolicy policy, ImportDomains domains, ImportPipeline pipeline) {
     this.store = store;
     this.policy = policy;
     this.domains = domains;
     this.pipeline = pipeline;
-    this.predicted = predicted;
   }
 
   /** Runs one of the actions, now or in {@link #finish}. They may hold two copies of the link. */
@@ -121,13 +113,9 @@ final class ChainedLinks {
         return false;
       }
       pipeline.settle(key);
-      if (isPredicted(key) || (domain.options().usesDefaultLinks() && isPredicted(path))) {
-        return true;
-      }
     }
     CodeResolver resolver = new CodeResolver(store, policy.base());
-    CodeResolver.Result result =
-        resolver.complete(resolver.resolve(domain.domain(), path)).toCompletableFuture().join();
+    CodeResolver.Result result = await(resolver.complete(resolver.resolve(domain.domain(), path)));
     return result instanceof Match match
         && !match.link().key().equals(row.key())
         && !match.link().otherKeys().contains(row.key())
@@ -140,14 +128,5 @@ final class ChainedLinks {
         || (key.domain() == row.key().domain()
             && row.content().settings().takesPaths()
             && key.code().startsWith(row.key().code() + "/"));
-  }
-
-  private boolean isPredicted(String defaultCode) {
-    return LinkKey.parse(store.domain(), defaultCode) instanceof LinkKey.Valid(LinkKey key)
-        && isPredicted(key);
-  }
-
-  private boolean isPredicted(LinkKey key) {
-    return predicted.test(key);
   }
 }

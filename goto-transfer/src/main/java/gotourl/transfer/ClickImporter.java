@@ -1,5 +1,7 @@
 package gotourl.transfer;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.click.Click;
 import gotourl.click.ClickStore;
 import gotourl.io.ExternalSort;
@@ -25,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.BooleanSupplier;
@@ -192,23 +195,16 @@ final class ClickImporter implements ChangeListener, Closeable {
   @Override
   public void flush() {}
 
+  /** Records which link on this server corresponds to a link in the source. */
   @Override
   public void settled(Outcome outcome, @Nullable Link link) {
-    settled(announced.remove(), outcome, link);
-  }
-
-  /**
-   * Records which link on this server corresponds to a link in the source.
-   *
-   * @param link null if no link was saved or found
-   */
-  void settled(LinkKey key, Outcome outcome, @Nullable Link link) {
+    LinkKey key = announced.remove();
     if (!hasVisits) {
       return;
     }
     switch (outcome) {
       case NEW, SAME, REPLACED, RENAMED -> {
-        long number = link == null ? ClickRecord.WOULD_BE_CREATED : link.number();
+        long number = Objects.requireNonNull(link).number();
         put(() -> records.holder(name(key), number));
       }
       case TAKEN -> put(() -> records.holder(name(key), ClickRecord.TAKEN));
@@ -278,8 +274,7 @@ final class ClickImporter implements ChangeListener, Closeable {
     while (next != null && ClickRecord.haveSameLink(first, next)) {
       if (link == ClickRecord.TAKEN || link == NO_DOMAIN) {
         left++;
-      } else if (link == ClickRecord.WOULD_BE_CREATED) {
-        pipeline.countClick(true);
+
       } else {
         matcher.add(ClickRecord.read(next, link), ClickRecord.isPastVisit(next));
       }
@@ -302,9 +297,7 @@ final class ClickImporter implements ChangeListener, Closeable {
    */
   private Optional<Link> owner(Name name, Optional<Long> known) {
     if (known.isPresent()) {
-      boolean isSaved =
-          known.get() != ClickRecord.TAKEN && known.get() != ClickRecord.WOULD_BE_CREATED;
-      return isSaved ? store.find(known.get()).toCompletableFuture().join() : Optional.empty();
+      return known.get() == ClickRecord.TAKEN ? Optional.empty() : await(store.find(known.get()));
     }
     if (name.owner() < 0) {
       return Optional.empty();

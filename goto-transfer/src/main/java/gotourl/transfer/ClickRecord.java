@@ -21,14 +21,11 @@ import java.util.Arrays;
  *
  * <pre>
  * name    owner i64 | code | 0     the {@link Name}
- * holder  name | 0 | link i64      the link's number, {@link #WOULD_BE_CREATED} or {@link #TAKEN}
+ * holder  name | 0 | link i64      the link's number or {@link #TAKEN}
  * click   name | 1 | second i64 | row i64 | past visit u8 | the other properties
  * </pre>
  */
 final class ClickRecord {
-
-  /** Marks a link that a dry run would create. */
-  static final long WOULD_BE_CREATED = Long.MAX_VALUE - 1;
 
   /** Marks a code that a different link uses on this server. It sorts after all link numbers. */
   static final long TAKEN = Long.MAX_VALUE;

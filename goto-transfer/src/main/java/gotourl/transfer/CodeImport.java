@@ -35,12 +35,11 @@ import java.util.stream.Stream;
  */
 final class CodeImport implements AutoCloseable {
 
-  /** Saves rows, or predicts their outcomes in a dry run. */
   interface Saver {
     void save(LinkRow row);
 
-    /** See {@link ImportPipeline#reserve}. The result is empty in a dry run. */
-    Optional<Runnable> reserve(LinkRow row);
+    /** See {@link ImportPipeline#reserve}. */
+    Runnable reserve(LinkRow row);
   }
 
   /**
@@ -81,9 +80,6 @@ final class CodeImport implements AutoCloseable {
 
   /** The links that have another key here than in the source. */
   private final Map<LinkKey, LinkKey> relocated = new HashMap<>();
-
-  /** The links of the codes that a replacing dry run would add, up to {@link #MAX_RELOCATED}. */
-  private final Map<LinkKey, LinkKey> planned = new HashMap<>();
 
   /** The code rows whose link's row has not been read yet, by the key of that link. */
   private final Map<LinkKey, List<LinkRow>> waiting = new LinkedHashMap<>();
@@ -141,10 +137,8 @@ final class CodeImport implements AutoCloseable {
     if (row.link().hasTarget()
         && find(row.key()).isEmpty()
         && find(link).isEmpty()
-        && conflicts.holder(row.key(), row.link()).join().isEmpty()) {
-      saver
-          .reserve(row)
-          .ifPresent(report -> reservations.put(row.key(), new Reservation(row, report)));
+        && conflicts.holder(row.key(), row.link()).isEmpty()) {
+      reservations.put(row.key(), new Reservation(row, saver.reserve(row)));
     }
   }
 
@@ -152,14 +146,10 @@ final class CodeImport implements AutoCloseable {
   Placement saveLink(LinkRow row) {
     release(row.key());
     pipeline.settle(row.key());
-    ConflictResolver.Destination destination =
-        conflicts.destination(row.link().at(planned.getOrDefault(row.key(), row.key())));
+    ConflictResolver.Destination destination = conflicts.destination(row.link());
     LinkKey to = destination.key();
     boolean isLost = !to.equals(row.key()) && relocated.size() == MAX_RELOCATED;
-    // In a replacing dry run, a link of an earlier row is not in the store.
-    boolean isEarlier = conflicts.isDryRun() && destination.isRepeated();
-    boolean isTaken =
-        (destination.isTaken() && !isEarlier) || (isLost && destination.existing().isEmpty());
+    boolean isTaken = destination.isTaken() || (isLost && destination.existing().isEmpty());
     if (!isTaken && !isLost && !to.equals(row.key()) && !decisions.contains(row.key())) {
       relocated.put(row.key(), to);
     }
@@ -169,8 +159,7 @@ final class CodeImport implements AutoCloseable {
     if (!trySave(row.with(link))) {
       return new Placement(to, NO_ROW);
     }
-    String decision =
-        isTaken ? TAKEN : isEarlier || destination.existing().isPresent() ? EXISTING : CREATED;
+    String decision = isTaken ? TAKEN : destination.existing().isPresent() ? EXISTING : CREATED;
     var _ = decisions.add(row.key(), decision);
     takeWaiting(row.key()).forEach(this::saveCode);
     return new Placement(isTaken || isLost ? row.key() : to, decision);
@@ -201,9 +190,6 @@ final class CodeImport implements AutoCloseable {
           && (reservations.containsKey(key) || tryClaim(key, to, row.link()))) {
         codes.add(key);
         var _ = added.add(key, name(to));
-        if (conflicts.replaces() && conflicts.isDryRun() && planned.size() < MAX_RELOCATED) {
-          planned.put(key, to);
-        }
       }
     }
     return codes;
@@ -214,10 +200,10 @@ final class CodeImport implements AutoCloseable {
     if (holder.isPresent() && !holder.get().givesWayTo(row.content())) {
       return holder.get().belongsTo(link);
     }
-    if (conflicts.isPlanned(key) || conflicts.hasOtherSpelling(key, row, link)) {
+    if (conflicts.hasEarlierRow(key) || conflicts.hasOtherSpelling(key, row, link)) {
       return false;
     }
-    holder.ifPresent(conflicts.isDryRun() ? _ -> conflicts.free(key) : this::delete);
+    holder.ifPresent(this::delete);
     return true;
   }
 
@@ -263,16 +249,12 @@ final class CodeImport implements AutoCloseable {
               : "its link " + named + " is missing or was refused");
     } else {
       Optional<Link> link = find(to).map(CodeHolder::link);
-      if (isPlanned(key)
+      if (hasEarlierRow(key)
           || (!isAdded && link.filter(it -> it.key().equals(key) || isUndone(it)).isPresent())) {
         pipeline.add(row.place(), row.code(), Done.SAME, row.link().details());
       } else {
         LinkKey current = isAdded ? to : link.map(Link::key).orElse(to);
         LinkContent content = link.map(Link::content).orElse(row.link().content());
-        if (conflicts.isDryRun() && conflicts.replaces() && row.link().hasTarget()) {
-          // The store does not have the link's new target, with which later rows are compared.
-          content = content.withTarget(row.link().content().target());
-        }
         saver.save(row.with(row.link().asCodeOf(current, content)));
       }
     }
@@ -287,7 +269,7 @@ final class CodeImport implements AutoCloseable {
     if (placed.decision.equals(TAKEN)) {
       return false;
     }
-    if (added.has(key, name(placed.to)) || (key.equals(placed.to) && isPlanned(key))) {
+    if (added.has(key, name(placed.to)) || (key.equals(placed.to) && hasEarlierRow(key))) {
       return true;
     }
     return !placed.decision.equals(CREATED)
@@ -305,18 +287,15 @@ final class CodeImport implements AutoCloseable {
   boolean tryGiveUp(LinkKey key, LinkKey source) {
     LinkKey to = relocated.getOrDefault(source, source);
     if (!added.has(key, name(to))
-        || !find(key).map(holder -> !holder.belongsTo(to)).orElseGet(() -> isPlanned(key))) {
+        || !find(key).map(holder -> !holder.belongsTo(to)).orElseGet(() -> hasEarlierRow(key))) {
       return false;
     }
-    if (!conflicts.isDryRun()) {
-      Link link =
-          find(to)
-              .orElseThrow(
-                  () -> pipeline.stopped(QuotedText.code(to.code()) + " was deleted meanwhile"))
-              .link();
-
-      pipeline.amend(() -> new LinkWriter(store, store).unlist(link, key));
-    }
+    Link link =
+        find(to)
+            .orElseThrow(
+                () -> pipeline.stopped(QuotedText.code(to.code()) + " was deleted meanwhile"))
+            .link();
+    pipeline.amend(() -> new LinkWriter(store, store).unlist(link, key));
     return true;
   }
 
@@ -339,7 +318,7 @@ final class CodeImport implements AutoCloseable {
 
   private void delete(CodeHolder holder) {
     Link record = holder.record();
-    if (pipeline.saveItem(() -> new LinkWriter(store, store).remove(record, record.version()))
+    if (pipeline.retrying(() -> new LinkWriter(store, store).remove(record, record.version()))
         instanceof Unsaved unsaved) {
       throw pipeline.stopped(unsaved.message());
     }
@@ -390,9 +369,9 @@ final class CodeImport implements AutoCloseable {
     }
   }
 
-  /** See {@link ConflictResolver#isPlanned}. */
-  boolean isPlanned(LinkKey key) {
-    return conflicts.isPlanned(key);
+  /** See {@link ConflictResolver#hasEarlierRow}. */
+  boolean hasEarlierRow(LinkKey key) {
+    return conflicts.hasEarlierRow(key);
   }
 
   /** Finds the holder of a code, including one that an earlier row is still saving. */

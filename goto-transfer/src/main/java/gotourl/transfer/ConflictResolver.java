@@ -1,7 +1,10 @@
 package gotourl.transfer;
 
+import static gotourl.concurrent.Blocking.await;
+import static gotourl.concurrent.Blocking.awaiting;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import gotourl.concurrent.Blocking;
 import gotourl.link.AddOptions;
 import gotourl.link.CodeHolder;
 import gotourl.link.ImportOrigin;
@@ -10,16 +13,17 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkSettings;
 import gotourl.link.LinkState.LinkStates;
 import gotourl.link.LinkStore;
+import gotourl.link.LinkStore.Peek;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.LinkWriter;
 import gotourl.link.Restriction;
 import gotourl.link.SeparatorRules;
+import gotourl.link.UnreachableException;
 import gotourl.link.code.LinkKey;
 import gotourl.link.document.Share;
 import gotourl.transfer.ImportOptions.OnConflict;
 import gotourl.transfer.Settled.Done;
 import gotourl.transfer.Settled.NotSaved;
-import gotourl.transfer.model.BlockingReads;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.QuotedText;
@@ -34,15 +38,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Saves an imported link, and applies the {@link OnConflict} policy if its code is already taken.
+ * Deciding what to do only reads, and blocks. The resulting write is a future, so that the rows of
+ * an import share syncs and new links get their numbers in source order.
  */
 final class ConflictResolver implements AutoCloseable {
 
@@ -51,26 +55,33 @@ final class ConflictResolver implements AutoCloseable {
 
   private static final Pattern SUFFIXED = Pattern.compile("(.+)-[1-9][0-9]?");
 
+  /** The write that a row needs. */
+  private sealed interface Write {}
+
+  private record Nothing(Settled outcome) implements Write {}
+
+  /** Creates the link, after deleting the record that {@code displaced} names. */
+  private record Add(LinkKey key, Optional<Link> displaced, Done intended) implements Write {}
+
+  private record Replace(CodeHolder holder, LinkContent content, Done intended) implements Write {}
+
+  /** A code that a row may use, and the link that has it now. */
+  private record Slot(LinkKey key, Optional<CodeHolder> holder) {}
+
   private final LinkStore store;
   private final LinkWriter writer;
   private final OnConflict onConflict;
-  private final boolean isDryRun;
+
   private final int author;
   private final AccessComparison access;
   private final LinkStates states;
   private final ReplacementPlanner planner;
 
-  /**
-   * Detects duplicate codes in the source when the store cannot. It has the code of every row that
-   * may replace a link, and otherwise the codes that a dry run would create.
-   */
+  /** The code of every row that may replace a link, so that no row replaces an earlier one. */
   private final SeenCodes seen = new SeenCodes();
 
-  /** The first spelling of each code in a dry run, for domains that ignore separators. */
-  private final SeenCodes spellings = new SeenCodes();
-
-  /** The codes that a dry run would have deleted to make room for the code of another link. */
-  private final SeenCodes freed = new SeenCodes();
+  /** Completes when the last row that displaces a link has queued its own. */
+  private volatile CompletionStage<?> lastDisplacement = completedFuture(true);
 
   /** The shares of links from before the import, by the creation time of their link. */
   private final Map<Instant, List<Share>> shares = new HashMap<>();
@@ -84,7 +95,7 @@ final class ConflictResolver implements AutoCloseable {
     this.store = store;
     this.writer = new LinkWriter(store, store);
     this.onConflict = options.onConflict();
-    this.isDryRun = options.dryRun();
+
     this.author = author;
     this.access = new AccessComparison(store);
     this.planner = new ReplacementPlanner(store, states, onConflict);
@@ -95,17 +106,25 @@ final class ConflictResolver implements AutoCloseable {
     }
   }
 
-  /** Starts saving the link and returns immediately. Later stages run on the store's threads. */
+  /** Starts saving the link. It does not wait for the disk or a database. */
   CompletionStage<Settled> save(LinkValidator.Valid link) {
-    return add(link.key(), link, fresh(link), holder -> resolve(link, holder));
+    return store.isLocal() && store.peek(link.key()) instanceof Peek.Found(Link record)
+        ? write(link, decide(link, record))
+        : add(link, link.key(), fresh(link));
   }
 
-  /** Adds the link under this key, and deletes a link there that gives way to it. */
-  private CompletionStage<Settled> add(
-      LinkKey key,
-      LinkValidator.Valid link,
-      Done intended,
-      Function<CodeHolder, CompletionStage<Settled>> ifTaken) {
+  private CompletionStage<Settled> write(LinkValidator.Valid link, Write write) {
+    return switch (write) {
+      case Nothing(Settled outcome) -> completedFuture(outcome);
+      case Add(LinkKey key, Optional<Link> displaced, Done intended) ->
+          displaced.isEmpty()
+              ? add(link, key, intended)
+              : displace(displaced.get(), intended, () -> add(link, key, intended));
+      case Replace replace -> Blocking.start(() -> replace(replace));
+    };
+  }
+
+  private CompletionStage<Settled> add(LinkValidator.Valid link, LinkKey key, Done intended) {
     return writer
         .add(key, link.newContent(), AddOptions.from(link.origin()))
         .thenCompose(added ->
@@ -115,52 +134,120 @@ final class ConflictResolver implements AutoCloseable {
               case LinkStore.Existing _ ->
                   throw new IllegalStateException("an import never reuses an existing link");
               case LinkStore.Reserved _ -> completedFuture(new Done(Outcome.TAKEN, reserved(key)));
+              case LinkStore.Taken _ when !key.equals(link.key()) ->
+                  completedFuture(conflict(intended));
               case LinkStore.Taken(Link record) ->
-                  CodeHolder.of(record, store::find)
-                      .thenCompose(holder ->
-                          holder.givesWayTo(link.content())
-                              ? displace(
-                                  link, holder, intended, () -> add(key, link, intended, ifTaken))
-                              : ifTaken.apply(holder));
+                  Blocking.start(() -> decide(link, record)).thenCompose(next -> write(link, next));
             });
   }
 
+  /** Deletes the record and then adds a link. Deletions overlap, but the links keep their order. */
   private CompletionStage<Settled> displace(
-      LinkValidator.Valid link,
-      CodeHolder holder,
-      Done intended,
-      Supplier<CompletionStage<Settled>> next) {
-    Link record = holder.record();
-    if (holder.isOtherCode() && link.linkKey().filter(holder::belongsTo).isPresent()) {
-      // Deleting the code would also remove it from the link that it is meant for.
-      return replace(holder, record.content().withOwnValuesOf(link.content()), intended);
+      Link record, Done intended, Supplier<CompletionStage<Settled>> add) {
+    CompletionStage<CompletionStage<Settled>> queued =
+        Blocking.start(() -> writer.remove(record, record.version()))
+            .thenCombine(
+                lastDisplacement,
+                (removed, _) ->
+                    switch (removed) {
+                      case LinkStore.Deleted _, LinkStore.Missing _ -> add.get();
+                      case LinkStore.Stale _ -> completedFuture(conflict(intended));
+                      // Even if the deletion is confirmed later, the row has not been saved.
+                      case Unsaved failed ->
+                          completedFuture(
+                              new NotSaved(
+                                  new Unsaved(failed.cause(), failed.retryAfter()), intended));
+                    });
+    lastDisplacement = queued;
+    return queued.thenCompose(saving -> saving);
+  }
+
+  private Settled replace(Replace write) {
+    LinkContent content =
+        author == LinkContent.NO_AUTHOR ? write.content : write.content.withAuthor(author);
+    return switch (writer.replace(write.holder, content)) {
+      case LinkStore.Saved(Link saved) -> write.intended.saved(saved, states);
+      case Unsaved unsaved -> new NotSaved(unsaved, write.intended);
+      case LinkStore.Stale _, LinkStore.Missing _ -> conflict(write.intended);
+    };
+  }
+
+  /** Decides what becomes of a row whose code, or a spelling of it, belongs to this record. */
+  private Write decide(LinkValidator.Valid link, Link record) {
+    try {
+      CodeHolder holder = holderOf(record);
+      if (holder.givesWayTo(link.content())) {
+        return take(link, new Slot(link.key(), Optional.of(holder)), fresh(link));
+      }
+      if (!mayReplace(link, holder)) {
+        return keepOrRename(link, holder);
+      }
+      ReplacementPlanner.Plan plan = planner.plan(link, holder);
+      return plan.content().isPresent()
+          ? new Replace(holder, plan.content().get(), plan.done())
+          : new Nothing(plan.done());
+    } catch (UnreachableException e) {
+      return new Nothing(new NotSaved(Unsaved.unreachable(e), fresh(link)));
     }
-    return writer
-        .remove(record, record.version())
-        .thenCompose(removed ->
-            switch (removed) {
-              case LinkStore.Deleted _, LinkStore.Missing _ -> next.get();
-              case LinkStore.Stale _ -> completedFuture(conflict(intended));
-              // Even if the deletion is confirmed later, the row has not been saved.
-              case Unsaved failed ->
-                  completedFuture(
-                      new NotSaved(new Unsaved(failed.cause(), failed.retryAfter()), intended));
-            });
+  }
+
+  /** Gives the row a code that is free, or whose holder gives way. */
+  private Write take(LinkValidator.Valid link, Slot slot, Done intended) {
+    CodeHolder holder = slot.holder.orElse(null);
+    // Deleting the code would also remove it from the link that it is meant for.
+    return holder != null
+            && holder.isOtherCode()
+            && link.linkKey().filter(holder::belongsTo).isPresent()
+        ? new Replace(holder, holder.record().content().withOwnValuesOf(link.content()), intended)
+        : new Add(slot.key, slot.holder.map(CodeHolder::record), intended);
+  }
+
+  private Write keepOrRename(LinkValidator.Valid link, CodeHolder first) {
+    List<AccessWarning> warnings = keepingWarnings(link, first);
+    Slot slot = findSlot(link, first).orElse(null);
+    if (slot == null) {
+      return new Nothing(notSaved(link, first).with(warnings));
+    }
+    return staying(slot.holder, link)
+        .map(holder -> keep(link, holder, warnings))
+        .orElseGet(() -> take(link, slot, renamed(taken(link, first), slot.key).with(warnings)));
+  }
+
+  /** Finds the row's code or its first suffixed code that is available or has the same link. */
+  private Optional<Slot> findSlot(LinkValidator.Valid link, CodeHolder first) {
+    if (isSame(link, first)) {
+      return Optional.of(new Slot(link.key(), Optional.of(first)));
+    }
+    for (int suffix = 2; mayRename(link) && suffix <= MAX_RENAMED; suffix++) {
+      LinkKey key = renamed(store, link.key(), suffix).orElse(null);
+      if (key == null) {
+        break;
+      }
+      Optional<CodeHolder> holder = anyHolder(key, link);
+      if (store.unreadableReason(key).isEmpty()
+          && staying(holder, link).map(other -> isSame(link, other)).orElse(true)) {
+        return Optional.of(new Slot(key, holder));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Finds the link that {@link #save} would conflict with under this key. */
-  CompletableFuture<Optional<CodeHolder>> holder(LinkKey key, LinkValidator.Valid link) {
+  Optional<CodeHolder> holder(LinkKey key, LinkValidator.Valid link) {
+    return staying(anyHolder(key, link), link);
+  }
 
-    return (isFreed(key)
-            ? completedFuture(Optional.<Link>empty())
-            : BlockingReads.start(store, key))
-        .thenCompose(exact ->
-            exact.isPresent() || keepsSpelling(link)
-                ? completedFuture(exact)
-                : SeparatorRules.holder(store, key, link.content()))
-        .thenCompose(this::holderOf)
-        .thenApply(found -> found.filter(holder -> !holder.givesWayTo(link.content())))
-        .toCompletableFuture();
+  private static Optional<CodeHolder> staying(
+      Optional<CodeHolder> holder, LinkValidator.Valid link) {
+    return holder.filter(each -> !each.givesWayTo(link.content()));
+  }
+
+  private Optional<CodeHolder> anyHolder(LinkKey key, LinkValidator.Valid link) {
+    Optional<Link> exact = await(store.find(key));
+    return (exact.isPresent() || keepsSpelling(link)
+            ? exact
+            : await(SeparatorRules.holder(store, key, link.content())))
+        .map(this::holderOf);
   }
 
   /** See {@link LinkWriter#add}. */
@@ -173,44 +260,39 @@ final class ConflictResolver implements AutoCloseable {
     return SeparatorRules.conflictKey(key, store.domains().current());
   }
 
-  private boolean ignoresSeparators(LinkKey key) {
-    return store.domains().current().ignoresSeparators(key.domain());
-  }
-
-  private CompletionStage<Optional<CodeHolder>> holderOf(Optional<Link> record) {
-    return record.isEmpty()
-        ? completedFuture(Optional.empty())
-        : CodeHolder.of(record.get(), store::find).thenApply(Optional::of);
+  private CodeHolder holderOf(Link record) {
+    return CodeHolder.of(record, awaiting(store::find));
   }
 
   /**
    * The link that a row is about to create, replace or match.
    *
    * @param isWritten whether the link gets the row's content
-   * @param isRepeated whether an earlier row of a replacing import has written the link
    */
-  record Destination(LinkKey key, Optional<Link> existing, boolean isWritten, boolean isRepeated) {
+  record Destination(LinkKey key, Optional<Link> existing, boolean isWritten) {
 
     boolean isTaken() {
       return existing.isEmpty() && !isWritten;
     }
   }
 
-  /** Finds out what {@link #save} will do with the row of a link. Blocks on the store. */
+  /** Finds out what {@link #save} will do with the row of a link. */
   Destination destination(LinkValidator.Valid link) {
-    Optional<CodeHolder> holder = holder(link.key(), link).join();
-    if (replaces()) {
+    Optional<CodeHolder> holder = holder(link.key(), link);
+    Destination taken = new Destination(link.key(), Optional.empty(), false);
+    if (replaces() || holder.isEmpty()) {
       LinkKey key = holder.map(each -> each.link().key()).orElse(link.key());
-      boolean isRepeated = seen.contains(plannedKey(key, link));
+      boolean isRepeated = hasEarlierRow(key);
       return isRepeated || holder.map(each -> mayReplace(link, each)).orElse(true)
-          ? new Destination(key, holder.map(CodeHolder::link), !isRepeated, isRepeated)
-          : new Destination(link.key(), Optional.empty(), false, false);
+          ? new Destination(key, holder.map(CodeHolder::link), !isRepeated)
+          : taken;
     }
-    Done done = predictedWithoutReplacing(link, holder);
-    LinkKey key = done.link() == null ? link.key() : done.link().key();
-    return done.outcome() == Outcome.SAME
-        ? new Destination(key, find(key).map(CodeHolder::link), false, false)
-        : new Destination(key, Optional.empty(), done.outcome() != Outcome.TAKEN, false);
+    return findSlot(link, holder.get())
+        .map(slot ->
+            staying(slot.holder, link)
+                .map(same -> new Destination(same.record().key(), Optional.of(same.link()), false))
+                .orElseGet(() -> new Destination(slot.key, Optional.empty(), true)))
+        .orElse(taken);
   }
 
   /** Tries to find out whether a failed write was applied. */
@@ -230,26 +312,11 @@ final class ConflictResolver implements AutoCloseable {
                 : completedFuture(settled));
   }
 
-  private CompletionStage<Settled> resolve(LinkValidator.Valid link, CodeHolder holder) {
-    if (mayReplace(link, holder)) {
-      return planner
-          .plan(link, holder)
-          .thenCompose(plan ->
-              plan.content().isPresent()
-                  ? replace(holder, plan.content().get(), plan.done())
-                  : completedFuture(plan.done()));
-    }
-    return keepingWarnings(link, holder)
-        .thenCompose(warnings ->
-            keepOrRename(link, holder, holder, 2).thenApply(settled -> settled.with(warnings)));
-  }
-
-  private CompletableFuture<List<AccessWarning>> keepingWarnings(
-      LinkValidator.Valid link, CodeHolder holder) {
+  private List<AccessWarning> keepingWarnings(LinkValidator.Valid link, CodeHolder holder) {
     LinkSettings settings = link.content().settings();
-    CompletableFuture<List<AccessWarning>> missing = access.ofKeeping(holder.record(), settings);
+    List<AccessWarning> missing = access.ofKeeping(holder.record(), settings);
     return !holder.link().settings().equals(LinkSettings.NONE) && isSame(link, holder)
-        ? missing.thenCombine(access.ofEnding(holder.record(), settings), AccessWarning::concat)
+        ? AccessWarning.concat(missing, access.ofEnding(holder.record(), settings))
         : missing;
   }
 
@@ -261,30 +328,6 @@ final class ConflictResolver implements AutoCloseable {
 
   private boolean mayRename(LinkValidator.Valid link) {
     return onConflict == OnConflict.RENAME && link.linkKey().isEmpty();
-  }
-
-  /**
-   * Keeps the link that holds the code last tried if it matches, or else tries the next suffix.
-   *
-   * @param first the holder of the row's own code
-   */
-  private CompletionStage<Settled> keepOrRename(
-      LinkValidator.Valid link, CodeHolder first, CodeHolder last, int suffix) {
-    if (isSame(link, last)) {
-      return keep(link, last);
-    }
-    Optional<LinkKey> next = renamed(link, suffix);
-    if (next.isEmpty()) {
-      return completedFuture(notSaved(link, first));
-    }
-    LinkKey key = next.get();
-    return store.unreadableReason(key).isPresent()
-        ? keepOrRename(link, first, last, suffix + 1)
-        : add(
-            key,
-            link,
-            renamed(taken(link, first), key),
-            other -> keepOrRename(link, first, other, suffix + 1));
   }
 
   private static String reserved(LinkKey key) {
@@ -327,61 +370,32 @@ final class ConflictResolver implements AutoCloseable {
     return Restriction.lost(link.content().settings(), LinkSettings.NONE, Instant.now());
   }
 
-  private boolean tryRemember(LinkKey key, LinkValidator.Valid link) {
-    String fingerprint = fingerprint(link, restrictions(link).isEmpty());
-    if (isDryRun && ignoresSeparators(key)) {
-      var _ = spellings.add(conflictKey(key), key.similar().code());
-      var _ = seen.add(anySpelling(key), fingerprint);
-    }
-    return seen.add(key, fingerprint).isEmpty();
-  }
-
-  /** Returns the key under which {@link #seen} has the first spelling. No code has a space. */
-  private static LinkKey anySpelling(LinkKey key) {
-    return key.withCode(SeparatorRules.canonical(key).code() + " ");
-  }
-
-  /** Returns the key in {@link #seen} of the earlier row that a row with this key would meet. */
-  private LinkKey plannedKey(LinkKey key, LinkValidator.Valid link) {
-    return !keepsSpelling(link) && link.linkKey().isEmpty() && hasPlannedSpelling(key)
-        ? anySpelling(key)
-        : key;
-  }
-
-  private boolean hasPlannedSpelling(LinkKey key) {
-    return spellings.contains(conflictKey(key))
-        && !spellings.has(conflictKey(key), key.similar().code());
-  }
-
-  /** Returns whether another spelling keeps a link from getting this code. Blocks on the store. */
+  /** Returns whether another spelling keeps a link from getting this code. */
   boolean hasOtherSpelling(LinkKey code, LinkValidator.Valid link, LinkKey owner) {
-    if (keepsSpelling(link)
-        || !ignoresSeparators(code)
-        || conflictKey(code).equals(conflictKey(owner))) {
-      return false;
-    }
-    // If a spelling is stored, the earlier rows of a dry run have met it instead of adding theirs.
-    return holder(code, link.at(code).asCodeOf(owner, link.content())).join().isPresent()
-        || (hasPlannedSpelling(code) && holder(code, link.at(code)).join().isEmpty());
+    return !keepsSpelling(link)
+        && !conflictKey(code).equals(conflictKey(owner))
+        && store.domains().current().ignoresSeparators(code.domain())
+        && holder(code, link.at(code).asCodeOf(owner, link.content())).isPresent();
   }
 
-  /** Returns whether an earlier row has this code, although the store may not show it. */
-  boolean isPlanned(LinkKey key) {
+  /** Returns whether an earlier row of a replacing import has this code. */
+  boolean hasEarlierRow(LinkKey key) {
     return seen.contains(key);
   }
 
   /** Returns the outcome of a row that must not replace the link of an earlier row. */
   Optional<Done> repeated(LinkValidator.Valid link) {
-    return !replaces() || tryRemember(link.key(), link)
+    return !replaces()
+            || seen.add(link.key(), fingerprint(link, restrictions(link).isEmpty())).isEmpty()
         ? Optional.empty()
-        : Optional.of(duplicate(link.key(), link));
+        : Optional.of(duplicate(link));
   }
 
-  private Done duplicate(LinkKey key, LinkValidator.Valid link) {
-    if (seen.has(key, fingerprint(link, true))) {
+  private Done duplicate(LinkValidator.Valid link) {
+    if (seen.has(link.key(), fingerprint(link, true))) {
       return Done.SAME.with(AccessWarning.staysPublic(link.key().code(), restrictions(link)));
     }
-    return seen.has(key, fingerprint(link, false))
+    return seen.has(link.key(), fingerprint(link, false))
         ? Done.SAME
         : new Done(
             Outcome.TAKEN,
@@ -394,22 +408,15 @@ final class ConflictResolver implements AutoCloseable {
    * Keeps an identical existing link. If an earlier import stored its past visits as a total and
    * they are now imported as clicks, the total is reduced so that nothing is counted twice.
    */
-  private CompletionStage<Settled> keep(LinkValidator.Valid link, CodeHolder holder) {
+  private Write keep(LinkValidator.Valid link, CodeHolder holder, List<AccessWarning> warnings) {
     Link existing = holder.record();
     long others = link.content().metadata().importedVisits();
     if (!link.hasVisitsAsClicks() || existing.metadata().importedVisits() <= others) {
-      return completedFuture(same(holder));
+      return new Nothing(same(holder).with(warnings));
     }
     LinkContent smaller =
         existing.content().withMetadata(existing.metadata().withImportedVisits(others));
-    return writer
-        .replace(existing, replacing(smaller))
-        .thenCompose(replaced ->
-            switch (replaced) {
-              case LinkStore.Saved(Link saved) -> completedFuture(Done.SAME.saved(saved, states));
-              case Unsaved unsaved -> completedFuture(new NotSaved(unsaved, Done.SAME));
-              case LinkStore.Stale _, LinkStore.Missing _ -> completedFuture(conflict(Done.SAME));
-            });
+    return new Replace(holder, smaller, Done.SAME.with(warnings));
   }
 
   private Done notSaved(LinkValidator.Valid link, CodeHolder holder) {
@@ -475,30 +482,9 @@ final class ConflictResolver implements AutoCloseable {
             .map(named -> link.key().referenceTo(LinkKey.ofStored(named.domain(), shared.code())));
   }
 
-  private CompletionStage<Settled> replace(CodeHolder holder, LinkContent content, Done intended) {
-    return writer
-        .replace(holder, replacing(content))
-        .thenApply(replaced ->
-            switch (replaced) {
-              case LinkStore.Saved(Link saved) -> intended.saved(saved, states);
-              case Unsaved unsaved -> new NotSaved(unsaved, intended);
-              case LinkStore.Stale _, LinkStore.Missing _ -> conflict(intended);
-            });
-  }
-
-  private LinkContent replacing(LinkContent content) {
-    return author == LinkContent.NO_AUTHOR ? content : content.withAuthor(author);
-  }
-
   /** Makes the import start over with a link that was changed or deleted concurrently. */
   private static Settled conflict(Done intended) {
     return new NotSaved(new Unsaved(Unsaved.Cause.CONFLICTS, Duration.ZERO), intended);
-  }
-
-  private Optional<LinkKey> renamed(LinkValidator.Valid link, int suffix) {
-    return mayRename(link) && suffix <= MAX_RENAMED
-        ? renamed(store, link.key(), suffix)
-        : Optional.empty();
   }
 
   /** Returns the key whose row may be renamed to this one, if the import renames. */
@@ -530,81 +516,16 @@ final class ConflictResolver implements AutoCloseable {
         Code.RENAMED.of(key.code()));
   }
 
-  /** Predicts the outcome of {@link #save} for a dry run. Rows must come in source order. */
-  Done predicted(LinkValidator.Valid link, Optional<CodeHolder> stored) {
-    Optional<CodeHolder> holder = stored.filter(each -> !isFreed(each.record().key()));
-    if (holder.filter(each -> mayReplace(link, each)).isPresent()) {
-      Done done = planner.plan(link, holder.get()).join().done();
-      return done.link() == null ? done.saved(holder.get().record(), states) : done;
-    }
-    if (replaces() && holder.isEmpty()) {
-      LinkKey planned = plannedKey(link.key(), link);
-      return planned.equals(link.key()) ? fresh(link) : duplicate(planned, link);
-    }
-    Done done = predictedWithoutReplacing(link, holder);
-    if (done.link() != null && done.outcome() != Outcome.SAME) {
-      var _ = tryRemember(done.link().key(), link);
-    }
-    return holder.isEmpty() ? done : done.with(keepingWarnings(link, holder.get()).join());
-  }
-
-  private Done predictedWithoutReplacing(LinkValidator.Valid link, Optional<CodeHolder> first) {
-    Optional<LinkKey> next = Optional.of(link.key());
-    for (int suffix = 2; next.isPresent(); next = renamed(link, suffix++)) {
-      LinkKey key = next.get();
-      LinkKey planned = plannedKey(key, link);
-      Optional<CodeHolder> holder = suffix == 2 ? first : holder(key, link).join();
-      if (holder.isPresent()) {
-        if (isSame(link, holder.get())) {
-          return same(holder.get());
-        }
-      } else if (!seen.contains(planned)) {
-        String earlier = QuotedText.code(link.key().code()) + " appears earlier in the source";
-        Done done =
-            suffix == 2
-                ? fresh(link)
-                : renamed(first.map(each -> taken(link, each)).orElse(earlier), key);
-        Instant never = Instant.EPOCH;
-        return done.saved(
-            new Link(ClickRecord.WOULD_BE_CREATED, 1, key, link.content(), never, never), states);
-      } else if (duplicate(planned, link).outcome() == Outcome.SAME) {
-        return duplicate(planned, link);
-      }
-    }
-    return first
-        .map(each -> notSaved(link, each))
-        .orElseGet(() -> duplicate(plannedKey(link.key(), link), link));
-  }
-
   boolean replaces() {
     return onConflict.changesLinks();
   }
 
-  boolean isDryRun() {
-    return isDryRun;
-  }
-
-  /** Finds the holder of this code. Blocks on the store. */
   Optional<CodeHolder> find(LinkKey key) {
-    return isFreed(key)
-        ? Optional.empty()
-        : store.find(key).thenCompose(this::holderOf).toCompletableFuture().join();
-  }
-
-  /** Makes a dry run treat a code as deleted from now on. */
-  void free(LinkKey key) {
-    var _ = freed.add(key, "");
-  }
-
-  /** Returns whether a dry run would have deleted the stored record of this code by now. */
-  private boolean isFreed(LinkKey key) {
-    return isDryRun && (freed.contains(key) || (!replaces() && seen.contains(key)));
+    return await(store.find(key)).map(this::holderOf);
   }
 
   @Override
   public void close() {
     seen.close();
-    spellings.close();
-    freed.close();
   }
 }

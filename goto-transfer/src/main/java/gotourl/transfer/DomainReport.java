@@ -1,10 +1,13 @@
 package gotourl.transfer;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import gotourl.concurrent.BatchRunner;
+import gotourl.concurrent.Blocking;
 import gotourl.link.DomainWarnings;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkStore;
-import gotourl.link.Takeover;
 import gotourl.link.UnreachableException;
 import gotourl.link.UrlGuard;
 import gotourl.link.code.LinkKey;
@@ -15,13 +18,10 @@ import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.Diagnostic.Code;
 import gotourl.transfer.model.ReportedNames;
 import gotourl.transfer.model.Row.RowPosition;
-import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 
 /** Reports what an import means for the URLs that are published on each host. */
 final class DomainReport {
@@ -32,14 +32,13 @@ final class DomainReport {
   /** The limit on rows whose check is waiting for the database. */
   private static final int MAX_CHECKS = 128;
 
-  private record Check(RowPosition place, CompletableFuture<Optional<Takeover>> found) {}
-
   private final UrlGuard guard;
 
   /** The first link number that the import can use. */
   private final long firstNumber;
 
-  private final Queue<Check> checks = new ArrayDeque<>();
+  private final BatchRunner checks = new BatchRunner(MAX_CHECKS);
+  private final boolean isLocal;
   private final DomainWarnings warnings;
   private final ImportPipeline pipeline;
   private final Mode mode;
@@ -55,6 +54,7 @@ final class DomainReport {
       ImportPipeline pipeline,
       ImportOptions options) {
     this.guard = new UrlGuard(store, base, LinkFilter.ALL, false);
+    this.isLocal = store.isLocal();
     this.firstNumber = store.nextNumber();
     this.warnings = warnings;
     this.pipeline = pipeline;
@@ -62,7 +62,7 @@ final class DomainReport {
     this.replaces = options.onConflict().changesLinks();
   }
 
-  /** Reports a domain that the import creates, or would create in a dry run. */
+  /** Reports a domain that the import creates. */
   void added(RowPosition place, NamedDomain domain) {
     String name = domain.name();
     Optional<String> provider = Providers.of(name);
@@ -150,28 +150,20 @@ final class DomainReport {
    * Reports a link that takes a URL which has so far redirected to another target. The links of one
    * source have worked side by side, so only older links count.
    */
-  void checkHiding(RowPosition place, NamedDomain domain, LinkKey key, LinkContent content) {
+  void checkHiding(RowPosition place, LinkKey key, LinkContent content) {
     if (firstNumber == 0) {
       return;
     }
-    var found =
-        guard.ofJob(
-            domain,
-            key,
-            content,
-            replaces,
-            link -> link.number() < firstNumber && !link.target().equals(content.target()));
-    checks.add(new Check(place, found.toCompletableFuture()));
-    while (!checks.isEmpty() && (checks.size() > MAX_CHECKS || checks.element().found.isDone())) {
-      report(checks.remove());
-    }
+    Supplier<Runnable> check = () -> findTakeover(place, key, content);
+    checks.add(
+        BatchRunner.Row.of(
+            () -> isLocal ? completedFuture(check.get()) : Blocking.start(check), Runnable::run));
+    checks.finishCompleted();
   }
 
   /** Waits for the remaining checks, and reports the ignored aliases. */
   void finish() {
-    while (!checks.isEmpty()) {
-      report(checks.remove());
-    }
+    checks.finishAll();
     ignoredAliases
         .warning(
             "these aliases get no domain of their own (see -hosts add) and were not imported, so their URLs will stop working unless the default domain serves them",
@@ -179,29 +171,31 @@ final class DomainReport {
         .ifPresent(all -> pipeline.warn(all.position(), all.message(), all.diagnostic()));
   }
 
-  /**
-   * Returns the result of a check. An outage does not stop the import, which retries its writes.
-   */
-  private Optional<Takeover> await(Check check) {
+  /** Checks a link on any thread, and returns the action that reports the result. */
+  private Runnable findTakeover(RowPosition place, LinkKey key, LinkContent content) {
     try {
-      return check.found.join();
-    } catch (CompletionException e) {
-      UnreachableException outage = UnreachableException.in(e).orElseThrow(() -> e);
-      if (!hasReportedOutage) {
-        hasReportedOutage = true;
-        pipeline.warn(
-            check.place,
-            "some rows from here on were not checked for hiding other links: "
-                + outage.getMessage(),
-            Diagnostic.NONE);
-      }
-      return Optional.empty();
+      Optional<TakeoverNote> found =
+          guard
+              .ofJob(
+                  key,
+                  content,
+                  replaces,
+                  link -> link.number() < firstNumber && !link.target().equals(content.target()))
+              .map(TakeoverNote::of);
+      return () -> found.ifPresent(note -> pipeline.warn(place, note.message(), note.diagnostic()));
+    } catch (UnreachableException outage) {
+      return () -> reportOutage(place, outage);
     }
   }
 
-  private void report(Check check) {
-    await(check)
-        .map(TakeoverNote::of)
-        .ifPresent(note -> pipeline.warn(check.place, note.message(), note.diagnostic()));
+  /** An outage does not stop the import, which retries its writes. */
+  private void reportOutage(RowPosition place, UnreachableException outage) {
+    if (!hasReportedOutage) {
+      hasReportedOutage = true;
+      pipeline.warn(
+          place,
+          "some rows from here on were not checked for hiding other links: " + outage.getMessage(),
+          Diagnostic.NONE);
+    }
   }
 }

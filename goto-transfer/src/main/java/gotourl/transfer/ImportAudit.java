@@ -61,7 +61,7 @@ final class ImportAudit {
   }
 
   private void record(AuditAction action, AuditParty target, AuditChange... changes) {
-    if (trail.isPresent()) {
+    if (trail.isPresent() && !isDryRun) {
       var _ = trail.get().tryRecord(action, target, List.of(changes), DETAILS);
     }
   }

@@ -1,5 +1,7 @@
 package gotourl.transfer;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.audit.AuditAction;
 import gotourl.link.Domains;
 import gotourl.link.LinkStore;
@@ -51,7 +53,7 @@ final class ImportDomains {
   private final UrlPolicy policy;
   private final DomainChoice choice;
   private final HostOptions hosts;
-  private final boolean createsDomains;
+
   private final ImportAudit audit;
   private final DomainReport report;
 
@@ -60,9 +62,6 @@ final class ImportDomains {
 
   /** The names of the source's private domains, of which an export has a limited number. */
   private final Set<String> privateInSource = new HashSet<>();
-
-  /** The domains that a dry run would have created. Each has a negative number of its own. */
-  private final Map<String, NamedDomain> planned = new HashMap<>();
 
   /** The row that is being imported, at which a new domain is reported. */
   private RowPosition place = new RowPosition(RowPosition.Unit.DOMAIN, 1);
@@ -76,20 +75,12 @@ final class ImportDomains {
       ImportAudit audit,
       DomainReport report) {
     this.store = store;
-    this.policy =
-        options.dryRun()
-            ? policy.withOwnHosts(host -> policy.isOwnHost(host) || planned.containsKey(host))
-            : policy;
+    this.policy = policy;
     this.choice = choice;
     this.hosts = options.hosts();
-    this.createsDomains = !options.dryRun();
+
     this.audit = audit;
     this.report = report;
-  }
-
-  /** Returns the URL policy, which in a dry run also knows the domains that would be created. */
-  UrlPolicy policy() {
-    return policy;
   }
 
   /**
@@ -196,14 +187,11 @@ final class ImportDomains {
     // This runs for every row, so the name is parsed only if it is not found as it is.
     return name.isEmpty()
         ? Optional.of(domains.ofDefault())
-        : domains
-            .named(name)
-            .or(() -> domains.find(name, policy.base()))
-            .or(() -> Optional.ofNullable(planned.get(host(name).name)));
+        : domains.named(name).or(() -> domains.find(name, policy.base()));
   }
 
   boolean exists(NamedDomain domain) {
-    return domain.number() > NOT_CREATED;
+    return domain.number() != NOT_CREATED;
   }
 
   void finishReport() {
@@ -213,7 +201,7 @@ final class ImportDomains {
   /** Reports what a link that is about to be saved means for published URLs. */
   void report(RowPosition row, LinkValidator.Valid link) {
     NamedDomain destination = find(link.details().domain()).orElseThrow();
-    report.checkHiding(row, destination, link.key(), link.content());
+    report.checkHiding(row, link.key(), link.content());
     Host host = host(link.details().sourceDomain());
     if (host.name.isEmpty() || host.name.equals(destination.name()) || !report.tryAdd(host.name)) {
       return;
@@ -236,16 +224,7 @@ final class ImportDomains {
   private NamedDomain add(String name, boolean foldsCase, Fallbacks fallbacks, DomainOptions given)
       throws InvalidRowException {
     DomainOptions options = hosts.usesDefaultLinks().map(given::withUsesDefaultLinks).orElse(given);
-    NamedDomain added;
-    if (createsDomains) {
-      added = createDomain(name, foldsCase, fallbacks, options);
-    } else if (store.domains().current().all().size() + planned.size() > Domains.MAX_DOMAINS) {
-      throw new InvalidRowException("the maximum number of domains has been reached");
-    } else {
-      DomainKey key = new DomainKey(NOT_CREATED - 1 - planned.size(), foldsCase);
-      added = new NamedDomain(key, name, fallbacks, options);
-      planned.put(name, added);
-    }
+    NamedDomain added = createDomain(name, foldsCase, fallbacks, options);
     report.added(place, added);
     return added;
   }
@@ -293,7 +272,7 @@ final class ImportDomains {
         && privateInSource.contains(own.isEmpty() ? DomainKey.DEFAULT_NAME : own);
   }
 
-  /** Returns the options that the default domain has afterwards, or would have in a dry run. */
+  /** Returns the options that the default domain has afterwards. */
   private DomainOptions takeDefault(Fallbacks fallbacks, DomainOptions options)
       throws InvalidRowException {
     NamedDomain now = store.domains().current().ofDefault();
@@ -303,10 +282,8 @@ final class ImportDomains {
     if (now.isConfigured() || !imported.isConfigured()) {
       return now.options();
     }
-    if (!createsDomains) {
-      return imported.options();
-    }
-    switch (store.domains().update(now.number(), _ -> imported).toCompletableFuture().join()) {
+
+    switch (await(store.domains().update(now.number(), _ -> imported))) {
       case Domains.Saved(NamedDomain saved) -> {
         audit.domainSaved(AuditAction.DOMAIN_UPDATED, saved);
       }
@@ -336,7 +313,7 @@ final class ImportDomains {
     }
   }
 
-  /** Returns the options that the domain has afterwards, or would have in a dry run. */
+  /** Returns the options that the domain has afterwards. */
   private DomainOptions takeOther(SourceDomain domain, Fallbacks fallbacks, DomainOptions options)
       throws InvalidRowException {
     String name =
@@ -401,11 +378,7 @@ final class ImportDomains {
   private NamedDomain createDomain(
       String name, boolean foldsCase, Fallbacks fallbacks, DomainOptions options)
       throws InvalidRowException {
-    return switch (store
-        .domains()
-        .create(name, foldsCase, fallbacks, options)
-        .toCompletableFuture()
-        .join()) {
+    return switch (await(store.domains().create(name, foldsCase, fallbacks, options))) {
       case Domains.Saved(NamedDomain made) -> {
         audit.domainSaved(AuditAction.DOMAIN_CREATED, made);
         yield made;

@@ -1,5 +1,8 @@
 package gotourl.transfer;
 
+import static gotourl.concurrent.Blocking.await;
+
+import gotourl.concurrent.BatchRunner;
 import gotourl.concurrent.Retry;
 import gotourl.link.Link;
 import gotourl.link.LinkState;
@@ -20,15 +23,11 @@ import gotourl.transfer.model.RowReport;
 import gotourl.transfer.model.RowReport.Outcome;
 import gotourl.transfer.model.RowReport.RowLink;
 import gotourl.transfer.model.TransferException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -56,62 +55,68 @@ final class ImportPipeline {
   /** Limits the heap use of pending rows to a quarter of the save queue's limit. */
   static final int MAX_BYTES = 4 << 20;
 
-  /** The number of rows that a dry run looks up concurrently. Each can hold a link in memory. */
-  static final int MAX_PREDICTIONS = 16;
-
-  private record Prediction(Supplier<Done> outcome, LinkRow row) {}
-
-  /** A row that has not been reported yet. */
-  private sealed interface Waiting {}
-
-  private record Decided(
-      RowPosition place, String code, Done done, @Nullable RowLink link, int bytes)
-      implements Waiting {}
-
-  /** The report of a row that was saved earlier as a reservation. */
-  private record Confirmed(Saving reservation) implements Waiting {}
-
-  private static final class Saving implements Waiting {
-    private final RowPosition place;
-    private final String code;
-    private final LinkValidator.Valid link;
-    private final LinkKey conflictKey;
+  /** A row that is being saved. A reservation is reported later, if at all. */
+  private final class Saving implements BatchRunner.Row<Settled> {
+    private final LinkRow row;
     private final boolean isReservation;
-    private final int bytes;
+    private @Nullable Done done;
 
-    /** The result of saving the row, or null if saving has not started. */
-    private @Nullable CompletableFuture<Settled> outcome;
-
-    Saving(LinkRow row, LinkKey conflictKey, boolean isReservation) {
-      this.conflictKey = conflictKey;
-      this.place = row.place();
-      this.code = row.code();
-      this.link = row.link();
+    Saving(LinkRow row, boolean isReservation) {
+      this.row = row;
       this.isReservation = isReservation;
-      this.bytes = link.content().footprint() + Footprint.of(link.details().tags());
     }
 
-    boolean isBegun() {
-      return outcome != null;
+    @Override
+    public void announce() {
+      changes.announce(row.key(), row.link().content().target());
     }
 
-    boolean isDone() {
-      return outcome != null && outcome.getNow(null) instanceof Done;
+    @Override
+    public CompletionStage<Settled> start() {
+      return conflicts.save(row.link());
     }
 
-    void begin(ConflictResolver conflicts) {
-      outcome = conflicts.save(link).toCompletableFuture();
+    @Override
+    public @Nullable Duration retryDelay(Settled settled) {
+      return settled instanceof NotSaved failed ? SaveRetry.delay(failed.unsaved()) : null;
     }
 
-    /** Waits for the outcome, and starts {@code next} if saving has failed. */
-    void ifFailed(Function<NotSaved, CompletionStage<Settled>> next) {
-      if (isBegun() && outcome() instanceof NotSaved failed) {
-        outcome = next.apply(failed).toCompletableFuture();
+    @Override
+    public CompletionStage<Settled> retry(Settled settled) {
+      NotSaved failed = (NotSaved) settled;
+      return isStopping ? conflicts.confirm(failed) : conflicts.retry(row.link(), failed);
+    }
+
+    @Override
+    public void finish(Settled settled) {
+      switch (settled) {
+        case Done outcome -> {
+          done = outcome;
+          changes.settled(outcome.outcome(), outcome.link());
+          if (outcome.returnedTo().isPresent()) {
+            returned.accept(row.with(row.link().at(outcome.returnedTo().get())));
+          } else if (!isReservation) {
+            reportOutcome();
+          }
+        }
+        case NotSaved failed when !isStopping -> {
+          isStopping = true;
+          finish(await(conflicts.confirm(failed)));
+          throw stopped(row.place(), failed.unsaved().cause().message());
+        }
+        case NotSaved(Unsaved unsaved, Done intended) ->
+            unsaved
+                .write()
+                .ifPresentOrElse(
+                    write -> reportUnconfirmed(row, intended, write.link()),
+                    () -> changes.settled(Outcome.REFUSED, null));
       }
     }
 
-    Settled outcome() {
-      return Objects.requireNonNull(outcome).join();
+    void reportOutcome() {
+      if (done != null) {
+        report(row.place(), row.code(), done, row.link().details());
+      }
     }
   }
 
@@ -122,20 +127,7 @@ final class ImportPipeline {
   private ChangeListener changes;
   private Consumer<LinkRow> returned = _ -> {};
 
-  /** The rows at the end of {@link #rows} for which saving has not started yet. */
-  private final List<Saving> next = new ArrayList<>();
-
-  /** The pending rows in source order. Finished rows are removed from the head. */
-  private final ArrayDeque<Waiting> rows = new ArrayDeque<>();
-
-  /** The rows of a dry run that follow {@link #rows}, and whose lookups may still be running. */
-  private final ArrayDeque<Prediction> predictions = new ArrayDeque<>();
-
-  /**
-   * The short codes in {@link #rows}. One code must never be saved twice concurrently: if the queue
-   * rejected the first save and accepted the second, the second row would win.
-   */
-  private final Set<LinkKey> keys = new HashSet<>();
+  private final BatchRunner rows;
 
   private final Map<Outcome, AtomicLong> counts;
   private final AtomicLong clicksAdded = new AtomicLong();
@@ -146,7 +138,7 @@ final class ImportPipeline {
 
   private final AtomicReference<RedirectCounts> redirects =
       new AtomicReference<>(RedirectCounts.NONE);
-  private int bytes;
+  private boolean isStopping;
   private int unconfirmedRows;
 
   ImportPipeline(
@@ -160,6 +152,10 @@ final class ImportPipeline {
     this.endsAtConflict = endsAtConflict;
     this.reports = reports;
     this.changes = changes;
+    this.rows =
+        new BatchRunner(MAX_ROWS, MAX_BYTES)
+            .retrying(retry)
+            .inGroups(GROUP_ROWS, () -> this.changes.flush());
     this.counts =
         Arrays.stream(Outcome.values())
             .collect(Collectors.toMap(Function.identity(), _ -> new AtomicLong()));
@@ -173,11 +169,6 @@ final class ImportPipeline {
   /** Sets the receiver of rows to {@linkplain Done#returnedTo save again}. It must not add rows. */
   void returnRowsTo(Consumer<LinkRow> receiver) {
     returned = receiver;
-  }
-
-  private boolean tryReturn(LinkRow row, Done done) {
-    done.returnedTo().ifPresent(key -> returned.accept(row.with(row.link().at(key))));
-    return done.returnedTo().isPresent();
   }
 
   /** Returns the row and click counts so far. Thread-safe. */
@@ -194,27 +185,6 @@ final class ImportPipeline {
 
   /** Adds a row whose outcome is already known. */
   void add(RowPosition place, String code, Done done, @Nullable RowLink link) {
-    awaitPredictions(0);
-    append(place, code, done, link);
-  }
-
-  /** Adds a row of a dry run. {@code outcome} may block until the row's lookup is complete. */
-  void predict(LinkRow row, Supplier<Done> outcome) {
-    predictions.add(new Prediction(outcome, row));
-    awaitPredictions(MAX_PREDICTIONS - 1);
-  }
-
-  private void awaitPredictions(int remaining) {
-    while (predictions.size() > remaining) {
-      Prediction first = predictions.remove();
-      Done done = first.outcome.get();
-      if (!tryReturn(first.row, done)) {
-        append(first.row.place(), first.row.code(), done, first.row.link().details());
-      }
-    }
-  }
-
-  private void append(RowPosition place, String code, Done done, @Nullable RowLink link) {
     // Build the message now, because the supplier would keep the larger link in memory.
     String message = done.message().get();
     int footprint =
@@ -223,21 +193,10 @@ final class ImportPipeline {
             + done.diagnostic().footprint()
             + done.warnings().stream().mapToInt(each -> 2 * Footprint.of(each.message())).sum()
             + (link == null ? 0 : link.footprint());
-    makeRoom(footprint);
-    rows.add(
-        new Decided(
-            place,
-            code,
-            new Done(
-                done.outcome(),
-                () -> message,
-                done.diagnostic(),
-                null,
-                done.state(),
-                done.warnings()),
-            link,
-            footprint));
-    bytes += footprint;
+    Done brief =
+        new Done(
+            done.outcome(), () -> message, done.diagnostic(), null, done.state(), done.warnings());
+    rows.addFinished(footprint, () -> report(place, code, brief, link));
   }
 
   void refuse(RowPosition place, String reason) {
@@ -269,139 +228,44 @@ final class ImportPipeline {
   }
 
   void save(LinkRow row) {
-    save(new Saving(row, conflicts.conflictKey(row.key()), false));
+    save(new Saving(row, false));
   }
 
   /** Saves a row without reporting it, and returns the action that reports it. */
   Runnable reserve(LinkRow row) {
-    Saving saving = new Saving(row, conflicts.conflictKey(row.key()), true);
+    Saving saving = new Saving(row, true);
     save(saving);
-    return () -> {
-      makeRoom(0);
-      rows.add(new Confirmed(saving));
-    };
-  }
-
-  private void save(Saving saving) {
-    LinkKey key = saving.link.key();
-    makeRoom(saving.bytes);
-    settle(key);
-    conflicts.renamedFrom(key).ifPresent(this::settle);
-    rows.add(saving);
-    next.add(saving);
-    keys.add(saving.conflictKey);
-    bytes += saving.bytes;
-    if (next.size() == GROUP_ROWS) {
-      begin();
-      // The row at which a conflict stops the import must not depend on the speed of the disk.
-      if (!endsAtConflict) {
-        settleSaved();
-      }
-    }
+    return () -> rows.addFinished(0, saving::reportOutcome);
   }
 
   /**
-   * Reports the leading rows that are already saved. Otherwise, each garbage collection would copy
-   * {@link #MAX_ROWS} rows, even if the disk keeps up.
+   * One code must never be saved twice concurrently: if the queue rejected the first save and
+   * accepted the second, the second row would win.
    */
-  private void settleSaved() {
-    while (rows.peek() instanceof Decided
-        || rows.peek() instanceof Confirmed
-        || (rows.peek() instanceof Saving first && first.isDone())) {
-      settleFirst();
-    }
-  }
-
-  private void begin() {
-    next.forEach(saving -> changes.announce(saving.link.key(), saving.link.content().target()));
-    changes.flush();
-    next.forEach(saving -> saving.begin(conflicts));
-    next.clear();
-  }
-
-  private void makeRoom(int more) {
-    while (rows.size() >= MAX_ROWS || (bytes + more > MAX_BYTES && !rows.isEmpty())) {
-      settleFirst();
+  private void save(Saving saving) {
+    LinkValidator.Valid link = saving.row.link();
+    conflicts.renamedFrom(link.key()).ifPresent(this::settle);
+    int bytes = link.content().footprint() + Footprint.of(link.details().tags());
+    rows.add(List.of(conflicts.conflictKey(link.key())), bytes, saving);
+    // Otherwise each garbage collection would copy MAX_ROWS rows, even if the disk keeps up. But
+    // the row at which a conflict stops the import must not depend on the speed of the disk.
+    if (!endsAtConflict) {
+      rows.finishCompleted();
     }
   }
 
   /** Waits until no row with this short code is pending. */
   void settle(LinkKey key) {
-    awaitPredictions(0);
-    LinkKey pending = conflicts.conflictKey(key);
-    while (keys.contains(pending)) {
-      settleFirst();
-    }
+    rows.finishRowsWith(conflicts.conflictKey(key));
   }
 
   void settleAll() {
-    awaitPredictions(0);
-    while (!rows.isEmpty()) {
-      settleFirst();
-    }
-  }
-
-  private void settleFirst() {
-    Waiting first = rows.element();
-    switch (first) {
-      case Decided(RowPosition place, String code, Done done, RowLink link, int footprint) -> {
-        rows.remove();
-        bytes -= footprint;
-        report(place, code, done, link);
-      }
-      case Confirmed(Saving saved) -> {
-        rows.remove();
-        report(saved.place, saved.code, (Done) saved.outcome(), saved.link.details());
-      }
-      case Saving saving -> {
-        if (!saving.isBegun()) {
-          begin();
-        }
-        Done done = done(saving);
-        rows.remove();
-        keys.remove(saving.conflictKey);
-        bytes -= saving.bytes;
-        changes.settled(done.outcome(), done.link());
-        if (!saving.isReservation
-            && !tryReturn(new LinkRow(saving.place, saving.code, saving.link), done)) {
-          report(saving.place, saving.code, done, saving.link.details());
-        }
-      }
-    }
-  }
-
-  /**
-   * Waits for the outcome of the first row. While the store cannot save, retries that row together
-   * with all other failed rows.
-   */
-  private Done done(Saving first) {
-    Settled settled =
-        retry.repeat(
-            first.outcome(),
-            _ -> {
-              tryAgain();
-              return first.outcome();
-            },
-            (outcome, _) ->
-                outcome instanceof NotSaved failed ? SaveRetry.delay(failed.unsaved()) : null);
-    return switch (settled) {
-      case Done done -> done;
-      case NotSaved(Unsaved unsaved, Done _) ->
-          throw stopped(first.place, unsaved.cause().message());
-    };
-  }
-
-  private void tryAgain() {
-    for (Waiting waiting : rows) {
-      if (waiting instanceof Saving saving) {
-        saving.ifFailed(failed -> conflicts.retry(saving.link, failed));
-      }
-    }
+    rows.finishAll();
   }
 
   private void report(RowPosition place, String code, Done done, @Nullable RowLink link) {
     count(place, code, done, link);
-    if (endsAtConflict && done.outcome() == Outcome.TAKEN) {
+    if (endsAtConflict && !isStopping && done.outcome() == Outcome.TAKEN) {
       throw stopped(place, done.message().get());
     }
   }
@@ -436,14 +300,18 @@ final class ImportPipeline {
    * the item is still unsaved, the caller must stop the import.
    */
   <O> O saveItem(Supplier<CompletionStage<O>> save) {
-    return retry.run(
-        () -> save.get().toCompletableFuture().join(), (outcome, _) -> SaveRetry.delay(outcome));
+    return retrying(() -> await(save.get()));
+  }
+
+  /** Works like {@link #saveItem}, for a blocking write. */
+  <O> O retrying(Supplier<O> save) {
+    return retry.run(save::get, (outcome, _) -> SaveRetry.delay(outcome));
   }
 
   /** Saves another version of a link that this import has written, so that an undo covers it. */
-  void amend(Supplier<CompletionStage<LinkStore.Replaced>> save) {
+  void amend(Supplier<LinkStore.Replaced> save) {
     settleAll();
-    switch (saveItem(save)) {
+    switch (retrying(save)) {
       case LinkStore.Saved(Link link) -> {
         changes.announce(link.key(), link.target());
         changes.settled(Outcome.REPLACED, link);
@@ -465,22 +333,8 @@ final class ImportPipeline {
    * reported first, because they cannot be taken back.
    */
   TransferException stopped(RowPosition place, String why) {
-    for (Waiting waiting : rows) {
-      if (waiting instanceof Saving saving) {
-        saving.ifFailed(conflicts::confirm);
-      }
-    }
-    for (Waiting waiting : rows) {
-      if (waiting instanceof Saving saving && !saving.isBegun()) {
-        break;
-      }
-      finish(waiting);
-    }
-    rows.clear();
-    predictions.clear();
-    next.clear();
-    keys.clear();
-    bytes = 0;
+    isStopping = true;
+    rows.stop();
     return new TransferException(
         "the import stopped at " + place + ": " + why + "; " + report().soFar() + unconfirmed());
   }
@@ -489,42 +343,14 @@ final class ImportPipeline {
     return unconfirmedRows == 0 ? "" : "; " + unconfirmedRows + " more may have been saved";
   }
 
-  private void finish(Waiting waiting) {
-    switch (waiting) {
-      case Decided(RowPosition at, String code, Done done, RowLink link, int _) ->
-          count(at, code, done, link);
-      case Confirmed(Saving saved) -> {
-        if (saved.outcome() instanceof Done done) {
-          count(saved.place, saved.code, done, saved.link.details());
-        }
-      }
-      case Saving saving -> {
-        switch (saving.outcome()) {
-          case Done done -> {
-            changes.settled(done.outcome(), done.link());
-            if (!saving.isReservation && done.returnedTo().isEmpty()) {
-              count(saving.place, saving.code, done, saving.link.details());
-            }
-          }
-          case NotSaved(Unsaved unsaved, Done intended) ->
-              unsaved
-                  .write()
-                  .ifPresentOrElse(
-                      write -> reportUnconfirmed(saving, intended, write.link()),
-                      () -> changes.settled(Outcome.REFUSED, null));
-        }
-      }
-    }
-  }
-
-  private void reportUnconfirmed(Saving saving, Done intended, Link link) {
+  private void reportUnconfirmed(LinkRow row, Done intended, Link link) {
     unconfirmedRows++;
     changes.unconfirmed(intended.outcome(), link);
     String code = link.key().code();
     String message = QuotedText.code(code) + " may have been saved; import it again to make sure";
     count(
-        saving.place,
-        saving.code,
+        row.place(),
+        row.code(),
         new Done(Outcome.WARNING, message, Diagnostic.Code.OUTCOME_UNKNOWN.of(code))
             .with(intended.warnings()),
         null);

@@ -3,7 +3,6 @@ package gotourl.transfer;
 import gotourl.access.StoredCredential;
 import gotourl.access.User;
 import gotourl.audit.AuditEvent;
-import gotourl.link.CodeHolder;
 import gotourl.link.ImportOrigin;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkSettings;
@@ -13,6 +12,7 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.CodeGenerator.Generator;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
+import gotourl.link.url.UrlPolicy;
 import gotourl.transfer.Settled.Done;
 import gotourl.transfer.model.Diagnostic;
 import gotourl.transfer.model.QuotedText;
@@ -24,10 +24,10 @@ import gotourl.transfer.model.RowReport.Outcome;
 import gotourl.transfer.model.Source;
 import gotourl.transfer.model.SourceDomain;
 import gotourl.transfer.model.SourceLink;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -56,6 +56,9 @@ final class ImportRun implements CodeImport.Saver {
   private final RedirectChanges changes;
   private final int author;
 
+  /** What must be closed when the import ends. */
+  private final Closeable owned;
+
   /** Link numbers below this value do not need to be checked against the store's next number. */
   private long numbersEnd;
 
@@ -67,6 +70,7 @@ final class ImportRun implements CodeImport.Saver {
    */
   ImportRun(
       LinkStore store,
+      UrlPolicy policy,
       ImportOptions options,
       ImportDomains domains,
       LinkValidator validator,
@@ -77,7 +81,9 @@ final class ImportRun implements CodeImport.Saver {
       ClickImporter clicks,
       OwnerMapping owners,
       RedirectChanges changes,
-      int author) {
+      int author,
+      Closeable owned) {
+    this.owned = owned;
     this.store = store;
     this.options = options;
     this.domains = domains;
@@ -93,13 +99,7 @@ final class ImportRun implements CodeImport.Saver {
     this.chainValidator = validator.allowingChains();
     this.codes = new CodeImport(store, conflicts, pipeline, this);
     this.aliases = new AliasImport(chainValidator, codes, pipeline);
-    this.chains =
-        new ChainedLinks(
-            store,
-            domains.policy(),
-            domains,
-            pipeline,
-            key -> options.dryRun() && conflicts.isPlanned(key));
+    this.chains = new ChainedLinks(store, policy, domains, pipeline);
   }
 
   void cancel() {
@@ -112,7 +112,8 @@ final class ImportRun implements CodeImport.Saver {
   }
 
   Report run(Source source) throws IOException {
-    try (clicks;
+    try (owned;
+        clicks;
         conflicts;
         codes;
         aliases) {
@@ -186,7 +187,7 @@ final class ImportRun implements CodeImport.Saver {
       case Row.OfAuditEvent(RowPosition place, AuditEvent event) -> audit.add(place, event);
       case Row.OfEnd(RowPosition _, long nextNumber) -> {
         pipeline.settleAll();
-        if (!options.dryRun() && nextNumber > store.nextNumber()) {
+        if (nextNumber > store.nextNumber()) {
           skipNumbersBefore(nextNumber);
         }
       }
@@ -239,8 +240,7 @@ final class ImportRun implements CodeImport.Saver {
               LinkState.of(
                       holder.visitedSettings(store.domains().current()), 0, Instant.now(), _ -> 0)
                   == LinkState.ACTIVE)
-          .map(holder ->
-              new AccessComparison(store).ofKeeping(holder.record(), row.settings()).join())
+          .map(holder -> new AccessComparison(store).ofKeeping(holder.record(), row.settings()))
           .ifPresent(warnings -> warnings.forEach(warning -> pipeline.warn(place, warning)));
     }
   }
@@ -257,8 +257,7 @@ final class ImportRun implements CodeImport.Saver {
     Optional<Done> repeated = conflicts.repeated(row.link());
     if (repeated.isPresent()) {
       pipeline.add(row.place(), row.code(), repeated.get(), row.link().details());
-    } else if (options.dryRun()) {
-      predict(row);
+
     } else {
       makeRoomForNumber(row.link().origin().number());
       pipeline.save(row);
@@ -266,17 +265,14 @@ final class ImportRun implements CodeImport.Saver {
   }
 
   @Override
-  public Optional<Runnable> reserve(LinkRow row) {
-    if (options.dryRun()) {
-      return Optional.empty();
-    }
+  public Runnable reserve(LinkRow row) {
     domains.report(row.place(), row.link());
     makeRoomForNumber(row.link().origin().number());
     Runnable report = pipeline.reserve(row);
-    return Optional.of(() -> {
+    return () -> {
       var _ = conflicts.repeated(row.link());
       report.run();
-    });
+    };
   }
 
   /**
@@ -286,17 +282,6 @@ final class ImportRun implements CodeImport.Saver {
   private int author(int there) {
     int here = serverState.author(there);
     return here == LinkContent.NO_AUTHOR ? author : here;
-  }
-
-  private void predict(LinkRow row) {
-    CompletableFuture<Optional<CodeHolder>> lookup = conflicts.holder(row.key(), row.link());
-    pipeline.predict(
-        row,
-        () -> {
-          Done done = conflicts.predicted(row.link(), lookup.join());
-          clicks.settled(row.key(), done.outcome(), done.link());
-          return done;
-        });
   }
 
   /**

@@ -1,7 +1,5 @@
 package gotourl.transfer;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import gotourl.link.CodeHolder;
 import gotourl.link.ImportBaseline;
 import gotourl.link.ImportOrigin;
@@ -21,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /** Works out what a replacing or updating row changes in an existing link, without saving it. */
 final class ReplacementPlanner {
@@ -53,7 +50,7 @@ final class ReplacementPlanner {
     return !merges || (!holder.isDetached() && LinkMerge.isRelated(link, holder.link()));
   }
 
-  CompletableFuture<Plan> plan(LinkValidator.Valid link, CodeHolder holder) {
+  Plan plan(LinkValidator.Valid link, CodeHolder holder) {
     Link existing = holder.record();
     if (link.linkKey().isPresent()) {
       LinkContent own = existing.content();
@@ -62,19 +59,17 @@ final class ReplacementPlanner {
           : plan(link, existing, own.withOwnValuesOf(link.content()));
     }
     if (!holder.link().key().equals(link.key())) {
-      return completedFuture(new Plan(Optional.empty(), RETURNED.saved(holder.link(), states)));
+      return new Plan(Optional.empty(), RETURNED.saved(holder.link(), states));
     }
     LinkContent content = replacement(link, existing);
     return merges ? planUpdate(link, existing, content) : plan(link, existing, content);
   }
 
-  private CompletableFuture<Plan> plan(
-      LinkValidator.Valid link, Link existing, LinkContent content) {
+  private Plan plan(LinkValidator.Valid link, Link existing, LinkContent content) {
     return plan(link, existing, content, privacyWarnings(link, content));
   }
 
-  private CompletableFuture<Plan> planUpdate(
-      LinkValidator.Valid link, Link existing, LinkContent source) {
+  private Plan planUpdate(LinkValidator.Valid link, Link existing, LinkContent source) {
     String code = link.key().code();
     LinkMerge merge = LinkMerge.of(link, existing, source);
     List<AccessWarning> warnings =
@@ -88,15 +83,14 @@ final class ReplacementPlanner {
   }
 
   /** Plans to save content that may lack restrictions of the row, and warns of those. */
-  private CompletableFuture<Plan> planKeeping(
+  private Plan planKeeping(
       LinkValidator.Valid link, Link existing, LinkContent content, List<AccessWarning> warnings) {
-    return access
-        .ofKeeping(existing.withContent(content), link.content().settings())
-        .thenCompose(
-            missing -> plan(link, existing, content, AccessWarning.concat(warnings, missing)));
+    List<AccessWarning> missing =
+        access.ofKeeping(existing.withContent(content), link.content().settings());
+    return plan(link, existing, content, AccessWarning.concat(warnings, missing));
   }
 
-  private CompletableFuture<Plan> plan(
+  private Plan plan(
       LinkValidator.Valid link, Link existing, LinkContent content, List<AccessWarning> warnings) {
     boolean isUnchanged =
         existing.content().hasSameContentAs(content)
@@ -108,9 +102,8 @@ final class ReplacementPlanner {
     ImportBaseline baseline = existing.metadata().baseline();
     boolean saves =
         !isUnchanged || (!baseline.isNone() && !baseline.equals(content.metadata().baseline()));
-    return access
-        .ofReplacing(existing, content.settings())
-        .thenApply(lost -> new Plan(Optional.of(content).filter(_ -> saves), done.with(lost)));
+    List<AccessWarning> lost = access.ofReplacing(existing, content.settings());
+    return new Plan(Optional.of(content).filter(_ -> saves), done.with(lost));
   }
 
   /** Warns if a link does not get the privacy of its row, which may be in another domain. */

@@ -38,8 +38,6 @@ final class ServerStateImport {
   /** The shares that this import has added. An export lists them before their creators. */
   private final List<AddedShare> addedShares = new ArrayList<>();
 
-  private long addedShareChars;
-
   private record AddedShare(RowPosition place, String document, String creator) {}
 
   ServerStateImport(
@@ -74,11 +72,7 @@ final class ServerStateImport {
     switch (TagName.parse(name)) {
       case TagName.Invalid(TagName.Fault fault) ->
           pipeline.refuse(place, "tag " + QuotedText.of(name) + " " + fault.message());
-      case TagName.Valid(TagName valid) -> {
-        if (!isDryRun) {
-          createTag(place, valid);
-        }
-      }
+      case TagName.Valid(TagName valid) -> createTag(place, valid);
     }
   }
 
@@ -117,17 +111,9 @@ final class ServerStateImport {
           subject
               + " was skipped, because only a server without links imports shares, webhooks and signatures",
           Diagnostic.NONE);
-    } else if (isDryRun || trySaveDocument(place, name, body)) {
-      rememberIfShare(place, name, body);
-    }
-  }
-
-  /** A dry run remembers only as many shares as a store can hold, which limits its memory. */
-  private void rememberIfShare(RowPosition place, String name, String body) {
-    Optional<Share> share = Share.parse(body);
-    if (share.isPresent() && (!isDryRun || addedShareChars < DocumentStore.MAX_TOTAL_CHARS)) {
-      addedShares.add(new AddedShare(place, name, share.get().creator().id()));
-      addedShareChars += body.length();
+    } else if (trySaveDocument(place, name, body)) {
+      Share.parse(body)
+          .ifPresent(share -> addedShares.add(new AddedShare(place, name, share.creator().id())));
     }
   }
 
@@ -144,9 +130,8 @@ final class ServerStateImport {
   }
 
   private void withdraw(AddedShare share, User creator) {
-    if (!isDryRun
-        && pipeline.saveItem(() -> store.documents().delete(share.document))
-            instanceof Unsaved unsaved) {
+    if (pipeline.saveItem(() -> store.documents().delete(share.document))
+        instanceof Unsaved unsaved) {
       throw pipeline.stopped(unsaved.message());
     }
     pipeline.refuse(
@@ -172,9 +157,6 @@ final class ServerStateImport {
   }
 
   void generator(RowPosition place, Generator generator, int nextSecret) {
-    if (isDryRun) {
-      return;
-    }
     switch (pipeline.saveItem(() -> store.adopt(generator))) {
       case LinkStore.Continued _ -> skipCredentialNumbersBefore(nextSecret);
       case LinkStore.AlreadyInUse _ ->
@@ -189,8 +171,9 @@ final class ServerStateImport {
   }
 
   private void skipCredentialNumbersBefore(int next) {
-    if (pipeline.saveItem(() -> credentials.skipNumbers(next))
-        instanceof CredentialStore.Unsaved unsaved) {
+    if (!isDryRun
+        && pipeline.saveItem(() -> credentials.skipNumbers(next))
+            instanceof CredentialStore.Unsaved unsaved) {
       throw pipeline.stopped(unsaved.reason());
     }
   }

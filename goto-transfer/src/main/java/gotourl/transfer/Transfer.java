@@ -4,6 +4,7 @@ import gotourl.access.CredentialStore;
 import gotourl.audit.AuditTrail;
 import gotourl.click.ClickStore;
 import gotourl.concurrent.Retry.Pause;
+import gotourl.io.TemporaryFile;
 import gotourl.link.DomainWarnings;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkFilter;
@@ -14,11 +15,13 @@ import gotourl.link.ShortUrls;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.transfer.ImportOptions.OnConflict;
+import gotourl.transfer.dryrun.OverlayStore;
 import gotourl.transfer.export.ExportTask;
 import gotourl.transfer.file.ImportFormat;
 import gotourl.transfer.file.SourceFile;
 import gotourl.transfer.model.DomainChoice;
 import gotourl.transfer.model.RowReport;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -137,7 +140,10 @@ public final class Transfer {
     return new ImportTask(
         name,
         clicks.isPresent() ? options : options.withoutClicks(),
-        (own, choice) -> run(own, choice, reports, author, changes, now),
+        (own, choice) ->
+            own.dryRun()
+                ? onOverlay(own, choice, reports, author, now)
+                : run(own, choice, reports, author, changes, now, () -> {}),
         pause,
         base.path());
   }
@@ -173,13 +179,28 @@ public final class Transfer {
     return new BatchSaver(writer, SaveRetry.with(pause), changes, job);
   }
 
+  /** Prepares a dry run, which is the real import on a store whose writes are thrown away. */
+  private ImportRun onOverlay(
+      ImportOptions options,
+      DomainChoice choice,
+      Consumer<RowReport> reports,
+      int author,
+      Instant now) {
+    OverlayStore overlay = new OverlayStore(store, TemporaryFile.defaultDirectory());
+    UrlPolicy own =
+        policy.withOwnHosts(host -> policy.isOwnHost(host) || overlay.hasAddedDomain(host));
+    return new Transfer(overlay, credentials, own, base, redirectStatus, pause, clicks, audit)
+        .run(options, choice, reports, author, ChangeListener.UNRECORDED, now, overlay::close);
+  }
+
   private ImportRun run(
       ImportOptions options,
       DomainChoice choice,
       Consumer<RowReport> reports,
       int author,
       ChangeListener changes,
-      Instant now) {
+      Instant now,
+      Closeable owned) {
     ConflictResolver conflicts = new ConflictResolver(store, options, author, now);
     ImportPipeline pipeline =
         new ImportPipeline(
@@ -196,9 +217,10 @@ public final class Transfer {
     pipeline.addListener(clickImport);
     return new ImportRun(
         store,
+        policy,
         options,
         domains,
-        new LinkValidator(domains.policy(), domains, now),
+        new LinkValidator(policy, domains, now),
         conflicts,
         pipeline,
         new ServerStateImport(store, credentials, pipeline, importAudit, options.dryRun()),
@@ -206,7 +228,8 @@ public final class Transfer {
         clickImport,
         new OwnerMapping(credentials.users()),
         new RedirectChanges(redirectStatus, pipeline),
-        author);
+        author,
+        owned);
   }
 
   /** Creates an export of the links that match the filter. The caller then runs it. */

@@ -1,5 +1,7 @@
 package gotourl.transfer;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.link.CodeResolver;
 import gotourl.link.Domains;
 import gotourl.link.Link;
@@ -304,8 +306,6 @@ final class UndoTask implements BatchSaver.Stoppable {
   private void warnOfTakeover(Link link, LinkContent content) {
     guard
         .ofReplacing(link, content, other -> !other.target().equals(content.target()))
-        .toCompletableFuture()
-        .join()
         .map(TakeoverNote::of)
         .ifPresent(note ->
             rows.add(link.key().code(), Outcome.WARNING, note.message(), note.diagnostic()));
@@ -313,10 +313,7 @@ final class UndoTask implements BatchSaver.Stoppable {
 
   /** Warns if a code in the trash keeps another link from getting its requests. */
   private void warnIfHiding(LinkKey key, NamedDomain domain) {
-    resolver
-        .hiddenBy(domain.domain(), key)
-        .toCompletableFuture()
-        .join()
+    await(resolver.hiddenBy(domain.domain(), key))
         .ifPresent(hidden ->
             rows.add(
                 key.code(),
@@ -340,7 +337,6 @@ final class UndoTask implements BatchSaver.Stoppable {
     if (restored != null) {
       new AccessComparison(store)
           .ofReplacing(link, restored.settings())
-          .join()
           .forEach(each ->
               rows.add(link.key().code(), Outcome.WARNING, each.message(), each.diagnostic()));
     }

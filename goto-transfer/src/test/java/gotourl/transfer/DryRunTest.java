@@ -67,7 +67,7 @@ class DryRunTest {
     String[] codes = IntStream.range(0, 200).mapToObj(i -> "k" + i).toArray(String[]::new);
 
     JobSummary job =
-        new TestImports(answeringAfter(ImportPipeline.MAX_PREDICTIONS))
+        new TestImports(answeringAfter(16))
             .run(new Jobs(directory, InstantSource.system()), ImportOptions.DEFAULT.dry(), codes);
 
     assertThat(job.report()).isEqualTo(new Report(200, 0, 0, 0, 0, 0));

@@ -9,6 +9,7 @@ import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.code.LinkKey;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
+import gotourl.support.ForwardingStore;
 import gotourl.support.Listings;
 import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
@@ -337,10 +338,13 @@ class TransferTest {
   void aStoreThatNeverSavesEndsTheImportAfterATimeout() {
     runImport(Golden.file("one-life.gob"));
     store.refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(30)));
+    Transfer remote =
+        new Transfer(ForwardingStore.elsewhere(store), credentials, POLICY, BASE, pauses::add);
 
     TransferException stopped =
         catchThrowableOfType(
-            TransferException.class, () -> runImport(Golden.file("two-lives.gob")));
+            TransferException.class,
+            () -> Golden.runImport(remote, Golden.file("two-lives.gob"), this::note));
 
     assertThat(stopped)
         .hasMessage(
@@ -351,6 +355,14 @@ class TransferTest {
 
     store.refuseWith(null);
     assertThat(runImport(Golden.file("two-lives.gob"))).isEqualTo(report(10, 10, 0, 0));
+  }
+
+  @Test
+  void rowsThatALocalStoreAlreadyHasNeedNoWrite() {
+    runImport(Golden.file("one-life.gob"));
+    store.refuseWith(new Unsaved(Unsaved.Cause.DISK, Duration.ofSeconds(30)));
+
+    assertThat(runImport(Golden.file("one-life.gob"))).isEqualTo(report(0, 10, 0, 0));
   }
 
   @Test

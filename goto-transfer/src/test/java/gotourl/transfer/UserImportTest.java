@@ -328,7 +328,9 @@ class UserImportTest {
     void signInThroughProxy(String name) {
       new ApiKeyService(credentials, InstantSource.system(), new Random(hashCode()))
           .remoteUsers()
-          .signIn(new RemoteUser(name, Set.of("staff")));
+          .signIn(new RemoteUser(name, Set.of("staff")))
+          .toCompletableFuture()
+          .join();
     }
 
     List<User> users() {

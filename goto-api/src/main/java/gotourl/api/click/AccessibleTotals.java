@@ -4,10 +4,6 @@ import gotourl.api.endpoint.CallerAccess;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.LinkNumbers;
-import gotourl.link.Link;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 
@@ -47,17 +43,7 @@ final class AccessibleTotals implements Supplier<Count> {
     numbers.stream()
         .boxed()
         .gather(Gatherers.windowFixed(MAX_READS))
-        .forEach(batch -> {
-          List<CompletableFuture<Optional<Link>>> reads =
-              batch.stream()
-                  .map(number -> access.links().find(number).toCompletableFuture())
-                  .toList();
-          for (int i = 0; i < reads.size(); i++) {
-            if (reads.get(i).join().isPresent()) {
-              kept.add(batch.get(i));
-            }
-          }
-        });
+        .forEach(batch -> access.links().findAll(batch).keySet().forEach(kept::add));
     return kept.build();
   }
 }

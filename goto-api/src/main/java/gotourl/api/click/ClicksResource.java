@@ -100,7 +100,7 @@ final class ClicksResource {
     faults.throwIfAny();
     CallerAccess access = call.access();
     Link code = access.link(new LinkName(choice.code().orElseThrow(), choice.domain()));
-    Link link = access.links().linkOf(code).toCompletableFuture().join();
+    Link link = access.links().linkOf(code);
     // A test may have run in another domain, whose versions the history hides from this caller.
     boolean hidesTests = access.isLimitedToDomains() && link.lineage().first() != Lineage.NO_NUMBER;
     List<AbTestStage> tests = hidesTests ? List.of() : link.lineage().abTests();

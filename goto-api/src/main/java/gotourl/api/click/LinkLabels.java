@@ -65,7 +65,7 @@ record LinkLabels(LinkClicks totals, LinkClicks all, ShortUrls urls, Predicate<L
   }
 
   private static Optional<Link> find(LinkClicks source, long number) {
-    return source.links().find(number).toCompletableFuture().join();
+    return source.links().find(number);
   }
 
   private Label label(long number, Function<Link, Label> ofLink) {

@@ -1,5 +1,6 @@
 package gotourl.api.endpoint;
 
+import static gotourl.concurrent.Blocking.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import gotourl.access.Credential;
@@ -8,6 +9,7 @@ import gotourl.access.Scope;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.Problem;
+import gotourl.concurrent.Blocking;
 import gotourl.link.AddOptions;
 import gotourl.link.Allowance;
 import gotourl.link.Link;
@@ -323,13 +325,12 @@ public final class CallerAccess {
   }
 
   private Optional<Link> find(LinkKey key) {
-    return links.findUncached(key).toCompletableFuture().join();
+    return links.findUncached(key);
   }
 
   /** Returns whether a link that the caller has created is no longer within its limits. */
   public boolean hasLost(Link created) {
-    return !seesAllLinks()
-        && withinLimits.findUncached(created.key()).toCompletableFuture().join().isEmpty();
+    return !seesAllLinks() && withinLimits.findUncached(created.key()).isEmpty();
   }
 
   private static ApiException noSuchLink() {
@@ -382,22 +383,19 @@ public final class CallerAccess {
       return add.apply(options);
     }
     return add.apply(options)
-        .thenCompose(outcome -> {
-          if (!(outcome instanceof Existing(Link found)) || found.author() == author()) {
-            return completedFuture(outcome);
-          }
-          return withinLimits
-              .findReusable(domain.number(), content)
-              .thenCompose(candidates ->
-                  candidates.stream()
-                      .filter(link ->
-                          code == null
-                              && link.author() == author()
-                              && shortener.isReusable(link, content, options))
-                      .findFirst()
-                      .<CompletionStage<Shortened>>map(own -> completedFuture(new Existing(own)))
-                      .orElseGet(() -> add.apply(new AddOptions(options.idempotencyKey(), false))));
-        });
+        .thenCompose(outcome ->
+            outcome instanceof Existing(Link found) && found.author() != author()
+                ? Blocking.start(() ->
+                    withinLimits.findReusable(domain.number(), content).stream()
+                        .filter(link ->
+                            code == null
+                                && link.author() == author()
+                                && shortener.isReusable(link, content, options))
+                        .findFirst()
+                        .<Shortened>map(Existing::new)
+                        .orElseGet(() ->
+                            await(add.apply(new AddOptions(options.idempotencyKey(), false)))))
+                : completedFuture(outcome));
   }
 
   /** Throws for a link that the handler should have refused with an error for the client. */

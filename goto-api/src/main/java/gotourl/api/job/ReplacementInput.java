@@ -122,12 +122,11 @@ final class ReplacementInput {
   private Set<Long> numbers(LinkService links, ShortUrls urls) throws ApiException {
     Set<Long> numbers = new HashSet<>();
     for (String url : shortUrls) {
-      Optional<Link> found =
-          urls.find(url).flatMap(key -> links.findUncached(key).toCompletableFuture().join());
+      Optional<Link> found = urls.find(url).flatMap(key -> links.findUncached(key));
       if (found.isEmpty()) {
         throw invalid(SHORT_URLS, "has " + QuotedText.of(url) + ", which is not a short link");
       }
-      numbers.add(links.current(found.get()).toCompletableFuture().join().number());
+      numbers.add(links.current(found.get()).number());
     }
     return numbers;
   }

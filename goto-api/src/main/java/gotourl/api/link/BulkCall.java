@@ -8,9 +8,8 @@ import gotourl.api.message.JsonBody;
 import gotourl.api.message.Problem;
 import gotourl.api.message.StreamingApiRequest;
 import gotourl.api.message.StreamingApiRequest.CallAbortedException;
+import gotourl.concurrent.BatchRunner;
 import gotourl.link.DomainWarnings.Warning;
-import gotourl.link.Link;
-import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.code.LinkKey;
 import gotourl.memory.SpooledOutput;
@@ -21,10 +20,9 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,54 +48,52 @@ final class BulkCall {
 
   interface RowOperation {
 
-    /** Starts the operation for one row, without waiting for the change to be saved. */
-    PendingRow begin(Map<String, @Nullable Object> row, FieldErrors faults) throws ApiException;
+    /** Validates one row, and returns its work. */
+    Work prepare(Map<String, @Nullable Object> row, FieldErrors faults) throws ApiException;
   }
 
-  /** A row in progress. It must not retain a link, which can be far larger than the row. */
-  interface PendingRow {
+  /**
+   * The work of one row.
+   *
+   * @param keys the codes that it touches. It waits for the earlier rows that touch one of them.
+   * @param maxConcurrent how many such rows may be in progress. With 1, no other row may be.
+   */
+  record Work(List<LinkKey> keys, int maxConcurrent, Supplier<CompletionStage<RowResult>> start) {
 
-    /** Waits for the outcome and writes the result. */
-    void writeResult(long number, RowResultWriter results) throws IOException;
+    Work(List<LinkKey> keys, Supplier<CompletionStage<RowResult>> start) {
+      this(keys, MAX_PENDING, start);
+    }
+  }
 
-    static PendingRow problem(ApiResponse response) {
+  /** The result of a row. It must not retain a link, which can be far larger than the row. */
+  interface RowResult {
+
+    void write(long number, RowResultWriter results) throws IOException;
+
+    static RowResult problem(ApiResponse response) {
       return (number, results) -> results.problem(number, response);
     }
 
-    static PendingRow link(int status, LinkKey key, ShortUrls urls, List<Warning> warnings) {
+    static RowResult link(int status, LinkKey key, ShortUrls urls, List<Warning> warnings) {
       return (number, results) ->
           results.done(number, status, key.code(), urls.shortUrl(key), warnings);
     }
 
     /** Returns a success without a short URL, for a deleted or inaccessible link or a dry run. */
-    static PendingRow done(int status, LinkKey key, List<Warning> warnings) {
+    static RowResult done(int status, LinkKey key, List<Warning> warnings) {
       return (number, results) -> results.done(number, status, key.code(), null, warnings);
     }
   }
 
-  /**
-   * Tries to find out what happened to a row's write if its outcome is unknown, because a row
-   * cannot be repeated with an idempotency key.
-   *
-   * @param applied creates the outcome from the link that was saved or deleted
-   */
-  static <O> CompletionStage<O> settled(
-      CompletionStage<O> change, Function<Link, O> applied, Function<Unsaved, O> failed) {
-    return change.thenCompose(outcome ->
-        outcome instanceof Unsaved unsaved
-            ? unsaved.settle(applied, failed)
-            : CompletableFuture.completedFuture(outcome));
-  }
-
-  private record Row(long number, PendingRow begun, int bytes) {}
+  private record Finished(long number, RowResult result) {}
 
   private final StreamingApiRequest call;
   private final NdjsonReader rows;
   private final RowOperation work;
   private final RowResultWriter results;
   private final BooleanSupplier hasRoom;
-  private final Queue<Row> pending = new ArrayDeque<>();
-  private int pendingBytes;
+  private final BatchRunner pending = new BatchRunner(MAX_PENDING, MAX_PENDING_BYTES);
+  private final Queue<Finished> finished = new ArrayDeque<>();
 
   private BulkCall(
       StreamingApiRequest call,
@@ -166,22 +162,20 @@ final class BulkCall {
         if (!pending.isEmpty() && rows.mayWait()) {
           // Flush the results, because the client may be waiting for them before it sends more
           // rows.
-          writeResults(0);
+          writeAll();
           results.flush();
         }
         byte[] row = rows.next();
         if (row == null) {
-          writeResults(0);
+          writeAll();
           results.finish();
           return;
         }
         take(row);
-        if (pending.size() == MAX_PENDING || pendingBytes >= MAX_PENDING_BYTES) {
-          writeResults(pending.size() / 2);
-        }
+        writeFinished();
       }
     } catch (CallAbortedException cut) {
-      writeResults(0);
+      writeAll();
       results.problem(rows.number() + 1, Problem.rejected(cut.status(), cut.message()));
       results.finish();
     }
@@ -200,27 +194,38 @@ final class BulkCall {
     }
     FieldErrors faults = new FieldErrors();
     try {
-      add(work.begin(JsonBody.read(row, faults), faults), JsonBody.footprint(row));
+      add(work.prepare(JsonBody.read(row, faults), faults), JsonBody.footprint(row));
     } catch (ApiException refused) {
       refuse(refused.response());
     }
   }
 
-  private void add(PendingRow begun, int bytes) {
-    pending.add(new Row(rows.number(), begun, bytes));
-    pendingBytes += bytes;
+  private void add(Work row, int bytes) {
+
+    int share = MAX_PENDING_BYTES / row.maxConcurrent;
+    long number = rows.number();
+    pending.add(
+        row.keys,
+        Math.max(bytes, share),
+        BatchRunner.Row.of(row.start, result -> finished.add(new Finished(number, result))));
+    if (row.maxConcurrent == 1) {
+      pending.finishAll(); // The next row must not even be validated before.
+    }
   }
 
   private void refuse(ApiResponse response) {
-    add(PendingRow.problem(response), response.body().length);
+    Finished refused = new Finished(rows.number(), RowResult.problem(response));
+    pending.addFinished(response.body().length, () -> finished.add(refused));
   }
 
-  /** Writes results until at most {@code left} rows are still pending. */
-  private void writeResults(int left) throws IOException {
-    while (pending.size() > left) {
-      Row row = pending.remove();
-      pendingBytes -= row.bytes;
-      row.begun.writeResult(row.number, results);
+  private void writeAll() throws IOException {
+    pending.finishAll();
+    writeFinished();
+  }
+
+  private void writeFinished() throws IOException {
+    for (Finished row = finished.poll(); row != null; row = finished.poll()) {
+      row.result.write(row.number, results);
     }
   }
 }

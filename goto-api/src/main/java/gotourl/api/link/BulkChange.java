@@ -1,11 +1,14 @@
 package gotourl.api.link;
 
+import static gotourl.concurrent.Blocking.await;
 import static gotourl.json.JsonObject.Order.AS_SENT;
 import static gotourl.json.JsonType.TEXT;
 
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.CallerAccess.LinkName;
 import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.link.BulkCall.RowResult;
+import gotourl.api.link.BulkCall.Work;
 import gotourl.api.link.LinkJson.Purpose;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
@@ -14,6 +17,7 @@ import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.api.message.StoreFailures;
 import gotourl.api.message.StreamingApiRequest;
+import gotourl.concurrent.Blocking;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonField;
 import gotourl.json.JsonObject;
@@ -21,31 +25,29 @@ import gotourl.json.JsonType;
 import gotourl.link.DomainWarnings.Warning;
 import gotourl.link.Link;
 import gotourl.link.LinkChangeService;
-import gotourl.link.LinkService;
-import gotourl.link.LinkStore;
+import gotourl.link.LinkChangeService.Edited;
+import gotourl.link.LinkChangeService.Removed;
 import gotourl.link.LinkStore.Deleted;
 import gotourl.link.LinkStore.Saved;
+import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.Passwords;
 import gotourl.link.SeparatorRules;
 import gotourl.link.ShortUrls;
+import gotourl.link.UnreachableException;
 import gotourl.link.UrlGuard;
 import gotourl.link.VersionMatch;
 import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,22 +88,13 @@ final class BulkChange {
     private final CallerAccess access;
     private final boolean isDryRun;
 
-    /**
-     * The changes in progress, by link. A later row for the same link waits for the earlier one.
-     */
-    private final Map<LinkKey, CompletionStage<?>> inProgress = new HashMap<>();
-
-    /** The latest rows that move a link to another domain, by their old key. */
-    private final Queue<LinkKey> moves = new ArrayDeque<>();
-
     Run(CallerAccess access, boolean isDryRun) {
       this.access = access;
       this.isDryRun = isDryRun;
     }
 
     @Override
-    public BulkCall.PendingRow begin(Map<String, @Nullable Object> row, FieldErrors faults)
-        throws ApiException {
+    public Work prepare(Map<String, @Nullable Object> row, FieldErrors faults) throws ApiException {
       Map<String, @Nullable Object> fields = new LinkedHashMap<>(row);
       Optional<String> code = take(fields, LinkField.SHORT_CODE.label(), faults);
       Optional<String> domain = take(fields, RoutedCall.DOMAIN.name(), faults);
@@ -121,8 +114,8 @@ final class BulkChange {
       return edit(key, fields, faults);
     }
 
-    private BulkCall.PendingRow edit(
-        LinkKey key, Map<String, @Nullable Object> fields, FieldErrors faults) throws ApiException {
+    private Work edit(LinkKey key, Map<String, @Nullable Object> fields, FieldErrors faults)
+        throws ApiException {
       LinkInput input =
           LinkJson.read(
               fields,
@@ -131,35 +124,32 @@ final class BulkChange {
               new OwnerText(access),
               faults);
       faults.throwIfAny();
-      awaitBefore(key);
-      boolean mayGainCode = input.code != null || !input.aliases.orElse(List.of()).isEmpty();
-      // Other rows may refer to a new short code or alias, so this row must not run concurrently.
-      if (mayGainCode) {
-        inProgress.values().forEach(before -> before.toCompletableFuture().join());
+      Supplier<CompletionStage<RowResult>> start = onThread(() -> edit(key, input));
+      // Any other row may affect a new short code or alias, such as by deleting a link that has it.
+      if (input.code != null || !input.aliases.orElse(List.of()).isEmpty()) {
+        return new Work(List.of(), 1, start);
       }
-      if (input.newDomain != null && moves.size() == MAX_MOVES) {
-        await(moves.remove());
+      if (input.newDomain != null) {
+        LinkKey moved = LinkKey.ofStored(input.newDomain, key.code());
+        return new Work(touching(key, moved), MAX_MOVES, start);
       }
-      UrlGuard guard = access.guard(isDryRun);
-      CompletionStage<LinkChangeService.Edited> stage =
-          access.links().changes(guard).edit(key, VersionMatch.ANY, input.edit(access.author()));
-      BulkCall.PendingRow row =
-          begun(
-              key,
-              settledEdit(stage),
-              edited ->
-                  edited instanceof Saved(Link link) && access.mayRead() && !isDryRun
-                      ? BulkCall.PendingRow.link(200, link.key(), urls, guard.warnings())
-                      : result(key, mapper.of(edited, guard, access), guard.warnings()));
-      if (mayGainCode) {
-        awaitBefore(key);
-      } else if (input.newDomain != null) {
-        moves.add(key);
-      }
-      return row;
+      return new Work(touching(key), start);
     }
 
-    private BulkCall.PendingRow remove(
+    private RowResult edit(LinkKey key, LinkInput input) {
+      UrlGuard guard = access.guard(isDryRun);
+      Edited edited =
+          settled(
+              access
+                  .links()
+                  .changes(guard)
+                  .edit(key, VersionMatch.ANY, input.edit(access.author())));
+      return edited instanceof Saved(Link link) && access.mayRead() && !isDryRun
+          ? RowResult.link(200, link.key(), urls, guard.warnings())
+          : result(key, mapper.of(edited, guard, access), guard.warnings());
+    }
+
+    private Work remove(
         LinkKey key, String way, Map<String, @Nullable Object> fields, FieldErrors faults)
         throws ApiException {
       fields
@@ -169,93 +159,70 @@ final class BulkChange {
         faults.add(FieldError.shape(REMOVE, "cannot be combined with dryRun"));
       }
       faults.throwIfAny();
-      awaitBefore(key);
-      LinkService within = access.links();
-      boolean mayRead = access.mayRead();
       if (way.equals(BIN)) {
-        return begun(
-            key,
-            settledEdit(within.changes().moveToTrash(key, VersionMatch.ANY, access.author())),
-            binned -> result(key, mapper.binned(binned, access), List.of()));
+        return new Work(touching(key), onThread(() -> moveToTrash(key)));
       }
-      if (way.equals(RemoveParameter.RELEASE.label())) {
-        return begun(
-            key,
-            settledRemoval(within.changes().remove(key, VersionMatch.ANY)),
-            removed -> result(key, mapper.of(removed, mayRead), List.of()));
-      }
-      if (way.equals(RemoveParameter.PURGE.label())) {
-        return begun(
-            key,
-            settledRemoval(within.changes().purge(key, VersionMatch.ANY)),
-            removed ->
-                result(
-                    key,
-                    mapper.of(removed, mayRead),
-                    removed instanceof LinkStore.Deleted deleted
-                        ? deleted.purgeWarnings()
-                        : List.of()));
+      boolean purges = way.equals(RemoveParameter.PURGE.label());
+      if (purges || way.equals(RemoveParameter.RELEASE.label())) {
+        return new Work(touching(key), onThread(() -> delete(key, purges)));
       }
       faults.add(FieldError.shape(REMOVE, "must be \"bin\", \"release\" or \"purge\""));
       throw new ApiException(faults.response());
     }
 
-    /** Waits for the earlier rows for this key, and for moves that may give a link this code. */
-    private void awaitBefore(LinkKey key) {
-      moves.stream().filter(moved -> spelling(moved).equals(spelling(key))).forEach(this::await);
-      await(key);
+    private RowResult moveToTrash(LinkKey key) {
+      Edited binned = access.links().changes().moveToTrash(key, VersionMatch.ANY, access.author());
+      return result(key, mapper.binned(settled(binned), access), List.of());
     }
 
-    private static String spelling(LinkKey key) {
-      return SeparatorRules.canonical(key).code();
+    private RowResult delete(LinkKey key, boolean purges) {
+      LinkChangeService changes = access.links().changes();
+      Removed removed =
+          settled(
+              purges
+                  ? changes.purge(key, VersionMatch.ANY)
+                  : changes.remove(key, VersionMatch.ANY));
+      return result(
+          key,
+          mapper.of(removed, access.mayRead()),
+          purges && removed instanceof Deleted deleted ? deleted.purgeWarnings() : List.of());
     }
 
-    private void await(LinkKey key) {
-      CompletionStage<?> before = inProgress.get(key);
-      if (before != null) {
-        var _ = before.toCompletableFuture().join();
-      }
-    }
-
-    private <O> BulkCall.PendingRow begun(
-        LinkKey key, CompletionStage<O> stage, Function<O, BulkCall.PendingRow> toResult) {
-      CompletableFuture<BulkCall.PendingRow> result =
-          stage
-              .thenApply(toResult)
-              .exceptionally(failure -> BulkCall.PendingRow.problem(unreachable(failure)))
-              .toCompletableFuture();
-      inProgress.put(key, result);
-      return (number, results) -> {
-        BulkCall.PendingRow ended = result.join();
-        inProgress.remove(key, result);
-        ended.writeResult(number, results);
-      };
-    }
-
-    private static BulkCall.PendingRow result(
-        LinkKey key, ApiResponse response, List<Warning> warnings) {
+    private static RowResult result(LinkKey key, ApiResponse response, List<Warning> warnings) {
       return response.status() < 300
-          ? BulkCall.PendingRow.done(response.status(), key, warnings)
-          : BulkCall.PendingRow.problem(response);
+          ? RowResult.done(response.status(), key, warnings)
+          : RowResult.problem(response);
     }
   }
 
-  private static CompletionStage<LinkChangeService.Edited> settledEdit(
-      CompletionStage<LinkChangeService.Edited> edit) {
-    return BulkCall.settled(edit, Saved::new, unsaved -> unsaved);
-  }
-
-  private static CompletionStage<LinkChangeService.Removed> settledRemoval(
-      CompletionStage<LinkChangeService.Removed> removal) {
-    return BulkCall.settled(removal, Deleted::new, unsaved -> unsaved);
+  /** Returns the canonical spellings, because a move can change the case of a code. */
+  private static List<LinkKey> touching(LinkKey... keys) {
+    return Arrays.stream(keys).map(SeparatorRules::canonical).toList();
   }
 
   /** Fails only the row whose link cannot be read, so that the other rows still get results. */
-  private static ApiResponse unreachable(Throwable failure) {
-    return StoreFailures.unreachable(
-        failure instanceof CompletionException wrapped
-            ? wrapped
-            : new CompletionException(failure));
+  private static Supplier<CompletionStage<RowResult>> onThread(Supplier<RowResult> change) {
+    return () ->
+        Blocking.start(() -> {
+          try {
+            return change.get();
+          } catch (UnreachableException e) {
+            return RowResult.problem(StoreFailures.unreachable(e));
+          }
+        });
+  }
+
+  /** A row has no idempotency key, so this tries to settle a write whose outcome is unknown. */
+  private static Edited settled(Edited outcome) {
+    return outcome instanceof Unsaved unsaved
+        ? await(unsaved.<Edited>settle(Saved::new, still -> still))
+        : outcome;
+  }
+
+  private static Removed settled(Removed outcome) {
+    return outcome instanceof Unsaved unsaved
+        ? await(unsaved.<Removed>settle(Deleted::new, still -> still))
+        : outcome;
   }
 
   /** Removes and returns a string member that is not a link field, or empty if it is missing. */

@@ -1,6 +1,9 @@
 package gotourl.api.link;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import gotourl.api.endpoint.RoutedCall;
+import gotourl.api.link.BulkCall.RowResult;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.StreamingApiRequest;
@@ -8,16 +11,13 @@ import gotourl.link.AddOptions;
 import gotourl.link.Link;
 import gotourl.link.LinkStore.Existing;
 import gotourl.link.LinkStore.Saved;
+import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.Shortener.Shortened;
 import gotourl.link.UrlGuard;
-import gotourl.link.code.LinkKey;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Creates many links in one {@link BulkCall}. Each row holds the JSON fields of one new link. */
 final class BulkCreation {
@@ -35,39 +35,41 @@ final class BulkCreation {
   void run(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
     AddOptions options = CreationQuery.readForRows(call);
     boolean isDryRun = CreationQuery.isDryRun(call);
-    // Rows are saved concurrently, so a row waits for the earlier ones that want one of its codes.
-    Map<LinkKey, CompletableFuture<?>> inProgress = new HashMap<>();
     BulkCall.run(
         stream,
         List.of(ContentTypes.NDJSON),
         (row, faults) -> {
           LinkCreation.Validated request = creation.validate(row, faults, call.access(), options);
-          List<LinkKey> keys = creation.conflictKeys(request);
-          keys.stream()
-              .map(inProgress::get)
-              .filter(Objects::nonNull)
-              .forEach(CompletableFuture::join);
-          UrlGuard guard = call.access().guard(isDryRun);
-          CompletableFuture<BulkCall.PendingRow> result =
-              BulkCall.settled(creation.begin(request, call, guard), Saved::new, unsaved -> unsaved)
-                  .thenApply(shortened -> settle(shortened, guard, call))
-                  .toCompletableFuture();
-          keys.forEach(key -> inProgress.put(key, result));
-          return (number, results) -> {
-            result.join().writeResult(number, results);
-            keys.forEach(key -> inProgress.remove(key, result));
-          };
+          return new BulkCall.Work(
+              creation.conflictKeys(request),
+              () -> start(request, call, call.access().guard(isDryRun)));
         });
   }
 
-  private BulkCall.PendingRow settle(Shortened shortened, UrlGuard guard, RoutedCall call) {
+  /** A row has no idempotency key, so this tries to settle a write whose outcome is unknown. */
+  private CompletionStage<RowResult> start(
+      LinkCreation.Validated request, RoutedCall call, UrlGuard guard) {
+    try {
+      return creation
+          .begin(request, call, guard)
+          .thenCompose(outcome ->
+              outcome instanceof Unsaved unsaved
+                  ? unsaved.<Shortened>settle(Saved::new, still -> still)
+                  : completedFuture(outcome))
+          .thenApply(shortened -> settle(shortened, guard, call));
+    } catch (ApiException refused) {
+      return completedFuture(RowResult.problem(refused.response()));
+    }
+  }
+
+  private RowResult settle(Shortened shortened, UrlGuard guard, RoutedCall call) {
     creation.settle(shortened, call);
     return switch (shortened) {
-      case Saved(Link link) -> BulkCall.PendingRow.link(201, link.key(), urls, guard.warnings());
+      case Saved(Link link) -> RowResult.link(201, link.key(), urls, guard.warnings());
       case Existing(Link link) when guard.isDryRun() ->
-          BulkCall.PendingRow.done(204, link.key(), guard.warnings());
-      case Existing(Link link) -> BulkCall.PendingRow.link(200, link.key(), urls, List.of());
-      default -> BulkCall.PendingRow.problem(mapper.of(shortened, call.access()));
+          RowResult.done(204, link.key(), guard.warnings());
+      case Existing(Link link) -> RowResult.link(200, link.key(), urls, List.of());
+      default -> RowResult.problem(mapper.of(shortened, call.access()));
     };
   }
 }

@@ -53,7 +53,7 @@ final class ExplainResource {
     int domain = access.key(name).domain();
     Optional<Link> own = access.find(name);
     return own.or(() -> access.find(new LinkName(name.code(), Optional.empty())))
-        .map(link -> links.current(link).toCompletableFuture().join())
+        .map(link -> links.current(link))
         .filter(link -> own.isPresent() || links.mayBorrow(domain, link))
         .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink()));
   }

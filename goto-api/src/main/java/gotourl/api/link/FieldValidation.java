@@ -73,13 +73,7 @@ record FieldValidation(CallerAccess access, Passwords passwords, @Nullable LinkK
     boolean isRepeated =
         checked instanceof UrlPolicy.Refused
             && edited != null
-            && access
-                .links()
-                .findUncached(edited)
-                .toCompletableFuture()
-                .join()
-                .filter(isUnchanged)
-                .isPresent();
+            && access.links().findUncached(edited).filter(isUnchanged).isPresent();
     return isRepeated ? new UrlPolicy.Accepted(url) : checked;
   }
 

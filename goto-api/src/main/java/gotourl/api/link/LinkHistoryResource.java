@@ -57,15 +57,13 @@ final class LinkHistoryResource {
     if (number.isEmpty()) {
       throw AccessDenied.notFound();
     }
-    Optional<Link> before = access.links().findUncached(key).toCompletableFuture().join();
+    Optional<Link> before = access.links().findUncached(key);
     UrlGuard guard = access.guard(false);
     LinkChangeService.Edited restored =
         access
             .links()
             .changes(guard)
-            .restore(key, EntityTags.ifMatch(call), number.getAsInt(), access.author())
-            .toCompletableFuture()
-            .join();
+            .restore(key, EntityTags.ifMatch(call), number.getAsInt(), access.author());
     ApiResponse response = mapper.of(restored, guard, access);
     return before.isPresent() && restored instanceof LinkStore.Saved(Link after) && access.mayRead()
         ? warnIfMorePublic(response, before.get(), after)

@@ -87,12 +87,7 @@ final class LinkResource {
     faults.throwIfAny();
     UrlGuard guard = access.guard(CreationQuery.isDryRun(call));
     LinkChangeService.Edited edited =
-        access
-            .links()
-            .changes(guard)
-            .edit(key, versions, input.edit(access.author()))
-            .toCompletableFuture()
-            .join();
+        access.links().changes(guard).edit(key, versions, input.edit(access.author()));
     return mapper.of(edited, guard, access);
   }
 
@@ -104,25 +99,17 @@ final class LinkResource {
     VersionMatch versions = EntityTags.ifMatch(call);
     boolean mayRead = access.mayRead();
     if (wanted.contains(RemoveParameter.PURGE)) {
-      LinkChangeService.Removed purged =
-          access.links().changes().purge(key, versions).toCompletableFuture().join();
+      LinkChangeService.Removed purged = access.links().changes().purge(key, versions);
       ApiResponse response = mapper.of(purged, mayRead);
       return purged instanceof LinkStore.Deleted deleted
           ? response.withWarnings(deleted.purgeWarnings())
           : response;
     }
     if (wanted.contains(RemoveParameter.RELEASE)) {
-      return mapper.of(
-          access.links().changes().remove(key, versions).toCompletableFuture().join(), mayRead);
+      return mapper.of(access.links().changes().remove(key, versions), mayRead);
     }
     return mapper.binned(
-        access
-            .links()
-            .changes()
-            .moveToTrash(key, versions, access.author())
-            .toCompletableFuture()
-            .join(),
-        access);
+        access.links().changes().moveToTrash(key, versions, access.author()), access);
   }
 
   /** Dismisses the mark of a broken link, or undoes that. Neither creates a version. */
@@ -133,9 +120,7 @@ final class LinkResource {
         access
             .links()
             .changes()
-            .edit(access.key(call.link()), EntityTags.ifMatch(call), LinkEdit.NONE)
-            .toCompletableFuture()
-            .join();
+            .edit(access.key(call.link()), EntityTags.ifMatch(call), LinkEdit.NONE);
     try {
       if (found instanceof LinkStore.Saved(Link link)
           && !access.links().brokenLinks().setDismissed(link, isDismissed)
@@ -158,9 +143,7 @@ final class LinkResource {
         access
             .links()
             .changes(guard)
-            .restoreFromTrash(key, EntityTags.ifMatch(call), access.author())
-            .toCompletableFuture()
-            .join();
+            .restoreFromTrash(key, EntityTags.ifMatch(call), access.author());
     return mapper.of(restored, guard, access);
   }
 }

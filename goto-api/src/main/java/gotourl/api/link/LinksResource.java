@@ -162,7 +162,7 @@ final class LinksResource {
 
   private ApiResponse createIdempotently(RoutedCall call, AddOptions options, IdempotencyKey retry)
       throws ApiException {
-    IdempotentCreation.Begun begun = retries.begin(retry).toCompletableFuture().join();
+    IdempotentCreation.Begun begun = retries.begin(retry);
     if (begun instanceof Recalled.Created(Link link) && call.access().hasLost(link)) {
       return AccessDenied.noSuchLink();
     }

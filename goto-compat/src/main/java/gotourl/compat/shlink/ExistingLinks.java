@@ -51,8 +51,7 @@ final class ExistingLinks {
         var content =
             new LinkContent(
                 target, settings.get(), LinkMetadata.EMPTY.withOwner(owner), LinkContent.NO_AUTHOR);
-        candidates.addAll(
-            links.findReusable(domain.get().number(), content).toCompletableFuture().join());
+        candidates.addAll(links.findReusable(domain.get().number(), content));
       }
     }
     Set<TagName> tags =

@@ -7,10 +7,8 @@ import gotourl.link.Cursor;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.ListRequest.Order;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -108,12 +106,10 @@ final class LinkListing {
 
   /** Reads the current version of each link, and leaves out those that no longer match. */
   private static Stream<?> load(long[] numbers, LinkSearch search, Services services) {
-    List<CompletableFuture<Optional<Link>>> reads =
-        LongStream.of(numbers)
-            .mapToObj(number -> services.links().find(number).toCompletableFuture())
-            .toList();
     return ShortUrlJson.of(
-        reads.stream().flatMap(read -> read.join().stream()).filter(search::matches).toList(),
+        services.links().findAll(LongStream.of(numbers).boxed().toList()).values().stream()
+            .filter(search::matches)
+            .toList(),
         services);
   }
 }

@@ -47,13 +47,11 @@ final class VisitJson {
         .map(Click::link)
         .filter(number -> !Orphan.isOrphan(number))
         .distinct()
-        .map(number -> Map.entry(number, services.links().find(number).toCompletableFuture()))
         .gather(Gatherers.windowFixed(MAX_READS))
-        .flatMap(List::stream)
-        .forEach(read ->
-            read.getValue()
-                .join()
-                .ifPresent(link -> urls.put(read.getKey(), services.urls().shortUrl(link.key()))));
+        .map(services.links()::findAll)
+        .forEach(found ->
+            found.forEach(
+                (number, link) -> urls.put(number, services.urls().shortUrl(link.key()))));
     return urls;
   }
 

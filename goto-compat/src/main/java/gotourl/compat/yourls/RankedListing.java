@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -162,12 +161,12 @@ final class RankedListing implements YourlsListing {
   private List<Link> readBatch(int size) {
     int from = position;
     position = Math.min(numbers.length, from + size);
-    List<CompletableFuture<Optional<Link>>> reads =
-        Arrays.stream(numbers, from, position)
-            .mapToObj(number -> source.services().links().find(number).toCompletableFuture())
-            .toList();
-    return reads.stream()
-        .flatMap(read -> read.join().stream())
+    return source
+        .services()
+        .links()
+        .findAll(Arrays.stream(numbers, from, position).boxed().toList())
+        .values()
+        .stream()
         .filter(CountedLinks.NOT_IN_TRASH::passes)
         .toList();
   }

@@ -59,13 +59,12 @@ record ShortenAction(YourlsRequest request, NativeClient client, NamedDomain dom
     String keyword = request.get("keyword");
     if (!keyword.isEmpty()) {
       return LinkKey.parse(domain.domain(), keyword) instanceof LinkKey.Valid(LinkKey key)
-          ? links.findUncached(key).toCompletableFuture().join().filter(link -> fits(link, target))
+          ? links.findUncached(key).filter(link -> fits(link, target))
           : Optional.empty();
     }
     return owners().stream()
         .map(owner -> LinkContent.to(target).withMetadata(LinkMetadata.EMPTY.withOwner(owner)))
-        .flatMap(content ->
-            links.findReusable(domain.number(), content).toCompletableFuture().join().stream())
+        .flatMap(content -> links.findReusable(domain.number(), content).stream())
         .filter(link -> fits(link, target))
         .findFirst();
   }

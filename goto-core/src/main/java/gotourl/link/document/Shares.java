@@ -100,7 +100,7 @@ public record Shares(LinkService links, OwnerDirectory owners) {
     return domain(shared.domain())
         .flatMap(domain ->
             LinkKey.parse(domain.domain(), shared.code()) instanceof LinkKey.Valid(LinkKey key)
-                ? join(links.find(key))
+                ? links.find(key)
                 : Optional.empty());
   }
 
@@ -117,7 +117,7 @@ public record Shares(LinkService links, OwnerDirectory owners) {
 
   /** Returns the link that a click with this number counts for, or empty if it is deleted. */
   public Optional<Link> clickedLink(long number) {
-    return join(links.find(number)).map(code -> join(links.linkOf(code)));
+    return links.find(number).map(code -> links.linkOf(code));
   }
 
   /** Returns whether a link's clicks may appear in shared statistics. */
@@ -127,7 +127,7 @@ public record Shares(LinkService links, OwnerDirectory owners) {
 
   /** Returns the link that a code belongs to, or empty for a leftover that no link lists. */
   public Optional<Link> current(Link code) {
-    return Optional.of(join(links.linkOf(code))).filter(Link::isCurrentCode);
+    return Optional.of(links.linkOf(code)).filter(Link::isCurrentCode);
   }
 
   /**

@@ -41,12 +41,12 @@ public record LinkClicks(LinkService links, ClickStore clicks) {
   }
 
   public LinkWithCodes withCodes(Link link) {
-    return links.withCodes(link).toCompletableFuture().join();
+    return links.withCodes(link);
   }
 
   /** Returns the link that a previous code belongs to. Any other argument is returned unchanged. */
   public Link currentLink(Link link) {
-    return links.linkOf(link).toCompletableFuture().join();
+    return links.linkOf(link);
   }
 
   public Count count(Link link) {

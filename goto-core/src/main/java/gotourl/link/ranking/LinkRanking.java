@@ -150,8 +150,6 @@ public final class LinkRanking {
     return totals
         .links()
         .find(rank.link())
-        .toCompletableFuture()
-        .join()
         .filter(link -> link.number() == rank.link() && LinkFilter.PRIMARY_CODES.passes(link))
         .filter(link -> earlier.contains(rank) || !earlier.covered().passes(link));
   }

@@ -113,9 +113,7 @@ public record TagClicks(LinkClicks totals, LinkService accessible) {
     }
 
     private Optional<Link> find(long number) {
-      return Orphan.isOrphan(number)
-          ? Optional.empty()
-          : totals.links().find(number).toCompletableFuture().join();
+      return Orphan.isOrphan(number) ? Optional.empty() : totals.links().find(number);
     }
 
     /** A previous code counts for its link's tags. The tags of a hidden link are not shown. */

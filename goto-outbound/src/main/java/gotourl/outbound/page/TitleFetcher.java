@@ -133,8 +133,7 @@ public final class TitleFetcher implements AutoTitles, AutoCloseable {
           link.content()
               .withMetadata(
                   link.metadata().withTitleFrom(source, page.title(), link.version() + 1));
-      if (new LinkWriter(links, writes).replace(link, titled).toCompletableFuture().join()
-          instanceof LinkStore.Saved) {
+      if (new LinkWriter(links, writes).replace(link, titled) instanceof LinkStore.Saved) {
         return;
       }
     }

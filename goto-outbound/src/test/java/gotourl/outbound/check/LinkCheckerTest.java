@@ -216,8 +216,7 @@ class LinkCheckerTest {
   private Link edit(Link link, LinkEdit change) {
     LinkService links =
         new LinkService(store, store, site.policy(), AutoTitles.OFF, checker.brokenLinks());
-    return ((LinkStore.Saved) join(links.changes().edit(link.key(), VersionMatch.ANY, change)))
-        .link();
+    return ((LinkStore.Saved) links.changes().edit(link.key(), VersionMatch.ANY, change)).link();
   }
 
   @Test
@@ -287,13 +286,13 @@ class LinkCheckerTest {
     assertThat(broken(edited.withContent(LinkContent.to(site.url("/new"))))).isEmpty();
 
     site.on("/new", status(200));
-    join(
-        links
-            .changes()
-            .edit(
-                edited.key(),
-                VersionMatch.ANY,
-                LinkEdit.NONE.withTarget(Optional.of(site.url("/new")))));
+
+    links
+        .changes()
+        .edit(
+            edited.key(),
+            VersionMatch.ANY,
+            LinkEdit.NONE.withTarget(Optional.of(site.url("/new"))));
     assertThat(checker.brokenLinks().contains(edited.number())).isFalse();
     checker.close();
     assertThat(new LinkCheckFiles(directory).failures()).hasSize(1);

@@ -136,11 +136,11 @@ class TitleFetcherTest {
   void aTitleIsStillFetchedAfterARestoreAndARename() {
     createTitled();
     titleAfter(metadata(old -> old.withTitle("Mine")));
-    join(links.changes().restore(KEY, VersionMatch.ANY, 2, 0));
+    links.changes().restore(KEY, VersionMatch.ANY, 2, 0);
     edit(VersionMatch.ANY, LinkEdit.NONE.withCode(Optional.of(new LinkEdit.NewCode("new", true))));
     LinkKey renamed = Keys.key("new");
     assertThat(join(store.find(renamed)).orElseThrow().version()).isEqualTo(5);
-    join(links.changes().edit(renamed, VersionMatch.ANY, LinkEdit.NONE.withTarget(to("/article"))));
+    links.changes().edit(renamed, VersionMatch.ANY, LinkEdit.NONE.withTarget(to("/article")));
     fetchAll();
     assertThat(join(store.find(renamed)).orElseThrow().metadata().title())
         .isEqualTo(SiteHabits.TITLE);
@@ -161,7 +161,7 @@ class TitleFetcherTest {
   @Test
   void aFetchedTitleFollowsABulkChange() {
     createTitled();
-    join(links.changes().saveInBulk(link(), link().content().withTarget(site.url("/article"))));
+    links.changes().saveInBulk(link(), link().content().withTarget(site.url("/article")));
     fetchAll();
     assertThat(link().metadata().title()).isEqualTo(SiteHabits.TITLE);
   }
@@ -271,7 +271,7 @@ class TitleFetcherTest {
     join(store.remove(KEY, LinkStore.ANY_VERSION));
     create(content("/page"));
     fetchAll();
-    assertThat(join(links.changes().remove(KEY, first))).isInstanceOf(LinkStore.Deleted.class);
+    assertThat(links.changes().remove(KEY, first)).isInstanceOf(LinkStore.Deleted.class);
   }
 
   @Test
@@ -337,7 +337,7 @@ class TitleFetcherTest {
   }
 
   private LinkChangeService.Edited edit(VersionMatch versions, LinkEdit change) {
-    return join(links.changes().edit(KEY, versions, change));
+    return links.changes().edit(KEY, versions, change);
   }
 
   private static LinkEdit metadata(UnaryOperator<LinkMetadata> change) {

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -76,12 +75,8 @@ public record BackupComparison(long lost, long differing) {
 
   /** Gives an alias or previous code the content of its link, since its own copy may be stale. */
   private static Link resolved(StoreTables tables, Link record) {
-    return LinkWithCodes.linkOf(
-            record,
-            key -> CompletableFuture.completedFuture(Optional.ofNullable(tables.links().find(key))))
-        .thenApply(link -> record.withContent(link.content()))
-        .toCompletableFuture()
-        .join();
+    Link link = LinkWithCodes.linkOf(record, key -> Optional.ofNullable(tables.links().find(key)));
+    return record.withContent(link.content());
   }
 
   /**

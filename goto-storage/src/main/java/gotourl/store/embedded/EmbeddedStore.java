@@ -167,6 +167,11 @@ public final class EmbeddedStore implements LinkStore {
   }
 
   @Override
+  public boolean isLocal() {
+    return true;
+  }
+
+  @Override
   public Domains domains() {
     return domains;
   }

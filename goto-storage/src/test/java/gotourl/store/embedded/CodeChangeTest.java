@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.concurrent.Blocking;
 import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkEdit;
@@ -91,7 +92,8 @@ class CodeChangeTest {
   private static CompletionStage<?> setAliases(EmbeddedStore store, String... aliases) {
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(BaseUrl.parse("go.test"), Set.of()));
     LinkEdit edit = LinkEdit.NONE.withAliases(Optional.of(List.of(aliases)));
-    return new LinkService(store, policy).changes().edit(key("a"), VersionMatch.ANY, edit);
+    return Blocking.start(
+        () -> new LinkService(store, policy).changes().edit(key("a"), VersionMatch.ANY, edit));
   }
 
   private static List<String> workingAliases(EmbeddedStore store) {

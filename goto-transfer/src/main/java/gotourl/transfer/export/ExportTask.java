@@ -210,8 +210,7 @@ public final class ExportTask {
     if (!link.isCurrentCode() || link.otherKeys().stream().noneMatch(isHidden)) {
       return LongStream.empty();
     }
-    LinkWithCodes whole =
-        LinkWithCodes.of(link, key -> BlockingReads.start(store, key)).toCompletableFuture().join();
+    LinkWithCodes whole = LinkWithCodes.of(link, key -> BlockingReads.find(store, key));
     return whole.records().filter(code -> isHidden.test(code.key())).mapToLong(Link::number);
   }
 
@@ -319,10 +318,7 @@ public final class ExportTask {
 
   /** Returns the link whose statistics include the clicks on this link or previous code. */
   private Link countedAs(Link link) {
-    Link owner =
-        LinkWithCodes.linkOf(link, key -> BlockingReads.start(store, key))
-            .toCompletableFuture()
-            .join();
+    Link owner = LinkWithCodes.linkOf(link, key -> BlockingReads.find(store, key));
     return DomainMoveRules.asSeenFrom(store.domains().current(), link.key().domain(), owner);
   }
 

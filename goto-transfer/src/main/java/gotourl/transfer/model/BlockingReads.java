@@ -1,5 +1,7 @@
 package gotourl.transfer.model;
 
+import static gotourl.concurrent.Blocking.await;
+
 import gotourl.concurrent.Retry;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
@@ -14,10 +16,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Blocking reads from a store, for threads that may wait. */
 public final class BlockingReads {
@@ -31,15 +30,10 @@ public final class BlockingReads {
   private BlockingReads() {}
 
   public static Optional<Link> find(LinkStore store, LinkKey key) {
-    return start(store, key).join();
-  }
-
-  /** Starts a lookup, which is complete at once if the store has the answer in memory. */
-  public static CompletableFuture<Optional<Link>> start(LinkStore store, LinkKey key) {
     return switch (store.peek(key)) {
-      case Peek.Absent _ -> CompletableFuture.completedFuture(Optional.empty());
-      case Peek.Found(Link link) -> CompletableFuture.completedFuture(Optional.of(link));
-      case Peek.Elsewhere _ -> store.find(key).toCompletableFuture();
+      case Peek.Absent _ -> Optional.empty();
+      case Peek.Found(Link link) -> Optional.of(link);
+      case Peek.Elsewhere _ -> await(store.find(key));
     };
   }
 
@@ -56,20 +50,12 @@ public final class BlockingReads {
           .call(
               () -> {
                 throwIfCancelled.run();
-                return store.findLatest(key).toCompletableFuture().join();
+                return await(store.findLatest(key));
               },
-              (e, _) -> retryAfter(e));
-    } catch (CompletionException e) {
-      UnreachableException failure = UnreachableException.in(e).orElseThrow(() -> e);
+              (e, _) -> e instanceof UnreachableException outage ? outage.retryAfter() : null);
+    } catch (UnreachableException failure) {
       throw new IOException(message(Unlisted.Reason.UNREACHABLE), failure);
     }
-  }
-
-  private static @Nullable Duration retryAfter(RuntimeException failure) {
-    return failure instanceof CompletionException
-            && failure.getCause() instanceof UnreachableException cause
-        ? cause.retryAfter()
-        : null;
   }
 
   /**

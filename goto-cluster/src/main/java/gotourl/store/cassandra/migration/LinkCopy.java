@@ -1,5 +1,6 @@
 package gotourl.store.cassandra.migration;
 
+import gotourl.concurrent.BatchRunner;
 import gotourl.link.Link;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkSettings;
@@ -12,14 +13,9 @@ import gotourl.store.embedded.EmbeddedStore;
 import gotourl.transfer.model.TransferException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /** Copies links from a data directory into a cluster concurrently. */
 public final class LinkCopy {
@@ -75,47 +71,23 @@ public final class LinkCopy {
   public final class Batch implements AutoCloseable {
 
     private final EmbeddedStore source;
-    private final Semaphore free = new Semaphore(MAX_COPIES);
-    private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final BatchRunner copies = new BatchRunner(MAX_COPIES);
 
     Batch(EmbeddedStore source) {
       this.source = source;
     }
 
     public void copy(Link link) {
-      start(() -> LinkCopy.this.copy(source, link));
+      copies.run(() -> LinkCopy.this.copy(source, link));
     }
 
     public void remove(long number) {
-      start(() -> LinkCopy.this.remove(number));
-    }
-
-    private void start(Runnable task) {
-      throwFailure();
-      free.acquireUninterruptibly();
-      threads.execute(() -> {
-        try {
-          task.run();
-        } catch (RuntimeException e) {
-          failure.compareAndSet(null, e);
-        } finally {
-          free.release();
-        }
-      });
-    }
-
-    private void throwFailure() {
-      RuntimeException first = failure.get();
-      if (first != null) {
-        throw first;
-      }
+      copies.run(() -> LinkCopy.this.remove(number));
     }
 
     @Override
     public void close() {
-      threads.close();
-      throwFailure();
+      copies.finishAll();
     }
   }
 

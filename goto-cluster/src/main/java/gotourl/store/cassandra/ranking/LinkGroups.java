@@ -1,12 +1,14 @@
 package gotourl.store.cassandra.ranking;
 
+import static gotourl.concurrent.Blocking.await;
+import static gotourl.concurrent.Blocking.awaiting;
+
 import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkWithCodes;
 import gotourl.link.TagName;
-import gotourl.link.UnreachableException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
@@ -75,14 +76,6 @@ public final class LinkGroups {
     return groups;
   }
 
-  private static <T> T await(CompletionStage<T> found) {
-    try {
-      return found.toCompletableFuture().join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof UnreachableException unreachable ? unreachable : e;
-    }
-  }
-
   private void evict() {
     long now = nanos.getAsLong();
     var oldest = cache.values().iterator();
@@ -97,7 +90,7 @@ public final class LinkGroups {
 
   /** Returns a link's domain and tags as groups. A previous code takes its link's groups. */
   private List<LinkGroup> groups(Link link) {
-    Link current = await(LinkWithCodes.linkOf(link, store::find));
+    Link current = LinkWithCodes.linkOf(link, awaiting(store::find));
     List<LinkGroup> groups = new ArrayList<>();
     groups.add(LinkGroup.ofDomain(current.key().domain()));
     for (TagName tag : current.metadata().tags().names()) {

@@ -8,8 +8,6 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.PendingPage;
 import gotourl.link.ranking.LinkClicks;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -53,10 +51,7 @@ record MatchingLinks(LinkClicks totals, LinkFilter filter, Consumer<PendingPage>
    * previous code stands for its link.
    */
   List<Link> find(List<Long> numbers) {
-    List<CompletableFuture<Optional<Link>>> reads =
-        numbers.stream().map(number -> totals.links().find(number).toCompletableFuture()).toList();
-    return reads.stream()
-        .flatMap(read -> read.join().stream())
+    return totals.links().findAll(numbers).values().stream()
         .map(totals::currentLink)
         .filter(filter.and(LinkFilter.PRIMARY_CODES)::passes)
         .toList();

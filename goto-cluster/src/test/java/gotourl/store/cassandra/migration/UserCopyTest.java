@@ -91,7 +91,9 @@ class UserCopyTest {
     MemoryCredentials source = new MemoryCredentials();
     new ApiKeyService(source, InstantSource.system(), new Random(1))
         .remoteUsers()
-        .signIn(new RemoteUser("dora", Set.of("staff")));
+        .signIn(new RemoteUser("dora", Set.of("staff")))
+        .toCompletableFuture()
+        .join();
     cluster.adopt(source.all().getFirst());
 
     copy.update(source.users().table());

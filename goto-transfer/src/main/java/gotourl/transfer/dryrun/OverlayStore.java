@@ -1,0 +1,418 @@
+package gotourl.transfer.dryrun;
+
+import static gotourl.concurrent.Blocking.await;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import gotourl.concurrent.Blocking;
+import gotourl.link.AddOptions;
+import gotourl.link.CodeChangeRules;
+import gotourl.link.DocumentStore;
+import gotourl.link.DomainRules;
+import gotourl.link.Domains;
+import gotourl.link.IdempotencyKey;
+import gotourl.link.ImportOrigin;
+import gotourl.link.Link;
+import gotourl.link.LinkContent;
+import gotourl.link.LinkStore;
+import gotourl.link.ListRequest;
+import gotourl.link.PendingPage;
+import gotourl.link.SeparatorRules;
+import gotourl.link.TagStore;
+import gotourl.link.UnreachableException;
+import gotourl.link.code.CodeGenerator.Generator;
+import gotourl.link.code.DomainKey;
+import gotourl.link.code.LinkKey;
+import gotourl.link.domain.DomainList;
+import gotourl.transfer.dryrun.LinkFile.Entry;
+import gotourl.transfer.dryrun.OverlayTables.OfDocuments;
+import gotourl.transfer.dryrun.OverlayTables.OfDomains;
+import gotourl.transfer.dryrun.OverlayTables.OfTags;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A store that reads through to a real one, and keeps its own writes until it is closed. It never
+ * changes the real store. It supports what an import does, and its lists and visit counts are those
+ * of the real store. Thread-safe.
+ */
+public final class OverlayStore implements LinkStore {
+
+  private static final Unsaved TOO_MANY_TAGS =
+      new Unsaved(Unsaved.Cause.TOO_MANY_TAGS, Duration.ZERO);
+
+  private final LinkStore real;
+  private final OfDomains domains;
+  private final OfTags tags;
+  private final OfDocuments documents;
+
+  // These are guarded by this.
+  private final LinkFile written;
+  private long nextNumber;
+  private long addedLinks;
+
+  /** Creates an overlay whose temporary file is in this directory. */
+  public OverlayStore(LinkStore real, Path directory) {
+    this.real = real;
+    this.domains = new OfDomains(real.domains().current());
+    this.tags = new OfTags(real.tags());
+    this.documents = new OfDocuments(real.documents());
+    this.nextNumber = real.nextNumber();
+    this.written = new LinkFile(directory);
+  }
+
+  /** Returns whether a domain with this name exists only in the overlay. */
+  public boolean hasAddedDomain(String host) {
+    return domains.current().named(host).filter(it -> OfDomains.isAdded(it.number())).isPresent();
+  }
+
+  private synchronized Optional<Entry> written(LinkKey key) {
+    return written.find(key);
+  }
+
+  @Override
+  public Peek peek(LinkKey key) {
+    return written(key)
+        .map(entry -> Peek.of(entry.present().orElse(null)))
+        .orElseGet(() -> real.isLocal() ? real.peek(key) : Peek.Elsewhere.ELSEWHERE);
+  }
+
+  @Override
+  public CompletionStage<Optional<Link>> find(LinkKey key) {
+    Optional<Entry> own = written(key);
+    return own.isPresent() || OfDomains.isAdded(key.domain())
+        ? completedFuture(own.flatMap(Entry::present))
+        : real.findLatest(key);
+  }
+
+  @Override
+  public synchronized CompletionStage<Optional<Link>> find(long number) {
+    Optional<Entry> own = written.find(number);
+    return own.isPresent() ? completedFuture(own.get().present()) : real.find(number);
+  }
+
+  @Override
+  public CompletionStage<List<Link>> findSpellings(LinkKey key) {
+    return OfDomains.isAdded(key.domain())
+        ? completedFuture(withWritten(key, List.of()))
+        : real.findSpellings(key).thenApply(stored -> withWritten(key, stored));
+  }
+
+  private synchronized List<Link> withWritten(LinkKey key, List<Link> stored) {
+    DomainList all = domains.current();
+    Stream<Link> own =
+        written.spellings(key).stream()
+            .distinct()
+            .filter(other -> SeparatorRules.areSimilar(all, key, other))
+            .flatMap(other -> written.find(other).flatMap(Entry::present).stream());
+    return Stream.concat(stored.stream().filter(link -> written.find(link.key()).isEmpty()), own)
+        .toList();
+  }
+
+  @Override
+  public Peek peekSimilar(LinkKey key) {
+    return Peek.Elsewhere.ELSEWHERE;
+  }
+
+  @Override
+  public CompletionStage<Optional<Link>> findSimilar(LinkKey key) {
+    return run(
+        () -> SeparatorRules.choose(key, await(findSpellings(key)), code -> await(find(code))));
+  }
+
+  private <T> CompletionStage<T> run(Supplier<T> reading) {
+    return real.isLocal() ? completedFuture(reading.get()) : Blocking.start(reading);
+  }
+
+  /**
+   * Reads the record of a code, and decides on a write under the lock. The real store is read
+   * before that, so that the lookups of a cluster overlap.
+   */
+  private <O> CompletionStage<O> write(
+      LinkKey key,
+      Function<Unsaved, O> failed,
+      Function<Function<LinkKey, Optional<Link>>, O> decide) {
+    return run(() -> {
+      Map<LinkKey, Optional<Link>> read = new HashMap<>();
+      Function<LinkKey, Optional<Link>> find =
+          code ->
+              written(code)
+                  .map(Entry::present)
+                  .orElseGet(() -> read.computeIfAbsent(code, _ -> await(find(code))));
+      try {
+        var _ = find.apply(key);
+        synchronized (this) {
+          return decide.apply(find);
+        }
+      } catch (UnreachableException e) {
+        return failed.apply(Unsaved.unreachable(e));
+      }
+    });
+  }
+
+  @Override
+  public CompletionStage<Added> add(LinkKey key, LinkContent content, AddOptions options) {
+    return write(
+        key,
+        unsaved -> unsaved,
+        find -> {
+          Optional<Link> holder = find.apply(key);
+          if (holder.isPresent()) {
+            return new Taken(holder.get());
+          }
+          if (unreadableReason(key).isPresent()) {
+            return new Reserved(key);
+          }
+          if (!tags.tryCreate(content.metadata().tags().names())) {
+            return TOO_MANY_TAGS;
+          }
+          ImportOrigin origin = options.origin();
+          Instant created = origin.created().orElseGet(OverlayStore::now);
+          addedLinks++;
+          return save(
+              new Link(
+                  nextNumber++,
+                  origin.version(),
+                  key,
+                  toSave(key, content),
+                  created,
+                  origin.changed().orElse(created)));
+        });
+  }
+
+  @Override
+  public CompletionStage<Replaced> replace(LinkKey key, int version, LinkContent content) {
+    return write(
+        key,
+        unsaved -> unsaved,
+        find -> {
+          Link link = find.apply(key).orElse(null);
+          if (link == null) {
+            return new Missing();
+          }
+          if (version != ANY_VERSION && version != link.version()) {
+            return new Stale(link);
+          }
+          return tags.tryCreate(content.metadata().tags().names())
+              ? save(CodeChangeRules.next(link, toSave(key, content), find, now()))
+              : TOO_MANY_TAGS;
+        });
+  }
+
+  @Override
+  public CompletionStage<Removed> remove(LinkKey key, int version) {
+    return write(
+        key,
+        unsaved -> unsaved,
+        find -> {
+          Link link = find.apply(key).orElse(null);
+          if (link == null) {
+            return new Missing();
+          }
+          if (version != ANY_VERSION && version != link.version()) {
+            return new Stale(link);
+          }
+          Optional<Link> successor = link.successor().flatMap(find);
+          Optional<Unsaved> obstacle =
+              successor.flatMap(current -> CodeChangeRules.obstacleToDeleting(current, link));
+          if (obstacle.isPresent()) {
+            return obstacle.get();
+          }
+          CodeChangeRules.previousCodes(link, find).forEach(this::delete);
+          successor
+              .flatMap(current -> CodeChangeRules.withoutCode(current, link, now()))
+              .ifPresent(this::save);
+          delete(link);
+          return new Deleted(link);
+        });
+  }
+
+  @Override
+  public CompletionStage<Removed> purge(LinkKey key, int version) {
+    return remove(key, version);
+  }
+
+  private Saved save(Link link) {
+    written.put(new Entry(link, false));
+    return new Saved(link);
+  }
+
+  private void delete(Link link) {
+    written.put(new Entry(link, true));
+    addedLinks--;
+  }
+
+  private LinkContent toSave(LinkKey key, LinkContent content) {
+    return DomainRules.toSave(domains.current(), key, content);
+  }
+
+  private static Instant now() {
+    return Instant.now().truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  @Override
+  public synchronized CompletionStage<Claimed> claim(int sequence, long floor, int count) {
+    if (sequence != NUMBERS) {
+      throw notInImports();
+    }
+    nextNumber = Math.max(floor, nextNumber) + count;
+    return completedFuture(new Range(nextNumber - count, nextNumber));
+  }
+
+  @Override
+  public CompletionStage<Adopted> adopt(Generator other) {
+    Generator own = generator();
+    boolean isFree = own.next().stream().allMatch(next -> next == 0);
+    return completedFuture(
+        isFree || Arrays.equals(own.secret(), other.secret())
+            ? new Continued()
+            : new AlreadyInUse());
+  }
+
+  @Override
+  public synchronized long nextNumber() {
+    return nextNumber;
+  }
+
+  @Override
+  public synchronized long size() {
+    return real.size() + addedLinks;
+  }
+
+  @Override
+  public Domains domains() {
+    return domains;
+  }
+
+  @Override
+  public TagStore tags() {
+    return tags;
+  }
+
+  @Override
+  public DocumentStore documents() {
+    return documents;
+  }
+
+  @Override
+  public boolean isLocal() {
+    return real.isLocal();
+  }
+
+  @Override
+  public DomainKey domain() {
+    return real.domain();
+  }
+
+  @Override
+  public byte[] secret() {
+    return real.secret();
+  }
+
+  @Override
+  public Generator generator() {
+    return real.generator();
+  }
+
+  @Override
+  public CompletionStage<Boolean> hasIndexedSpellings() {
+    return real.hasIndexedSpellings();
+  }
+
+  @Override
+  public Optional<Unsaved> unreadableReason(LinkKey key) {
+    return real.unreadableReason(key);
+  }
+
+  @Override
+  public int visits(long number) {
+    return real.visits(number);
+  }
+
+  @Override
+  public PendingPage list(ListRequest request) {
+    return real.list(request);
+  }
+
+  /** Discards the writes. The real store stays open. */
+  @Override
+  public synchronized void close() {
+    written.close();
+  }
+
+  static UnsupportedOperationException notInImports() {
+    return new UnsupportedOperationException("a dry run supports only what an import does");
+  }
+
+  @Override
+  public CompletionStage<Moved> move(
+      LinkKey key, int version, LinkKey to, LinkContent content, boolean keepsAlias) {
+    throw notInImports();
+  }
+
+  @Override
+  public CompletionStage<OptionalLong> findHeir(long deletedCode) {
+    throw notInImports();
+  }
+
+  @Override
+  public Reuse reuse() {
+    throw notInImports();
+  }
+
+  @Override
+  public CompletionStage<List<Link>> findReusable(int domain, LinkContent content) {
+    throw notInImports();
+  }
+
+  @Override
+  public CompletionStage<Recalled> recall(IdempotencyKey idempotencyKey) {
+    throw notInImports();
+  }
+
+  @Override
+  public CompletionStage<Charged> countVisit(LinkKey key, long number) {
+    throw notInImports();
+  }
+
+  @Override
+  public CompletionStage<Claimed> release(int sequence, long next, long claimedEnd) {
+    throw notInImports();
+  }
+
+  @Override
+  public PendingPage history(LinkKey key) {
+    throw notInImports();
+  }
+
+  @Override
+  public PendingPage deletedHistory(long deletedCode) {
+    throw notInImports();
+  }
+
+  @Override
+  public PendingPage earlier(Map<LinkKey, Integer> versions) {
+    throw notInImports();
+  }
+
+  @Override
+  public boolean hasCrawlable(int domain) {
+    throw notInImports();
+  }
+
+  @Override
+  public Stream<Link> crawlable(int domain) {
+    throw notInImports();
+  }
+}
