@@ -21,8 +21,8 @@
     <module>goto-common</module>
     <module>goto-core</module>
     <module>goto-storage</module>
-    <module>goto-replica</module>
     <module>goto-outbound</module>
+    <module>goto-replica</module>
     <module>goto-transfer</module>
     <module>goto-cluster</module>
     <module>goto-api</module>
@@ -54,7 +54,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <cassandra-driver.version>4.19.3</cassandra-driver.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <httpcore.version>5.4.4</httpcore.version>
+    <httpclient.version>5.6.5</httpclient.version>
     <jsoup.version>1.24.1</jsoup.version>
     <nimbus-oidc.version>11.39</nimbus-oidc.version>
     <bouncycastle.version>1.87</bouncycastle.version>

@@ -64,12 +64,6 @@
       <artifactId>jackson-core</artifactId>
       <version>${jackson.version}</version>
     </dependency>
-    <!-- HTTP/1.1 for outbound requests. Unlike the JDK's client, it runs on a socket that Goto has connected itself. -->
-    <dependency>
-      <groupId>org.apache.httpcomponents.core5</groupId>
-      <artifactId>httpcore5</artifactId>
-      <version>${httpcore.version}</version>
-    </dependency>
 
     <dependency>
       <groupId>io.gotourl</groupId>
@@ -302,22 +296,43 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Keeps only the blocking HTTP/1.1 connection. OutboundEndToEndTest uses it from the jar. -->
+                  <!-- Keeps only the minimal blocking client and its pool. OutboundEndToEndTest and the tests of the
+                       commands use them from the jar. -->
+                  <artifact>org.apache.httpcomponents.client5:httpclient5</artifact>
+                  <includes>
+                    <include>META-INF/NOTICE</include>
+                    <include>org/apache/hc/client5/version.properties</include>
+                    <include>org/apache/hc/client5/http/*</include>
+                    <include>org/apache/hc/client5/http/classic/*</include>
+                    <include>org/apache/hc/client5/http/classic/methods/HttpUriRequest*</include>
+                    <include>org/apache/hc/client5/http/config/*</include>
+                    <include>org/apache/hc/client5/http/impl/*</include>
+                    <include>org/apache/hc/client5/http/impl/classic/*</include>
+                    <include>org/apache/hc/client5/http/impl/io/*</include>
+                    <include>org/apache/hc/client5/http/io/*</include>
+                    <include>org/apache/hc/client5/http/protocol/*</include>
+                    <include>org/apache/hc/client5/http/routing/*</include>
+                  </includes>
+                </filter>
+                <filter>
                   <artifact>org.apache.httpcomponents.core5:httpcore5</artifact>
                   <excludes>
                     <exclude>org/apache/hc/core5/annotation/**</exclude>
-                    <exclude>org/apache/hc/core5/concurrent/**</exclude>
                     <exclude>org/apache/hc/core5/http/impl/bootstrap/**</exclude>
                     <exclude>org/apache/hc/core5/http/impl/nio/**</exclude>
                     <exclude>org/apache/hc/core5/http/impl/routing/**</exclude>
                     <exclude>org/apache/hc/core5/http/io/support/**</exclude>
                     <exclude>org/apache/hc/core5/http/nio/**</exclude>
-                    <exclude>org/apache/hc/core5/http/protocol/**</exclude>
                     <exclude>org/apache/hc/core5/http/support/**</exclude>
-                    <exclude>org/apache/hc/core5/pool/**</exclude>
                     <exclude>org/apache/hc/core5/reactor/**</exclude>
                     <exclude>org/apache/hc/core5/ssl/**</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.httpcomponents.core5:httpcore5-h2</artifact>
+                  <includes>
+                    <include>org/apache/hc/core5/http2/HttpVersionPolicy*</include>
+                  </includes>
                 </filter>
                 <filter>
                   <!-- Drops the asynchronous client, and the code for the operations that a replica does not use.

@@ -43,11 +43,11 @@
       <version>${bouncycastle.version}</version>
       <scope>provided</scope>
     </dependency>
-    <!-- HTTP/1.1 for outbound requests. Unlike the JDK's client, it runs on a socket that Goto has connected itself. -->
+    <!-- Unlike the JDK's client, it runs on sockets that Goto has connected itself. -->
     <dependency>
-      <groupId>org.apache.httpcomponents.core5</groupId>
-      <artifactId>httpcore5</artifactId>
-      <version>${httpcore.version}</version>
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+      <version>${httpclient.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jsoup</groupId>
@@ -66,7 +66,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Routes acme4j's log messages to Goto's log. -->
+    <!-- Routes the log messages of acme4j and HttpClient to Goto's log. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-jdk14</artifactId>

@@ -28,8 +28,13 @@
       <artifactId>goto-storage</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.gotourl</groupId>
+      <artifactId>goto-outbound</artifactId>
+      <version>${project.version}</version>
+    </dependency>
 
-    <!-- Its requests go through the JDK's HTTP client. -->
+    <!-- Its requests go through Goto's HTTP client. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>

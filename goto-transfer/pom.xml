@@ -23,6 +23,11 @@
       <artifactId>goto-core</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.gotourl</groupId>
+      <artifactId>goto-outbound</artifactId>
+      <version>${project.version}</version>
+    </dependency>
 
     <dependency>
       <groupId>tools.jackson.core</groupId>

@@ -16,8 +16,8 @@ import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.json.JsonTree;
+import gotourl.outbound.OutboundRequest.Content;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,9 +82,9 @@ final class AddCommand extends RemoteCommand {
     return server.plain(
         server
             .request("/add")
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(
-                BodyPublishers.ofString("url=" + URLEncoder.encode(url, StandardCharsets.UTF_8))));
+            .withHeader("Content-Type", "application/x-www-form-urlencoded")
+            .withMethod(
+                "POST", Content.of("url=" + URLEncoder.encode(url, StandardCharsets.UTF_8))));
   }
 
   @Override

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * output line, which is empty if the input was blank or rejected, so that input and output can be
  * joined with {@code paste}. With {@code -json}, each result includes its line number instead.
  *
- * <p>Lines are sent in batches, because Java's HTTP client does not read the response until it has
+ * <p>Lines are sent in batches, because the HTTP client does not read the response until it has
  * sent the whole request. Until then the response must fit into the socket buffers.
  */
 final class BulkEdit {

@@ -46,7 +46,7 @@ final class GetCommand extends RemoteCommand {
     }
     String code = LinkResolver.resolve(access.base().url(), input.first());
     try (ServerClient server = new ServerClient(access)) {
-      terminal.println(server.plain(server.request("/" + path(code) + "+").GET()).text());
+      terminal.println(server.plain(server.request("/" + path(code) + "+")).text());
     }
     return ExitCode.DONE;
   }

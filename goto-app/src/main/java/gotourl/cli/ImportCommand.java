@@ -13,7 +13,6 @@ import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.link.UnreachableException;
 import gotourl.link.url.UrlPolicy;
-import gotourl.outbound.ProxyRelay;
 import gotourl.server.ServerAssembly;
 import gotourl.server.SystemTrustStore;
 import gotourl.server.WebhookSetup;
@@ -31,14 +30,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
 
 /** {@code goto import FILE}: imports links into a data directory or a running server. */
 final class ImportCommand implements Command {
@@ -161,13 +157,8 @@ final class ImportCommand implements Command {
     }
     try {
       URI base = new URI(input.first());
-      Optional<Consumer<HttpClient.Builder>> https = Optional.empty();
-      if (input.first().startsWith("https://")) {
-        SSLContext trusted = SystemTrustStore.ofSystem();
-        https =
-            Optional.of(client -> client.sslContext(trusted).proxy(ProxyRelay.ofSystem(trusted)));
-      }
-      return new RemoteInstance(product, base, configuration.importKey(), https);
+      return new RemoteInstance(
+          product, base, configuration.importKey(), SystemTrustStore.forScheme(base.getScheme()));
     } catch (URISyntaxException e) {
       throw CommandException.usageError(input.first() + " is not a valid URL: " + e.getReason());
     }

@@ -8,12 +8,12 @@ import gotourl.console.JsonInput;
 import gotourl.console.Terminal;
 import gotourl.json.JsonReader.Numeral;
 import gotourl.json.JsonTree;
+import gotourl.outbound.OutboundResponse;
 import gotourl.transfer.export.ExportFormat;
 import gotourl.transfer.export.ExportFormat.ExportOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
@@ -105,8 +105,8 @@ record RemoteExport(ServerAccess access, ExportOptions options, ResultPrinter re
     }
 
     @Override
-    public void onHeaders(HttpHeaders headers) {
-      String location = headers.firstValue("Location").orElse("");
+    public void onHeaders(OutboundResponse response) {
+      String location = response.header("Location").orElse("");
       job = location.substring(location.lastIndexOf('/') + 1);
     }
 

@@ -12,7 +12,6 @@ import gotourl.link.DocumentStore;
 import gotourl.link.LinkStore;
 import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
-import gotourl.outbound.ProxyRelay;
 import gotourl.replica.BucketAccess;
 import gotourl.replica.DamagedObjectException;
 import gotourl.replica.Replica;
@@ -33,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a data directory to its replica, and the replica to the server's monitoring. */
@@ -67,11 +65,8 @@ public final class ReplicaSetup implements AutoCloseable {
   private static BucketAccess access(ReplicaSettings settings) throws IOException {
     Optional<URI> endpoint = settings.effectiveEndpoint();
     try {
-      SSLContext tls =
-          endpoint.filter(url -> url.getScheme().equals("http")).isPresent()
-              ? new PlainHttpContext()
-              : SystemTrustStore.ofSystem();
-      return new BucketAccess(endpoint, settings.variables(), tls, ProxyRelay.ofSystem(tls));
+      String scheme = endpoint.map(URI::getScheme).orElse("https");
+      return new BucketAccess(endpoint, settings.variables(), SystemTrustStore.forScheme(scheme));
     } catch (CommandException e) {
       throw new IOException(e.getMessage(), e);
     }

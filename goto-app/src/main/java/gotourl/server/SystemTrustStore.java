@@ -1,7 +1,6 @@
 package gotourl.server;
 
 import gotourl.console.CommandException;
-import gotourl.link.url.BaseUrl;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,9 +48,9 @@ public final class SystemTrustStore {
 
   private SystemTrustStore() {}
 
-  /** Returns the TLS context for connecting to a server, or a stub for plain HTTP. */
-  public static SSLContext of(BaseUrl server) throws CommandException {
-    return server.scheme().equals("https") ? ofSystem() : new PlainHttpContext();
+  /** Returns the TLS context only for HTTPS, because loading it takes longer than most commands. */
+  public static Optional<SSLContext> forScheme(@Nullable String scheme) throws CommandException {
+    return "https".equalsIgnoreCase(scheme) ? Optional.of(ofSystem()) : Optional.empty();
   }
 
   public static SSLContext ofSystem() throws CommandException {

@@ -64,12 +64,12 @@
  *       goto-access-log-watch} reports when a write hangs.
  *   <li>{@code goto-replica} uploads the journal's new frames and commits them. {@code
  *       goto-replica-files} uploads clicks, audit events and compacted segments, and deletes unused
- *       objects. Up to eight virtual {@code goto-replica-download} fetch objects for a restore. For
- *       a bucket, the JDK's HTTP client adds its own threads.
+ *       objects. Up to eight virtual {@code goto-replica-download} fetch objects for a restore.
  *   <li>{@code goto-acme} orders certificates at low priority.
  *   <li>{@code goto-titles}, {@code goto-icons}, {@code goto-link-checks} and {@code goto-geoip}
- *       make outbound requests. {@code goto-outbound-dns} resolves their names, and {@code
- *       goto-outbound-timer} enforces their deadlines.
+ *       make outbound requests.
+ *   <li>Each HTTP client has {@code goto-outbound-dns} threads that resolve names, and a {@code
+ *       goto-outbound-timer} that enforces its deadlines.
  *   <li>{@code goto-webhooks} schedules deliveries, {@code goto-webhook-log} writes the event log,
  *       and {@code goto-webhook-clicks} batches clicks. Each request has a virtual {@code
  *       goto-webhook}.

@@ -84,7 +84,8 @@ class LayersTest {
     stays("org.snakeyaml..", "gotourl.transfer.redirects");
     stays("org.tomlj..", "gotourl.transfer.redirects");
     stays("org.shredzone..", "gotourl.acme..");
-    stays("org.apache.hc..", "gotourl.outbound", "gotourl.cli.client");
+    stays("org.apache.hc..", "gotourl.outbound");
+    stays("java.net.http..", "gotourl.acme");
     stays("org.bouncycastle.crypto..", "gotourl.access");
     stays("com.webauthn4j..", "gotourl.webauthn");
     stays("com.nimbusds..", "gotourl.outbound.oidc");

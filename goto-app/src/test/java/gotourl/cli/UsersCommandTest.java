@@ -394,7 +394,8 @@ class UsersCommandTest {
                 "currentPassword",
                 "a long passphrase"));
     assertThat(response.statusCode()).isEqualTo(201);
-    var key = new HttpReply(response.statusCode(), response.headers(), response.body()).object();
+    var key =
+        new HttpReply(response.statusCode(), response.headers().map(), response.body()).object();
     return new PersonalKey(JsonTree.text(key, "id"), JsonTree.text(key, "secret"));
   }
 
@@ -414,7 +415,7 @@ class UsersCommandTest {
   private static Map<String, @Nullable Object> object(HttpResponse<byte[]> response)
       throws Exception {
     assertThat(response.statusCode()).isIn(200, 201);
-    return new HttpReply(response.statusCode(), response.headers(), response.body()).object();
+    return new HttpReply(response.statusCode(), response.headers().map(), response.body()).object();
   }
 
   private HttpRequest.Builder request(String path) {

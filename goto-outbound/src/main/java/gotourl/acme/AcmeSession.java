@@ -1,9 +1,8 @@
 package gotourl.acme;
 
-import gotourl.outbound.ProxyRelay;
+import gotourl.outbound.OutboundClient;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
 import java.net.http.HttpClient;
@@ -11,7 +10,6 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -35,8 +33,6 @@ import org.shredzone.acme4j.toolbox.JSON;
  */
 final class AcmeSession implements AutoCloseable {
 
-  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
-
   /** The longest Retry-After delay to wait for. A longer delay makes the operation fail. */
   private static final Duration MAX_SLEEP = Duration.ofMinutes(1);
 
@@ -44,7 +40,7 @@ final class AcmeSession implements AutoCloseable {
   private final Callable<SSLContext> trust;
   private final InstantSource clock;
   private final CountDownLatch closing = new CountDownLatch(1);
-  private volatile @Nullable HttpClient http;
+  private volatile @Nullable OutboundClient http;
   private @Nullable Session session;
   private @Nullable AcmeResponse latest;
 
@@ -60,7 +56,6 @@ final class AcmeSession implements AutoCloseable {
     Session open = session;
     if (open == null) {
       open = new Session(directory, new Provider(newClient()));
-      open.networkSettings().setTimeout(REQUEST_TIMEOUT);
       session = open;
     }
     return open;
@@ -71,7 +66,7 @@ final class AcmeSession implements AutoCloseable {
     return Optional.ofNullable(latest);
   }
 
-  private HttpClient newClient() throws OrderException {
+  private OutboundClient newClient() throws OrderException {
     SSLContext trusted;
     try {
       trusted = trust.call();
@@ -79,13 +74,7 @@ final class AcmeSession implements AutoCloseable {
       throw new OrderException(
           OrderException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e, null);
     }
-    HttpClient client =
-        HttpClient.newBuilder()
-            .sslContext(trusted)
-            .proxy(ProxyRelay.ofSystem(trusted))
-            .followRedirects(HttpClient.Redirect.NORMAL)
-            .connectTimeout(REQUEST_TIMEOUT)
-            .build();
+    OutboundClient client = OutboundClient.forService(Optional.of(trusted));
     http = client;
     if (closing.getCount() == 0) {
       abort();
@@ -131,32 +120,30 @@ final class AcmeSession implements AutoCloseable {
   }
 
   private void abort() {
-    HttpClient open = http;
+    OutboundClient open = http;
     if (open != null) {
-      open.shutdownNow();
-      if (open.proxy().orElse(null) instanceof ProxyRelay relay) {
-        relay.close();
-      }
+      open.close();
     }
   }
 
   /** A generic acme4j provider that uses this session's HTTP client. */
   private final class Provider extends GenericAcmeProvider {
 
-    private final HttpClient client;
+    private final OutboundClient client;
 
-    Provider(HttpClient client) {
+    Provider(OutboundClient client) {
       this.client = client;
     }
 
+    /** Creates none, because only the method that {@link RecordingConnection} replaces uses it. */
     @Override
-    public HttpClient createHttpClient(NetworkSettings settings) {
-      return client;
+    public @Nullable HttpClient createHttpClient(NetworkSettings settings) {
+      return null;
     }
 
     @Override
-    public Connection connect(URI server, NetworkSettings settings, HttpClient client) {
-      return new RecordingConnection(createHttpConnector(settings, client));
+    public Connection connect(URI server, NetworkSettings settings, HttpClient none) {
+      return new RecordingConnection(createHttpConnector(settings, none), client);
     }
 
     /** Fetches the ACME directory once per session instead of before each request. */
@@ -168,8 +155,11 @@ final class AcmeSession implements AutoCloseable {
 
   private final class RecordingConnection extends DefaultConnection {
 
-    RecordingConnection(HttpConnector connector) {
+    private final OutboundClient client;
+
+    RecordingConnection(HttpConnector connector, OutboundClient client) {
       super(connector);
+      this.client = client;
     }
 
     @Override
@@ -177,12 +167,15 @@ final class AcmeSession implements AutoCloseable {
         throws IOException {
       awaitRetryAfter();
       latest = null;
-      try {
-        super.sendRequest(session, url, body);
-      } catch (UncheckedIOException noRoute) {
-        throw noRoute.getCause();
-      }
-      var response = Objects.requireNonNull(lastResponse);
+      HttpRequest.Builder request =
+          httpConnector
+              .createRequestBuilder(url)
+              .header("Accept-Charset", "utf-8")
+              .header("Accept-Language", session.getLanguageHeader())
+              .header("Accept-Encoding", "gzip");
+      body.accept(request);
+      AcmeExchange response = AcmeExchange.send(client, request.build());
+      lastResponse = response;
       latest = AcmeResponse.of(response.statusCode(), response.headers(), clock.instant());
     }
 

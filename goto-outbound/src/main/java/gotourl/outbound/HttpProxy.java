@@ -6,6 +6,10 @@ import gotourl.link.url.RequestUrl;
 import gotourl.visitor.AddressBlock;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.util.Base64;
 import java.util.Locale;
@@ -24,11 +28,17 @@ final class HttpProxy {
   private final RequestUrl url;
   private final Map<String, String> headers;
   private final Predicate<RequestUrl> isExempt;
+  private final boolean isFromEnvironment;
 
-  private HttpProxy(RequestUrl url, Map<String, String> headers, Predicate<RequestUrl> isExempt) {
+  private HttpProxy(
+      RequestUrl url,
+      Map<String, String> headers,
+      Predicate<RequestUrl> isExempt,
+      boolean isFromEnvironment) {
     this.url = url;
     this.headers = headers;
     this.isExempt = isExempt;
+    this.isFromEnvironment = isFromEnvironment;
   }
 
   static Optional<HttpProxy> ofSystem() {
@@ -44,8 +54,7 @@ final class HttpProxy {
     String text =
         host.isEmpty()
             ? variable(environment, "https_proxy")
-            : (host.matches("[^\\[]*:.*") ? "[" + host + "]" : host)
-                + (":" + properties.getProperty("https.proxyPort", "443"));
+            : authority(host, properties.getProperty("https.proxyPort", "443"));
     if (text.isEmpty()) {
       return Optional.empty();
     }
@@ -55,7 +64,8 @@ final class HttpProxy {
             text,
             patterns.isEmpty()
                 ? noProxy(variable(environment, "no_proxy"))
-                : nonProxyHosts(patterns));
+                : nonProxyHosts(patterns),
+            host.isEmpty());
     if (proxy.isEmpty()) {
       System.getLogger(HttpProxy.class.getName())
           .log(
@@ -67,6 +77,18 @@ final class HttpProxy {
     return proxy;
   }
 
+  /** Returns the HTTP proxy that one of the JVM's selectors chooses for a URL. */
+  static Optional<HttpProxy> selectedBy(ProxySelector selector, RequestUrl url) {
+    Proxy first = selector.select(URI.create(url.root().text())).getFirst();
+    return first.type() == Proxy.Type.HTTP && first.address() instanceof InetSocketAddress address
+        ? parse(authority(address.getHostString(), "" + address.getPort()), _ -> false, false)
+        : Optional.empty();
+  }
+
+  private static String authority(String host, String port) {
+    return (host.matches("[^\\[]*:.*") ? "[" + host + "]" : host) + ":" + port;
+  }
+
   private static String variable(Map<String, String> environment, String name) {
     String value = environment.getOrDefault(name, "").strip();
     return value.isEmpty()
@@ -74,7 +96,8 @@ final class HttpProxy {
         : value;
   }
 
-  private static Optional<HttpProxy> parse(String text, Predicate<RequestUrl> isExempt) {
+  private static Optional<HttpProxy> parse(
+      String text, Predicate<RequestUrl> isExempt, boolean isFromEnvironment) {
     // The groups are the optional scheme, the optional credentials and the rest.
     Matcher parts = Pattern.compile("(?s)(\\w+://)?(?:(.*)@)?(.*)").matcher(text);
     if (!parts.matches()) {
@@ -84,7 +107,7 @@ final class HttpProxy {
     Map<String, String> headers =
         parts.group(2) == null ? Map.of() : Map.of("Proxy-Authorization", basic(parts.group(2)));
     return RequestUrl.parse(scheme + parts.group(3))
-        .map(url -> new HttpProxy(url, headers, isExempt));
+        .map(url -> new HttpProxy(url, headers, isExempt, isFromEnvironment));
   }
 
   /** Decodes only percent escapes, so that a password may contain a bare plus or percent sign. */
@@ -140,6 +163,11 @@ final class HttpProxy {
         && !("." + target.host()).endsWith(".localhost")
         && literal(target).filter(InetAddress::isLoopbackAddress).isEmpty()
         && !isExempt.test(target);
+  }
+
+  /** Returns whether the proxy comes from {@code HTTPS_PROXY} rather than the JVM's settings. */
+  boolean isFromEnvironment() {
+    return isFromEnvironment;
   }
 
   /** Returns the proxy's URL without its credentials. */

@@ -5,33 +5,27 @@ import gotourl.metrics.Metric;
 import gotourl.metrics.Metrics;
 import gotourl.outbound.OutboundException.Kind;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
-import java.net.Socket;
+import java.net.ProxySelector;
 import java.net.UnknownHostException;
-import java.time.Duration;
-import java.util.HashMap;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Predicate;
-import java.util.zip.GZIPInputStream;
+import java.util.function.Function;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 
 /**
- * Sends HTTP requests to URLs that users have chosen. It is thread-safe, and its requests block.
+ * Sends HTTP requests. It is thread-safe, and its requests block until they end or their thread is
+ * interrupted.
  *
- * <p>Every request uses a new connection, and sends only the headers that it is given. The JDK's
- * client is not used because it resolves names itself, so the address that it connects to cannot be
- * checked.
+ * <p>The constructor creates a client for sites, such as those that users have chosen. The factory
+ * methods create one for the API of a service that the operator has chosen.
  */
 public final class OutboundClient implements AutoCloseable {
 
@@ -56,47 +50,102 @@ public final class OutboundClient implements AutoCloseable {
     default void setCookie(RequestUrl from, String header) {}
   }
 
-  private interface Route {
-    Socket connect(RequestUrl url, OutboundCall call) throws IOException;
-  }
-
   private record Counters(LongAdder answered, LongAdder refused, LongAdder failed) {}
 
   private final Connector connector;
-  private final Route route;
-  private final String userAgent;
-  private final ScheduledThreadPoolExecutor deadlines;
+  private final ConnectionPool pool;
+  private final OutboundRoute route;
+
+  /** The headers that every request gets. */
+  private final Map<String, String> headers;
+
+  private final ScheduledThreadPoolExecutor timers;
 
   /** The calls in progress, of which each calling thread has at most one. */
   private final Set<OutboundCall> calls;
 
   private final Counters counters;
 
+  /** Creates a client for sites. Every request has a new connection, and accepts gzip. */
   public OutboundClient(AddressPolicy policy, Resolver resolver, SSLContext tls, String userAgent) {
-    this.connector = new Connector(policy, resolver, tls, false);
-    this.route = connector::connect;
-    this.userAgent = userAgent;
-    this.deadlines =
+    this(
+        new Connector(PeerKind.SITE, policy, resolver, Optional.of(tls)),
+        connector -> connector::connect,
+        Map.of("User-Agent", userAgent, "Accept-Encoding", "gzip", "Connection", "close"));
+  }
+
+  private OutboundClient(
+      Connector connector, Function<Connector, OutboundRoute> route, Map<String, String> headers) {
+    this.connector = connector;
+    this.pool = new ConnectionPool(connector.peer());
+    this.route = route.apply(connector);
+    this.headers = headers;
+    this.timers =
         new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("goto-outbound-timer").factory());
     this.calls = ConcurrentHashMap.newKeySet();
     this.counters = new Counters(new LongAdder(), new LongAdder(), new LongAdder());
-    deadlines.setRemoveOnCancelPolicy(true);
+    timers.setRemoveOnCancelPolicy(true);
   }
 
-  private OutboundClient(OutboundClient shared, Route route) {
+  private OutboundClient(OutboundClient shared, OutboundRoute route) {
     this.connector = shared.connector;
+    this.pool = shared.pool;
     this.route = route;
-    this.userAgent = shared.userAgent;
-    this.deadlines = shared.deadlines;
+    this.headers = shared.headers;
+    this.timers = shared.timers;
     this.calls = shared.calls;
     this.counters = shared.counters;
   }
 
   /**
-   * Returns a view of this client that uses the proxy of this process, if it has one. Closing
-   * either closes both. The proxy resolves names itself, so use the view only for URLs that the
-   * operator has chosen.
+   * Creates a client for a service. It reuses connections, and uses the proxy of this process. For
+   * plain HTTP, that is the one in the JVM's settings, such as {@code -Dhttp.proxyHost}.
+   *
+   * @param tls the trusted certificates, or empty for a service that uses plain HTTP
+   */
+  public static OutboundClient forService(Optional<SSLContext> tls) {
+    return forService(
+        tls, Resolver.SYSTEM, tls.flatMap(_ -> HttpProxy.ofSystem()), ProxySelector.getDefault());
+  }
+
+  static OutboundClient forService(
+      Optional<SSLContext> tls, Resolver resolver, Optional<HttpProxy> proxy, ProxySelector jvm) {
+    return new OutboundClient(
+        serviceConnector(tls, resolver),
+        connector -> new ProxyRoute(connector, proxy, jvm, /* checksNames= */ false),
+        Map.of());
+  }
+
+  /**
+   * Creates a client for a service on this machine. It reuses connections, and uses no proxy.
+   *
+   * @param names the server names for TLS (SNI)
+   */
+  public static OutboundClient forLocalService(
+      Optional<SSLContext> tls, List<SNIServerName> names) {
+    return new OutboundClient(
+        serviceConnector(tls, Resolver.SYSTEM),
+        connector -> (url, call) -> connector.connect(url, url.host(), url.port(), names, call),
+        Map.of());
+  }
+
+  /** Creates a client that sends each request over a new connection to a Unix domain socket. */
+  public static OutboundClient forUnixSocket(Path path) {
+    return new OutboundClient(
+        serviceConnector(Optional.empty(), Resolver.SYSTEM),
+        _ -> (_, call) -> Connector.connectUnix(path, call),
+        Map.of("Connection", "close"));
+  }
+
+  private static Connector serviceConnector(Optional<SSLContext> tls, Resolver resolver) {
+    return new Connector(PeerKind.SERVICE, AddressPolicy.ANYWHERE, resolver, tls);
+  }
+
+  /**
+   * Returns a view of a client for sites that uses the proxy of this process, if it has one.
+   * Closing either closes both. The proxy resolves names itself, so use the view only for URLs that
+   * the operator has chosen.
    *
    * @param checksNames whether to apply the policy to the names that this server can resolve too.
    *     It always applies to an IP address in a URL.
@@ -107,25 +156,23 @@ public final class OutboundClient implements AutoCloseable {
 
   OutboundClient through(HttpProxy proxy, boolean checksNames) {
     return new OutboundClient(
-        this,
-        (url, call) ->
-            proxy.isUsedFor(url)
-                ? connector.tunnel(url, proxy, checksNames, call, () -> {})
-                : connector.connect(url, call));
+        this, new ProxyRoute(connector, Optional.of(proxy), ProxySelector.of(null), checksNames));
   }
 
   /**
-   * Returns a view of this client that sends all requests to one server, like curl's {@code
+   * Returns a view of a client for sites that sends all requests to one server, like curl's {@code
    * --connect-to}. Closing either closes both.
    *
    * @param port 0 for the port of each URL
    */
   public OutboundClient connectingTo(String host, int port) {
     return new OutboundClient(
-        this, (url, call) -> connector.connect(url, host, port == 0 ? url.port() : port, call));
+        this,
+        (url, call) ->
+            connector.connect(url, host, port == 0 ? url.port() : port, List.of(), call));
   }
 
-  /** Sends a GET request and follows its redirects. The caller must close the response. */
+  /** Sends a GET or HEAD request and follows its redirects. The caller must close the response. */
   public OutboundResponse get(OutboundRequest request) throws OutboundException {
     return get(request, _ -> Map.of());
   }
@@ -138,20 +185,9 @@ public final class OutboundClient implements AutoCloseable {
   /**
    * Sends a request with any method. Redirects are returned rather than followed, so the headers
    * and the body may contain secrets. The caller must close the response.
-   *
-   * @param body must be empty for GET and HEAD. Its type belongs in the request's headers.
    */
-  public OutboundResponse send(String method, OutboundRequest request, byte[] body)
-      throws OutboundException {
-    RequestUrl url = request.url();
-    return run(
-        request,
-        call ->
-            new OutboundResponse(
-                url,
-                exchange(method, url, request, Map.of(), body, call),
-                call,
-                request.maxBytes()));
+  public OutboundResponse send(OutboundRequest request) throws OutboundException {
+    return run(request, call -> exchange(request, call));
   }
 
   private interface Sender {
@@ -159,7 +195,9 @@ public final class OutboundClient implements AutoCloseable {
   }
 
   private OutboundResponse run(OutboundRequest request, Sender sender) throws OutboundException {
-    OutboundCall call = begin(request.timeout());
+    OutboundCall call = OutboundCall.begin(request, timers);
+    calls.add(call);
+    call.onEnd(() -> calls.remove(call));
     try {
       OutboundResponse response = sender.send(call);
       counters.answered.increment();
@@ -175,34 +213,16 @@ public final class OutboundClient implements AutoCloseable {
     }
   }
 
-  private OutboundCall begin(Duration timeout) {
-    OutboundCall call = new OutboundCall();
-    calls.add(call);
-    call.onEnd(() -> calls.remove(call));
-    try {
-      Future<?> deadline =
-          deadlines.schedule(
-              () -> call.abort(Kind.TIMEOUT, "the request timed out"),
-              timeout.toMillis(),
-              TimeUnit.MILLISECONDS);
-      call.onEnd(() -> deadline.cancel(false));
-    } catch (RejectedExecutionException closed) {
-      call.close();
-    }
-    return call;
-  }
-
   private OutboundResponse follow(OutboundRequest request, Redirects redirects, OutboundCall call)
       throws IOException {
     RequestUrl url = request.url();
     for (int count = 0; count <= MAX_REDIRECTS; count++) {
-      Http1Exchange exchange =
-          exchange("GET", url, request, redirects.headersFor(url), new byte[0], call);
-      Optional<String> location = exchange.header("Location");
-      if (location.isEmpty() || !REDIRECT_STATUSES.contains(exchange.status())) {
-        return new OutboundResponse(url, exchange, call, request.maxBytes());
+      OutboundResponse response = exchange(request.to(url, redirects.headersFor(url)), call);
+      Optional<String> location = response.header("Location");
+      if (location.isEmpty() || !REDIRECT_STATUSES.contains(response.status())) {
+        return response;
       }
-      for (String cookie : exchange.headers("Set-Cookie")) {
+      for (String cookie : response.headers().getOrDefault("Set-Cookie", List.of())) {
         redirects.setCookie(url, cookie);
       }
       url = redirect(url, location.get());
@@ -210,21 +230,13 @@ public final class OutboundClient implements AutoCloseable {
     throw new OutboundException(Kind.REDIRECTS, "there are too many redirects");
   }
 
-  private Http1Exchange exchange(
-      String method,
-      RequestUrl url,
-      OutboundRequest request,
-      Map<String, String> moreHeaders,
-      byte[] body,
-      OutboundCall call)
-      throws IOException {
+  private OutboundResponse exchange(OutboundRequest request, OutboundCall call) throws IOException {
+    RequestUrl url = request.url();
     if (!request.permits().test(url)) {
       throw new OutboundException(Kind.REFUSED, "requests to " + url + " are not allowed");
     }
-    Map<String, String> headers = new HashMap<>(request.headers());
-    headers.putAll(moreHeaders);
-    headers.put("User-Agent", userAgent);
-    return Http1Exchange.send(route.connect(url, call), method, url, headers, body);
+    OutboundRequest complete = request.to(url, headers);
+    return new OutboundResponse(complete, pool.send(complete, route, call), call);
   }
 
   private static RequestUrl redirect(RequestUrl from, String location) throws OutboundException {
@@ -245,82 +257,9 @@ public final class OutboundClient implements AutoCloseable {
   /** Cancels the requests in progress, and makes all later ones fail. */
   @Override
   public void close() {
-    deadlines.shutdownNow();
+    timers.shutdownNow();
     calls.forEach(OutboundCall::close);
+    pool.close();
     connector.close();
-  }
-
-  /**
-   * A request and its limits.
-   *
-   * @param headers additional headers, which {@link OutboundClient#get} also sends after a redirect
-   * @param timeout the limit for the whole request, from the DNS lookup to the last byte of the
-   *     body
-   * @param maxBytes the size limit of the body, both before and after decompression
-   * @param permits tests the URL and every URL that it redirects to
-   */
-  public record OutboundRequest(
-      RequestUrl url,
-      Map<String, String> headers,
-      Duration timeout,
-      long maxBytes,
-      Predicate<RequestUrl> permits) {
-
-    public OutboundRequest {
-      headers = Map.copyOf(headers);
-    }
-  }
-
-  /** The final response to a request. Closing it closes the connection without reading the rest. */
-  public static final class OutboundResponse implements AutoCloseable {
-
-    private final RequestUrl url;
-    private final Http1Exchange exchange;
-    private final OutboundCall call;
-    private final long maxBytes;
-
-    OutboundResponse(RequestUrl url, Http1Exchange exchange, OutboundCall call, long maxBytes) {
-      this.url = url;
-      this.exchange = exchange;
-      this.call = call;
-      this.maxBytes = maxBytes;
-    }
-
-    /** Returns the URL that responded, after any redirects. */
-    public RequestUrl url() {
-      return url;
-    }
-
-    public int status() {
-      return exchange.status();
-    }
-
-    public Optional<String> header(String name) {
-      return exchange.header(name);
-    }
-
-    /**
-     * Opens the decompressed body. Call this at most once, and close the stream. Reading it throws
-     * an {@link OutboundException} if the connection fails or a limit is exceeded.
-     */
-    public InputStream body() throws OutboundException {
-      String encoding = header("Content-Encoding").orElse("identity").toLowerCase(Locale.ROOT);
-      try {
-        InputStream received = new LimitedBody(exchange.body(), maxBytes, call);
-        return switch (encoding) {
-          case "", "identity" -> received;
-          case "gzip", "x-gzip" -> new LimitedBody(new GZIPInputStream(received), maxBytes, call);
-          default ->
-              throw new OutboundException(Kind.CONNECTION, "the content encoding is not supported");
-        };
-      } catch (IOException e) {
-        throw call.explain(e);
-      }
-    }
-
-    @Override
-    public void close() {
-      call.close();
-    }
   }
 }

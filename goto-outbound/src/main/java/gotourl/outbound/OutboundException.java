@@ -7,10 +7,13 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
+import org.apache.hc.core5.http.ConnectionClosedException;
+import org.apache.hc.core5.http.NoHttpResponseException;
+import org.apache.hc.core5.http.TruncatedChunkException;
 import org.jspecify.annotations.Nullable;
 
 /** A failed outbound request. Its message never contains the path or query of a URL. */
-public final class OutboundException extends IOException {
+public sealed class OutboundException extends IOException {
 
   public enum Kind {
     /** The URL or its IP address is not allowed, so no connection was attempted. */
@@ -22,8 +25,22 @@ public final class OutboundException extends IOException {
     TIMEOUT,
     REDIRECTS,
     TOO_LARGE,
-    /** This server is shutting down or is overloaded, which says nothing about the other site. */
+    /** The caller was interrupted, shut down or overloaded, which says nothing about the site. */
     CANCELLED
+  }
+
+  /** The server did not accept a connection, or did not finish the TLS handshake in time. */
+  public static final class Unreachable extends OutboundException {
+    Unreachable(OutboundException reason) {
+      super(reason.kind, String.valueOf(reason.getMessage()), reason.getCause());
+    }
+  }
+
+  /** The proxy provided no working tunnel. The message names the proxy, and says how to skip it. */
+  public static final class ProxyFailure extends OutboundException {
+    ProxyFailure(Kind kind, String message, @Nullable Throwable cause) {
+      super(kind, message, cause);
+    }
   }
 
   private final Kind kind;
@@ -39,6 +56,13 @@ public final class OutboundException extends IOException {
 
   public Kind kind() {
     return kind;
+  }
+
+  /** Returns whether the connection ended before the response was complete. */
+  public boolean isTruncated() {
+    return getCause() instanceof NoHttpResponseException
+        || getCause() instanceof ConnectionClosedException
+        || getCause() instanceof TruncatedChunkException;
   }
 
   /**

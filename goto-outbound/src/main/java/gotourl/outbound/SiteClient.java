@@ -4,8 +4,6 @@ import gotourl.link.Link;
 import gotourl.link.LinkSettings;
 import gotourl.link.url.RequestUrl;
 import gotourl.link.url.UrlPolicy;
-import gotourl.outbound.OutboundClient.OutboundRequest;
-import gotourl.outbound.OutboundClient.OutboundResponse;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -14,9 +14,8 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import gotourl.link.url.RequestUrl;
-import gotourl.outbound.OutboundClient.OutboundRequest;
-import gotourl.outbound.OutboundClient.OutboundResponse;
 import gotourl.outbound.OutboundException.Kind;
+import gotourl.outbound.OutboundRequest.Content;
 import gotourl.support.LoopbackSite;
 import gotourl.visitor.AddressBlock;
 import io.netty.pkitesting.CertificateBuilder;
@@ -76,7 +75,7 @@ class OutboundClientTest {
     var request =
         new OutboundRequest(url, Map.of("Authorization", "Bearer x"), LONG, MAX_BYTES, _ -> true);
 
-    try (OutboundResponse response = client.send("POST", request, "grüße".getBytes(UTF_8));
+    try (OutboundResponse response = client.send(request.withMethod("POST", Content.of("grüße")));
         InputStream body = response.body()) {
       assertThat(response.status()).isEqualTo(307);
       assertThat(new String(body.readAllBytes(), UTF_8)).isEqualTo("POST grüße");

@@ -7,8 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import gotourl.link.url.RequestUrl;
-import gotourl.outbound.OutboundClient.OutboundRequest;
-import gotourl.outbound.OutboundClient.OutboundResponse;
+import gotourl.outbound.OutboundRequest.Content;
 import gotourl.support.LogLines;
 import gotourl.support.LoopbackSite;
 import io.netty.pkitesting.CertificateBuilder;
@@ -18,17 +17,14 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -118,12 +114,17 @@ class ProxyTunnelTest {
     return HttpProxy.of(Map.of("HTTPS_PROXY", address), new Properties()).orElseThrow();
   }
 
-  /** Posts with the JDK's client, and returns the status. */
-  private int postThroughRelay(String url) throws IOException, InterruptedException {
-    try (ProxyRelay relay = new ProxyRelay(settings(), LoopbackSite::resolve, tls);
-        HttpClient http = HttpClient.newBuilder().sslContext(tls).proxy(relay).build()) {
-      var request = HttpRequest.newBuilder(URI.create(url)).POST(BodyPublishers.ofString("body"));
-      return http.send(request.build(), BodyHandlers.discarding()).statusCode();
+  private OutboundClient service() {
+    return OutboundClient.forService(
+        Optional.of(tls), LoopbackSite::resolve, Optional.of(settings()), ProxySelector.of(null));
+  }
+
+  private static int post(OutboundClient service, String url) throws IOException {
+    var request =
+        new OutboundRequest(
+            RequestUrl.parse(url).orElseThrow(), Map.of(), Duration.ofMinutes(1), 100, _ -> true);
+    try (OutboundResponse response = service.send(request.withMethod("POST", Content.of("body")))) {
+      return response.status();
     }
   }
 
@@ -185,13 +186,14 @@ class ProxyTunnelTest {
   }
 
   @Test
-  void theJdksClientSendsItsRequestOnceThroughTheProxy() throws Exception {
+  void aServiceClientSendsItsRequestOnceThroughTheProxy() throws Exception {
     answerWith(200);
-    answerWith(200);
-    assertThat(postThroughRelay("https://gone.test/")).isEqualTo(204);
+    try (OutboundClient service = service()) {
+      assertThat(post(service, "https://gone.test/")).isEqualTo(204);
+    }
     assertThat(received)
         .filteredOn("Proxy-Authorization: Basic YWRhOmh1bnRlcjI="::equals)
-        .hasSize(2);
+        .hasSize(1);
     assertThat(site.requests())
         .singleElement()
         .satisfies(
@@ -199,15 +201,18 @@ class ProxyTunnelTest {
   }
 
   @Test
-  void theJdksClientReachesLoopbackDirectly() throws Exception {
+  void aServiceClientReachesLoopbackDirectly() throws Exception {
     answerWith(403);
-    assertThat(postThroughRelay(siteAt("127.0.0.1"))).isEqualTo(204);
+    try (OutboundClient service = service()) {
+      assertThat(post(service, siteAt("127.0.0.1"))).isEqualTo(204);
+    }
     assertThat(received).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "HTTP/1.1 407 X\r\n\r\n", "HTTP/1.1 200 OK\r\n\r\n"})
-  void theJdksClientConnectsDirectlyIfTheProxyOrItsTunnelFails(String response) {
+  void aServiceClientConnectsDirectlyIfTheProxyOrItsTunnelFails(String response)
+      throws IOException {
     start(() -> {
       try (Socket front = proxy.accept()) {
         front.getOutputStream().write(response.getBytes(ISO_8859_1));
@@ -215,8 +220,12 @@ class ProxyTunnelTest {
         return front.getInputStream().transferTo(OutputStream.nullOutputStream());
       }
     });
-    try (ProxyRelay relay = new ProxyRelay(settings(), LoopbackSite::resolve, tls)) {
-      assertThat(relay.select(URI.create(siteAt("intranet.test")))).containsExactly(Proxy.NO_PROXY);
+    site.on("/", LoopbackSite.status(204, "Connection", "close"));
+    try (OutboundClient service = service();
+        LogLines log = LogLines.of(Connector.class)) {
+      assertThat(post(service, siteAt("intranet.test"))).isEqualTo(204);
+      assertThat(post(service, siteAt("intranet.test"))).isEqualTo(204);
+      assertThat(log.lines()).singleElement().asString().contains("connecting directly");
     }
   }
 
@@ -227,16 +236,5 @@ class ProxyTunnelTest {
     assertThat(Connector.isIntranet(List.of(inner, InetAddress.ofLiteral("93.184.216.34"))))
         .isFalse();
     assertThat(Connector.isIntranet(List.of())).isFalse();
-  }
-
-  @Test
-  void theRelayClosesAConnectionWithAnEndlessRequest() throws IOException {
-    answerWith(200);
-    try (ProxyRelay relay = new ProxyRelay(settings(), LoopbackSite::resolve, tls);
-        Socket client = new Socket()) {
-      client.connect(relay.select(URI.create("https://gone.test/")).getFirst().address());
-      client.getOutputStream().write(new byte[8 << 10]);
-      assertThat(client.getInputStream().read()).isEqualTo(-1);
-    }
   }
 }

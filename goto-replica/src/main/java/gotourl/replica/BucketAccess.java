@@ -1,7 +1,6 @@
 package gotourl.replica;
 
 import java.io.IOException;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -12,9 +11,10 @@ import javax.net.ssl.SSLContext;
  *
  * @param endpoint the URL of the service, or empty for Amazon S3
  * @param variables the {@code AWS_*} environment variables
+ * @param tls the trusted certificates, or empty if the endpoint uses plain HTTP
  */
 public record BucketAccess(
-    Optional<URI> endpoint, Map<String, String> variables, SSLContext tls, ProxySelector proxies) {
+    Optional<URI> endpoint, Map<String, String> variables, Optional<SSLContext> tls) {
 
   /** Creates the settings on demand, because loading the trusted certificates takes time. */
   public interface Source {

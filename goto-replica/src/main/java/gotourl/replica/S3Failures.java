@@ -1,10 +1,9 @@
 package gotourl.replica;
 
 import gotourl.concurrent.Causes;
+import gotourl.outbound.OutboundException;
+import gotourl.outbound.OutboundException.Kind;
 import java.io.IOException;
-import java.net.ConnectException;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -71,13 +70,14 @@ record S3Failures(String bucket, String endpoint) {
     if (message.startsWith("Unable to load credentials")) {
       return "there are no credentials; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or use a profile or a role";
     }
-    if (Causes.find(e, UnresolvedAddressException.class).isPresent()) {
+    OutboundException failure = Causes.find(e, OutboundException.class).orElse(null);
+    if (failure != null && failure.kind() == Kind.DNS) {
       return "the host of " + endpoint + " is unknown; check -replica-endpoint";
     }
-    if (Causes.find(e, ConnectException.class).isPresent()) {
+    if (failure instanceof OutboundException.Unreachable) {
       return "cannot connect to " + endpoint + "; check -replica-endpoint and the network";
     }
-    if (Causes.find(e, HttpTimeoutException.class).isPresent()) {
+    if (failure != null && failure.kind() == Kind.TIMEOUT) {
       return endpoint + " did not respond in time";
     }
     return Causes.find(e, SSLException.class)

@@ -1,18 +1,16 @@
 package gotourl.replica;
 
+import gotourl.link.url.RequestUrl;
+import gotourl.outbound.OutboundClient;
+import gotourl.outbound.OutboundRequest;
+import gotourl.outbound.OutboundRequest.Content;
+import gotourl.outbound.OutboundResponse;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.Map;
+import java.util.TreeMap;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
@@ -22,12 +20,12 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 
 /**
- * Sends the S3 client's requests through the JDK's HTTP client, so that they follow Goto's rules
- * for proxies and trusted certificates. Each has a deadline that also covers a stalled transfer.
+ * Sends the S3 client's requests through {@link OutboundClient}. The SDK's adapter for Apache
+ * HttpClient would bring its own rules for proxies, and has no deadline for a whole transfer.
  */
 final class S3Transport implements SdkHttpClient {
 
-  /** The time for connecting, and for the service to answer a request without a body. */
+  /** The time for the service to answer a request without a body. */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
   /** The slowest transfer that does not time out. */
@@ -36,20 +34,10 @@ final class S3Transport implements SdkHttpClient {
   private static final Duration DOWNLOAD_TIMEOUT =
       Duration.ofSeconds(FileUploader.MAX_EXTENT_BYTES / MIN_BYTES_PER_SECOND);
 
-  /** The headers that the JDK's client sets itself. */
-  private static final Set<String> AUTOMATIC =
-      Set.of("host", "content-length", "expect", "connection");
-
-  private final HttpClient client;
+  private final OutboundClient client;
 
   S3Transport(BucketAccess access) {
-    client =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .sslContext(access.tls())
-            .proxy(access.proxies())
-            .connectTimeout(RESPONSE_TIMEOUT)
-            .build();
+    client = OutboundClient.forService(access.tls());
   }
 
   @Override
@@ -65,7 +53,7 @@ final class S3Transport implements SdkHttpClient {
     };
   }
 
-  private static HttpRequest convert(HttpExecuteRequest request) throws IOException {
+  private static OutboundRequest convert(HttpExecuteRequest request) throws IOException {
     byte[] body = {};
     if (request.contentStreamProvider().isPresent()) {
       try (InputStream in = request.contentStreamProvider().get().newStream()) {
@@ -73,57 +61,36 @@ final class S3Transport implements SdkHttpClient {
       }
     }
     SdkHttpRequest head = request.httpRequest();
-    HttpRequest.Builder converted =
-        HttpRequest.newBuilder(head.getUri())
-            .timeout(RESPONSE_TIMEOUT.plusSeconds(body.length / MIN_BYTES_PER_SECOND))
-            .method(
-                head.method().name(),
-                body.length == 0
-                    ? HttpRequest.BodyPublishers.noBody()
-                    : HttpRequest.BodyPublishers.ofByteArray(body));
-    head.forEachHeader((name, values) -> {
-      if (!AUTOMATIC.contains(name.toLowerCase(Locale.ROOT))) {
-        values.forEach(value -> converted.header(name, value));
-      }
-    });
-    return converted.build();
+    RequestUrl url =
+        RequestUrl.verbatim(head.getUri()).orElseThrow(() -> new IOException("the URL is invalid"));
+    Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    head.forEachHeader((name, values) -> headers.put(name, String.join(",", values)));
+    headers.remove("Content-Length"); // The client adds it.
+    headers.remove("Expect"); // Waiting for "100 Continue" would delay every upload.
+    Duration upload = RESPONSE_TIMEOUT.plusSeconds(body.length / MIN_BYTES_PER_SECOND);
+    return new OutboundRequest(
+            url, headers, upload.plus(DOWNLOAD_TIMEOUT), ObjectStorage.MAX_BYTES, _ -> true)
+        .withResponseTimeout(upload)
+        .withMethod(head.method().name(), Content.of(body));
   }
 
-  private HttpExecuteResponse send(HttpRequest request) throws IOException {
-    CompletableFuture<HttpResponse<byte[]>> pending =
-        client.sendAsync(
-            request,
-            HttpResponse.BodyHandlers.limiting(
-                HttpResponse.BodyHandlers.ofByteArray(), ObjectStorage.MAX_BYTES));
-    try {
-      HttpResponse<byte[]> response =
-          pending.get(
-              request.timeout().orElseThrow().plus(DOWNLOAD_TIMEOUT).toSeconds(), TimeUnit.SECONDS);
+  private HttpExecuteResponse send(OutboundRequest request) throws IOException {
+    try (OutboundResponse response = client.send(request)) {
+      byte[] body = response.bytes();
       return HttpExecuteResponse.builder()
           .response(
               SdkHttpResponse.builder()
-                  .statusCode(response.statusCode())
-                  .headers(response.headers().map())
+                  .statusCode(response.status())
+                  .headers(response.headers())
                   .build())
           .responseBody(
-              response.body().length == 0
-                  ? null
-                  : AbortableInputStream.create(new ByteArrayInputStream(response.body())))
+              body.length == 0 ? null : AbortableInputStream.create(new ByteArrayInputStream(body)))
           .build();
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
-    } catch (TimeoutException e) {
-      throw new IOException("the transfer timed out", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    } finally {
-      pending.cancel(true);
     }
   }
 
   @Override
   public void close() {
-    client.shutdownNow();
+    client.close();
   }
 }

@@ -7,10 +7,8 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,11 +26,7 @@ class S3FailuresTest {
     storage =
         S3Storage.open(
             new ReplicaLocation.Bucket("links", ""),
-            new BucketAccess(
-                Optional.of(endpoint),
-                S3Server.VARIABLES,
-                SSLContext.getDefault(),
-                ProxySelector.of(null)));
+            new BucketAccess(Optional.of(endpoint), S3Server.VARIABLES, Optional.empty()));
   }
 
   @AfterEach

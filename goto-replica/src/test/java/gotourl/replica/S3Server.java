@@ -4,7 +4,6 @@ import gotourl.support.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ProxySelector;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import javax.net.ssl.SSLContext;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -172,8 +170,7 @@ public final class S3Server implements AutoCloseable {
   }
 
   BucketAccess access(Map<String, String> variables) throws Exception {
-    return new BucketAccess(
-        Optional.of(endpoint()), variables, SSLContext.getDefault(), ProxySelector.of(null));
+    return new BucketAccess(Optional.of(endpoint()), variables, Optional.empty());
   }
 
   ObjectStorage storage(String prefix, Map<String, String> variables) throws Exception {

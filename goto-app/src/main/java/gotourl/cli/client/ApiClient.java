@@ -4,10 +4,10 @@ import gotourl.access.ApiKey;
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
 import gotourl.link.url.BasePath;
+import gotourl.outbound.OutboundRequest;
+import gotourl.outbound.OutboundRequest.Content;
 import java.io.InputStream;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -78,7 +78,7 @@ public final class ApiClient {
   public static ApiClient of(ServerClient server) throws CommandException {
     if (server.access().secret().isEmpty()) {
       // If the server is unreachable, report that instead of the missing API key.
-      var _ = server.exchange(server.request(LIVENESS).build());
+      var _ = server.exchange(server.request(LIVENESS));
     }
     return of(server, server.access().requireSecret());
   }
@@ -119,7 +119,7 @@ public final class ApiClient {
 
   /** Throws an exception if the server rejects the API key. The key may have any scope. */
   public void requireAccepted() throws CommandException {
-    HttpRequest request = request("links?limit=1").GET().build();
+    OutboundRequest request = request("links?limit=1");
     HttpReply reply = server.exchange(request);
     boolean isLimited = reply.status() == 403 || reply.status() == 404;
     if (!isLimited || !reply.problem().startsWith(PROBLEMS)) {
@@ -128,7 +128,7 @@ public final class ApiClient {
   }
 
   public HttpReply get(String path) throws CommandException {
-    return send(request(path).GET().build());
+    return send(request(path));
   }
 
   /** Gets a resource, or returns empty if the response has one of these error statuses. */
@@ -183,12 +183,11 @@ public final class ApiClient {
   public HttpReply create(String path, Object body) throws CommandException {
     byte[] key = new byte[IDEMPOTENCY_KEY_BYTES];
     new SecureRandom().nextBytes(key);
-    HttpRequest request =
+    OutboundRequest request =
         request(path)
-            .header("Content-Type", JSON)
-            .header("Idempotency-Key", HexFormat.of().formatHex(key))
-            .POST(BodyPublishers.ofString(JsonTree.write(body)))
-            .build();
+            .withHeader("Content-Type", JSON)
+            .withHeader("Idempotency-Key", HexFormat.of().formatHex(key))
+            .withMethod("POST", Content.of(JsonTree.write(body)));
     HttpReply reply = server.exchangeWithRetry(request);
     for (int i = 0; i < MAX_RETRIES && isInProgress(reply); i++) {
       pause();
@@ -202,7 +201,7 @@ public final class ApiClient {
    * Repeats a request whose outcome is unknown. Returns empty unless that succeeds, because a later
    * error says nothing about the first attempt.
    */
-  private Optional<HttpReply> repeat(HttpRequest request) throws CommandException {
+  private Optional<HttpReply> repeat(OutboundRequest request) throws CommandException {
     for (int i = 0; i < MAX_REPETITIONS; i++) {
       pause();
       try {
@@ -232,7 +231,7 @@ public final class ApiClient {
   }
 
   public HttpReply post(String path, String ifMatch) throws CommandException {
-    return send(onlyIf(request(path), ifMatch).POST(BodyPublishers.noBody()).build());
+    return send(onlyIf(request(path), ifMatch).withMethod("POST", Content.NONE));
   }
 
   public HttpReply post(String path, Map<String, @Nullable Object> body) throws CommandException {
@@ -241,35 +240,30 @@ public final class ApiClient {
 
   public HttpReply post(String path, String contentType, byte[] body) throws CommandException {
     return send(
-        request(path)
-            .header("Content-Type", contentType)
-            .POST(BodyPublishers.ofByteArray(body))
-            .build());
+        request(path).withHeader("Content-Type", contentType).withMethod("POST", Content.of(body)));
   }
 
   public HttpReply postRows(String path, String rows) throws CommandException {
     return send(
         request(path)
-            .timeout(BULK_TIMEOUT)
-            .header("Content-Type", ROWS)
+            .withResponseTimeout(BULK_TIMEOUT)
+            .withHeader("Content-Type", ROWS)
             // Let the server delay its response, because this client reads nothing until the upload
             // is done.
-            .header("Prefer", "wait=" + BULK_TIMEOUT.toSeconds())
-            .POST(BodyPublishers.ofString(rows))
-            .build());
+            .withHeader("Prefer", "wait=" + BULK_TIMEOUT.toSeconds())
+            .withMethod("POST", Content.of(rows)));
   }
 
   public HttpReply upload(String path, InputStream in) throws CommandException {
     return send(
         request(path)
-            .timeout(ServerClient.UPLOAD_TIMEOUT)
-            .header("Content-Type", "application/octet-stream")
-            .POST(BodyPublishers.ofInputStream(() -> in))
-            .build());
+            .withResponseTimeout(ServerClient.UPLOAD_TIMEOUT)
+            .withHeader("Content-Type", "application/octet-stream")
+            .withMethod("POST", Content.of(in)));
   }
 
   public void download(String path, ServerClient.BodyReader reader) throws CommandException {
-    HttpRequest request = request(path).timeout(ServerClient.UPLOAD_TIMEOUT).GET().build();
+    OutboundRequest request = request(path).withResponseTimeout(ServerClient.UPLOAD_TIMEOUT);
     Optional<HttpReply> refusal = server.download(request, reader);
     if (refusal.isPresent()) {
       throw refused(refusal.get(), request);
@@ -280,40 +274,39 @@ public final class ApiClient {
   public HttpReply sendJson(String method, String path, Object body) throws CommandException {
     return send(
         request(path)
-            .header("Content-Type", JSON)
-            .method(method, BodyPublishers.ofString(JsonTree.write(body)))
-            .build());
+            .withHeader("Content-Type", JSON)
+            .withMethod(method, Content.of(JsonTree.write(body))));
   }
 
   public HttpReply patch(String path, Map<String, @Nullable Object> change, String ifMatch)
       throws CommandException {
     return send(
         onlyIf(request(path), ifMatch)
-            .header("Content-Type", "application/merge-patch+json")
-            .method("PATCH", BodyPublishers.ofString(JsonTree.write(change)))
-            .build());
+            .withHeader("Content-Type", "application/merge-patch+json")
+            .withMethod("PATCH", Content.of(JsonTree.write(change))));
   }
 
   public HttpReply delete(String path, String ifMatch) throws CommandException {
-    return send(onlyIf(request(path), ifMatch).DELETE().build());
+    return send(onlyIf(request(path), ifMatch).withMethod("DELETE", Content.NONE));
   }
 
-  private static HttpRequest.Builder onlyIf(HttpRequest.Builder request, String ifMatch) {
-    return ifMatch.isEmpty() ? request : request.header("If-Match", ifMatch);
+  private static OutboundRequest onlyIf(OutboundRequest request, String ifMatch) {
+    return ifMatch.isEmpty() ? request : request.withHeader("If-Match", ifMatch);
   }
 
-  private HttpRequest.Builder request(String path) throws CommandException {
+  private OutboundRequest request(String path) throws CommandException {
     return server
         .request(ROOT + path)
-        .header("Authorization", "Bearer " + secret.reveal())
-        .header("Accept", "*/*");
+        .withHeader("Authorization", "Bearer " + secret.reveal())
+        .withHeader("Accept", "*/*");
   }
 
-  private HttpReply send(HttpRequest request) throws CommandException {
+  private HttpReply send(OutboundRequest request) throws CommandException {
     return requireSuccess(server.exchange(request), request);
   }
 
-  private HttpReply requireSuccess(HttpReply reply, HttpRequest request) throws CommandException {
+  private HttpReply requireSuccess(HttpReply reply, OutboundRequest request)
+      throws CommandException {
     if (reply.status() == NO_CONTENT
         || (reply.isSuccessful() && TYPES.stream().anyMatch(reply::hasContentType))) {
       return reply;
@@ -321,7 +314,7 @@ public final class ApiClient {
     throw refused(reply, request);
   }
 
-  private CommandException refused(HttpReply reply, HttpRequest request) {
+  private CommandException refused(HttpReply reply, OutboundRequest request) {
     CommandException refusal = ErrorMapper.of(reply, server.root(), request);
     return reply.status() == ServerClient.UNAUTHORIZED && reply.hasContentType(ErrorMapper.PROBLEM)
         ? refusal.withAdvice(server.access().remedy())

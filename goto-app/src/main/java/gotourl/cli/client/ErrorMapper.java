@@ -2,7 +2,7 @@ package gotourl.cli.client;
 
 import gotourl.console.CommandException;
 import gotourl.json.JsonTree;
-import java.net.http.HttpRequest;
+import gotourl.outbound.OutboundRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -72,12 +72,12 @@ public final class ErrorMapper {
    * Converts an error response to an exception. If the API key lacks a required scope, the message
    * names that scope.
    */
-  static CommandException of(HttpReply reply, String root, HttpRequest request) {
+  static CommandException of(HttpReply reply, String root, OutboundRequest request) {
     return read(reply, root, Optional.of(request)).withHttpStatus(reply.status());
   }
 
   private static CommandException read(
-      HttpReply reply, String root, Optional<HttpRequest> request) {
+      HttpReply reply, String root, Optional<OutboundRequest> request) {
     if (reply.status() >= 300 && reply.status() < 400) {
       return new CommandException(
           root
@@ -92,7 +92,7 @@ public final class ErrorMapper {
   }
 
   private static CommandException problem(
-      HttpReply reply, String root, Optional<HttpRequest> request) {
+      HttpReply reply, String root, Optional<OutboundRequest> request) {
     Map<String, @Nullable Object> problem;
     try {
       problem = reply.object();
@@ -106,9 +106,7 @@ public final class ErrorMapper {
       return new CommandException("permission denied: " + clause(message(problem)));
     }
     String path =
-        request
-            .map(asked -> asked.uri().getRawPath().replaceFirst("^.*?/-/api/v1/", ""))
-            .orElse("");
+        request.map(asked -> asked.url().path().replaceFirst("^.*?/-/api/v1/", "")).orElse("");
     if (request.isPresent() && isHidden(problem)) {
       return new CommandException(
           "permission denied: this requires an API key with the "

@@ -4,7 +4,6 @@ import gotourl.api.message.ApiResponse;
 import gotourl.console.CommandException;
 import gotourl.console.JsonInput;
 import gotourl.json.JsonTree;
-import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -12,8 +11,13 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
+/**
+ * A complete response of the server.
+ *
+ * @param headers a map that ignores the case of its keys
+ */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-public record HttpReply(int status, HttpHeaders headers, byte[] body) {
+public record HttpReply(int status, Map<String, List<String>> headers, byte[] body) {
 
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"");
 
@@ -23,12 +27,12 @@ public record HttpReply(int status, HttpHeaders headers, byte[] body) {
 
   /** Returns the header's value, or an empty string if it is missing. */
   public String header(String name) {
-    return headers.firstValue(name).orElse("");
+    return headers.getOrDefault(name, List.of("")).getFirst();
   }
 
   /** Returns the messages about side effects of the request. */
   public List<String> warnings() {
-    return headers.allValues(ApiResponse.WARNING).stream()
+    return headers.getOrDefault(ApiResponse.WARNING, List.of()).stream()
         .flatMap(value -> QUOTED.matcher(value).results())
         .map(match -> match.group(1))
         .toList();

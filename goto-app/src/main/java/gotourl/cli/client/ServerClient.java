@@ -3,20 +3,24 @@ package gotourl.cli.client;
 import gotourl.concurrent.Causes;
 import gotourl.console.CommandException;
 import gotourl.link.url.BaseUrl;
+import gotourl.link.url.RequestUrl;
+import gotourl.outbound.OutboundClient;
+import gotourl.outbound.OutboundException;
+import gotourl.outbound.OutboundException.Kind;
+import gotourl.outbound.OutboundException.Unreachable;
+import gotourl.outbound.OutboundRequest;
+import gotourl.outbound.OutboundResponse;
 import gotourl.server.ServerEndpoint;
 import gotourl.server.SystemTrustStore;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ConnectException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpHeaders;
-import java.net.http.HttpRequest;
-import java.net.http.HttpTimeoutException;
-import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -35,6 +39,10 @@ public final class ServerClient implements AutoCloseable {
   /** The maximum response size, which is three times the largest possible page of 1,000 links. */
   private static final int MAX_ANSWER_BYTES = 64 * 1024 * 1024;
 
+  /** Servers of all releases, and the proxies in front of them, know commands by this name. */
+  private static final Map<String, String> HEADERS =
+      Map.of("User-Agent", "Java-http-client/" + System.getProperty("java.version"));
+
   private static final int OK = 200;
 
   static final int UNAUTHORIZED = 401;
@@ -43,19 +51,23 @@ public final class ServerClient implements AutoCloseable {
 
   private final ServerAccess access;
   private final String root;
-  private final HttpTransport http;
+  private final OutboundClient http;
 
   public ServerClient(ServerAccess access) throws CommandException {
     this(
         access,
         switch (access.endpoint()) {
-          case ServerEndpoint.Named(BaseUrl url) -> TcpTransport.of(url, SystemTrustStore.of(url));
-          case ServerEndpoint.Local local -> TcpTransport.of(local);
-          case ServerEndpoint.Socket(Path path) -> new UnixSocketTransport(path);
+          case ServerEndpoint.Named(BaseUrl url) ->
+              OutboundClient.forService(SystemTrustStore.forScheme(url.scheme()));
+          case ServerEndpoint.Local(BaseUrl url, String name) when url.scheme().equals("https") ->
+              OutboundClient.forLocalService(Optional.of(LocalTls.context()), LocalTls.names(name));
+          case ServerEndpoint.Local _ ->
+              OutboundClient.forLocalService(Optional.empty(), List.of());
+          case ServerEndpoint.Socket(Path path) -> OutboundClient.forUnixSocket(path);
         });
   }
 
-  ServerClient(ServerAccess access, HttpTransport http) {
+  ServerClient(ServerAccess access, OutboundClient http) {
     this.access = access;
     this.root = access.root();
     this.http = http;
@@ -70,21 +82,24 @@ public final class ServerClient implements AutoCloseable {
   }
 
   /** Creates a request to a percent-encoded path. */
-  public HttpRequest.Builder request(String path) throws CommandException {
+  public OutboundRequest request(String path) throws CommandException {
     String base =
         access.endpoint() instanceof ServerEndpoint.Socket
             ? "http://localhost" + access.base().path()
             : root;
     try {
-      return HttpRequest.newBuilder(new URI(base + path)).timeout(RESPONSE_TIMEOUT);
-    } catch (URISyntaxException | IllegalArgumentException e) {
+      RequestUrl url = RequestUrl.verbatim(new URI(base + path)).orElseThrow();
+      return new OutboundRequest(
+              url, HEADERS, OutboundRequest.NO_TIMEOUT, MAX_ANSWER_BYTES, _ -> true)
+          .withResponseTimeout(RESPONSE_TIMEOUT);
+    } catch (URISyntaxException | NoSuchElementException e) {
       throw new CommandException(root + path + " is not a valid URL", e);
     }
   }
 
   /** Sends an unauthenticated request for plain text. Any status other than 200 is an error. */
-  public HttpReply plain(HttpRequest.Builder request) throws CommandException {
-    HttpReply reply = exchange(request.header("Accept", "text/plain").build());
+  public HttpReply plain(OutboundRequest request) throws CommandException {
+    HttpReply reply = exchange(request.withHeader("Accept", "text/plain"));
     if (reply.status() == UNAUTHORIZED) {
       throw access.secretMissing();
     }
@@ -95,7 +110,7 @@ public final class ServerClient implements AutoCloseable {
   }
 
   /** Sends a request and returns the response, whatever its status. */
-  HttpReply exchange(HttpRequest request) throws CommandException {
+  HttpReply exchange(OutboundRequest request) throws CommandException {
     try {
       return send(request);
     } catch (IOException e) {
@@ -104,12 +119,13 @@ public final class ServerClient implements AutoCloseable {
   }
 
   /** Sends an idempotent request, and retries it once if the connection is lost. */
-  HttpReply exchangeWithRetry(HttpRequest request) throws CommandException {
+  HttpReply exchangeWithRetry(OutboundRequest request) throws CommandException {
     try {
       return send(request);
-    } catch (ConnectException | HttpTimeoutException | SSLException e) {
-      throw explained(e, request);
-    } catch (IOException broken) {
+    } catch (OutboundException e) {
+      if (e.kind() != Kind.CONNECTION || e instanceof Unreachable) {
+        throw explained(e, request);
+      }
       return exchange(request);
     }
   }
@@ -118,17 +134,17 @@ public final class ServerClient implements AutoCloseable {
    * Sends a request and streams the response body to {@code reader}. Returns empty on success, or
    * the error response on failure.
    */
-  Optional<HttpReply> download(HttpRequest request, BodyReader reader) throws CommandException {
-    try {
-      HttpTransport.Response response = open(request);
-      try (InputStream body = response.body()) {
-        if (response.status() == OK) {
-          reader.onHeaders(response.headers());
-          reader.read(body);
-          return Optional.empty();
-        }
-        return Optional.of(reply(response, body));
+  Optional<HttpReply> download(OutboundRequest request, BodyReader reader) throws CommandException {
+    try (OutboundResponse response = http.send(request.withMaxBytes(Long.MAX_VALUE));
+        InputStream body = response.body()) {
+      if (response.status() != OK) {
+        return Optional.of(
+            new HttpReply(
+                response.status(), response.headers(), body.readNBytes(MAX_ANSWER_BYTES)));
       }
+      reader.onHeaders(response);
+      reader.read(body);
+      return Optional.empty();
     } catch (IOException e) {
       throw explained(e, request);
     }
@@ -136,72 +152,49 @@ public final class ServerClient implements AutoCloseable {
 
   public interface BodyReader {
     /** Receives the response headers before the body. */
-    default void onHeaders(HttpHeaders headers) {}
+    default void onHeaders(OutboundResponse response) {}
 
     void read(InputStream body) throws IOException, CommandException;
   }
 
-  private HttpReply send(HttpRequest request) throws IOException, CommandException {
-    HttpTransport.Response response = open(request);
-    try (InputStream body = response.body()) {
-      return reply(response, body);
+  private HttpReply send(OutboundRequest request) throws OutboundException {
+    try (OutboundResponse response = http.send(request)) {
+      return new HttpReply(response.status(), response.headers(), response.bytes());
     }
   }
 
-  private HttpTransport.Response open(HttpRequest request) throws IOException, CommandException {
-    try {
-      return http.send(request);
-    } catch (IOException e) {
-      // Java's HTTP client may report a failed TLS handshake as the cause of a read error.
-      throw Causes.find(e, SSLException.class).map(IOException.class::cast).orElse(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CommandException("interrupted", e);
-    }
-  }
-
-  private static HttpReply reply(HttpTransport.Response response, InputStream body)
-      throws IOException {
-    byte[] bytes = body.readNBytes(MAX_ANSWER_BYTES + 1);
-    if (bytes.length > MAX_ANSWER_BYTES) {
-      throw new IOException("the response is larger than " + MAX_ANSWER_BYTES + " bytes");
-    }
-    return new HttpReply(response.status(), response.headers(), bytes);
-  }
-
-  private CommandException explained(IOException e, HttpRequest request) {
-    return switch (e) {
-      case ConnectException _ when Causes.find(e, UnresolvedAddressException.class).isPresent() ->
+  CommandException explained(IOException e, OutboundRequest request) {
+    return switch (Causes.find(e, SSLException.class).map(IOException.class::cast).orElse(e)) {
+      case Unreachable _ ->
+          CommandException.temporary("cannot connect to " + root + "; " + SERVER_HINT, e);
+      case OutboundException failure when failure.kind() == Kind.DNS ->
           CommandException.temporary(
               "cannot resolve the host name of " + root + "; " + SERVER_HINT, e);
-      case ConnectException _ -> noServer(e);
-      case HttpConnectTimeoutException _ -> noServer(e);
-      case HttpTimeoutException _ ->
+      case OutboundException failure when failure.kind() == Kind.TIMEOUT ->
           CommandException.temporary(
               "no response from %s within %d seconds"
-                  .formatted(root, request.timeout().orElse(RESPONSE_TIMEOUT).toSeconds()),
+                  .formatted(root, request.responseTimeout().toSeconds()),
               e);
-      case SSLHandshakeException _
+      case OutboundException failure when failure.kind() == Kind.CANCELLED ->
+          new CommandException("interrupted", e);
+      case SSLHandshakeException tls
           when access.endpoint() instanceof ServerEndpoint.Local(var _, String name) ->
           CommandException.temporary(
               "the server at %s has no certificate for %s yet; check its log (%s)"
-                  .formatted(root, name, e.getMessage()),
+                  .formatted(root, name, tls.getMessage()),
               e);
-      case SSLException _ ->
+      case SSLException tls ->
           new CommandException(
-              "cannot establish a trusted TLS connection to " + root + ": " + e.getMessage(), e);
-      default ->
-          CommandException.temporary(
-              "no valid response from "
-                  + root
-                  + ": "
-                  + Optional.ofNullable(e.getMessage()).orElse("the connection was lost"),
-              e);
+              "cannot establish a trusted TLS connection to " + root + ": " + tls.getMessage(), e);
+      default -> CommandException.temporary("no valid response from " + root + ": " + reason(e), e);
     };
   }
 
-  private CommandException noServer(IOException e) {
-    return CommandException.temporary("cannot connect to " + root + "; " + SERVER_HINT, e);
+  private static String reason(IOException e) {
+    return e.getMessage() == null
+            || (e instanceof OutboundException failure && failure.isTruncated())
+        ? "the connection was lost"
+        : e.getMessage();
   }
 
   @Override

@@ -8,8 +8,9 @@ import gotourl.http.message.StandardResponses;
 import gotourl.link.Domains;
 import gotourl.link.url.RequestUrl;
 import gotourl.outbound.OutboundClient;
-import gotourl.outbound.OutboundClient.OutboundRequest;
-import gotourl.outbound.OutboundClient.OutboundResponse;
+import gotourl.outbound.OutboundRequest;
+import gotourl.outbound.OutboundRequest.Content;
+import gotourl.outbound.OutboundResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -185,6 +186,7 @@ public final class OldService {
       throws IOException, InterruptedException {
     pacer.await();
     return client.send(
-        method, new OutboundRequest(url, headers, TIMEOUT, MAX_BODY_BYTES, _ -> true), new byte[0]);
+        new OutboundRequest(url, headers, TIMEOUT, MAX_BODY_BYTES, _ -> true)
+            .withMethod(method, Content.NONE));
   }
 }

@@ -117,8 +117,8 @@ class ErrorMapperTest {
 
   @Test
   void aServerThatDoesNotSpeakTlsOrHttpIsReported() throws IOException {
-    // The stub needs several responses, because the JDK's client reconnects if it notices the
-    // closed connection before it has read the response.
+    // The stub needs several responses, because the client repeats a GET if the connection is
+    // reset.
     String refusal = "HTTP/1.1 400 Bad Request\n\n";
     try (Stub plain = new Stub(refusal, refusal, refusal)) {
       Output said = run(plain.url().replace("http:", "https:"), "list");

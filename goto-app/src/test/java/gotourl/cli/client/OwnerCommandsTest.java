@@ -236,6 +236,6 @@ class OwnerCommandsTest {
             request.POST(HttpRequest.BodyPublishers.ofString(JsonTree.write(body))).build(),
             HttpResponse.BodyHandlers.ofByteArray());
     assertThat(response.statusCode()).isEqualTo(201);
-    return new HttpReply(response.statusCode(), response.headers(), response.body());
+    return new HttpReply(response.statusCode(), response.headers().map(), response.body());
   }
 }

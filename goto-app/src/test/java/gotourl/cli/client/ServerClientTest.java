@@ -1,19 +1,24 @@
 package gotourl.cli.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import gotourl.cli.CliTestServer;
 import gotourl.cli.CliTestServer.Output;
 import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.link.url.BaseUrl;
+import gotourl.link.url.RequestUrl;
+import gotourl.outbound.OutboundClient;
+import gotourl.outbound.OutboundException;
+import gotourl.outbound.OutboundRequest;
 import gotourl.server.ServerEndpoint;
 import java.io.IOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpTimeoutException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -27,30 +32,31 @@ class ServerClientTest {
     return new ServerAccess(endpoint, URL, Optional.empty(), "", false);
   }
 
-  private static HttpTransport failing(IOException fault) {
-    return new HttpTransport() {
-      @Override
-      public Response send(HttpRequest request) throws IOException {
-        throw fault;
-      }
+  private static ServerClient client(ServerEndpoint endpoint) {
+    return new ServerClient(access(endpoint), OutboundClient.forService(Optional.empty()));
+  }
 
-      @Override
-      public void close() {}
-    };
+  /** Returns the failure of a request to a server that never responds. */
+  private static OutboundException timeout() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
+        OutboundClient http = OutboundClient.forService(Optional.empty())) {
+      RequestUrl url = RequestUrl.parse("http://127.0.0.1:" + silent.getLocalPort()).orElseThrow();
+      OutboundRequest request =
+          new OutboundRequest(url, Map.of(), OutboundRequest.NO_TIMEOUT, 0, _ -> true)
+              .withResponseTimeout(Duration.ofMillis(50));
+      return catchThrowableOfType(OutboundException.class, () -> http.send(request));
+    }
   }
 
   @Test
   void aTimeoutErrorStatesTheTimeout() throws Exception {
-    HttpTransport slow = failing(new HttpTimeoutException("request timed out"));
-    try (ServerClient server = new ServerClient(access(new ServerEndpoint.Named(URL)), slow)) {
-      HttpRequest usual = server.request("/").build();
-      HttpRequest patient = server.request("/").timeout(Duration.ofMinutes(10)).build();
-      assertThatExceptionOfType(CommandException.class)
-          .isThrownBy(() -> server.exchange(usual))
-          .withMessage("no response from https://go.example within 30 seconds");
-      assertThatExceptionOfType(CommandException.class)
-          .isThrownBy(() -> server.exchange(patient))
-          .withMessage("no response from https://go.example within 600 seconds");
+    try (ServerClient server = client(new ServerEndpoint.Named(URL))) {
+      OutboundRequest usual = server.request("/");
+      OutboundRequest patient = usual.withResponseTimeout(Duration.ofMinutes(10));
+      assertThat(server.explained(timeout(), usual))
+          .hasMessage("no response from https://go.example within 30 seconds");
+      assertThat(server.explained(timeout(), patient))
+          .hasMessage("no response from https://go.example within 600 seconds");
     }
   }
 
@@ -63,25 +69,23 @@ class ServerClientTest {
   void aLocalServerWaitingForItsCertificateIsATemporaryFailure() throws Exception {
     ServerEndpoint here =
         new ServerEndpoint.Local(BaseUrl.parse("https://127.0.0.1:8443"), "go.example");
-    HttpTransport refused = failing(new SSLHandshakeException("unrecognized_name"));
-    try (ServerClient server = new ServerClient(access(here), refused)) {
-      assertThatExceptionOfType(CommandException.class)
-          .isThrownBy(() -> server.exchange(server.request("/").build()))
-          .withMessageStartingWith(
-              "the server at https://127.0.0.1:8443 has no certificate for go.example yet")
-          .satisfies(
-              failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.TEMPORARY_FAILURE));
+    try (ServerClient server = client(here)) {
+      CommandException failure =
+          server.explained(new SSLHandshakeException("unrecognized_name"), server.request("/"));
+      assertThat(failure)
+          .hasMessageStartingWith(
+              "the server at https://127.0.0.1:8443 has no certificate for go.example yet");
+      assertThat(failure.exitCode()).isEqualTo(ExitCode.TEMPORARY_FAILURE);
     }
   }
 
   @Test
   void aTlsFailureIsRecognizedWhenItIsTheCauseOfAnotherError() throws Exception {
-    HttpTransport wrapped =
-        failing(new IOException("received no bytes", new SSLException("plaintext connection?")));
-    try (ServerClient server = new ServerClient(access(new ServerEndpoint.Named(URL)), wrapped)) {
-      assertThatExceptionOfType(CommandException.class)
-          .isThrownBy(() -> server.exchange(server.request("/").build()))
-          .withMessage(
+    IOException wrapped =
+        new IOException("received no bytes", new SSLException("plaintext connection?"));
+    try (ServerClient server = client(new ServerEndpoint.Named(URL))) {
+      assertThat(server.explained(wrapped, server.request("/")))
+          .hasMessage(
               "cannot establish a trusted TLS connection to https://go.example: plaintext"
                   + " connection?");
     }

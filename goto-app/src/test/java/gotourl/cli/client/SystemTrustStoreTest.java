@@ -10,6 +10,7 @@ import gotourl.console.CommandException;
 import gotourl.console.ExitCode;
 import gotourl.console.Terminal;
 import gotourl.link.url.BaseUrl;
+import gotourl.outbound.OutboundClient;
 import gotourl.server.ServerAssembly;
 import gotourl.server.ServerEndpoint;
 import gotourl.server.SystemTrustStore;
@@ -48,18 +49,19 @@ class SystemTrustStoreTest {
       ServerAccess here =
           new ServerAccess(new ServerEndpoint.Named(url), url, Optional.empty(), "", false);
       try (ServerClient server =
-          new ServerClient(here, TcpTransport.of(here.base(), SystemTrustStore.of(mine)))) {
-        assertThat(server.exchange(server.request("/-/health/live").build()).status())
-            .isEqualTo(200);
+          new ServerClient(
+              here, OutboundClient.forService(Optional.of(SystemTrustStore.of(mine))))) {
+        assertThat(server.exchange(server.request("/-/health/live")).status()).isEqualTo(200);
       }
       for (ServerClient server :
           new ServerClient[] {
-            new ServerClient(here, TcpTransport.of(here.base(), SystemTrustStore.of(others))),
+            new ServerClient(
+                here, OutboundClient.forService(Optional.of(SystemTrustStore.of(others)))),
             new ServerClient(here)
           }) {
         try (server) {
           assertThatExceptionOfType(CommandException.class)
-              .isThrownBy(() -> server.exchange(server.request("/-/health/live").build()))
+              .isThrownBy(() -> server.exchange(server.request("/-/health/live")))
               .withMessageStartingWith(
                   "cannot establish a trusted TLS connection to https://127.0.0.1:")
               .satisfies(failure -> assertThat(failure.exitCode()).isEqualTo(ExitCode.FAILED));

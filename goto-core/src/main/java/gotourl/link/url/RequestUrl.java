@@ -1,5 +1,6 @@
 package gotourl.link.url;
 
+import java.net.URI;
 import java.util.Optional;
 
 /** An http or https URL to send a request to. It has no user name, password or fragment. */
@@ -26,6 +27,31 @@ public final class RequestUrl {
     } catch (InvalidUrlException invalid) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Converts a URI and keeps its path and query as they are, because an API may sign them or give a
+   * segment such as ".." its own meaning. Returns empty if it has no valid http or https origin.
+   */
+  public static Optional<RequestUrl> verbatim(URI uri) {
+    if (uri.getRawAuthority() == null) {
+      return Optional.empty();
+    }
+    URI ascii = URI.create(uri.toASCIIString());
+    String path = ascii.getRawPath().isEmpty() ? "/" : ascii.getRawPath();
+    return parse(uri.getScheme() + "://" + uri.getRawAuthority())
+        .map(origin -> origin.url)
+        .map(url ->
+            new RequestUrl(
+                new ParsedUrl(
+                    url.scheme(),
+                    "",
+                    "",
+                    url.host(),
+                    url.port(),
+                    path,
+                    ascii.getRawQuery(),
+                    null)));
   }
 
   /** Resolves a reference, such as a {@code Location} header, against this URL. */

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import gotourl.io.AtomicFile;
 import gotourl.link.url.RequestUrl;
 import gotourl.outbound.Fingerprint;
-import gotourl.outbound.OutboundClient.OutboundResponse;
+import gotourl.outbound.OutboundResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

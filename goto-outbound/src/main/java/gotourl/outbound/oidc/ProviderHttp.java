@@ -8,12 +8,12 @@ import gotourl.access.SignOnException;
 import gotourl.access.SignOnException.Reason;
 import gotourl.link.url.RequestUrl;
 import gotourl.outbound.OutboundClient;
-import gotourl.outbound.OutboundClient.OutboundRequest;
-import gotourl.outbound.OutboundClient.OutboundResponse;
 import gotourl.outbound.OutboundException;
 import gotourl.outbound.OutboundException.Kind;
+import gotourl.outbound.OutboundRequest;
+import gotourl.outbound.OutboundRequest.Content;
+import gotourl.outbound.OutboundResponse;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -62,9 +62,11 @@ record ProviderHttp(OutboundClient client, Duration timeout) {
     RequestUrl url = RequestUrl.parse(request.getURI().toString()).orElseThrow();
     Map<String, String> headers = new HashMap<>(ACCEPT);
     request.getHeaderMap().forEach((key, values) -> headers.put(key, String.join(", ", values)));
-    byte[] body = Objects.requireNonNullElse(request.getBody(), "").getBytes(UTF_8);
-    OutboundRequest outbound = new OutboundRequest(url, headers, timeout, MAX_BYTES, _ -> true);
-    try (OutboundResponse received = client.send(request.getMethod().name(), outbound, body)) {
+    Content body = Content.of(Objects.requireNonNullElse(request.getBody(), ""));
+    OutboundRequest outbound =
+        new OutboundRequest(url, headers, timeout, MAX_BYTES, _ -> true)
+            .withMethod(request.getMethod().name(), body);
+    try (OutboundResponse received = client.send(outbound)) {
       return read(name, received);
     } catch (IOException e) {
       throw unavailable(name, url, "is unavailable: " + e.getMessage());
@@ -78,9 +80,7 @@ record ProviderHttp(OutboundClient client, Duration timeout) {
     }
     HTTPResponse response = new HTTPResponse(received.status());
     received.header("Content-Type").ifPresent(type -> response.setHeader("Content-Type", type));
-    try (InputStream in = received.body()) {
-      response.setBody(new String(in.readAllBytes(), UTF_8));
-    }
+    response.setBody(new String(received.bytes(), UTF_8));
     return response;
   }
 

@@ -2,8 +2,8 @@ package gotourl.outbound.page;
 
 import gotourl.link.SiteIcons.Icon;
 import gotourl.link.url.RequestUrl;
-import gotourl.outbound.OutboundClient.OutboundResponse;
 import gotourl.outbound.OutboundException;
+import gotourl.outbound.OutboundResponse;
 import gotourl.outbound.PageVisit;
 import gotourl.outbound.SiteClient;
 import java.io.IOException;

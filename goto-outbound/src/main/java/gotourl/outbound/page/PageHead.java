@@ -3,7 +3,7 @@ package gotourl.outbound.page;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import gotourl.link.url.RequestUrl;
-import gotourl.outbound.OutboundClient.OutboundResponse;
+import gotourl.outbound.OutboundResponse;
 import gotourl.outbound.PageVisit;
 import gotourl.outbound.SiteClient;
 import java.io.ByteArrayInputStream;

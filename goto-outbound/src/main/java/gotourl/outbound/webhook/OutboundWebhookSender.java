@@ -5,8 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import gotourl.concurrent.RetryAfter;
 import gotourl.link.url.RequestUrl;
 import gotourl.outbound.OutboundClient;
-import gotourl.outbound.OutboundClient.OutboundRequest;
-import gotourl.outbound.OutboundClient.OutboundResponse;
+import gotourl.outbound.OutboundRequest;
+import gotourl.outbound.OutboundRequest.Content;
+import gotourl.outbound.OutboundResponse;
 import gotourl.webhook.WebhookSender;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,7 +44,7 @@ public final class OutboundWebhookSender implements WebhookSender {
   @Override
   public Result post(RequestUrl url, Map<String, String> headers, byte[] body) {
     OutboundRequest request = new OutboundRequest(url, headers, TIMEOUT, MAX_READ_BYTES, _ -> true);
-    try (OutboundResponse response = client().send("POST", request, body)) {
+    try (OutboundResponse response = client().send(request.withMethod("POST", Content.of(body)))) {
       return new Responded(response.status(), excerpt(response), retryAfter(response));
     } catch (IOException e) {
       return new NoResponse(Objects.requireNonNullElse(e.getMessage(), e.toString()));

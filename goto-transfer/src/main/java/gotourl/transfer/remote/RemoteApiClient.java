@@ -2,25 +2,22 @@ package gotourl.transfer.remote;
 
 import gotourl.concurrent.Retry;
 import gotourl.concurrent.Retry.Pause;
+import gotourl.outbound.OutboundClient;
+import gotourl.outbound.OutboundException;
+import gotourl.outbound.OutboundException.Kind;
+import gotourl.outbound.OutboundException.ProxyFailure;
+import gotourl.outbound.OutboundException.Unreachable;
+import gotourl.outbound.OutboundRequest;
+import gotourl.outbound.OutboundResponse;
 import gotourl.transfer.model.InvalidRowException;
 import gotourl.transfer.model.JsonMembers;
 import gotourl.transfer.remote.RemoteAttempt.Done;
-import gotourl.transfer.remote.RemoteAttempt.LimitedBody;
 import gotourl.transfer.remote.RemoteAttempt.RetryLater;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ConnectException;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
@@ -30,8 +27,6 @@ import javax.net.ssl.SSLHandshakeException;
  */
 final class RemoteApiClient implements AutoCloseable {
 
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-
   /** The timeout for headers and body, long enough for the server to scan a large table. */
   static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
@@ -40,34 +35,23 @@ final class RemoteApiClient implements AutoCloseable {
 
   private final RemoteEndpoint server;
   private final Duration responseTimeout;
-  private final HttpClient http;
+  private final OutboundClient http;
   private final Retry retry;
 
   /** Whether the server has ever responded. If not, the URL is probably wrong. */
   private boolean hasResponded;
 
-  /** Creates a client. See {@link RemoteInstance} for {@code https}. */
-  RemoteApiClient(
-      RemoteEndpoint server, Optional<Consumer<HttpClient.Builder>> https, Pause pause) {
-    this(server, https, pause, RESPONSE_TIMEOUT);
+  /** Creates a client. See {@link RemoteInstance} for {@code tls}. */
+  RemoteApiClient(RemoteEndpoint server, Optional<SSLContext> tls, Pause pause) {
+    this(server, tls, pause, RESPONSE_TIMEOUT);
   }
 
   RemoteApiClient(
-      RemoteEndpoint server,
-      Optional<Consumer<HttpClient.Builder>> https,
-      Pause pause,
-      Duration responseTimeout) {
+      RemoteEndpoint server, Optional<SSLContext> tls, Pause pause, Duration responseTimeout) {
     this.server = server;
     this.responseTimeout = responseTimeout;
     this.retry = new Retry(RemoteRetry.MAX_TRIES, pause);
-    HttpClient.Builder client =
-        HttpClient.newBuilder()
-            // Without TLS, HTTP/2 needs an Upgrade header that some proxies cannot handle.
-            .version(server.isEncrypted() ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1)
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .connectTimeout(CONNECT_TIMEOUT);
-    https.ifPresent(setup -> setup.accept(client));
-    this.http = client.build();
+    this.http = OutboundClient.forService(tls);
   }
 
   RemoteEndpoint server() {
@@ -84,12 +68,11 @@ final class RemoteApiClient implements AutoCloseable {
 
   /** Fetches a JSON object. For a 401, 403 or 404 response, returns the status instead. */
   Done fetch(String path) throws IOException {
-    HttpRequest request =
-        HttpRequest.newBuilder(server.uri(path))
-            .header(server.header(), server.key())
-            .header("Accept", "application/json")
-            .header("User-Agent", "goto")
-            .build();
+    Map<String, String> headers =
+        Map.of(server.header(), server.key(), "Accept", "application/json", "User-Agent", "goto");
+    OutboundRequest request =
+        new OutboundRequest(
+            server.url(path), headers, responseTimeout, MAX_ANSWER_BYTES, _ -> true);
     return switch (retry.run(() -> attempt(request), RemoteRetry::delay)) {
       case Done done -> {
         hasResponded = true;
@@ -128,49 +111,48 @@ final class RemoteApiClient implements AutoCloseable {
             + server.withoutKey(fault.reason()));
   }
 
-  private RemoteAttempt attempt(HttpRequest request) throws IOException {
-    CompletableFuture<HttpResponse<Optional<byte[]>>> sent;
-    try {
-      sent = http.sendAsync(request, _ -> new LimitedBody(MAX_ANSWER_BYTES));
-    } catch (UncheckedIOException noRoute) {
-      throw new IOException("cannot connect to " + server + ": " + noRoute.getMessage(), noRoute);
-    }
-    try {
-      // HttpRequest's own timeout covers only the headers.
-      return RemoteAttempt.of(server, sent.get(responseTimeout.toMillis(), TimeUnit.MILLISECONDS));
-    } catch (TimeoutException e) {
-      var _ = sent.cancel(true);
-      return RetryLater.soon(
-          "no complete response within " + responseTimeout.toSeconds() + " seconds");
-    } catch (ExecutionException e) {
+  private RemoteAttempt attempt(OutboundRequest request) throws IOException {
+    try (OutboundResponse response = http.send(request)) {
+      return RemoteAttempt.of(server, response);
+    } catch (OutboundException e) {
       return broken(e);
-    } catch (InterruptedException e) {
-      var _ = sent.cancel(true);
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while waiting for " + server, e);
     }
   }
 
-  private RemoteAttempt broken(ExecutionException e) throws IOException {
-    if (!(e.getCause() instanceof IOException cause)) {
-      throw new IOException(server + ": the request failed", e);
+  private RemoteAttempt broken(OutboundException e) throws IOException {
+    if (e.kind() == Kind.CANCELLED) {
+      throw new IOException("interrupted while waiting for " + server, e);
     }
-    String detail =
-        cause.getMessage() == null ? "" : " (" + server.sanitize(cause.getMessage()) + ")";
-    if (!hasResponded
-        && (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException)) {
-      throw new IOException("cannot connect to " + server + detail + "; check the URL", cause);
+    if (e instanceof ProxyFailure || e.kind() == Kind.REFUSED) {
+      throw new IOException("cannot connect to " + server + ": " + e.getMessage(), e);
     }
-    if (!hasResponded && cause instanceof SSLHandshakeException) {
+    if (e instanceof Unreachable || e.kind() == Kind.DNS) {
+      if (!hasResponded) {
+        throw new IOException("cannot connect to " + server + "; check the URL", e);
+      }
+      return RetryLater.soon("the connection failed");
+    }
+    if (e.kind() == Kind.TIMEOUT) {
+      return RetryLater.soon(
+          "no complete response within " + responseTimeout.toSeconds() + " seconds");
+    }
+    if (e.kind() == Kind.TOO_LARGE) {
       throw new IOException(
-          "cannot establish a trusted TLS connection to " + server + detail, cause);
+          server + " sent a response larger than " + MAX_ANSWER_BYTES + " bytes", e);
     }
-    return RetryLater.soon("the connection failed" + detail);
+    if (!hasResponded && e.getCause() instanceof SSLHandshakeException tls) {
+      throw new IOException(
+          "cannot establish a trusted TLS connection to " + server + detail(tls), e);
+    }
+    return RetryLater.soon("the connection failed" + detail(e));
+  }
+
+  private String detail(IOException e) {
+    return e.getMessage() == null ? "" : " (" + server.sanitize(e.getMessage()) + ")";
   }
 
   @Override
   public void close() {
-    // Shutting down immediately is safe, because every request has completed or been canceled.
-    http.shutdownNow();
+    http.close();
   }
 }

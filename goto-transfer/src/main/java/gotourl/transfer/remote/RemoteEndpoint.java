@@ -1,5 +1,6 @@
 package gotourl.transfer.remote;
 
+import gotourl.link.url.RequestUrl;
 import gotourl.transfer.model.QuotedText;
 import java.io.IOException;
 import java.net.URI;
@@ -61,14 +62,11 @@ record RemoteEndpoint(String product, String root, String header, String key) {
     return key.chars().allMatch(c -> c > ' ' && c < 0x7F && c != '"' && c != '\\');
   }
 
-  boolean isEncrypted() {
-    return root.startsWith("https:");
-  }
-
   /** Appends a percent-encoded path and query to the base URL. */
-  URI uri(String path) throws IOException {
+  RequestUrl url(String path) throws IOException {
     try {
-      return new URI(root + path);
+      return RequestUrl.verbatim(new URI(root + path))
+          .orElseThrow(() -> new IOException(root + " is not a valid URL"));
     } catch (URISyntaxException e) {
       throw new IOException(root + ": the request path is invalid", e);
     }

@@ -3,26 +3,25 @@ package gotourl.transfer.remote;
 import gotourl.concurrent.Retry.Pause;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
 
 /**
  * The URL and API key of a running server of another product.
  *
  * @param key the API key, which must never appear in a message or log
- * @param https sets the trusted certificates and the proxy, or is empty to use the JVM's
+ * @param tls the trusted certificates, or empty for plain HTTP
  */
 public record RemoteInstance(
-    RemoteProduct product, URI base, String key, Optional<Consumer<HttpClient.Builder>> https) {
+    RemoteProduct product, URI base, String key, Optional<SSLContext> tls) {
 
   /** Opens the source. With {@code hasVisits}, also reads past visits if the product has them. */
   public RemoteSource open(boolean hasVisits, Pause pause) throws IOException {
     return switch (product) {
-      case SHLINK -> RemoteSource.shlink(base, key, https, hasVisits, pause);
-      case KUTT -> RemoteSource.kutt(base, key, https, pause);
+      case SHLINK -> RemoteSource.shlink(base, key, tls, hasVisits, pause);
+      case KUTT -> RemoteSource.kutt(base, key, tls, pause);
     };
   }
 

@@ -5,10 +5,9 @@ import gotourl.transfer.model.Row;
 import gotourl.transfer.model.Source;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the links of a running server of another product through its API. */
@@ -30,16 +29,12 @@ public final class RemoteSource implements Source {
    * @throws IOException if the URL or the API key is malformed
    */
   static RemoteSource shlink(
-      URI base,
-      String key,
-      Optional<Consumer<HttpClient.Builder>> https,
-      boolean hasVisits,
-      Pause pause)
+      URI base, String key, Optional<SSLContext> tls, boolean hasVisits, Pause pause)
       throws IOException {
     RemoteEndpoint server =
         RemoteEndpoint.of(ShlinkSource.PRODUCT, base, ShlinkSource.KEY_HEADER, key);
     return new RemoteSource(
-        new RemoteApiClient(server, https, pause), api -> new ShlinkSource(api, hasVisits));
+        new RemoteApiClient(server, tls, pause), api -> new ShlinkSource(api, hasVisits));
   }
 
   /**
@@ -49,11 +44,10 @@ public final class RemoteSource implements Source {
    * @param key the API key of an administrator, or of the user whose links to read
    * @throws IOException if the URL or the API key is malformed
    */
-  static RemoteSource kutt(
-      URI base, String key, Optional<Consumer<HttpClient.Builder>> https, Pause pause)
+  static RemoteSource kutt(URI base, String key, Optional<SSLContext> tls, Pause pause)
       throws IOException {
     RemoteEndpoint server = RemoteEndpoint.of(KuttSource.PRODUCT, base, KuttSource.KEY_HEADER, key);
-    return new RemoteSource(new RemoteApiClient(server, https, pause), KuttSource::new);
+    return new RemoteSource(new RemoteApiClient(server, tls, pause), KuttSource::new);
   }
 
   @Override

@@ -1,0 +1,153 @@
+package gotourl.outbound;
+
+import gotourl.outbound.OutboundException.Kind;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import org.apache.hc.client5.http.ClientProtocolException;
+import org.apache.hc.client5.http.io.ManagedHttpClientConnection;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.NoHttpResponseException;
+import org.apache.hc.core5.http.ProtocolException;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParser;
+import org.apache.hc.core5.http.impl.io.SocketHolder;
+import org.apache.hc.core5.http.io.HttpMessageParser;
+import org.apache.hc.core5.http.io.entity.EntityTemplate;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.io.Closer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An HTTP/1.1 connection with limits on the response headers. Unlike the library's own, it never
+ * logs what it transfers, which includes API keys.
+ */
+final class OutboundConnection extends DefaultBHttpClientConnection
+    implements ManagedHttpClientConnection {
+
+  private static final int MAX_HEADERS = 100;
+
+  /** The maximum number of informational responses, such as 103 Early Hints. */
+  private static final int MAX_INTERIM_RESPONSES = 5;
+
+  /** Why the body could not be sent. The server may still have responded without reading it. */
+  private @Nullable IOException unsent;
+
+  private boolean isFramed = true;
+
+  OutboundConnection(PeerKind peer) {
+    this(
+        peer,
+        Http1Config.custom()
+            .setMaxLineLength(peer.maxHeaderBytes)
+            .setMaxHeaderCount(MAX_HEADERS)
+            .build());
+  }
+
+  private OutboundConnection(PeerKind peer, Http1Config limits) {
+    super(limits, null, null, null, null, null, _ -> parser(peer, limits));
+  }
+
+  /** The library takes the end of the stream for the end of the headers, as browsers do. */
+  private static HttpMessageParser<ClassicHttpResponse> parser(PeerKind peer, Http1Config limits) {
+    DefaultHttpResponseParser parser = new DefaultHttpResponseParser(limits);
+    return peer == PeerKind.SITE ? parser : (buffer, in) -> parser.parse(buffer, failingAtEnd(in));
+  }
+
+  private static InputStream failingAtEnd(InputStream in) {
+    return new FilterInputStream(in) {
+      @Override
+      public int read(byte[] buffer, int offset, int length) throws IOException {
+        int count = super.read(buffer, offset, length);
+        if (count < 0) {
+          throw new NoHttpResponseException("the connection was lost");
+        }
+        return count;
+      }
+    };
+  }
+
+  @Override
+  public void sendRequestEntity(ClassicHttpRequest request) throws HttpException {
+    try {
+      super.sendRequestEntity(request);
+    } catch (IOException e) {
+      unsent = e;
+    }
+  }
+
+  @Override
+  public void flush() throws IOException {
+    if (unsent == null) {
+      super.flush();
+    }
+  }
+
+  @Override
+  public boolean isConsistent() {
+    return unsent == null && isFramed;
+  }
+
+  @Override
+  public ClassicHttpResponse receiveResponseHeader() throws HttpException, IOException {
+    try {
+      for (int i = 0; i <= MAX_INTERIM_RESPONSES; i++) {
+        ClassicHttpResponse response = super.receiveResponseHeader();
+        if (response.getCode() >= 200) {
+          return response;
+        }
+      }
+    } catch (IllegalArgumentException e) {
+      throw new ProtocolException("the status is 000", e);
+    } catch (IOException e) {
+      throw unsent == null ? e : unsent;
+    }
+    throw new OutboundException(Kind.CONNECTION, "the site sent only informational responses");
+  }
+
+  /** Reports an invalid length only when the body is read, because the status is often enough. */
+  @Override
+  public void receiveResponseEntity(ClassicHttpResponse response) throws IOException {
+    try {
+      super.receiveResponseEntity(response);
+    } catch (HttpException e) {
+      isFramed = false;
+      response.setEntity(
+          new EntityTemplate(
+              -1,
+              null,
+              null,
+              _ -> {
+                throw new ClientProtocolException(e);
+              }));
+    }
+  }
+
+  @Override
+  public @Nullable Socket getSocket() {
+    SocketHolder holder = getSocketHolder();
+    return holder == null ? null : holder.getSocket();
+  }
+
+  /** Closes the socket below TLS, which never blocks. The library would reset the connection. */
+  @Override
+  public void close(CloseMode mode) {
+    SocketHolder holder = getSocketHolder();
+    if (holder != null) {
+      Closer.closeQuietly(holder.getBaseSocket());
+    }
+    super.close(CloseMode.IMMEDIATE);
+  }
+
+  // The pool calls these two to restore a read timeout, and this connection has none.
+
+  @Override
+  public void passivate() {}
+
+  @Override
+  public void activate() {}
+}
