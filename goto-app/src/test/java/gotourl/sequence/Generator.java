@@ -63,6 +63,9 @@ final class Generator {
    */
   private final List<Supplier<Operation>> choices = new ArrayList<>();
 
+  /** The rows of the latest spreadsheet, which is the source of later updates. */
+  private List<Row> sheet = List.of();
+
   private int counter;
 
   private Generator(long seed, Engine engine) {
@@ -86,6 +89,7 @@ final class Generator {
     add(2, this::replaceHost);
     add(10, this::exportOrImport);
     add(5, this::importRows);
+    add(8, this::updateRows);
     add(5, () -> new Undo(chance(4) ? random.nextInt(3) : 0));
     add(1, Restart::new);
     if (!engine.isCluster()) {
@@ -158,12 +162,38 @@ final class Generator {
   }
 
   private Operation importRows() {
-    return new ImportRows(
-        Stream.generate(this::row).limit(random.nextInt(1, 4)).toList(), onConflict());
+    sheet = Stream.generate(this::row).limit(random.nextInt(1, 4)).toList();
+    return new ImportRows(sheet, onConflict());
+  }
+
+  /** Edits the latest spreadsheet and imports it again, or edits one of its links in Goto. */
+  private Operation updateRows() {
+    if (sheet.isEmpty()) {
+      return importRows();
+    }
+    if (chance(3)) {
+      return new Edit(pick(sheet).url(), change());
+    }
+    sheet = sheet.stream().map(this::edited).toList();
+    return new ImportRows(sheet, OnConflict.UPDATE);
+  }
+
+  /** Gives some cells of a row new values, which can be those that its link has in Goto. */
+  private Row edited(Row row) {
+    Row other = row(row.url());
+    return new Row(
+        row.url(),
+        (chance(2) ? other : row).target(),
+        (chance(3) ? other : row).title(),
+        (chance(3) ? other : row).tags(),
+        (chance(3) ? other : row).aliases());
   }
 
   private Row row() {
-    Url url = chance(2) ? usedUrl() : anyUrl();
+    return row(chance(2) ? usedUrl() : anyUrl());
+  }
+
+  private Row row(Url url) {
     String target =
         model
             .find(url)
@@ -172,17 +202,18 @@ final class Generator {
             .orElse(target());
     List<String> aliases =
         some(1, this::code).stream().filter(code -> !code.equalsIgnoreCase(url.code())).toList();
-    return new Row(url, target, aliases);
+    return new Row(url, target, chance(2) ? "" : title(), some(1, () -> pick(TAGS)), aliases);
   }
 
   private OnConflict onConflict() {
-    return chance(3) ? OnConflict.REPLACE : pick(OnConflict.values());
+    return pick(
+        chance(2) ? List.of(OnConflict.REPLACE, OnConflict.UPDATE) : List.of(OnConflict.values()));
   }
 
   private Change change() {
     return switch (random.nextInt(7)) {
       case 0 -> Change.target(target());
-      case 1 -> Change.title("Title " + ++counter);
+      case 1 -> Change.title(title());
       case 2 -> Change.tags(some(2, () -> pick(TAGS)));
       case 3 -> Change.privacy(chance(3));
       case 4 -> Change.maxVisits(random.nextInt(4));
@@ -193,6 +224,10 @@ final class Generator {
 
   private String target() {
     return "https://" + pick(TARGET_HOSTS) + "/" + ++counter;
+  }
+
+  private String title() {
+    return "Title " + ++counter;
   }
 
   private String code() {

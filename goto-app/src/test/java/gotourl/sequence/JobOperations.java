@@ -99,29 +99,43 @@ final class JobOperations {
   }
 
   /** A row of a spreadsheet that someone has written by hand. */
-  record Row(Url url, String target, List<String> aliases) {
+  record Row(Url url, String target, String title, List<String> tags, List<String> aliases) {
+    static final String HEADER = "code,domain,url,title,tags,aliases\n";
+
     ModelLink toLink() {
-      ModelLink link = new ModelLink(-1, url.stored(), Content.to(target));
+      Content content = Content.to(target).withTitle(title).withTags(tags);
+      ModelLink link = new ModelLink(-1, url.stored(), content);
       aliases.forEach(code -> link.saveCode(url.withCode(code).stored(), OtherCode.ALIAS));
       return link;
     }
 
     String toCsv() {
       return String.join(
-          ",", url.code(), url.domain().apiName(), target, String.join("|", aliases));
+          ",",
+          url.code(),
+          url.domain().apiName(),
+          target,
+          title,
+          String.join("|", tags),
+          String.join("|", aliases));
     }
 
     @Override
     public String toString() {
-      return url + " to " + target + (aliases.isEmpty() ? "" : " with the aliases " + aliases);
+      return "%s to %s%s%s%s"
+          .formatted(
+              url,
+              target,
+              title.isEmpty() ? "" : " titled " + title,
+              tags.isEmpty() ? "" : " tagged " + tags,
+              aliases.isEmpty() ? "" : " with the aliases " + aliases);
     }
   }
 
   record ImportRows(List<Row> rows, OnConflict onConflict) implements Operation {
     @Override
     public boolean send(Server server, Model model) {
-      String file =
-          rows.stream().map(Row::toCsv).collect(joining("\n", "code,domain,url,aliases\n", "\n"));
+      String file = rows.stream().map(Row::toCsv).collect(joining("\n", Row.HEADER, "\n"));
       return importFile(server, "text/csv", file, onConflict);
     }
 
@@ -217,14 +231,21 @@ final class JobOperations {
     }
   }
 
-  /** Imports a file, and checks that a dry run predicts the result. */
+  /** Imports a file, after a dry run that must change nothing and report the same counts. */
   private static boolean importFile(
       Server server, String mediaType, String file, OnConflict onConflict) {
     String path = IMPORT + onConflict;
+    String before = server.export(ExportFile.GOTO);
     Server.Reply dryRun = server.upload(path + "&dryRun=true", mediaType, file);
+    expect("the export after the dry run", server.export(ExportFile.GOTO), before);
     Server.Reply reply = server.upload(path, mediaType, file);
     expect("the status of the dry run", dryRun.status(), reply.status());
-    expect("the rows of the dry run", dryRun.json().text("rows"), reply.json().text("rows"));
+    for (String counts : List.of("rows", "aliases", "redirects")) {
+      expect(
+          "the " + counts + " of the dry run",
+          dryRun.json().text(counts),
+          reply.json().text(counts));
+    }
     if (reply.isAccepted()) {
       server.jobs.add(reply.json().number("id"));
     } else {
@@ -259,7 +280,7 @@ final class JobOperations {
     List<ModelLink> rows = links.stream().map(ModelLink::exported).toList();
     for (ModelLink row : rows) {
       if (file.isPrivate(row.url.domain()) && !model.isPrivate(row.url.domain())) {
-        row.save(row.content().withPrivate(true));
+        row.history.set(row.latest(), row.content().withPrivate(true));
       }
     }
     return ModelImport.run(model, ModelImport.Source.GOTO, onConflict, rows);

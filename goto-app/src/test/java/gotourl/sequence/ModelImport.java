@@ -18,6 +18,7 @@ final class ModelImport {
   enum OnConflict {
     KEEP,
     REPLACE,
+    UPDATE,
     RENAME,
     FAIL;
 
@@ -47,13 +48,13 @@ final class ModelImport {
   private final OnConflict onConflict;
 
   /**
-   * The links that this import has already written. If several rows match the same link, the first
-   * row wins.
+   * The links that this import has already written, or that a row has named by their current code.
+   * If several rows match the same link, the first row wins.
    */
   private final Set<ModelLink> written = new HashSet<>();
 
   /**
-   * The rows that would replace a link, but that match it by an alias or a previous code. They are
+   * The rows that would change a link, but that match it by an alias or a previous code. They are
    * applied last, so that a row with the link's current code takes precedence.
    */
   private final List<ModelLink> deferred = new ArrayList<>();
@@ -87,15 +88,14 @@ final class ModelImport {
   }
 
   private void add(ModelLink row, boolean mayDefer) {
-
     ModelLink holder = claim(row.url, row, null).orElse(null);
     if (holder == null) {
       addLeftovers(row, create(row, row.url));
-    } else if (onConflict == OnConflict.REPLACE) {
+    } else if (appliesTo(holder, row)) {
       if (mayDefer && !holder.url.equals(row.url) && row.otherCodes.isEmpty()) {
         deferred.add(row);
       } else {
-        replace(holder, row);
+        change(holder, row);
         addLeftovers(row, holder);
       }
     } else if (hasSameTarget(holder, row)) {
@@ -104,8 +104,21 @@ final class ModelImport {
       addLeftovers(row, rename(row));
     } else {
       hasStopped |= onConflict == OnConflict.FAIL;
+      if (holder.url.equals(row.url) && onConflict == OnConflict.UPDATE) {
+        written.add(holder);
+      }
       addLeftovers(row, null);
     }
+  }
+
+  /** Returns whether a row may change the link that has its code, unless an earlier row has won. */
+  private boolean appliesTo(ModelLink link, ModelLink row) {
+    return switch (onConflict) {
+      case REPLACE -> true;
+      case UPDATE ->
+          Baseline.comesFrom(link, row) || hasSameTarget(link, row) || written.contains(link);
+      case KEEP, RENAME, FAIL -> false;
+    };
   }
 
   /**
@@ -130,6 +143,8 @@ final class ModelImport {
     ModelLink link = model.create(url, row.content());
     link.createdAt = row.createdAt;
     link.visitsCounted = row.visitsCounted;
+    // The values of a later version were edited in Goto, so they do not come from a source.
+    link.baseline = row.version() == 1 ? Baseline.of(row) : null;
     addCodes(link, row);
     if (source != Source.ROWS) {
       link.origin = row.origin;
@@ -139,10 +154,29 @@ final class ModelImport {
     return link;
   }
 
-  private void replace(ModelLink link, ModelLink row) {
+  private void change(ModelLink link, ModelLink row) {
     if (!written.add(link)) {
       return;
     }
+    if (onConflict == OnConflict.UPDATE) {
+      update(link, row);
+    } else {
+      replace(link, row);
+    }
+  }
+
+  /** Adds the row's new codes too, but never changes or removes one. */
+  private void update(ModelLink link, ModelLink row) {
+    Baseline.Merge merge = Baseline.merge(link, row);
+    boolean hasNewBaseline = link.baseline != null && !link.baseline.equals(merge.baseline());
+    if (addCodes(link, row) || !merge.content().equals(link.content()) || hasNewBaseline) {
+      link.addVersion(merge.content());
+      link.baseline = merge.baseline();
+      model.tags.addAll(merge.content().tags());
+    }
+  }
+
+  private void replace(ModelLink link, ModelLink row) {
     Content content = row.content().replacing(link.content());
     if (addCodes(link, row) || !content.equals(link.content().shown())) {
       link.addVersion(content);

@@ -40,6 +40,7 @@ record ModelJob(Model before, Model after) {
     } else if (isAsLeft) {
       revertCodes(link, old, left);
       link.addVersion(previous);
+      link.baseline = old.baseline;
     }
   }
 

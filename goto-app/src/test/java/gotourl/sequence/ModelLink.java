@@ -64,6 +64,9 @@ final class ModelLink {
   /** The content of each version, oldest first. */
   final List<Content> history = new ArrayList<>();
 
+  /** Is null unless an import has recorded the values of the link's source. */
+  @Nullable Baseline baseline;
+
   int clicks;
   int visitsCounted;
 
@@ -90,6 +93,7 @@ final class ModelLink {
     copy.otherCodes.putAll(otherCodes);
     copy.history.addAll(0, history.subList(0, latest()));
     copy.codeVersions.putAll(codeVersions);
+    copy.baseline = baseline;
     copy.clicks = clicks;
     copy.visitsCounted = visitsCounted;
     copy.origin = origin;
@@ -105,7 +109,7 @@ final class ModelLink {
    */
   ModelLink exported() {
     ModelLink row = copy();
-    row.history.add(content().shown());
+    row.history.set(latest(), content().shown());
     row.otherCodes.replaceAll((_, code) -> code.withTrash(code.trash().shown()));
     return row;
   }
@@ -117,6 +121,11 @@ final class ModelLink {
   /** Returns the index of the current version in {@link #history}. */
   int latest() {
     return history.size() - 1;
+  }
+
+  /** Returns the number of the current version, which is a guess until the checks have seen it. */
+  int version() {
+    return versionNumbers.getOrDefault(latest(), history.size());
   }
 
   /** Returns all codes, starting with the current one. */
