@@ -1,5 +1,6 @@
 /**
- * Message authentication, for cookies, tokens and webhooks. It uses only the algorithms of the JDK.
+ * Message authentication for cookies, tokens and webhooks, and the encodings of keys and
+ * certificates. It uses only the algorithms of the JDK.
  */
 @NullMarked
 package gotourl.crypto;

@@ -1,5 +1,6 @@
 package gotourl.click;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 
 /**
@@ -24,6 +25,7 @@ import java.time.Instant;
  * @param path the requested path of an {@link Orphan#UNKNOWN} visit
  * @param first replaces the visitor ID after it has expired
  */
+@RecordBuilder
 public record Click(
     long link,
     Instant time,
@@ -100,33 +102,16 @@ public record Click(
   }
 
   public static Click withoutDetails(long link, Instant time) {
-    return at(link, time).build();
+    return new Click(link, time, 0, false, "", "", "", "", "", "", "", 0);
   }
 
   /** Starts building a click whose other properties are unknown. */
   public static ClickBuilder at(long link, Instant time) {
-    return new ClickBuilder(link, time);
+    return withoutDetails(link, time).toBuilder();
   }
 
   public ClickBuilder toBuilder() {
-    return at(link, time)
-        .target(target)
-        .bot(isBot)
-        .referrer(referrer)
-        .referrerPage(referrerPage)
-        .country(country)
-        .language(language)
-        .browser(browser)
-        .system(system)
-        .device(device)
-        .visitor(visitor)
-        .rule(rule)
-        .campaign(campaign)
-        .qr(isQr)
-        .region(region)
-        .city(city)
-        .path(path)
-        .first(first);
+    return ClickBuilder.builder(this);
   }
 
   /** Returns the time of the click as the number of 15-minute intervals since the epoch. */

@@ -112,8 +112,8 @@ class AttributionTest {
 
   @Test
   void aScanIsInTheQrChannelWhateverItsSource() {
-    assertAttribution(click().qr(true), "QR code", "qr");
-    assertAttribution(tagged("poster", "email").qr(true), "poster", "qr");
+    assertAttribution(click().isQr(true), "QR code", "qr");
+    assertAttribution(tagged("poster", "email").isQr(true), "poster", "qr");
   }
 
   @Test

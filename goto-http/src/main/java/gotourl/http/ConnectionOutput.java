@@ -4,6 +4,7 @@ import gotourl.http.message.ConnectionLimits;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
@@ -125,13 +126,10 @@ class ConnectionOutput {
     if (closing) {
       return;
     }
-    closing = true;
     closingSinceNanos = loop.nowNanos();
     closer.discardInput();
-    ByteBuf rest = take();
     var _ =
-        closer
-            .writeLast(ctx, rest == null ? Unpooled.EMPTY_BUFFER : rest)
+        writeLast(ctx)
             .addListener(
                 (ChannelFutureListener)
                     written -> {
@@ -150,11 +148,15 @@ class ConnectionOutput {
   /** Sends the buffered output and, over TLS, close_notify. Then closes without lingering. */
   void closeNow(ChannelHandlerContext ctx) {
     if (!closing) {
-      closing = true;
-      ByteBuf rest = take();
-      var _ = closer.writeLast(ctx, rest == null ? Unpooled.EMPTY_BUFFER : rest);
+      var _ = writeLast(ctx);
     }
     closer.closeNow(ctx);
+  }
+
+  private ChannelFuture writeLast(ChannelHandlerContext ctx) {
+    closing = true;
+    ByteBuf rest = take();
+    return closer.writeLast(ctx, rest == null ? Unpooled.EMPTY_BUFFER : rest);
   }
 
   /** Returns whether the client has stopped reading for too long. Called on each timer tick. */

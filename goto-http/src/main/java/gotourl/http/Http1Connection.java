@@ -135,7 +135,8 @@ public final class Http1Connection extends ChannelInboundHandlerAdapter implemen
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
-    enter(Phase.CLOSING);
+    phase = Phase.CLOSING;
+    idle.close();
     dropWaiting();
     input.release();
     if (pendingResult != null) {

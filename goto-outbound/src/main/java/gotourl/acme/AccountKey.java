@@ -31,7 +31,7 @@ final class AccountKey {
       throws IOException, GeneralSecurityException {
     Optional<String> text = files.read(FILE);
     if (text.isPresent()) {
-      Optional<KeyPair> stored = PemText.keyPair(text.get());
+      Optional<KeyPair> stored = PemKeyPair.decode(text.get());
       if (stored.isPresent()) {
         return stored.get();
       }
@@ -39,7 +39,7 @@ final class AccountKey {
           Level.WARNING, "{0} does not contain a valid account key; generating a new one", FILE);
     }
     KeyPair generated = newEcKey(random);
-    files.write(FILE, PemText.of(generated));
+    files.write(FILE, PemKeyPair.encode(generated));
     return generated;
   }
 

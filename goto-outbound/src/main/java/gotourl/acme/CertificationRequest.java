@@ -2,6 +2,7 @@ package gotourl.acme;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import gotourl.crypto.Der;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.Signature;
@@ -24,41 +25,36 @@ final class CertificationRequest {
   private static final byte[] EXTENSION_REQUEST = hex("06092a864886f70d01090e");
   private static final byte[] SUBJECT_ALT_NAME = hex("0603551d11");
 
-  private static final byte[] VERSION = DerEncoder.of(DerEncoder.INTEGER, new byte[] {0});
-  private static final byte[] NO_SUBJECT = DerEncoder.of(DerEncoder.SEQUENCE);
+  private static final byte[] VERSION = Der.of(Der.INTEGER, new byte[] {0});
+  private static final byte[] NO_SUBJECT = Der.of(Der.SEQUENCE);
   private static final byte[] NO_UNUSED_BITS = {0};
 
   /** The tag of a DNS name in a list of alternative names. */
-  private static final int DNS_NAME = DerEncoder.TAGGED_PLAIN | 2;
+  private static final int DNS_NAME = Der.TAGGED_PLAIN | 2;
 
   private CertificationRequest() {}
 
   /** Encodes a request for an ASCII host name and an EC key pair. */
   static byte[] of(String name, KeyPair key) throws GeneralSecurityException {
-    byte[] names =
-        DerEncoder.of(DerEncoder.SEQUENCE, DerEncoder.of(DNS_NAME, name.getBytes(US_ASCII)));
-    byte[] extension =
-        DerEncoder.of(
-            DerEncoder.SEQUENCE, SUBJECT_ALT_NAME, DerEncoder.of(DerEncoder.OCTET_STRING, names));
-    byte[] extensions = DerEncoder.of(DerEncoder.SEQUENCE, extension);
-    byte[] attribute =
-        DerEncoder.of(
-            DerEncoder.SEQUENCE, EXTENSION_REQUEST, DerEncoder.of(DerEncoder.SET, extensions));
+    byte[] names = Der.of(Der.SEQUENCE, Der.of(DNS_NAME, name.getBytes(US_ASCII)));
+    byte[] extension = Der.of(Der.SEQUENCE, SUBJECT_ALT_NAME, Der.of(Der.OCTET_STRING, names));
+    byte[] extensions = Der.of(Der.SEQUENCE, extension);
+    byte[] attribute = Der.of(Der.SEQUENCE, EXTENSION_REQUEST, Der.of(Der.SET, extensions));
     byte[] body =
-        DerEncoder.of(
-            DerEncoder.SEQUENCE,
+        Der.of(
+            Der.SEQUENCE,
             VERSION,
             NO_SUBJECT,
             key.getPublic().getEncoded(),
-            DerEncoder.of(DerEncoder.TAGGED, attribute));
+            Der.of(Der.TAGGED, attribute));
     Signature signature = Signature.getInstance("SHA256withECDSA");
     signature.initSign(key.getPrivate());
     signature.update(body);
-    return DerEncoder.of(
-        DerEncoder.SEQUENCE,
+    return Der.of(
+        Der.SEQUENCE,
         body,
-        DerEncoder.of(DerEncoder.SEQUENCE, ECDSA_WITH_SHA256),
-        DerEncoder.of(DerEncoder.BIT_STRING, NO_UNUSED_BITS, signature.sign()));
+        Der.of(Der.SEQUENCE, ECDSA_WITH_SHA256),
+        Der.of(Der.BIT_STRING, NO_UNUSED_BITS, signature.sign()));
   }
 
   private static byte[] hex(String text) {

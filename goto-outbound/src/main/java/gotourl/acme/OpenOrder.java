@@ -65,7 +65,7 @@ record OpenOrder(
   String text() {
     return HEADER.formatted(authority, account, location, expires)
         + (failures == null ? "" : FAILURES.formatted(failures.count(), failures.since()))
-        + PemText.of(key);
+        + PemKeyPair.encode(key);
   }
 
   /** Parses the output of {@link #text}. Returns empty if the text is malformed. */
@@ -79,7 +79,7 @@ record OpenOrder(
           header.group(5) == null
               ? null
               : new Failures(Integer.parseInt(header.group(5)), Instant.parse(header.group(6)));
-      return PemText.keyPair(text)
+      return PemKeyPair.decode(text)
           .map(key ->
               new OpenOrder(
                   name,

@@ -1,5 +1,6 @@
 package gotourl.acme;
 
+import gotourl.crypto.Der;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.Optional;
@@ -24,10 +25,9 @@ final class RenewalId {
     }
     try {
       byte[] identifier =
-          DerEncoder.content(
-              DerEncoder.TAGGED_PLAIN,
-              DerEncoder.content(
-                  DerEncoder.SEQUENCE, DerEncoder.content(DerEncoder.OCTET_STRING, extension)));
+          Der.content(
+              Der.TAGGED_PLAIN,
+              Der.content(Der.SEQUENCE, Der.content(Der.OCTET_STRING, extension)));
       byte[] serial = certificate.getSerialNumber().toByteArray();
       return Optional.of(BASE64.encodeToString(identifier) + "." + BASE64.encodeToString(serial));
     } catch (IllegalArgumentException otherwiseIdentified) {

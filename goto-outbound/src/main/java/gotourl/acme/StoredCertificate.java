@@ -1,5 +1,6 @@
 package gotourl.acme;
 
+import gotourl.crypto.PemBlock;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.security.KeyPair;
@@ -34,16 +35,16 @@ record StoredCertificate(String text, String authority, X509Certificate certific
   static StoredCertificate of(URI authority, KeyPair key, List<X509Certificate> chain)
       throws CertificateException {
     StringBuilder text = new StringBuilder(AUTHORITY).append(authority).append('\n');
-    text.append(PemText.block(PemText.PRIVATE_KEY, key.getPrivate().getEncoded()));
+    text.append(PemBlock.encode(PemBlock.PRIVATE_KEY, key.getPrivate().getEncoded()));
     for (X509Certificate each : chain) {
-      text.append(PemText.block(PemText.CERTIFICATE, each.getEncoded()));
+      text.append(PemBlock.encode(PemBlock.CERTIFICATE, each.getEncoded()));
     }
     return new StoredCertificate(text.toString(), authority.toString(), chain.getFirst());
   }
 
   /** Parses a certificate file. Returns empty if it is invalid or is for another domain. */
   static Optional<StoredCertificate> parse(String name, String text) {
-    Optional<byte[]> bytes = PemText.bytes(text, PemText.CERTIFICATE);
+    Optional<byte[]> bytes = PemBlock.decode(text, PemBlock.CERTIFICATE);
     if (!text.startsWith(AUTHORITY) || bytes.isEmpty()) {
       return Optional.empty();
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import gotourl.crypto.PemBlock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -204,8 +205,8 @@ final class MockAuthority implements AutoCloseable {
       case CERTIFICATE -> {
         Instant now = clock.instant();
         PublicKey key = Objects.requireNonNull(order.key);
-        yield PemText.block(
-            PemText.CERTIFICATE,
+        yield PemBlock.encode(
+            PemBlock.CERTIFICATE,
             TestCertificates.of(order.name(), key, now, now.plus(Duration.ofDays(90)))
                 .getEncoded());
       }

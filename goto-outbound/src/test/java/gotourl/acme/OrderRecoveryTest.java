@@ -76,7 +76,7 @@ class OrderRecoveryTest {
 
   @Test
   void doesNotFinalizeBeforeTheOrderIsSaved() {
-    files.texts.put(AccountKey.FILE, PemText.of(TestCertificates.newKey()));
+    files.texts.put(AccountKey.FILE, PemKeyPair.encode(TestCertificates.newKey()));
     files.isFull = true;
     run(3);
     assertThat(authority.count(Endpoint.FINALIZE)).isZero();

@@ -18,12 +18,12 @@ public final class RandomClicks {
     int visitor = random.nextInt(visitors);
     int target = random.nextInt(3);
     if (visitor == 0) {
-      return Click.at(link, time).target(target).bot(random.nextInt(4) == 0).build();
+      return Click.at(link, time).target(target).isBot(random.nextInt(4) == 0).build();
     }
     return Click.at(link, time)
         .target(target)
         .rule(target == 0 ? Click.OWN_TARGET : "0000000" + target)
-        .bot(random.nextInt(4) == 0)
+        .isBot(random.nextInt(4) == 0)
         .referrer(pick(random, "", "news.example", "t.co", "x.com"))
         .referrerPage(pick(random, "", "", "news.example/a"))
         .country(pick(random, "DE", "FR", ""))
@@ -38,7 +38,7 @@ public final class RandomClicks {
                 pick(random, "", "", "", "x.com", "flyer"),
                 pick(random, "", "", "", "email", "print"),
                 pick(random, "", "spring, 2026")))
-        .qr(random.nextInt(8) == 0)
+        .isQr(random.nextInt(8) == 0)
         .path(link < 0 ? pick(random, "admin", "mneu") : "")
         .visitor(visitor)
         .build();

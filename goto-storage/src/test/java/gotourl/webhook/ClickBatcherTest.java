@@ -111,7 +111,7 @@ class ClickBatcherTest {
         .forEach(_ -> collector.addAll(List.of(Click.withoutDetails(0, bench.now()))));
     IntStream.rangeClosed(0, ClickCollector.MAX_LINKS)
         .forEach(link -> collector.addAll(List.of(Click.withoutDetails(link, bench.now()))));
-    collector.addAll(List.of(Click.at(7, bench.now()).bot(true).build()));
+    collector.addAll(List.of(Click.at(7, bench.now()).isBot(true).build()));
 
     assertThat(collector.dropped()).isEqualTo(1);
     assertThat(collector.take(false))

@@ -96,7 +96,7 @@ final class ClickGaps {
               .referrerPage(click.referrerPage());
     }
     if ((gaps & VERSION_0) != 0) {
-      rest.rule("").campaign(Campaign.NONE).qr(false).region("").city("").path("");
+      rest.rule("").campaign(Campaign.NONE).isQr(false).region("").city("").path("");
     }
     if ((gaps & EXPIRED) != 0) {
       rest.time(Instant.ofEpochSecond(click.quarterHour() * Click.QUARTER_HOUR));

@@ -99,7 +99,7 @@ final class ClickRecord {
   static Click readProperties(long link, Instant time, DataInputStream in) throws IOException {
     return Click.at(link, time)
         .target(in.readUnsignedShort())
-        .bot(in.readBoolean())
+        .isBot(in.readBoolean())
         .visitor(in.readInt())
         .referrer(in.readUTF())
         .referrerPage(in.readUTF())
@@ -110,7 +110,7 @@ final class ClickRecord {
         .device(in.readUTF())
         .rule(in.readUTF())
         .campaign(new Campaign(in.readUTF(), in.readUTF(), in.readUTF()))
-        .qr(in.readBoolean())
+        .isQr(in.readBoolean())
         .region(in.readUTF())
         .city(in.readUTF())
         .path(in.readUTF())

@@ -56,12 +56,10 @@ public final class RemoteToExport {
           case Row.OfClick(RowPosition _, SourceClick visit) -> writer.visit(visit);
           case Row.OfDomain(RowPosition _, SourceDomain domain) -> writer.domain(domain);
           case Row.OfTag(RowPosition _, String name) -> writer.tag(name);
-          case Row.Unreadable refused when writesRefused ->
-              writer.refused(refused.reason(), refused.link());
-          case Row.UnreadableClick refused when writesRefused ->
-              writer.refusedVisit(refused.reason());
-          case Row.Unreadable refused -> left.accept(refusal(row, refused.reason()));
-          case Row.UnreadableClick refused -> left.accept(refusal(row, refused.reason()));
+          case Row.Refusal refused when !writesRefused ->
+              left.accept(new RowReport(refused.position(), "", Outcome.REFUSED, refused::reason));
+          case Row.Unreadable refused -> writer.refused(refused.reason(), refused.link());
+          case Row.UnreadableClick refused -> writer.refusedVisit(refused.reason());
           case Row.Warning(RowPosition place, String words, Diagnostic _) ->
               left.accept(new RowReport(place, "", Outcome.WARNING, () -> words));
           case Row.OfStore _,
@@ -77,10 +75,6 @@ public final class RemoteToExport {
       }
     }
     writer.flush();
-  }
-
-  private static RowReport refusal(Row row, String reason) {
-    return new RowReport(row.position(), "", Outcome.REFUSED, () -> reason);
   }
 
   /** Returns the number of links written so far. Thread-safe. */

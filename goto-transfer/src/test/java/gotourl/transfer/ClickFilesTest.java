@@ -204,7 +204,7 @@ class ClickFilesTest {
     Click full =
         Click.at(bare.link(), TIME.plusSeconds(1))
             .target(2)
-            .bot(true)
+            .isBot(true)
             .referrer("news.example")
             .referrerPage("news.example/a")
             .country("BR")
@@ -215,7 +215,7 @@ class ClickFilesTest {
             .visitor(-7)
             .rule("00e12345")
             .campaign(new Campaign("=News, \"daily\"", " e\nmail ", "😀".repeat(64)))
-            .qr(true)
+            .isQr(true)
             .region("São Paulo")
             .city("'s-Hertogenbosch")
             .path("/ü;x")

@@ -41,7 +41,7 @@ class ClickMatcherTest {
   }
 
   private static Click version0(Click click) {
-    return click.toBuilder().rule("").campaign(Campaign.NONE).qr(false).build();
+    return click.toBuilder().rule("").campaign(Campaign.NONE).isQr(false).build();
   }
 
   private static List<Click> missing(List<Click> stored, Click... imported) throws IOException {
@@ -69,10 +69,10 @@ class ClickMatcherTest {
     Click[] others = {
       click(541, "DE").build(),
       click(540, "US").build(),
-      click(540, "DE").bot(true).build(),
+      click(540, "DE").isBot(true).build(),
       click(540, "DE").visitor(8).build(),
       click(540, "DE").referrerPage("news.example/b").build(),
-      click(540, "DE").qr(true).build(),
+      click(540, "DE").isQr(true).build(),
       click(540, "DE").link(2).build()
     };
 
@@ -98,7 +98,7 @@ class ClickMatcherTest {
 
   @Test
   void expiredClicksOnEitherSideMatchByTheirRemainingProperties() throws IOException {
-    Click bot = click(60, "US").bot(true).build();
+    Click bot = click(60, "US").isBot(true).build();
     Click person = click(540, "DE").build();
     Click later = click(900, "DE").build();
 
@@ -109,7 +109,7 @@ class ClickMatcherTest {
 
   @Test
   void aClickWithoutTheNewerColumnsMatchesOneThatHasThem() throws IOException {
-    Click click = click(5, "DE").campaign(new Campaign("news", "", "")).qr(true).build();
+    Click click = click(5, "DE").campaign(new Campaign("news", "", "")).isQr(true).build();
 
     assertThat(missing(List.of(click), version0(click))).isEmpty();
     assertThat(missing(List.of(version0(click)), click)).isEmpty();
@@ -134,7 +134,7 @@ class ClickMatcherTest {
   @Test
   void pastVisitsMatchDespiteNewVisitorIdsAndAChangedClassifier() throws IOException {
     Click stored = version0(click(5, "").build());
-    Click again = version0(click(5, "DE").visitor(8).bot(true).browser("instagram").build());
+    Click again = version0(click(5, "DE").visitor(8).isBot(true).browser("instagram").build());
     Click sameSecond = version0(click(5, "AT").visitor(9).build());
     Click later = version0(click(6, "").build());
 
@@ -163,7 +163,7 @@ class ClickMatcherTest {
           click(random.nextInt(3_600), isStored ? "DE" : "US")
               .link(random.nextInt(3))
               .visitor(i + 1)
-              .qr(random.nextBoolean())
+              .isQr(random.nextBoolean())
               .build();
       imported.add(click);
       if (isStored) {

@@ -200,8 +200,8 @@ public final class ClickApi {
               language and link.\
               """)
           .openToAllNetworks()
-          .headers(SharedStatisticsResource.TOKEN, SharePasswords.HEADER)
           .query(SharedStatisticsResource.PARAMETERS)
+          .headers(SharedStatisticsResource.TOKEN, SharePasswords.HEADER)
           .returns(200, "Statistics")
           .problems(
               Problem.PASSWORD_REQUIRED,

@@ -10,6 +10,7 @@ import gotourl.api.message.RequestField.Spec;
 import gotourl.api.message.StreamingApiRequest;
 import gotourl.api.openapi.Operation;
 import gotourl.api.openapi.Operation.Content;
+import gotourl.api.openapi.Operation.Parameter;
 import gotourl.api.openapi.Operation.ResponseHeader;
 import gotourl.api.openapi.Operation.Success;
 import gotourl.api.route.PathPattern;
@@ -98,8 +99,10 @@ public final class ApiRoute<F> {
   private final Section section;
   private final String summary;
   private final List<RequestField> query = new ArrayList<>();
-  private final List<Spec> headers = new ArrayList<>();
-  private final List<Spec> laterQuery = new ArrayList<>();
+
+  /** The query and header parameters in the order of their declaration. */
+  private final List<Parameter> parameters = new ArrayList<>();
+
   private final List<Content> body = new ArrayList<>();
   private final List<Success> successes = new ArrayList<>();
   private final Set<Problem> problems = EnumSet.noneOf(Problem.class);
@@ -187,26 +190,18 @@ public final class ApiRoute<F> {
   }
 
   /** Declares query parameters. Their parser must report unknown names and invalid values. */
-  public ApiRoute<F> query(RequestField... parameters) {
-    return query(List.of(parameters));
+  public ApiRoute<F> query(RequestField... fields) {
+    return query(List.of(fields));
   }
 
-  public ApiRoute<F> query(Collection<? extends RequestField> parameters) {
-    query.addAll(parameters);
+  public ApiRoute<F> query(Collection<? extends RequestField> fields) {
+    query.addAll(fields);
+    fields.forEach(field -> parameters.add(Parameter.query(field)));
     return this;
   }
 
-  /**
-   * Adds a query parameter to a released route that has header parameters. It is listed after them,
-   * because generated clients take parameters as positional arguments.
-   */
-  public ApiRoute<F> queryAfterHeaders(Spec parameter) {
-    laterQuery.add(parameter);
-    return query(parameter);
-  }
-
   public ApiRoute<F> headers(Spec... headers) {
-    this.headers.addAll(List.of(headers));
+    List.of(headers).forEach(header -> parameters.add(Parameter.header(header)));
     return this;
   }
 
@@ -343,12 +338,10 @@ public final class ApiRoute<F> {
   }
 
   public Operation operation() {
-    List<Spec> parameters = new ArrayList<>();
+    List<Parameter> listed = new ArrayList<>(parameters);
     if (path.variables().contains(RoutedCall.SHORT_CODE)) {
-      parameters.add(RoutedCall.DOMAIN);
+      listed.addFirst(Parameter.query(RoutedCall.DOMAIN));
     }
-    query.forEach(parameter -> parameters.add(parameter.spec()));
-    parameters.removeAll(laterQuery);
     Set<Problem> all = EnumSet.of(Problem.MALFORMED, Problem.INVALID);
     all.addAll(problems);
     if (!isPublic) {
@@ -375,9 +368,7 @@ public final class ApiRoute<F> {
         description,
         isPublic,
         scope,
-        parameters,
-        headers,
-        laterQuery,
+        listed,
         body,
         successes,
         all);

@@ -19,6 +19,7 @@ import gotourl.api.endpoint.RouteGroup;
 import gotourl.api.link.QrCodeResource.Picture;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.Problem;
+import gotourl.api.message.RequestField;
 import gotourl.api.message.RequestField.Spec;
 import gotourl.api.openapi.Operation.Content;
 import gotourl.audit.AuditAction;
@@ -204,7 +205,7 @@ public final class LinkApi {
           .needs(CREATE)
           .query(CreationQuery.REUSE)
           .headers(CreationQuery.RETRY_KEY)
-          .queryAfterHeaders(CreationQuery.DRY_RUN)
+          .query(CreationQuery.DRY_RUN)
           .body(Content.json("NewLink"), Content.rows("NewLink"))
           .returns(200, List.of(Content.json("Link"), Content.rows("RowResult")), ETAG, LOCATION)
           .returns(201, "Link", ETAG, LOCATION, REPLAYED, WARNING)
@@ -242,19 +243,23 @@ public final class LinkApi {
               also accepts the version before a title that the server has fetched. A caller without \
               the read scope gets 204.\
               """)
-          .queryAfterHeaders(CreationQuery.DRY_RUN)
+          .query(CreationQuery.DRY_RUN)
           .body(Content.mergePatch("LinkChange"))
           .returns(200, "Link", ETAG, WARNING)
           .problems(Problem.CODE_TAKEN, Problem.IN_BIN, Problem.MOVED, Problem.REFUSED)
           .handler((api, call) -> api.link.edit(call));
-      linkChange("DELETE", LINK, "removeLink", "Move a link to the trash, or delete it permanently")
+      linkChange(
+              "DELETE",
+              LINK,
+              "removeLink",
+              "Move a link to the trash, or delete it permanently",
+              RemoveParameter.values())
           .describe(
               """
               Moving a link to the trash is safe to repeat. The link can still be read there. \
               Deleting an alias or a previous code leaves its link with all its clicks and \
               versions, so purging one has the warning link-remains.\
               """)
-          .query(RemoveParameter.values())
           .handler((api, call) -> api.link.remove(call));
       linkChange("POST", LINK + "/restore", "unbinLink", "Restore a link from the trash")
           .describe("This has no effect if the link is not in the trash.")
@@ -371,10 +376,11 @@ public final class LinkApi {
 
     /** Adds a route that changes one link. A caller without read access gets 204 on success. */
     private ApiRoute<LinkApi> linkChange(
-        String method, String path, String operationId, String summary) {
+        String method, String path, String operationId, String summary, RequestField... query) {
       return route(method, path, operationId, summary)
           .needs(WRITE)
           .guard(LINK_IS_WRITABLE)
+          .query(query)
           .headers(IF_MATCH)
           .returns(204, WARNING)
           .problems(Problem.OUTDATED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN);

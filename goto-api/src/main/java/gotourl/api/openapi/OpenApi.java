@@ -118,9 +118,7 @@ public final class OpenApi {
     }
     out.writeArrayPropertyStart("parameters");
     operation.path().variables().forEach(this::pathParameter);
-    operation.query().forEach(spec -> parameter("query", spec));
-    operation.headers().forEach(spec -> parameter("header", spec));
-    operation.laterQuery().forEach(spec -> parameter("query", spec));
+    operation.parameters().forEach(each -> parameter(each.location(), each.field().spec()));
     out.writeEndArray();
     if (!operation.body().isEmpty()) {
       out.writeObjectPropertyStart("requestBody");

@@ -4,7 +4,7 @@ import gotourl.access.Scope;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.Problem;
-import gotourl.api.message.RequestField.Spec;
+import gotourl.api.message.RequestField;
 import gotourl.api.route.PathPattern;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the name of the method in generated clients, which must never change
  * @param scope the required scope, or {@code null} if there is none
- * @param laterQuery the query parameters that are listed after the headers
+ * @param parameters those outside the path. Generated clients take them as positional arguments, so
+ *     new ones must be appended.
  */
 public record Operation(
     String method,
@@ -26,12 +27,22 @@ public record Operation(
     String description,
     boolean isPublic,
     @Nullable Scope scope,
-    List<Spec> query,
-    List<Spec> headers,
-    List<Spec> laterQuery,
+    List<Parameter> parameters,
     List<Content> body,
     List<Success> successes,
     Set<Problem> problems) {
+
+  /** A parameter, and the OpenAPI name of the part of the request that has it. */
+  public record Parameter(String location, RequestField field) {
+
+    public static Parameter query(RequestField field) {
+      return new Parameter("query", field);
+    }
+
+    public static Parameter header(RequestField field) {
+      return new Parameter("header", field);
+    }
+  }
 
   /** A response with a status below 400. */
   public record Success(int status, List<Content> content, List<ResponseHeader> headers) {}

@@ -87,7 +87,7 @@ class ForeignReadersTest {
             number % 2 == 0 ? "mobile" : "desktop",
             (number % 5_003 + 1) * 858_993)
         .toBuilder()
-            .qr(number % 13 == 0)
+            .isQr(number % 13 == 0)
             .rule(number % 97 == 0 ? "00c0ffee" : Click.OWN_TARGET)
             .campaign(
                 number % 4 == 0 ? new Campaign("s" + number % 40, "email", "été") : Campaign.NONE)

@@ -106,7 +106,7 @@ final class SortedVisits {
     try {
       DataInputStream in = visits.read(offset, READ_BUFFER_BYTES);
       return Click.at(in.readLong(), Instant.ofEpochSecond(in.readLong()))
-          .bot(in.readBoolean())
+          .isBot(in.readBoolean())
           .referrer(in.readUTF())
           .referrerPage(in.readUTF())
           .country(in.readUTF())

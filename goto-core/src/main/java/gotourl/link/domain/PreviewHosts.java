@@ -1,5 +1,7 @@
 package gotourl.link.domain;
 
+import gotourl.link.url.HostSet;
+import gotourl.link.url.TargetHost;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -46,16 +48,11 @@ public final class PreviewHosts {
 
   /** Returns whether a serialized URL is a web page on one of the hosts or their subdomains. */
   boolean contains(String target) {
-    if (!target.startsWith("https://") && !target.startsWith("http://")) {
+    boolean isWebPage = target.startsWith("https://") || target.startsWith("http://");
+    if (!isWebPage || !(HostSet.hostOf(target).orElse(null) instanceof TargetHost.Valid valid)) {
       return false;
     }
-    int start = target.indexOf("//") + 2;
-    int end = start;
-    while (end < target.length() && "/?#".indexOf(target.charAt(end)) < 0) {
-      end++;
-    }
-    String authority = target.substring(start, end);
-    String host = DomainName.ofAuthority(authority.substring(authority.lastIndexOf('@') + 1));
+    String host = valid.host().name();
     while (!hosts.contains(host) && host.contains(".")) {
       host = host.substring(host.indexOf('.') + 1);
     }

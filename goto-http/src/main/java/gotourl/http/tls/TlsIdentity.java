@@ -1,5 +1,6 @@
 package gotourl.http.tls;
 
+import gotourl.crypto.PemBlock;
 import gotourl.http.tls.Certificate.CertificateFiles;
 import gotourl.http.tls.Certificate.InvalidCertificateException;
 import java.io.ByteArrayInputStream;
@@ -76,8 +77,8 @@ record TlsIdentity(PrivateKey privateKey, List<X509Certificate> chain) {
   private static List<X509Certificate> chain(String text, String file)
       throws InvalidCertificateException {
     List<X509Certificate> chain = new ArrayList<>();
-    for (PrivateKeys.Block block : PrivateKeys.blocks(text)) {
-      if (block.label().equals("CERTIFICATE")) {
+    for (PemBlock block : PemBlock.all(text)) {
+      if (block.label().equals(PemBlock.CERTIFICATE)) {
         try {
           CertificateFactory factory = CertificateFactory.getInstance("X.509");
           chain.add(
@@ -97,7 +98,7 @@ record TlsIdentity(PrivateKey privateKey, List<X509Certificate> chain) {
 
   private static PrivateKey privateKey(String text, String file)
       throws InvalidCertificateException {
-    for (PrivateKeys.Block block : PrivateKeys.blocks(text)) {
+    for (PemBlock block : PemBlock.all(text)) {
       if (PrivateKeys.isPrivateKey(block)) {
         if (PrivateKeys.isEncrypted(block)) {
           throw new InvalidCertificateException(

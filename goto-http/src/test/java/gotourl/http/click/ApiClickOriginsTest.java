@@ -99,7 +99,7 @@ class ApiClickOriginsTest {
   @Test
   void everyRowOfEveryBreakdownCanBeUsedAsAFilter() throws IOException {
     add(1, on("docs"));
-    add(2, on("docs").referrer("t.co").browser("Chrome").rule("0a1b2c3d").qr(true));
+    add(2, on("docs").referrer("t.co").browser("Chrome").rule("0a1b2c3d").isQr(true));
     add(4, on("menu").campaign(new Campaign("A, B", "C, D", "E, F")).rule(Click.OWN_TARGET));
     add(8, on("menu").region("Bonaire, Saba").city("Washington, D.C.").path("Ä,b").country("US"));
     for (Dimension dimension : EnumSet.complementOf(EnumSet.of(Dimension.LINK))) {
@@ -172,7 +172,7 @@ class ApiClickOriginsTest {
         on("docs")
             .rule("0a1b2c3d")
             .campaign(new Campaign("poster", "print", "Spring"))
-            .qr(true)
+            .isQr(true)
             .region("Bavaria")
             .city("Munich"));
     assertThat(admin.get(CLICKS + "qr=true").list("clicks").getFirst())
@@ -203,7 +203,7 @@ class ApiClickOriginsTest {
     add(2, on("plain").country("DE"));
     // No link has the ID 1,000, so this is a click on a link that has been deleted.
     add(1, Click.at(1_000, TIME));
-    add(16, on("menu").bot(true));
+    add(16, on("menu").isBot(true));
   }
 
   @Test

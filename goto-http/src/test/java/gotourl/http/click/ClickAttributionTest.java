@@ -103,7 +103,7 @@ class ClickAttributionTest {
                   Click.at(click.link(), click.time())
                       .target(1)
                       .rule(firstRule("go").id())
-                      .bot(!agent.equals(FIREFOX))
+                      .isBot(!agent.equals(FIREFOX))
                       .build());
         }
       }

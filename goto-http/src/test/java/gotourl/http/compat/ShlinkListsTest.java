@@ -36,7 +36,7 @@ class ShlinkListsTest {
     admin.create("a", "'title': 'y'");
     shlink.visit("a", 1);
     shlink.visit("b", 2);
-    Click bot = Click.at(shlink.stored("c").number(), Instant.EPOCH).bot(true).build();
+    Click bot = Click.at(shlink.stored("c").number(), Instant.EPOCH).isBot(true).build();
     shlink.record(bot, bot, bot);
     Map<String, String> ascending =
         Map.of(
@@ -156,7 +156,7 @@ class ShlinkListsTest {
       long link = shlink.stored(random.nextBoolean() ? "a" : "b").number();
       shlink.record(
           Click.at(link, Instant.ofEpochSecond(random.nextInt(4)))
-              .bot(random.nextBoolean())
+              .isBot(random.nextBoolean())
               .referrer("site" + i + ".example")
               .country("DE")
               .region("Bavaria")

@@ -256,7 +256,7 @@ public class RedirectTest {
   }
 
   @Test
-  void theJdkHttpClientFollowsTheRedirect() throws IOException, InterruptedException {
+  void theJdkHttpClientReceivesTheRedirect() throws IOException, InterruptedException {
     server.link("go", "http://elsewhere.example/");
     try (HttpClient client = HttpClient.newHttpClient()) {
       URI uri = URI.create("http://127.0.0.1:" + server.address().getPort() + "/go");

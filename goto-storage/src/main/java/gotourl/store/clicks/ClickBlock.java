@@ -147,8 +147,8 @@ interface ClickBlock {
     ClickBuilder click =
         Click.at(link, Instant.ofEpochSecond(second(row, batch)))
             .target(value(ClickColumn.TARGET, row, batch))
-            .bot(value(ClickColumn.BOT, row, batch) == 1)
-            .qr(value(ClickColumn.QR, row, batch) == 1)
+            .isBot(value(ClickColumn.BOT, row, batch) == 1)
+            .isQr(value(ClickColumn.QR, row, batch) == 1)
             .visitor(visitor);
     if (visitor == 0) {
       click.first(

@@ -26,8 +26,8 @@ public final class ClickFlags {
   /** Sets the flags of a click from the lowest {@link #BITS} bits of a number. */
   public static ClickBuilder apply(int flags, ClickBuilder click) {
     return click
-        .bot((flags & BOT) != 0)
-        .qr((flags & QR) != 0)
+        .isBot((flags & BOT) != 0)
+        .isQr((flags & QR) != 0)
         .first(FirstClick.of((flags & FIRST_ON_LINK) != 0, (flags & FIRST_TODAY) != 0));
   }
 }

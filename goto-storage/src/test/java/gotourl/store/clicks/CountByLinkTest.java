@@ -78,7 +78,7 @@ class CountByLinkTest {
   private Click randomClick() {
     long link = random.nextInt(20) == 0 ? Orphan.UNKNOWN.number(0) : random.nextInt(LINKS);
     return Click.at(link, FIRST.plusSeconds(random.nextLong(SPAN.toSeconds())))
-        .bot(random.nextInt(4) == 0)
+        .isBot(random.nextInt(4) == 0)
         .browser(List.of("chrome", "Chrome", "firefox").get(random.nextInt(3)))
         .build();
   }

@@ -80,8 +80,8 @@ class MonthFileWriterTest {
       block.add(
           Click.at(random.nextInt(links), Instant.ofEpochSecond(second))
               .visitor(random.nextInt(20_000))
-              .bot(random.nextInt(10) == 0)
-              .qr(random.nextBoolean())
+              .isBot(random.nextInt(10) == 0)
+              .isQr(random.nextBoolean())
               .target(random.nextInt(day + 1))
               .referrer(random.nextInt(400) + ".example")
               .city(random.nextInt(20_000) == 0 ? "Bern" : "")

@@ -49,7 +49,7 @@ class SummaryPathsTest {
     Instant time = Instant.ofEpochSecond(VOLUME.end() - 1 - random.nextInt(seconds));
     return Click.at(random.nextInt(300), time)
         .visitor(random.nextInt(5_000))
-        .bot(random.nextInt(5) == 0)
+        .isBot(random.nextInt(5) == 0)
         .referrer(random.nextInt(30) + ".example")
         .country(country)
         .build();

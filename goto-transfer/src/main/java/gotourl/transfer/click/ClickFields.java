@@ -74,7 +74,7 @@ public final class ClickFields {
       case DOMAIN -> domain = value;
       case ORPHAN -> orphan = Optional.of(orphan(value));
       case TARGET -> click.target(SourceValue.between(0, MAX_TARGET, value));
-      case BOT -> click.bot(SourceValue.flag(value));
+      case BOT -> click.isBot(SourceValue.flag(value));
       case REFERRER -> click.referrer(referrer(value).host());
       case REFERRER_PAGE -> click.referrerPage(referrer(value).page());
       case COUNTRY -> click.country(word(column, 2, 2, value.toUpperCase(Locale.ROOT)));
@@ -87,7 +87,7 @@ public final class ClickFields {
       case UTM_SOURCE -> utmSource = text(column, Campaign.MAX_CHARS, value);
       case UTM_MEDIUM -> utmMedium = text(column, Campaign.MAX_CHARS, value);
       case UTM_CAMPAIGN -> utmCampaign = text(column, Campaign.MAX_CHARS, value);
-      case QR -> click.qr(SourceValue.flag(value));
+      case QR -> click.isQr(SourceValue.flag(value));
       case REGION -> click.region(text(column, MAX_PLACE_CHARS, value));
       case CITY -> click.city(text(column, MAX_PLACE_CHARS, value));
       case PATH -> path = text(column, Click.MAX_PATH_CHARS, value);

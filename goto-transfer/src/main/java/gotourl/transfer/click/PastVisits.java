@@ -89,7 +89,7 @@ public final class PastVisits {
     Campaign requested = campaign(visit.visitedUrl);
     Click click =
         Click.at(0, visit.time.truncatedTo(ChronoUnit.SECONDS))
-            .bot(isBot)
+            .isBot(isBot)
             .referrer(referrer.host())
             .referrerPage(referrer.page())
             .country(country(visit.country))

@@ -391,13 +391,9 @@ final class TableSource implements Source {
       rejectExtraCells(row, head);
       requireNumberedTarget(row);
       for (Map.Entry<TableColumn, Integer> column : columns) {
-        if (column.getValue() < row.cells().size()) {
-          link.cellIndex = column.getValue();
-          String cell = cell(row, column.getKey(), column.getValue(), head, link);
-          read(column.getKey(), cell, link);
-          if (column.getKey() == TableColumn.VALID_UNTIL && SourceTime.isDateOnly(cell)) {
-            interpretExpiryDate(row, cell, link);
-          }
+        String cell = readCell(row, column, head, link);
+        if (column.getKey() == TableColumn.VALID_UNTIL && SourceTime.isDateOnly(cell)) {
+          interpretExpiryDate(row, cell, link);
         }
       }
       if (isKutt) {
@@ -441,9 +437,7 @@ final class TableSource implements Source {
     TableLink link = new TableLink(options.zone(), dates, head);
     for (Map.Entry<TableColumn, Integer> column : columns) {
       try {
-        if (column.getValue() < row.cells().size()) {
-          read(column.getKey(), cell(row, column.getKey(), column.getValue(), head, link), link);
-        }
+        readCell(row, column, head, link);
       } catch (InvalidRowException _) {
         link.settings(UNREAD.getOrDefault(column.getKey(), UnaryOperator.identity()));
       }
@@ -519,6 +513,19 @@ final class TableSource implements Source {
                   : ""),
           Code.MISSING_URL.of());
     }
+  }
+
+  /** Reads a column's cell into the link, and returns its text, which is empty in a short row. */
+  private static String readCell(
+      TableRow row, Map.Entry<TableColumn, Integer> column, TableHeader head, TableLink link)
+      throws InvalidRowException {
+    if (column.getValue() >= row.cells().size()) {
+      return "";
+    }
+    link.cellIndex = column.getValue();
+    String cell = cell(row, column.getKey(), column.getValue(), head, link);
+    read(column.getKey(), cell, link);
+    return cell;
   }
 
   private static String cell(

@@ -60,7 +60,12 @@ public sealed interface Row {
    */
   record OfClick(RowPosition position, SourceClick click) implements Row {}
 
-  record UnreadableClick(RowPosition position, String reason) implements Row {}
+  /** A row that the import refuses. */
+  sealed interface Refusal extends Row {
+    String reason();
+  }
+
+  record UnreadableClick(RowPosition position, String reason) implements Refusal {}
 
   /** A domain. Its links follow later in the source. */
   record OfDomain(RowPosition position, SourceDomain domain) implements Row {}
@@ -110,7 +115,7 @@ public sealed interface Row {
    */
   record Unreadable(
       RowPosition position, String reason, Diagnostic diagnostic, Optional<SourceLink> link)
-      implements Row {
+      implements Refusal {
 
     public Unreadable(RowPosition position, String reason, Diagnostic diagnostic) {
       this(position, reason, diagnostic, Optional.empty());

@@ -47,7 +47,7 @@ final class Origins {
     return Click.at(0, Instant.EPOCH)
         .referrer(origin.get(0))
         .campaign(new Campaign(origin.get(1), origin.get(2), ""))
-        .qr(origin.get(3).equals(QR))
+        .isQr(origin.get(3).equals(QR))
         .browser(origin.get(4))
         .build();
   }

@@ -75,7 +75,7 @@ abstract class ClusterClicksContract {
     return Click.at(link, day(random).plusSeconds(random.nextLong(DAY.toSeconds())))
         .target(random.nextInt(3))
         .rule(oneOf(random, "", Click.OWN_TARGET, "a1b2c3"))
-        .bot(visitor % 5 == 1 || random.nextInt(20) == 0)
+        .isBot(visitor % 5 == 1 || random.nextInt(20) == 0)
         .referrer(oneOf(random, "", "", "t.co", "x.com", "google.com", "news.example"))
         .referrerPage("page" + random.nextInt(20))
         .campaign(
@@ -83,7 +83,7 @@ abstract class ClusterClicksContract {
                 oneOf(random, "", "", "", "x.com", "Newsletter"),
                 oneOf(random, "", "", "", "email", "poster"),
                 oneOf(random, "", "Frühling")))
-        .qr(random.nextInt(6) == 0)
+        .isQr(random.nextInt(6) == 0)
         .country(oneOf(random, "DE", "FR", ""))
         .region(oneOf(random, "", "Bavaria"))
         .city(oneOf(random, "", "Munich", "Passau"))

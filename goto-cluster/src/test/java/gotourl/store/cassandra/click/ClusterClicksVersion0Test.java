@@ -71,7 +71,7 @@ class ClusterClicksVersion0Test {
     return Click.at(0, MIDNIGHT.plus(Duration.ofHours(8)))
         .rule("a1b2c3")
         .campaign(new Campaign("poster", "print", "spring"))
-        .qr(true)
+        .isQr(true)
         .city("Passau")
         .visitor(visitor)
         .build();

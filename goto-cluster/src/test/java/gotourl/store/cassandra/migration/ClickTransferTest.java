@@ -33,7 +33,10 @@ class ClickTransferTest {
   }
 
   private static Click scan(long link) {
-    return Click.at(link, TIME.plusSeconds(5)).qr(true).campaign(new Campaign("a", "", "")).build();
+    return Click.at(link, TIME.plusSeconds(5))
+        .isQr(true)
+        .campaign(new Campaign("a", "", ""))
+        .build();
   }
 
   @Test

@@ -66,7 +66,7 @@ public final class ClickDetails {
       return Click.at(recorded.link(), time(recorded))
           .target(recorded.target())
           .rule(rule(recorded))
-          .bot(userAgent.isBot())
+          .isBot(userAgent.isBot())
           .build();
     }
     Field referrer = recorded.referrer();

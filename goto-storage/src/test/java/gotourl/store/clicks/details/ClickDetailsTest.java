@@ -119,7 +119,7 @@ class ClickDetailsTest {
             Click.at(7, Instant.parse("2026-12-23T12:00:00Z"))
                 .target(3)
                 .rule("0123abcd")
-                .bot(true)
+                .isBot(true)
                 .build());
   }
 
