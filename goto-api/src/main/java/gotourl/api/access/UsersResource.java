@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -159,11 +160,12 @@ record UsersResource(UserService users, Shares shares, BaseUrl base) {
   /**
    * Returns the values of a request, in which the names of domains are checked and normalized.
    *
-   * @param current the names in the user's limit, which can stay after their domains are deleted
+   * @param current reads the names in the user's limit, which can stay after their domains are
+   *     deleted
    */
-  private static RequestValues checkingDomains(RoutedCall call, Set<String> current) {
+  private static RequestValues checkingDomains(RoutedCall call, Supplier<Set<String>> current) {
     return new RequestValues()
-        .checking(UserJson.DOMAINS, given -> domains(given, current, call.access()));
+        .checking(UserJson.DOMAINS, given -> domains(given, current.get(), call.access()));
   }
 
   private static Set<String> domains(Set<String> given, Set<String> current, CallerAccess access)
@@ -188,7 +190,7 @@ record UsersResource(UserService users, Shares shares, BaseUrl base) {
   ApiResponse create(RoutedCall call) throws ApiException {
     RequestValues body =
         ContentTypes.read(
-            call, ContentTypes.JSON, UserJson.NEW_USER, checkingDomains(call, Set.of()));
+            call, ContentTypes.JSON, UserJson.NEW_USER, checkingDomains(call, Set::of));
     UserProfile profile =
         new UserProfile(
             body.get(UserJson.NAME),
@@ -203,7 +205,7 @@ record UsersResource(UserService users, Shares shares, BaseUrl base) {
   ApiResponse createProxyUser(RoutedCall call) throws ApiException {
     RequestValues body =
         ContentTypes.read(
-            call, ContentTypes.JSON, UserJson.NEW_PROXY_USER, checkingDomains(call, Set.of()));
+            call, ContentTypes.JSON, UserJson.NEW_PROXY_USER, checkingDomains(call, Set::of));
     String name = body.get(UserJson.SUBJECT);
     if (users.all().withIdentity(ExternalIdentity.ofProxyUser(name)).isPresent()) {
       String reason = "\"%s\" already exists; edit that user instead".formatted(name);
@@ -245,8 +247,9 @@ record UsersResource(UserService users, Shares shares, BaseUrl base) {
   }
 
   ApiResponse edit(RoutedCall call, String number) throws ApiException {
-    Set<String> current =
-        users.all().find(number(number)).map(user -> user.profile().domains()).orElse(Set.of());
+    Supplier<Set<String>> current =
+        () ->
+            users.all().find(number(number)).map(user -> user.profile().domains()).orElse(Set.of());
     RequestValues body =
         ContentTypes.read(
             call, ContentTypes.MERGE_PATCH, UserJson.CHANGE, checkingDomains(call, current));
