@@ -1,6 +1,6 @@
 package gotourl.api;
 
-import gotourl.access.ApiKeyService;
+import gotourl.access.AccessServices;
 import gotourl.access.Authenticator;
 import gotourl.access.CreationQuotas;
 import gotourl.access.Credential;
@@ -108,7 +108,7 @@ public final class Api {
    */
   public Api(
       Authenticator credentials,
-      ApiKeyService secrets,
+      AccessServices services,
       Shortener shortener,
       LinkService stored,
       ClickStore clicks,
@@ -125,14 +125,14 @@ public final class Api {
       Features features,
       @Nullable SingleSignOn signOn,
       BaseUrl base) {
-    OwnerDirectory directory = secrets.owners();
+    OwnerDirectory directory = services.owners();
     LinkService links = stored.withOwnerRules(OwnerRules.of(directory));
     this.urls = new ShortUrls(base, links.domains());
     this.totals = new LinkClicks(links, clicks);
     CreationQuotas quotas = new CreationQuotas(System::nanoTime);
     Shares shares = new Shares(links, directory);
-    this.sessions = secrets.sessions(credentials);
-    secrets.setListener(new ExternalUserAudit(audit));
+    this.sessions = services.sessions(credentials);
+    services.setListener(new ExternalUserAudit(audit));
     this.base = base;
     this.callers = new CallerAccess.Factory(links, shortener, directory);
     this.credentials = credentials;
@@ -141,7 +141,7 @@ public final class Api {
     this.access =
         new AccessApi(
             credentials,
-            secrets,
+            services,
             sessions,
             signOn,
             quotas,
@@ -164,7 +164,7 @@ public final class Api {
                     passwords,
                     quotas,
                     directory,
-                    new TagReferences(shares, webhooks, secrets),
+                    new TagReferences(shares, webhooks, services.keys()),
                     features.icons(),
                     urls,
                     queries),
@@ -174,7 +174,7 @@ public final class Api {
                 access,
                 new ServerApi(server, audit),
                 new JobApi(transfer, jobs, backup, audit, new ListFilters(urls), queries));
-    this.auditor = new RouteAuditor(audit, secrets::knownUsers, this::get);
+    this.auditor = new RouteAuditor(audit, services::knownUsers, this::get);
   }
 
   private Resources resources() {

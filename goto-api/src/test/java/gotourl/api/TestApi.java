@@ -1,6 +1,6 @@
 package gotourl.api;
 
-import gotourl.access.ApiKeyService;
+import gotourl.access.AccessServices;
 import gotourl.access.Scope;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.server.Features;
@@ -78,8 +78,8 @@ final class TestApi {
     BaseUrl base = BaseUrl.parse("goto.example");
     UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(base, Set.of()));
     Shortener shortener = new Shortener(store, policy, new Shortener.Options(7, false));
-    ApiKeyService made =
-        new ApiKeyService(new MemoryCredentials(), InstantSource.system(), new SecureRandom());
+    AccessServices made =
+        new AccessServices(new MemoryCredentials(), InstantSource.system(), new SecureRandom());
     Explainer explainer =
         new Explainer(
             new Redirector(policy, InstantSource.system(), store::visits),

@@ -270,7 +270,8 @@ final class ApiKeysCommand implements Command {
     Path directory = configuration.store().directory();
     DataDirectory.requireExisting(directory);
     try (StorageEngine engine = StorageEngine.open(configuration)) {
-      String done = AdminApiKey.generate(directory, engine.secrets(), results.terminal());
+      String done =
+          AdminApiKey.generate(directory, engine.accessServices().keys(), results.terminal());
       engine.audit().by(AuditParty.COMMAND, "").record(AuditAction.KEY_RESET, null, Map.of());
       results.print(Map.of("file", directory.resolve(AdminApiKey.FILE).toString()), done);
     }

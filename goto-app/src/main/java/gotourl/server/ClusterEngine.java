@@ -1,5 +1,6 @@
 package gotourl.server;
 
+import gotourl.access.AccessServices;
 import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialStore;
 import gotourl.api.server.ServerReport.Finding;
@@ -182,8 +183,8 @@ final class ClusterEngine implements StorageEngine {
   }
 
   @Override
-  public ApiKeyService secrets() {
-    return store.access().secrets();
+  public AccessServices accessServices() {
+    return store.access().services();
   }
 
   @Override

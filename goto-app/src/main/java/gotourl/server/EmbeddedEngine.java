@@ -1,5 +1,6 @@
 package gotourl.server;
 
+import gotourl.access.AccessServices;
 import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialStore;
 import gotourl.api.server.ServerReport.Finding;
@@ -90,8 +91,8 @@ record EmbeddedEngine(
   }
 
   @Override
-  public ApiKeyService secrets() {
-    return ServerAssembly.secrets(links.credentials());
+  public AccessServices accessServices() {
+    return ServerAssembly.accessServices(links.credentials());
   }
 
   @Override

@@ -1,6 +1,6 @@
 package gotourl.server;
 
-import gotourl.access.ApiKeyService;
+import gotourl.access.AccessServices;
 import gotourl.accesslog.AccessLog;
 import gotourl.api.Api;
 import gotourl.api.job.BackupResource;
@@ -47,7 +47,7 @@ final class HttpSetup {
   static HttpServer start(
       Configuration configuration,
       Links links,
-      ApiKeyService secrets,
+      AccessServices services,
       @Nullable SingleSignOn signOn,
       Jobs jobs,
       Supplier<ServerReport> reporter,
@@ -63,7 +63,7 @@ final class HttpSetup {
           links.redirects,
           configuration.isRedirectOnly()
               ? null
-              : api(configuration, links, secrets, signOn, jobs, reporter),
+              : api(configuration, links, services, signOn, jobs, reporter),
           configuration.loops(),
           accessLog,
           rings,
@@ -76,14 +76,14 @@ final class HttpSetup {
   private static Api api(
       Configuration configuration,
       Links links,
-      ApiKeyService secrets,
+      AccessServices services,
       @Nullable SingleSignOn signOn,
       Jobs jobs,
       Supplier<ServerReport> reporter) {
     LinkStore store = links.engine.links();
     return new Api(
-        secrets,
-        secrets,
+        services.keys(),
+        services,
         links.shortener,
         new LinkService(
             store,

@@ -1,6 +1,6 @@
 package gotourl.server;
 
-import gotourl.access.ApiKeyService;
+import gotourl.access.AccessServices;
 import gotourl.config.Configuration;
 import gotourl.console.CommandException;
 import gotourl.outbound.AddressPolicy;
@@ -18,7 +18,7 @@ final class OidcSetup {
   private OidcSetup() {}
 
   /** Returns {@code null} if no provider is configured, or if nobody signs in to this server. */
-  static @Nullable SingleSignOn of(Configuration configuration, ApiKeyService secrets)
+  static @Nullable SingleSignOn of(Configuration configuration, AccessServices services)
       throws CommandException {
     if (configuration.oidc().isEmpty() || configuration.isRedirectOnly()) {
       return null;
@@ -34,7 +34,7 @@ final class OidcSetup {
         configuration.base(),
         client.throughSystemProxy(/* checksNames= */ false),
         TIMEOUT,
-        secrets,
+        services,
         InstantSource.system());
   }
 }

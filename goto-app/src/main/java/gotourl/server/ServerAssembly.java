@@ -1,5 +1,6 @@
 package gotourl.server;
 
+import gotourl.access.AccessServices;
 import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialStore;
 import gotourl.accesslog.AccessLog;
@@ -109,15 +110,15 @@ public final class ServerAssembly implements AutoCloseable {
     Webhooks webhooks = WebhookSetup.of(configuration, engine.links(), engine::webhookStore);
     OutboundSetup outbound = null;
     try {
-      ApiKeyService secrets = engine.secrets();
-      secrets.showMembersOnlyOwnLinks(configuration.showsMembersOnlyOwnLinks());
-      secrets.setPasswordPolicy(configuration.passwordPolicy());
-      engine.start(configuration, secrets, terminal);
+      AccessServices services = engine.accessServices();
+      services.showMembersOnlyOwnLinks(configuration.showsMembersOnlyOwnLinks());
+      services.setPasswordPolicy(configuration.passwordPolicy());
+      engine.start(configuration, services.keys(), terminal);
       SettingsAudit settingsAudit =
           new SettingsAudit(engine.audit(), configuration.store().directory());
       UserScopesFile userScopes =
-          UserScopesFile.open(configuration, secrets.remoteUsers(), settingsAudit);
-      SingleSignOn signOn = OidcSetup.of(configuration, secrets);
+          UserScopesFile.open(configuration, services.remoteUsers(), settingsAudit);
+      SingleSignOn signOn = OidcSetup.of(configuration, services);
       Passwords passwords = new Passwords(new SecureRandom());
       UrlPolicy policy = new UrlPolicy(configuration.policy());
       engine.prepare(webhooks);
@@ -154,7 +155,7 @@ public final class ServerAssembly implements AutoCloseable {
                 configuration,
                 new HttpSetup.Links(
                     engine, clicks, shortener, policy, redirectServices, outbound, webhooks),
-                secrets,
+                services,
                 signOn,
                 jobs,
                 reporter,
@@ -191,7 +192,7 @@ public final class ServerAssembly implements AutoCloseable {
           reporter.start();
           return new ServerAssembly(
               engine,
-              secrets,
+              services.keys(),
               shortener,
               visitorSetup,
               passwords,
@@ -235,8 +236,8 @@ public final class ServerAssembly implements AutoCloseable {
     return HostLists.open(configuration.blockList(), configuration.allowList(), policy);
   }
 
-  public static ApiKeyService secrets(CredentialStore credentials) {
-    return new ApiKeyService(credentials, InstantSource.system(), new SecureRandom());
+  public static AccessServices accessServices(CredentialStore credentials) {
+    return new AccessServices(credentials, InstantSource.system(), new SecureRandom());
   }
 
   public List<Listener> listeners() {

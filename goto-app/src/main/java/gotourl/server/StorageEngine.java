@@ -1,5 +1,6 @@
 package gotourl.server;
 
+import gotourl.access.AccessServices;
 import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialStore;
 import gotourl.api.server.ServerReport.Finding;
@@ -50,8 +51,8 @@ public interface StorageEngine extends AutoCloseable {
 
   AuditLog audit();
 
-  /** Creates the service for API keys and browser sessions. Call it only once. */
-  ApiKeyService secrets();
+  /** Creates the services for API keys, users and browser sessions. Call it only once. */
+  AccessServices accessServices();
 
   /**
    * Prepares the engine for serving requests, and creates an admin secret if none exists. If a

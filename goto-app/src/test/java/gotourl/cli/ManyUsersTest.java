@@ -2,7 +2,7 @@ package gotourl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import gotourl.access.ApiKeyService;
+import gotourl.access.AccessServices;
 import gotourl.access.CredentialStore;
 import gotourl.access.PackedUser;
 import gotourl.access.Role;
@@ -79,7 +79,7 @@ class ManyUsersTest {
         assertThat(puts).map(CompletableFuture::join).containsOnly(new UserStore.Done());
       }
       UserService users =
-          new ApiKeyService(credentials, InstantSource.system(), new Random(1)).users();
+          new AccessServices(credentials, InstantSource.system(), new Random(1)).users();
       String token = users.invite(new UserProfile("Anna", EMAIL, Role.ADMIN, false)).token();
       users.accept(token, PASSWORD);
     }

@@ -85,7 +85,7 @@ class AdminApiKeyTest {
   void aRevokedAdminSecretIsReplacedOnlyIfNoOtherAdminExists() throws Exception {
     start(Map.of());
     try (EmbeddedStore store = open()) {
-      ApiKeyService secrets = ServerAssembly.secrets(store.credentials());
+      ApiKeyService secrets = ServerAssembly.accessServices(store.credentials()).keys();
       var _ = secrets.create(grant(Scope.ADMIN)).toCompletableFuture().join();
       var _ = secrets.create(grant(Scope.READ)).toCompletableFuture().join();
       secrets.revoke(1).toCompletableFuture().join();
@@ -94,7 +94,11 @@ class AdminApiKeyTest {
     start(Map.of());
     assertThat(file()).doesNotExist();
     try (EmbeddedStore store = open()) {
-      ServerAssembly.secrets(store.credentials()).revoke(2).toCompletableFuture().join();
+      ServerAssembly.accessServices(store.credentials())
+          .keys()
+          .revoke(2)
+          .toCompletableFuture()
+          .join();
     }
     start(Map.of());
     assertThat(isAdmins(inFile())).isTrue();
@@ -116,9 +120,11 @@ class AdminApiKeyTest {
       Path export = dir.resolve(name + ".ndjson");
       Configuration source = configuration(Map.of("GOTO_FILE", dir.resolve(name).toString()));
       try (EmbeddedStore store = EmbeddedStore.open(source.store())) {
-        AdminApiKey.atStart(source, ServerAssembly.secrets(store.credentials()), terminal(false));
+        AdminApiKey.atStart(
+            source, ServerAssembly.accessServices(store.credentials()).keys(), terminal(false));
         var _ =
-            ServerAssembly.secrets(store.credentials())
+            ServerAssembly.accessServices(store.credentials())
+                .keys()
                 .create(grant(other))
                 .toCompletableFuture()
                 .join();
@@ -136,7 +142,8 @@ class AdminApiKeyTest {
       Configuration target = configuration(Map.of("GOTO_FILE", moved.toString()));
       for (int start = 0; start < 2; start++) {
         try (EmbeddedStore store = EmbeddedStore.open(target.store())) {
-          AdminApiKey.atStart(target, ServerAssembly.secrets(store.credentials()), terminal(false));
+          AdminApiKey.atStart(
+              target, ServerAssembly.accessServices(store.credentials()).keys(), terminal(false));
           assertThat(store.credentials().all())
               .extracting(StoredCredential::isAdminSecret)
               .isEqualTo(other == Scope.ADMIN ? List.of(false) : List.of(false, true));
@@ -166,7 +173,9 @@ class AdminApiKeyTest {
   void theSecretIsAlsoPrintedOnATerminal() throws Exception {
     try (EmbeddedStore store = open()) {
       AdminApiKey.atStart(
-          configuration(Map.of()), ServerAssembly.secrets(store.credentials()), terminal(true));
+          configuration(Map.of()),
+          ServerAssembly.accessServices(store.credentials()).keys(),
+          terminal(true));
     }
     assertThat(said()).containsExactly("admin secret: " + inFile().reveal());
     assertThat(log.lines()).noneMatch(line -> line.contains("goto_"));
@@ -206,7 +215,11 @@ class AdminApiKeyTest {
   void aRevokedSecretCannotBeRestoredByTheSetting() throws Exception {
     start(Map.of("GOTO_ADMIN_SECRET", GIVEN.reveal()));
     try (EmbeddedStore store = open()) {
-      ServerAssembly.secrets(store.credentials()).revoke(1).toCompletableFuture().join();
+      ServerAssembly.accessServices(store.credentials())
+          .keys()
+          .revoke(1)
+          .toCompletableFuture()
+          .join();
     }
     start(Map.of("GOTO_ADMIN_SECRET", GIVEN.reveal()));
     assertThat(isAdmins(GIVEN)).isFalse();
@@ -254,7 +267,7 @@ class AdminApiKeyTest {
   void theFileIsKeptOnlyIfTheSecretMayBeSaved() throws Exception {
     open().close();
     MemoryCredentials credentials = new MemoryCredentials();
-    ApiKeyService secrets = ServerAssembly.secrets(credentials);
+    ApiKeyService secrets = ServerAssembly.accessServices(credentials).keys();
     for (boolean mayBeSaved : List.of(false, true)) {
       credentials.refuseWith(new Unsaved("no response", Duration.ZERO, mayBeSaved));
       assertThatThrownBy(() -> AdminApiKey.generate(dir.resolve("data"), secrets, terminal(false)))
@@ -266,7 +279,7 @@ class AdminApiKeyTest {
   @Test
   void aServerDoesNotJoinAClusterUntilTheSecretIsSaved() {
     MemoryCredentials credentials = new MemoryCredentials();
-    ApiKeyService secrets = ServerAssembly.secrets(credentials);
+    ApiKeyService secrets = ServerAssembly.accessServices(credentials).keys();
     Configuration rotated = configuration(Map.of("GOTO_ADMIN_SECRET", NEXT.reveal()));
     credentials.refuseWith(new Unsaved("no response", Duration.ZERO));
     assertThatThrownBy(() -> AdminApiKey.atStartInCluster(rotated, secrets, terminal(false)))
@@ -342,7 +355,7 @@ class AdminApiKeyTest {
     ApiKey secret = inFile();
     Configuration configuration = configuration(Map.of("GOTO_FILE", copy.toString()));
     try (EmbeddedStore store = EmbeddedStore.open(configuration.store())) {
-      ApiKeyService secrets = ServerAssembly.secrets(store.credentials());
+      ApiKeyService secrets = ServerAssembly.accessServices(store.credentials()).keys();
       AdminApiKey.atStart(configuration, secrets, terminal(false));
       assertThat(secrets.isAdmin(secret)).isTrue();
     }
@@ -352,7 +365,9 @@ class AdminApiKeyTest {
   private void start(Map<String, String> environment) throws Exception {
     try (EmbeddedStore store = open()) {
       AdminApiKey.atStart(
-          configuration(environment), ServerAssembly.secrets(store.credentials()), terminal(false));
+          configuration(environment),
+          ServerAssembly.accessServices(store.credentials()).keys(),
+          terminal(false));
     }
   }
 
@@ -383,7 +398,8 @@ class AdminApiKeyTest {
 
   private boolean isAdmins(ApiKey secret) throws Exception {
     try (EmbeddedStore store = open()) {
-      return ServerAssembly.secrets(store.credentials())
+      return ServerAssembly.accessServices(store.credentials())
+          .keys()
           .authenticate(secret.reveal())
           .filter(who -> who.allows(Scope.ADMIN))
           .isPresent();

@@ -95,7 +95,7 @@ class SettingsAuditTest {
                 "127.0.0.1",
                 "GOTO_TRUST_USER_HEADER",
                 "Remote-User"));
-    RemoteUsers users = ServerAssembly.secrets(new MemoryCredentials()).remoteUsers();
+    RemoteUsers users = ServerAssembly.accessServices(new MemoryCredentials()).remoteUsers();
     try (UserScopesFile scopes = UserScopesFile.open(configuration, users, audit())) {
       Files.writeString(file, "# A comment\nada = admin\n* = read\n");
       scopes.file().orElseThrow().reload();

@@ -2,7 +2,6 @@ package gotourl.access;
 
 import gotourl.access.ApiKey.SecretHash;
 import gotourl.access.CredentialStore.RevokedCredential;
-import gotourl.owner.OwnerDirectory;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -11,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -22,67 +20,28 @@ public final class ApiKeyService implements Authenticator, AutoCloseable {
   private static final String ADMIN_NAME = "admin";
 
   private final CredentialStore store;
+  private final LastUseTracker uses;
+  private final UserAuthenticator userAuthenticator;
+  private final RemoteUsers remoteUsers;
+  private final SignInTokens signInTokens;
   private final InstantSource clock;
   private final RandomGenerator random;
-  private final LastUseTracker uses;
-  private final SignInTokens signInTokens;
-  private final Function<Authenticator, SessionStore> sessions;
-  private final RemoteUsers remoteUsers;
-  private final UserService users;
-  private volatile ExternalUserListener listener = (_, _) -> {};
-  private final UserCredentials userCredentials = new UserCredentials();
-  private final UserAuthenticator userAuthenticator;
 
-  /**
-   * Creates a service for a single server, with sessions and sign-in tokens in memory.
-   *
-   * @param random must be cryptographically secure and thread-safe
-   */
-  public ApiKeyService(CredentialStore store, InstantSource clock, RandomGenerator random) {
-    this(store, clock, random, UserPasswords.MEMORY_KIB);
-  }
-
-  ApiKeyService(CredentialStore store, InstantSource clock, RandomGenerator random, int hashKib) {
-    this(
-        store,
-        clock,
-        random,
-        new MemorySignInTokens(System::nanoTime, random),
-        credentials -> new MemorySessions(credentials, clock, System::nanoTime, random),
-        hashKib);
-  }
-
-  /**
-   * Creates a service with custom storage for sessions and sign-in tokens.
-   *
-   * @param random must be cryptographically secure and thread-safe
-   */
-  public ApiKeyService(
+  ApiKeyService(
       CredentialStore store,
-      InstantSource clock,
-      RandomGenerator random,
+      LastUseTracker uses,
+      UserAuthenticator userAuthenticator,
+      RemoteUsers remoteUsers,
       SignInTokens signInTokens,
-      Function<Authenticator, SessionStore> sessions) {
-    this(store, clock, random, signInTokens, sessions, UserPasswords.MEMORY_KIB);
-  }
-
-  private ApiKeyService(
-      CredentialStore store,
       InstantSource clock,
-      RandomGenerator random,
-      SignInTokens signInTokens,
-      Function<Authenticator, SessionStore> sessions,
-      int hashKib) {
+      RandomGenerator random) {
     this.store = store;
+    this.uses = uses;
+    this.userAuthenticator = userAuthenticator;
+    this.remoteUsers = remoteUsers;
+    this.signInTokens = signInTokens;
     this.clock = clock;
     this.random = random;
-    this.uses = new LastUseTracker(store);
-    this.signInTokens = signInTokens;
-    this.sessions = sessions;
-    this.remoteUsers =
-        new RemoteUsers(store, userCredentials, uses, this::externalUserSaved, clock, random);
-    this.users = new UserService(store, userCredentials::policy, clock, random, hashKib);
-    this.userAuthenticator = new UserAuthenticator(store.users(), userCredentials, clock);
   }
 
   public sealed interface CreateOutcome permits Created, Refused, CredentialStore.NotAdded {}
@@ -117,75 +76,8 @@ public final class ApiKeyService implements Authenticator, AutoCloseable {
         .map(StoredCredential::credential);
   }
 
-  public SignInTokens signInTokens() {
-    return signInTokens;
-  }
-
-  /** Creates the store for browser sessions. Call this only once. */
-  public UserSessions sessions(Authenticator credentials) {
-    return new UserSessions(
-        sessions.apply(credentials),
-        store.users(),
-        userAuthenticator,
-        userCredentials,
-        clock,
-        random);
-  }
-
-  public VisitPasses visitPasses(Authenticator credentials, SessionStore sessions) {
-    return new VisitPasses(
-        credentials, sessions, signInTokens.separate(), store, remoteUsers, clock);
-  }
-
-  public UserService users() {
-    return users;
-  }
-
   public CompatibilityApiKeys compatibilityKeys() {
     return new CompatibilityApiKeys(store, uses, clock);
-  }
-
-  public PasskeyService passkeys() {
-    return new PasskeyService(store.users(), userCredentials::policy, signInTokens, clock, random);
-  }
-
-  public TwoFactorService twoFactor() {
-    return new TwoFactorService(users, store.users(), random);
-  }
-
-  public void setPasswordPolicy(PasswordPolicy policy) {
-    userCredentials.setPolicy(policy);
-  }
-
-  /** Creates the service for the users of an identity provider. */
-  public ProviderUsers providerUsers(SignUpRules rules) {
-    return new ProviderUsers(users, store.users(), rules, this::externalUserSaved, clock);
-  }
-
-  public void setListener(ExternalUserListener listener) {
-    this.listener = listener;
-  }
-
-  private void externalUserSaved(Optional<User> before, User after) {
-    listener.saved(before, after);
-  }
-
-  public OwnerDirectory owners() {
-    return new UserDirectory(store.users(), Set.of());
-  }
-
-  /** Sets whether members see only the links that they can change. */
-  public void showMembersOnlyOwnLinks(boolean isOn) {
-    userCredentials.showMembersOnlyOwnLinks(isOn);
-  }
-
-  public RemoteUsers remoteUsers() {
-    return remoteUsers;
-  }
-
-  /** Returns the users that this server knows, without asking a cluster for newer changes. */
-  public UserTable knownUsers() {
-    return store.users().table();
   }
 
   public CompletionStage<CreateOutcome> create(NewCredential newCredential) {

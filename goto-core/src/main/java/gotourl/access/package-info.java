@@ -2,6 +2,7 @@
  * Authentication and permissions: users, API keys, browser sessions and proxy sign-in.
  *
  * <ul>
+ *   <li>{@link gotourl.access.AccessServices} assembles the services for one store.
  *   <li>{@link gotourl.access.ApiKeyService} manages API keys.
  *   <li>{@link gotourl.access.UserService} manages user accounts, which the engines keep in a
  *       {@link gotourl.access.UserStore}.

@@ -102,7 +102,7 @@ class MemorySessionsTest {
   @Test
   void anExpiredApiKeyEndsItsSessions() {
     ApiKeyService stored =
-        new ApiKeyService(new MemoryCredentials(), () -> time, new SecureRandom());
+        new AccessServices(new MemoryCredentials(), () -> time, new SecureRandom()).keys();
     NewCredential newCredential =
         new NewCredential("a", Set.of(Scope.CREATE), CredentialLimits.NONE, time.plusSeconds(10));
     ApiKeyService.CreateOutcome made = stored.create(newCredential).toCompletableFuture().join();

@@ -11,7 +11,7 @@ public final class QuickUserPasswords {
 
   private QuickUserPasswords() {}
 
-  public static ApiKeyService secretService(CredentialStore store, InstantSource clock) {
-    return new ApiKeyService(store, clock, new SecureRandom(), MEMORY_KIB);
+  public static AccessServices accessServices(CredentialStore store, InstantSource clock) {
+    return new AccessServices(store, clock, new SecureRandom(), MEMORY_KIB);
   }
 }

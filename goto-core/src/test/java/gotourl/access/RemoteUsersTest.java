@@ -25,8 +25,8 @@ class RemoteUsersTest {
 
   private Instant now = Instant.parse("2026-01-31T08:00:00Z");
   private final MemoryCredentials store = new MemoryCredentials();
-  private final ApiKeyService secrets = new ApiKeyService(store, () -> now, new SecureRandom());
-  private final RemoteUsers users = secrets.remoteUsers();
+  private final AccessServices services = new AccessServices(store, () -> now, new SecureRandom());
+  private final RemoteUsers users = services.remoteUsers();
 
   private static Outcome outcome(CompletionStage<Outcome> stage) {
     return stage.toCompletableFuture().join();
@@ -52,7 +52,8 @@ class RemoteUsersTest {
    */
   @Test
   void anApiKeyWithTheSameNameIsASeparateCredential() {
-    secrets
+    services
+        .keys()
         .create(new NewCredential("ada", Set.of(Scope.ADMIN), CredentialLimits.NONE, null))
         .toCompletableFuture()
         .join();
@@ -73,7 +74,7 @@ class RemoteUsersTest {
   void aProxyUserDoesNotCountAsAStoredAdmin() {
     users.permit(TestScopes.of("ada = admin"));
     assertThat(((SignedIn) outcome(users.signIn(ADA))).credential().allows(Scope.ADMIN)).isTrue();
-    assertThat(secrets.hasNoAdmin()).isTrue();
+    assertThat(services.keys().hasNoAdmin()).isTrue();
   }
 
   @Test
@@ -108,7 +109,7 @@ class RemoteUsersTest {
           }
         };
     RemoteUsers late =
-        new ApiKeyService(slow, InstantSource.system(), new SecureRandom()).remoteUsers();
+        new AccessServices(slow, InstantSource.system(), new SecureRandom()).remoteUsers();
     CompletionStage<Outcome> first = late.signIn(ADA);
     CompletionStage<Outcome> second = late.signIn(ADA);
     saved.complete(new CredentialStore.Full());
@@ -167,7 +168,7 @@ class RemoteUsersTest {
   @Test
   void userStoredByAnEarlierVersionMatchesEverySpelling() {
     var key = new NewCredential("eve@example.org", Set.of(Scope.READ), CredentialLimits.NONE, null);
-    secrets.create(key).toCompletableFuture().join();
+    services.keys().create(key).toCompletableFuture().join();
     int eve = storeAsEarlierVersion("Eve@Example.org");
     for (String name : List.of("Eve@Example.org", "eve@example.org", "EVE@example.org")) {
       assertThat(number(user(name))).as(name).isEqualTo(eve);
@@ -225,7 +226,7 @@ class RemoteUsersTest {
     Instant signedIn = now;
     now = now.plusSeconds(600);
     assertThat(users.find(ADA)).isPresent();
-    assertThat(secrets.list().getFirst().lastUsed()).isEqualTo(signedIn);
+    assertThat(services.keys().list().getFirst().lastUsed()).isEqualTo(signedIn);
   }
 
   private static RemoteUser user(String name) {

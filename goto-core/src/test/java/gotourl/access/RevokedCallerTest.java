@@ -15,15 +15,15 @@ class RevokedCallerTest {
   private static final UserProfile ADMIN =
       new UserProfile("Eve", "e@example.org", Role.ADMIN, false);
 
-  private final ApiKeyService secrets =
-      new ApiKeyService(new MemoryCredentials(), InstantSource.system(), new SecureRandom());
-  private final UserService users = secrets.users();
+  private final AccessServices services =
+      new AccessServices(new MemoryCredentials(), InstantSource.system(), new SecureRandom());
+  private final UserService users = services.users();
 
   @Test
   void anAdminCannotUndoTheirOwnDisablingWithARequestThatIsAlreadyRunning() throws Exception {
     User eve = users.invite(ADMIN).user();
     AtomicBoolean isFirstAttempt = new AtomicBoolean(true);
-    UserService asEve = users.onlyWhile(() -> secrets.find(eve.sessionKey()).isPresent());
+    UserService asEve = users.onlyWhile(() -> services.keys().find(eve.sessionKey()).isPresent());
 
     assertThatThrownBy(() ->
             asEve.edit(

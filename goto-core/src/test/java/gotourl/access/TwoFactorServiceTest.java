@@ -24,7 +24,7 @@ class TwoFactorServiceTest {
   private Instant now = Instant.parse("2026-01-31T08:00:00Z");
   private final MemoryCredentials store = new MemoryCredentials();
   private final TwoFactorService service =
-      QuickUserPasswords.secretService(store, () -> now).twoFactor();
+      QuickUserPasswords.accessServices(store, () -> now).twoFactor();
   private final Setup setup;
   private final AuthenticatorApp app;
 

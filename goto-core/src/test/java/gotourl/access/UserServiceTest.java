@@ -13,7 +13,7 @@ class UserServiceTest {
   @Test
   void usingAResetLinkRemovesPasskeys() throws UserException {
     MemoryCredentials store = new MemoryCredentials();
-    UserService users = new ApiKeyService(store, InstantSource.system(), new Random(1)).users();
+    UserService users = new AccessServices(store, InstantSource.system(), new Random(1)).users();
     User.Builder ada = TestUsers.user(1, "ada@example.org").next();
     ada.passkeys.addAll(TestUsers.external(1, ExternalIdentity.ofProxyUser("ada")).passkeys());
     store.users().put(PackedUser.of(ada.buildUnsaved()));

@@ -2,6 +2,7 @@ package gotourl.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.AccessServices;
 import gotourl.access.ApiKey;
 import gotourl.access.ApiKeyService;
 import gotourl.access.AuthenticatorApp;
@@ -275,7 +276,7 @@ public abstract class CredentialStoreContract {
 
   @Test
   void aTwoFactorCodeWorksOnceEvenForConcurrentRequests() throws Exception {
-    TwoFactorService service = secrets(store).twoFactor();
+    TwoFactorService service = services(store).twoFactor();
     TwoFactorService.Setup setup = service.beginSetup(addUser("anna@example.org"));
     AuthenticatorApp app = new AuthenticatorApp(setup.secret());
     TwoFactorService.Enabled enabled =
@@ -288,7 +289,7 @@ public abstract class CredentialStoreContract {
       assertThat(successes(3, () -> service.redeem(user, code))).hasSize(1);
     }
 
-    TwoFactorService elsewhere = secrets(reopen()).twoFactor();
+    TwoFactorService elsewhere = services(reopen()).twoFactor();
     for (String code : codes) {
       assertThat(successes(1, () -> elsewhere.redeem(user, code))).isEmpty();
     }
@@ -341,7 +342,7 @@ public abstract class CredentialStoreContract {
 
       store = reopen();
       assertThat(store.users().table().find(user.number())).contains(changed);
-      assertThat(secrets(store).owners().domainsOf(user.id())).containsExactlyInAnyOrder(domains);
+      assertThat(services(store).owners().domainsOf(user.id())).containsExactlyInAnyOrder(domains);
       user = changed;
     }
   }
@@ -411,7 +412,11 @@ public abstract class CredentialStoreContract {
   }
 
   private ApiKeyService secrets(CredentialStore of) {
-    return new ApiKeyService(of, () -> now, random);
+    return services(of).keys();
+  }
+
+  private AccessServices services(CredentialStore of) {
+    return new AccessServices(of, () -> now, random);
   }
 
   /** Checks an API key without recording a use, which would have to be saved. */

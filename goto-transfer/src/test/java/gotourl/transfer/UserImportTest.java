@@ -5,8 +5,8 @@ import static gotourl.support.TestUsers.user;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.AccessServices;
 import gotourl.access.ApiKey.SecretHash;
-import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialLimits;
 import gotourl.access.ExternalIdentity;
 import gotourl.access.NewCredential;
@@ -326,7 +326,7 @@ class UserImportTest {
     }
 
     void signInThroughProxy(String name) {
-      new ApiKeyService(credentials, InstantSource.system(), new Random(hashCode()))
+      new AccessServices(credentials, InstantSource.system(), new Random(hashCode()))
           .remoteUsers()
           .signIn(new RemoteUser(name, Set.of("staff")))
           .toCompletableFuture()

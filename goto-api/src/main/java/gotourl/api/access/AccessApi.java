@@ -3,7 +3,7 @@ package gotourl.api.access;
 import static gotourl.access.Scope.ADMIN;
 import static gotourl.api.openapi.Operation.ResponseHeader.SET_COOKIE;
 
-import gotourl.access.ApiKeyService;
+import gotourl.access.AccessServices;
 import gotourl.access.Authenticator;
 import gotourl.access.CreationQuotas;
 import gotourl.access.UserSessions;
@@ -51,7 +51,7 @@ public final class AccessApi {
 
   public AccessApi(
       Authenticator credentials,
-      ApiKeyService secrets,
+      AccessServices services,
       UserSessions sessions,
       @Nullable SingleSignOn signOn,
       CreationQuotas quotas,
@@ -61,30 +61,31 @@ public final class AccessApi {
       Features features,
       ShortUrls urls,
       BaseUrl base) {
-    this.bearer = new BearerAuthentication(credentials, sessions, secrets.remoteUsers());
+    this.bearer = new BearerAuthentication(credentials, sessions, services.remoteUsers());
     this.creationAuthorization =
-        new CreationAuthorization(credentials, sessions, secrets.remoteUsers(), quotas, audit);
-    this.secrets = new ApiKeysResource(secrets, links.documents());
-    this.users = new UsersResource(secrets.users(), new Shares(links, secrets.owners()), base);
+        new CreationAuthorization(credentials, sessions, services.remoteUsers(), quotas, audit);
+    this.secrets = new ApiKeysResource(services.keys(), links.documents());
+    this.users = new UsersResource(services.users(), new Shares(links, services.owners()), base);
     this.account =
-        new AccountResource(secrets.users(), sessions, new CodeCheck(secrets.twoFactor(), audit));
-    this.passkeys = new PasskeysResource(secrets.passkeys(), account, base);
+        new AccountResource(services.users(), sessions, new CodeCheck(services.twoFactor(), audit));
+    this.passkeys = new PasskeysResource(services.passkeys(), account, base);
     this.identity = new IdentityResource(account, signOn, base);
     this.session =
         new SessionResource(
             credentials,
-            secrets.signInTokens(),
+            services.signInTokens(),
             sessions,
-            secrets.users(),
+            services.users(),
             account,
             passkeys,
             hasGroups,
             features,
             base);
-    this.twoFactor = new TwoFactorResource(secrets.twoFactor(), account, session, audit, base);
+    this.twoFactor = new TwoFactorResource(services.twoFactor(), account, session, audit, base);
     this.sessions = new SessionsResource(sessions);
-    this.signInLinks = new SignInLinkResource(secrets.signInTokens(), base, InstantSource.system());
-    this.visitTokens = new VisitTokensResource(secrets.visitPasses(credentials, sessions), urls);
+    this.signInLinks =
+        new SignInLinkResource(services.signInTokens(), base, InstantSource.system());
+    this.visitTokens = new VisitTokensResource(services.visitPasses(credentials, sessions), urls);
   }
 
   public Caller authenticate(ApiRequest call) throws ApiException {

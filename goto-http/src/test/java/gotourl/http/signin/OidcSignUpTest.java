@@ -323,10 +323,10 @@ class OidcSignUpTest {
 
   @Test
   void aTicketWorksOnlyForItsUserAndUntilItExpires() throws Exception {
-    UserService users = accounts.secrets().users();
+    UserService users = accounts.services().users();
     User ada = users.invite(new UserProfile("Ada", ADA, Role.ADMIN, false)).user();
     User eve = users.invite(new UserProfile("Eve", "eve@example.org", Role.VIEWER, false)).user();
-    ProviderUsers service = accounts.secrets().providerUsers(MockProvider.INVITED_ONLY);
+    ProviderUsers service = accounts.services().providerUsers(MockProvider.INVITED_ONLY);
     var profile =
         new ProviderProfile(
             new ExternalIdentity("https://id.example", "1"), "", "", Optional.empty(), "");

@@ -165,8 +165,8 @@ class StaySignedInTest {
 
   /** Starts a remembered session for Ada without hashing her password, and returns its token. */
   private String remember() throws UserException {
-    User ada = accounts.secrets().users().all().withEmail(ADA).orElseThrow();
-    UserSessions sessions = accounts.secrets().sessions(accounts.secrets());
+    User ada = accounts.services().users().all().withEmail(ADA).orElseThrow();
+    UserSessions sessions = accounts.services().sessions(accounts.services().keys());
     return sessions.signIn(ada, UserAgent.of(""), true).token();
   }
 }

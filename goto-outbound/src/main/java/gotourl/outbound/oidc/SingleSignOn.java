@@ -1,6 +1,6 @@
 package gotourl.outbound.oidc;
 
-import gotourl.access.ApiKeyService;
+import gotourl.access.AccessServices;
 import gotourl.access.ProviderUsers;
 import gotourl.access.RefusedUserLog;
 import gotourl.access.SignOnException;
@@ -57,7 +57,7 @@ public final class SingleSignOn implements AutoCloseable {
       BaseUrl base,
       OutboundClient http,
       Duration timeout,
-      ApiKeyService secrets,
+      AccessServices services,
       InstantSource clock) {
     this.options = options;
     this.http = http;
@@ -68,7 +68,7 @@ public final class SingleSignOn implements AutoCloseable {
             new ProviderHttp(http, timeout),
             clock);
     this.logout = provider.logout(URI.create(base.url() + "/" + DASHBOARD), clock);
-    this.users = secrets.providerUsers(options.rules());
+    this.users = services.providerUsers(options.rules());
     this.clock = clock;
   }
 

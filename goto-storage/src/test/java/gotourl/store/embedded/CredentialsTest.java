@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.AccessServices;
 import gotourl.access.ApiKey;
 import gotourl.access.ApiKeyService;
 import gotourl.access.Credential;
@@ -576,7 +577,7 @@ class CredentialsTest {
   }
 
   private ApiKeyService secrets(EmbeddedStore store) {
-    return new ApiKeyService(store.credentials(), clock, random);
+    return new AccessServices(store.credentials(), clock, random).keys();
   }
 
   private boolean authenticates(EmbeddedStore store, ApiKey secret) {

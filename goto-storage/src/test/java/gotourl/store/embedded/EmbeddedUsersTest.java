@@ -3,6 +3,7 @@ package gotourl.store.embedded;
 import static gotourl.support.Keys.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.AccessServices;
 import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
@@ -120,11 +121,11 @@ class EmbeddedUsersTest {
     int count = CredentialStore.MAX_CREDENTIALS + 50;
     try (EmbeddedStore store =
         EmbeddedStore.open(new EmbeddedStore.Options(data, SyncPolicy.NEVER, 2 * count, false))) {
-      ApiKeyService secrets =
-          new ApiKeyService(store.credentials(), InstantSource.system(), new Random(1));
+      AccessServices services =
+          new AccessServices(store.credentials(), InstantSource.system(), new Random(1));
       List<CompletableFuture<RemoteUsers.Outcome>> signIns =
           IntStream.range(0, 2 * count)
-              .mapToObj(i -> secrets.remoteUsers().signIn(new RemoteUser("u" + i / 2, Set.of())))
+              .mapToObj(i -> services.remoteUsers().signIn(new RemoteUser("u" + i / 2, Set.of())))
               .map(stage -> stage.toCompletableFuture())
               .toList();
 
@@ -132,9 +133,9 @@ class EmbeddedUsersTest {
           .map(CompletableFuture::join)
           .hasOnlyElementsOfType(RemoteUsers.SignedIn.class);
       assertThat(usersIn(store)).hasSize(count);
-      assertThat(secrets.list()).hasSize(CredentialStore.MAX_CREDENTIALS);
+      assertThat(services.keys().list()).hasSize(CredentialStore.MAX_CREDENTIALS);
       var key = new NewCredential("shop", Set.of(Scope.READ), CredentialLimits.NONE, null);
-      assertThat(secrets.create(key).toCompletableFuture().join())
+      assertThat(services.keys().create(key).toCompletableFuture().join())
           .isInstanceOf(ApiKeyService.Created.class);
     }
   }

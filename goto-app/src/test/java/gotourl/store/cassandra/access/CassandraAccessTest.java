@@ -194,7 +194,7 @@ class CassandraAccessTest {
     Configuration configuration =
         ((Configuration.Valid) Configuration.load(flags, environment)).configuration();
     CassandraAccess access = new CassandraAccess(keyspace.session, keyspace.calls);
-    ApiKeyService secrets = access.secrets();
+    ApiKeyService secrets = access.services().keys();
     Terminal terminal =
         new Terminal(
             new PrintStream(OutputStream.nullOutputStream()),

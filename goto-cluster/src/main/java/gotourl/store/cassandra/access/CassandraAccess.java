@@ -1,6 +1,6 @@
 package gotourl.store.cassandra.access;
 
-import gotourl.access.ApiKeyService;
+import gotourl.access.AccessServices;
 import gotourl.access.CredentialStore;
 import gotourl.acme.FileStore;
 import gotourl.audit.AuditStore;
@@ -57,10 +57,10 @@ public final class CassandraAccess {
     return credentials;
   }
 
-  public ApiKeyService secrets() {
+  public AccessServices services() {
     InstantSource clock = InstantSource.system();
     SecureRandom random = new SecureRandom();
-    return new ApiKeyService(
+    return new AccessServices(
         credentials,
         clock,
         random,

@@ -2,9 +2,9 @@ package gotourl.store.cassandra.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.AccessServices;
 import gotourl.access.ApiKey;
 import gotourl.access.ApiKey.SecretHash;
-import gotourl.access.ApiKeyService;
 import gotourl.access.CredentialLimits;
 import gotourl.access.CredentialStore;
 import gotourl.access.NewCredential;
@@ -78,14 +78,15 @@ class CassandraCredentialsTest extends CredentialStoreContract {
   @Test
   void aUserSignsInOnOneServerAndIsDisabledOnAnother() throws Exception {
     CassandraCredentials here = create();
-    ApiKeyService first = new ApiKeyService(here, InstantSource.system(), new SecureRandom());
-    ApiKeyService second = new ApiKeyService(reopen(), InstantSource.system(), new SecureRandom());
-    UserSessions sessions = first.sessions(first);
+    AccessServices first = new AccessServices(here, InstantSource.system(), new SecureRandom());
+    AccessServices second =
+        new AccessServices(reopen(), InstantSource.system(), new SecureRandom());
+    UserSessions sessions = first.sessions(first.keys());
     UserProfile ada = new UserProfile("Ada", "ada@example.org", Role.EDITOR, false);
 
     String invitation = first.users().invite(ada).token();
     User user = second.users().accept(invitation, "correct horse battery");
-    String token = second.sessions(second).signIn(user, UserAgent.of(""), true).token();
+    String token = second.sessions(second.keys()).signIn(user, UserAgent.of(""), true).token();
     assertThat(sessions.authenticate(token)).as("before the next poll").isPresent();
 
     second

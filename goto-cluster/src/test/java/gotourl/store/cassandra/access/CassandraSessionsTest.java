@@ -2,8 +2,8 @@ package gotourl.store.cassandra.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.AccessServices;
 import gotourl.access.ApiKey.SecretHash;
-import gotourl.access.ApiKeyService;
 import gotourl.access.Authenticator;
 import gotourl.access.Scope;
 import gotourl.access.SessionStore;
@@ -107,7 +107,7 @@ class CassandraSessionsTest {
   private VisitPasses passes(CassandraSessions sessions) {
     SecureRandom random = new SecureRandom();
     var tokens = new CassandraSignInTokens(keyspace.session, random);
-    return new ApiKeyService(new MemoryCredentials(), () -> now, random, tokens, _ -> sessions)
+    return new AccessServices(new MemoryCredentials(), () -> now, random, tokens, _ -> sessions)
         .visitPasses(secrets, sessions);
   }
 

@@ -6,7 +6,7 @@ import static gotourl.support.TestUsers.withEmail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import gotourl.access.ApiKeyService;
+import gotourl.access.AccessServices;
 import gotourl.access.PackedUser;
 import gotourl.access.RemoteUser;
 import gotourl.access.User;
@@ -89,7 +89,7 @@ class UserCopyTest {
   @Test
   void aProxyUserGetsTheNumberOfTheirEntry() {
     MemoryCredentials source = new MemoryCredentials();
-    new ApiKeyService(source, InstantSource.system(), new Random(1))
+    new AccessServices(source, InstantSource.system(), new Random(1))
         .remoteUsers()
         .signIn(new RemoteUser("dora", Set.of("staff")))
         .toCompletableFuture()

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import gotourl.access.AccessServices;
 import gotourl.access.ApiKeyService;
 import gotourl.access.ApiKeyService.Created;
 import gotourl.access.CredentialLimits;
@@ -69,7 +70,7 @@ class AccessRevocationTest {
 
   private volatile Instant now = Instant.parse("2026-01-31T08:00:00Z");
   private final ApiKeyService secrets =
-      new ApiKeyService(new MemoryCredentials(), () -> now, new SecureRandom());
+      new AccessServices(new MemoryCredentials(), () -> now, new SecureRandom()).keys();
   private final String admin = createKey(Duration.ofDays(1)).secret().reveal();
   private final Created key = createKey(Duration.ofHours(1));
   private final String bearer = "Bearer " + key.secret().reveal();

@@ -211,7 +211,7 @@ public class LimitedUsersTest {
         .containsEntry("groups", List.of("it"));
 
     // A visit pass can refer to the user's entry among the API keys.
-    Credential entry = accounts.secrets().list().getLast().credential();
+    Credential entry = accounts.services().keys().list().getLast().credential();
     assertThat(VisitPasses.mayVisit(entry, OURS)).isTrue();
     assertThat(VisitPasses.mayVisit(entry, RIVAL)).isFalse();
 
