@@ -108,7 +108,7 @@ class OutboundConnectionTest {
   @Test
   void aServiceClientUsesTheProxyOfTheJvmForPlainHttp() throws Exception {
     Future<List<String>> requests = start(() -> answer(OK));
-    var proxy = new InetSocketAddress("127.0.0.1", listener.getLocalPort());
+    var proxy = new InetSocketAddress(listener.getInetAddress(), listener.getLocalPort());
     try (OutboundClient proxied = service(ProxySelector.of(proxy))) {
       assertThat(read(proxied, request(URI.create("http://gone.test/a")))).isEqualTo("ok");
     }
