@@ -6,6 +6,7 @@ import gotourl.api.message.PositiveInteger;
 import gotourl.api.message.RequestField;
 import gotourl.json.InvalidValueException;
 import gotourl.json.JsonType;
+import gotourl.link.LinkFilter;
 import gotourl.link.LinkState;
 import gotourl.link.ListRequest;
 import gotourl.link.ListRequest.Order;
@@ -72,7 +73,7 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       JsonType.oneOf("any", "all").withDefault("any")),
   AUTHOR(
       "author",
-      (text, query) -> query.authors = authors(text),
+      (text, query) -> query.simpleConditions.add(new LinkFilter.SavedBy(authors(text))),
       "Filters by the number of the API key or user that last changed the link. Separate up to "
           + ListParameter.MAX_AUTHORS
           + " numbers with commas.",
@@ -128,12 +129,12 @@ enum ListParameter implements RequestField.OfQuery<ListQuery> {
       JsonType.FLAG.withDefault(false)),
   ARCHIVED(
       "archived",
-      (text, query) -> query.isArchived = flag(text),
+      (text, query) -> query.simpleConditions.add(new LinkFilter.Archived(flag(text))),
       "If true, selects only archived links. If false, selects all others. By default, both are selected.",
       JsonType.FLAG),
   ANONYMOUS(
       "anonymous",
-      (text, query) -> query.isAnonymous = flag(text),
+      (text, query) -> query.simpleConditions.add(new LinkFilter.Anonymous(flag(text))),
       "If true, selects only links that were created at /add without an API key or account, and have not been edited since. "
           + "If false, selects all others.",
       JsonType.FLAG);

@@ -11,7 +11,6 @@ import gotourl.json.InvalidValueException;
 import gotourl.link.Cursor;
 import gotourl.link.LinkFilter;
 import gotourl.link.LinkFilter.CreatedBetween;
-import gotourl.link.LinkFilter.SavedBy;
 import gotourl.link.LinkFilter.Tagged;
 import gotourl.link.LinkService;
 import gotourl.link.LinkState;
@@ -46,16 +45,16 @@ final class ListQuery {
   @Nullable String domain;
   final Set<TagName> tags = new HashSet<>();
   boolean allTags;
-  Set<Integer> authors = Set.of();
   Instant createdAfter = Instant.MIN;
   Instant createdBefore = Instant.MAX;
   Set<LinkState> states = Set.of();
   boolean wantsTotal;
   boolean groupsCodes;
   @Nullable Boolean isBroken;
-  @Nullable Boolean isArchived;
-  @Nullable Boolean isAnonymous;
   @Nullable String owner;
+
+  /** The conditions that each need only the text of one parameter. */
+  final List<LinkFilter.Condition> simpleConditions = new ArrayList<>();
 
   private ListQuery() {}
 
@@ -182,17 +181,9 @@ final class ListQuery {
     if (!tags.isEmpty()) {
       conditions.add(new Tagged(tags, allTags));
     }
-    if (!authors.isEmpty()) {
-      conditions.add(new SavedBy(authors));
-    }
+    conditions.addAll(simpleConditions);
     if (!createdAfter.equals(Instant.MIN) || !createdBefore.equals(Instant.MAX)) {
       conditions.add(new CreatedBetween(createdAfter, createdBefore));
-    }
-    if (isArchived != null) {
-      conditions.add(new LinkFilter.Archived(isArchived));
-    }
-    if (isAnonymous != null) {
-      conditions.add(new LinkFilter.Anonymous(isAnonymous));
     }
     if (isBroken != null) {
       conditions.add(links.brokenLinks().condition(isBroken));
