@@ -17,6 +17,7 @@ import gotourl.api.domain.DomainApi;
 import gotourl.api.endpoint.ApiRoute.Streaming;
 import gotourl.api.endpoint.Caller;
 import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.CallerClicks;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.endpoint.RouteAuditor;
 import gotourl.api.endpoint.RoutedCall;
@@ -134,7 +135,7 @@ public final class Api {
     this.sessions = services.sessions(credentials);
     services.setListener(new ExternalUserAudit(audit));
     this.base = base;
-    this.callers = new CallerAccess.Factory(links, shortener, directory);
+    this.callers = new CallerAccess.Factory(links, shortener, directory, clicks);
     this.credentials = credentials;
     this.signOn = signOn;
     this.audit = audit;
@@ -240,11 +241,16 @@ public final class Api {
   /**
    * The services that a compatibility API reads from. It makes changes through {@link #handleAs}.
    */
-  public record Services(LinkService links, LinkClicks clicks, ShortUrls urls, QueryPool queries) {}
+  public record Services(
+      LinkService links,
+      LinkClicks clicks,
+      CallerClicks visibleClicks,
+      ShortUrls urls,
+      QueryPool queries) {}
 
   /** Returns the services, limited to the links that the caller can access. */
   public Services servicesOf(CallerAccess access) {
-    return new Services(access.links(), totals, urls, queries);
+    return new Services(access.links(), totals, access.clicks(), urls, queries);
   }
 
   public Authenticator authenticator() {

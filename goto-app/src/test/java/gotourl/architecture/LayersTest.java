@@ -21,8 +21,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import gotourl.access.Credential;
 import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.CallerShares;
 import gotourl.concurrent.LinuxThread;
 import gotourl.link.LinkChangeService;
+import gotourl.link.LinkFilter;
 import gotourl.link.LinkService;
 import gotourl.link.Shortener;
 import gotourl.link.document.Shares;
@@ -142,12 +144,22 @@ class LayersTest {
     noHandlerCalls(CallerAccess.Factory.class, ".*");
     noHandlerCalls(LinkService.class, "restrictedTo|withOwnerRules");
     noHandlerCalls(Shares.class, "links");
+    noHandlerCalls(CallerShares.class, "shares", "CallerShares");
+    // The exempt classes pass the restrictions on, or use them as the key of a cache.
+    noHandlerCalls(
+        LinkService.class,
+        "restrictions",
+        "CallerJobs",
+        "ListQuery",
+        "NewestListing",
+        "StatsActions");
+    noHandlerCalls(LinkFilter.class, "conditions|owners|countedTag");
     // LinkLabels is exempt, because the LinkClicks that it receives is already restricted.
     noHandlerCalls(LinkClicks.class, "links", "LinkLabels");
     // LinkApi is exempt, because only administrators can call its route that disables a host.
     noHandlerCalls(LinkChangeService.class, "hostDisabling", "LinkApi");
     noClasses()
-        .that(handlersExcept("Caller", "RouteAuditor"))
+        .that(handlersExcept("Caller", "CallerLimits", "RouteAuditor"))
         .and()
         .resideOutsideOfPackage("gotourl.api.access")
         .should()

@@ -231,6 +231,11 @@ public final class LinkService {
     return access.filter().isEmpty() ? page : page.then((found, _) -> access.visible(found));
   }
 
+  /** Returns whether a count from {@link #list} can include aliases that no page shows. */
+  public boolean countsHiddenAliases() {
+    return !access.filter().isEmpty();
+  }
+
   /**
    * Works like {@link #list}, but leaves out the aliases and previous codes that match a text only
    * by an outdated copy of their link's target.

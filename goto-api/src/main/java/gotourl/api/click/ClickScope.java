@@ -5,7 +5,6 @@ import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.CallerAccess.LinkName;
 import gotourl.api.endpoint.QueryMemory.Reservation;
 import gotourl.api.endpoint.QueryPool;
-import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.FieldError;
@@ -16,9 +15,7 @@ import gotourl.api.message.StoreFailures;
 import gotourl.click.ClickFilter.Links;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.UnsupportedQueryException;
-import gotourl.click.LinkGroup;
 import gotourl.click.LinkNumbers;
-import gotourl.click.Orphan;
 import gotourl.link.CodeKind;
 import gotourl.link.Link;
 import gotourl.link.LinkFilter;
@@ -26,20 +23,17 @@ import gotourl.link.LinkFilter.OfDomain;
 import gotourl.link.LinkFilter.Tagged;
 import gotourl.link.LinkWithCodes;
 import gotourl.link.ShortUrls;
-import gotourl.link.TagName;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.ranking.LinkClicks;
 import gotourl.link.ranking.LinkSelection;
 import gotourl.link.ranking.LinkSelection.Outcome;
 import gotourl.link.ranking.TagClicks;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * Selects the links whose clicks a request covers, restricted to those that its caller can access.
@@ -93,8 +87,9 @@ record ClickScope(CallerAccess access, LinkClicks totals, Predicate<Link> isShow
       return selected(selection.clicked(filter), memory);
     }
     Links shown = selected(selection.all(filter), memory);
-    if (mayUseAggregate && !selection.hasExcluded()) {
-      return choice.isEverything() ? Links.All.ALL : group(choice.tag(), domain(choice));
+    Optional<Links> aggregate = access.clicks().aggregate(choice.tag(), domain(choice));
+    if (aggregate.isPresent() && mayUseAggregate && !selection.hasExcluded()) {
+      return aggregate.get();
     }
     if (shown instanceof LinkNumbers numbers && numbers.size() > ClickStore.MAX_CLUSTER_LINKS) {
       throw new UnsupportedQueryException(
@@ -122,20 +117,14 @@ record ClickScope(CallerAccess access, LinkClicks totals, Predicate<Link> isShow
       boolean isAlias = codes.kindOf(link.key()).equals(Optional.of(CodeKind.ALIAS));
       return totals.numbers(isAlias ? codes.link() : link);
     }
-    Optional<NamedDomain> domain = domain(choice);
     if (choice.orphans()) {
-      return orphans(domain);
+      return access.clicks().orphans(domain(choice));
     }
-    if (choice.isEverything() && access.seesAllLinks()) {
-      return Links.All.ALL;
+    Optional<Links> total = access.clicks().withoutSearch(choice.tag(), domain(choice));
+    if (total.isPresent()) {
+      return total.get();
     }
     boolean isCluster = totals.clicks().hasGroups();
-    // A cluster has no aggregate for several domains, or for a tag within a domain.
-    boolean lacksAggregate =
-        access.isLimitedUser() && (choice.tag().isPresent() || domains(domain).count() != 1);
-    if (isCluster && !access.seesOnlyOwnLinks() && !lacksAggregate) {
-      return group(choice.tag(), domain);
-    }
     LinkSelection selection =
         new LinkSelection(
             access.links(), totals, StepCancellation.ofSearches(call), memory::tryAdd);
@@ -149,51 +138,6 @@ record ClickScope(CallerAccess access, LinkClicks totals, Predicate<Link> isShow
     choice.tag().ifPresent(tag -> conditions.add(new Tagged(Set.of(tag), false)));
     domain(choice).ifPresent(named -> conditions.add(new OfDomain(named.number())));
     return new LinkFilter(conditions);
-  }
-
-  /**
-   * Returns the single domain or tag that the request and its caller's limits select.
-   *
-   * @throws UnsupportedQueryException if they select more than one
-   */
-  private LinkGroup group(Optional<TagName> tag, Optional<NamedDomain> domain) {
-    Set<LinkGroup> deciding = new HashSet<>();
-    if (domain.isPresent() || access.isLimitedToDomains()) {
-      domains(domain).forEach(number -> deciding.add(LinkGroup.ofDomain(number)));
-    }
-    Set<TagName> limits = access.tags();
-    tag.ifPresent(chosen -> deciding.add(LinkGroup.ofTag(chosen.folded())));
-    if (tag.isEmpty() || !limits.contains(tag.get())) {
-      limits.forEach(each -> deciding.add(LinkGroup.ofTag(each.folded())));
-    }
-    // If all of the caller's domains have been deleted, a tag alone would cover other domains.
-    if (deciding.size() != 1 || access.domains().isEmpty()) {
-      throw new UnsupportedQueryException(
-          "A cluster counts clicks per domain and per tag, but not for combinations of "
-              + "them. Select one domain, one tag or one link.");
-    }
-    return deciding.iterator().next();
-  }
-
-  /**
-   * Selects the visits that did not match any link. These visits have no tags and no owner, so a
-   * caller that is limited to either gets an error.
-   */
-  private Links orphans(Optional<NamedDomain> domain) throws ApiException {
-    if (access.seesOnlyOwnLinks()) {
-      access.requireAllOwners();
-    }
-    if (!access.tags().isEmpty()) {
-      throw AccessDenied.limited();
-    }
-    return domain.isEmpty() && access.seesAllLinks()
-        ? Links.Orphans.ORPHANS
-        : Orphan.ofDomains(domains(domain).toArray());
-  }
-
-  /** Returns the domain numbers to query: the chosen domain, or all accessible domains. */
-  private IntStream domains(Optional<NamedDomain> chosen) {
-    return chosen.map(List::of).orElseGet(access::domains).stream().mapToInt(NamedDomain::number);
   }
 
   private static Links selected(Outcome outcome, Reservation memory) throws ApiException {

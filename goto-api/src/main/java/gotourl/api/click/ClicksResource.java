@@ -24,8 +24,6 @@ import gotourl.click.LinkNumbers;
 import gotourl.click.Periods;
 import gotourl.click.QueryBudget;
 import gotourl.json.JsonObject;
-import gotourl.link.AbTestStage;
-import gotourl.link.Lineage;
 import gotourl.link.Link;
 import gotourl.link.LinkStore;
 import gotourl.link.LinkStore.Unsaved;
@@ -101,9 +99,6 @@ final class ClicksResource {
     CallerAccess access = call.access();
     Link code = access.link(new LinkName(choice.code().orElseThrow(), choice.domain()));
     Link link = access.links().linkOf(code);
-    // A test may have run in another domain, whose versions the history hides from this caller.
-    boolean hidesTests = access.isLimitedToDomains() && link.lineage().first() != Lineage.NO_NUMBER;
-    List<AbTestStage> tests = hidesTests ? List.of() : link.lineage().abTests();
     try (Reservation memory = queries.reservation(call)) {
       ClickFilter chosen = filter.on(scope(call).links(call, choice, memory));
       return queries.query(
@@ -115,7 +110,7 @@ final class ClicksResource {
                     ApiResponse.json(
                             200,
                             Destinations.JSON,
-                            new Destinations(link, tests, page.links())
+                            new Destinations(link, access.clicks().abTests(link), page.links())
                                 .count(clicks, chosen, time, budget))
                         .uncached();
               });
@@ -261,11 +256,10 @@ final class ClicksResource {
 
     if (choice.code().isPresent()) {
       access.requireWrite(new LinkName(choice.code().get(), choice.domain()));
+    } else if (choice.orphans()) {
+      access.clicks().requireDeleteOrphans();
     } else {
-      access.requireAllOwners();
-    }
-    if (visitor.isPresent()) {
-      access.requireAllTagsAndDomains();
+      access.clicks().requireDeleteVisitor();
     }
     long deleted;
     try (Reservation memory = queries.reservation(call)) {
@@ -318,7 +312,6 @@ final class ClicksResource {
   }
 
   private LiveClicks live(RoutedCall call, Reservation memory) throws ApiException {
-    CallerAccess access = call.access();
     FieldErrors faults = new FieldErrors();
     ClickQuery query = read(call, faults);
     Selection choice = choice(query, call, faults);
@@ -326,12 +319,9 @@ final class ClicksResource {
     Links chosen = scope(call).allLinks(call, choice, memory);
     // Run a count first, so that an unsupported query fails before the response begins.
     var _ = clicks.count(chosen);
-    if ((access.seesOnlyOwnLinks() || !access.tags().isEmpty())
-        && chosen instanceof LinkNumbers own) {
-      return new LiveClicks(new AccessibleTotals(clicks, access, own), own.size());
-    }
     return new LiveClicks(
-        () -> clicks.count(chosen), chosen instanceof LinkNumbers numbers ? numbers.size() : 1);
+        call.access().clicks().liveTotals(chosen),
+        chosen instanceof LinkNumbers numbers ? numbers.size() : 1);
   }
 
   static final class Json {

@@ -58,10 +58,7 @@ record LinkLabels(LinkClicks totals, LinkClicks all, ShortUrls urls, Predicate<L
 
   private Optional<Link> link(long number) {
     return find(totals, number)
-        .or(() ->
-            totals.links().restrictions().isEmpty()
-                ? Optional.empty()
-                : find(all, number).map(all::currentLink).filter(totals.links()::canAccess));
+        .or(() -> find(all, number).map(all::currentLink).filter(totals.links()::canAccess));
   }
 
   private static Optional<Link> find(LinkClicks source, long number) {

@@ -30,21 +30,17 @@ import gotourl.link.Link;
 import gotourl.link.PasswordHash;
 import gotourl.link.ShortUrls;
 import gotourl.link.TagName;
-import gotourl.link.TagStore;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.document.Presentation;
 import gotourl.link.document.Share;
 import gotourl.link.document.Shares;
 import gotourl.link.domain.NamedDomain;
-import gotourl.owner.Owner;
 import java.security.SecureRandom;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code shares}: creates, lists and revokes the public URLs of statistics. */
@@ -79,28 +75,30 @@ final class SharesResource {
     FieldErrors faults = new FieldErrors();
     Map<Spec, String> given = RequestField.texts(call, PARAMETERS, faults);
     faults.throwIfAny();
-    if (given.keySet().equals(Set.of(TAG_PARAMETER)) && call.access().changesOnlyOwnLinks()) {
-      return ApiResponse.json(
-          200, Json.LIST, List.of()); // A member must not learn which tags exist.
-    }
-    Optional<Share.Subject> wanted =
-        given.isEmpty()
-            ? Optional.empty()
-            : Optional.of(
-                subject(
-                    call.access(),
-                    CODE.name(),
-                    given.get(CODE),
-                    given.get(RoutedCall.DOMAIN),
-                    given.get(TAG_PARAMETER),
-                    given.get(CAMPAIGN_PARAMETER)));
-    List<View> found = new ArrayList<>();
-    for (Share share : shares.all()) {
-      if (wanted.isEmpty() || isSame(wanted.get(), share.subject())) {
-        view(call.access(), share).ifPresent(found::add);
-      }
-    }
+    List<View> found =
+        selected(call.access(), given).stream()
+            .flatMap(share -> view(call.access(), share).stream())
+            .toList();
     return ApiResponse.json(200, Json.LIST, found);
+  }
+
+  private List<Share> selected(CallerAccess access, Map<Spec, String> given) throws ApiException {
+    if (given.isEmpty()) {
+      return shares.all();
+    }
+    String tag = given.get(TAG_PARAMETER);
+    if (tag != null && given.size() == 1) {
+      return access.shares().withTag(tag);
+    }
+    Share.Subject wanted =
+        subject(
+            access,
+            CODE.name(),
+            given.get(CODE),
+            given.get(RoutedCall.DOMAIN),
+            tag,
+            given.get(CAMPAIGN_PARAMETER));
+    return shares.all().stream().filter(share -> isSame(wanted, share.subject())).toList();
   }
 
   /** Compares the creation times first, so that most shares need no lookup. */
@@ -216,7 +214,7 @@ final class SharesResource {
     Share share =
         shares
             .withId(call.variable("id"))
-            .filter(found -> view(call.access(), found).isPresent())
+            .filter(found -> call.access().shares().manages(found.subject()))
             .orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such share."));
     StoreFailures.requireDone(shares.revoke(share));
     return ApiResponse.empty(204).uncached();
@@ -241,7 +239,7 @@ final class SharesResource {
       return campaign(access, campaign);
     }
     if (domain != null && code == null && tag == null) {
-      return domain(access, domain);
+      return access.shares().ofDomain(domain);
     }
     if (code != null && tag == null) {
       Link link =
@@ -249,8 +247,7 @@ final class SharesResource {
               .current(access.link(new LinkName(code, Optional.ofNullable(domain))))
               .orElseThrow(() -> new ApiException(AccessDenied.noSuchLink()));
       String domainName = urls.domains().current().of(link.key().domain()).orElseThrow().name();
-      Owner owner = access.seesOnlyOwnLinks() ? link.owner() : Owner.NONE;
-      return new Share.OfLink(domainName, link.key().code(), link.created(), owner);
+      return access.shares().ofLink(link, domainName);
     }
     if (tag == null || code != null || domain != null) {
       throw new ApiException(
@@ -259,25 +256,11 @@ final class SharesResource {
                   "or a tag, campaign or domain is required, and a tag takes no short code or domain")
               .response());
     }
-    if (!(TagName.parse(tag) instanceof TagName.Valid(TagName name))) {
-      throw noSuchTag();
-    }
-    access.requireAllOwners();
-    if (!canSee(access, name)) {
-      throw access.limited();
-    }
-    return access.links().tags().all().stream()
-        .map(TagStore.Tag::name)
-        .filter(name::equals)
-        .findFirst()
-        .map(Share.OfTag::new)
-        .orElseThrow(SharesResource::noSuchTag);
+    return access.shares().ofTag(tag);
   }
 
-  /** Any link can get clicks with a campaign, so the caller needs access to all links. */
   private static Share.OfCampaign campaign(CallerAccess access, String name) throws ApiException {
-    access.requireAllOwners();
-    access.requireAllTagsAndDomains();
+    Share.OfCampaign subject = access.shares().ofCampaign(name);
     if (name.isBlank() || name.codePointCount(0, name.length()) > Click.Campaign.MAX_CHARS) {
       throw new ApiException(
           FieldError.value(
@@ -285,71 +268,35 @@ final class SharesResource {
                   "must have 1 to " + Click.Campaign.MAX_CHARS + " characters")
               .response());
     }
-    return new Share.OfCampaign(name);
-  }
-
-  private static Share.OfDomain domain(CallerAccess access, String name) throws ApiException {
-    access.requireAllOwners();
-    if (!access.tags().isEmpty()) {
-      throw AccessDenied.limited();
-    }
-    return access
-        .findDomain(name)
-        .map(NamedDomain::name)
-        .map(Share.OfDomain::new)
-        .orElseThrow(() -> new ApiException(Problem.NOT_FOUND, "There is no such domain."));
-  }
-
-  private static boolean canSee(CallerAccess access, Share.OfDomain shared) {
-    return access.changesAllLinks()
-        || (!access.changesOnlyOwnLinks()
-            && access.tags().isEmpty()
-            && access.findDomain(shared.name()).isPresent());
-  }
-
-  private static ApiException noSuchTag() {
-    return new ApiException(Problem.NOT_FOUND, "There is no such tag.");
-  }
-
-  private static boolean canSee(CallerAccess access, TagName tag) {
-    return access.seesTag(tag) && !access.changesOnlyOwnLinks();
+    return subject;
   }
 
   /** Returns a share to show, or empty if the caller cannot manage it. */
   private Optional<View> view(CallerAccess access, Share share) {
+    if (!access.shares().manages(share.subject())) {
+      return Optional.empty();
+    }
     // Only admins can list API keys.
     String creatorName =
         share.creator().isKey() && !access.allows(Scope.ADMIN) ? "" : share.creator().name();
     boolean isAllowed = !shares.exceedsCreatorsDomains(share);
-    return switch (share.subject()) {
-      case Share.OfTag(TagName tag) ->
-          Optional.of(new View(share, urls, null, tag.text(), isAllowed, creatorName))
-              .filter(_ -> canSee(access, tag));
-      case Share.OfCampaign _ ->
-          Optional.of(new View(share, urls, null, null, isAllowed, creatorName))
-              .filter(_ -> access.changesAllLinks());
-      case Share.OfDomain shared ->
-          Optional.of(
-                  new View(
-                      share,
-                      urls,
-                      null,
-                      null,
-                      isAllowed && shares.publicDomain(shared).isPresent(),
-                      creatorName))
-              .filter(_ -> canSee(access, shared));
-      case Share.OfLink shared -> {
-        Optional<Link> link =
-            access.changesAllLinks() ? shares.linkOfAnyOwner(shared) : shares.link(shared);
-        if (!link.map(access.links()::mayChange).orElseGet(access::changesAllLinks)) {
-          yield Optional.empty();
-        }
-        LinkKey key = link.map(Link::key).orElse(null);
-        boolean isActive =
-            isAllowed && link.filter(found -> shares.isActive(shared, found)).isPresent();
-        yield Optional.of(new View(share, urls, key, null, isActive, creatorName));
-      }
-    };
+    return Optional.of(
+        switch (share.subject()) {
+          case Share.OfTag(TagName tag) ->
+              new View(share, urls, null, tag.text(), isAllowed, creatorName);
+          case Share.OfCampaign _ -> new View(share, urls, null, null, isAllowed, creatorName);
+          case Share.OfDomain shared -> {
+            boolean isActive = isAllowed && shares.publicDomain(shared).isPresent();
+            yield new View(share, urls, null, null, isActive, creatorName);
+          }
+          case Share.OfLink shared -> {
+            Optional<Link> link = shares.linkOfAnyOwner(shared);
+            boolean isActive =
+                isAllowed && link.filter(found -> shares.isActive(shared, found)).isPresent();
+            yield new View(
+                share, urls, link.map(Link::key).orElse(null), null, isActive, creatorName);
+          }
+        });
   }
 
   /**

@@ -8,7 +8,8 @@ import gotourl.access.CredentialLimits;
 import gotourl.access.Scope;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
-import gotourl.api.message.Problem;
+import gotourl.api.message.FieldError;
+import gotourl.click.ClickStore;
 import gotourl.concurrent.Blocking;
 import gotourl.link.AddOptions;
 import gotourl.link.Allowance;
@@ -31,6 +32,7 @@ import gotourl.link.code.CodeFormat;
 import gotourl.link.code.DomainKey;
 import gotourl.link.code.LinkKey;
 import gotourl.link.document.Share;
+import gotourl.link.document.Shares;
 import gotourl.link.domain.NamedDomain;
 import gotourl.owner.Owner;
 import gotourl.owner.OwnerDirectory;
@@ -42,21 +44,22 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one caller may see and do, within its scopes and its limits on owners, tags and domains.
- * Handlers reach links only through this object, and hidden links and domains appear not to exist.
- * Thread-safe. Only the methods that look up a link block.
+ * What one caller may see and do. It hands out links, domains, people, tags, clicks, shares and
+ * jobs already narrowed to the caller's scopes and limits, so that no handler asks what those
+ * limits are. Hidden links and domains appear not to exist. Thread-safe. Only the methods that look
+ * up a link block.
  */
 public final class CallerAccess {
 
   /** Holds the unrestricted services, so {@code LayersTest} keeps it away from handlers. */
-  public record Factory(LinkService links, Shortener shortener, OwnerDirectory directory) {
+  public record Factory(
+      LinkService links, Shortener shortener, OwnerDirectory directory, ClickStore clicks) {
 
     public CallerAccess of(Credential credential) {
-      return new CallerAccess(credential, links, shortener, directory);
+      return new CallerAccess(credential, this);
     }
 
     /** Returns the access of a share's visitor, who reads like a key for its tag or domain. */
@@ -78,8 +81,9 @@ public final class CallerAccess {
   public record LinkName(String code, Optional<String> domain) {}
 
   private final Credential credential;
+  private final CallerLimits limits;
+  private final Factory unlimited;
   private final Shortener shortener;
-  private final Set<TagName> tags;
   private final OwnerDirectory directory;
 
   /** The links within the caller's limits, whatever its scopes are. */
@@ -87,30 +91,21 @@ public final class CallerAccess {
 
   private final LinkService links;
 
-  private CallerAccess(
-      Credential credential, LinkService unlimited, Shortener shortener, OwnerDirectory everyone) {
+  private CallerAccess(Credential credential, Factory unlimited) {
     this.credential = credential;
-    this.shortener = shortener;
-    this.directory = isLimitedUser() ? everyone.within(userDomains()) : everyone;
-    LinkService all =
-        isLimitedUser() ? unlimited.withOwnerRules(OwnerRules.of(directory)) : unlimited;
-    this.tags =
-        credential.limits().tags().stream()
-            .map(TagName::ofStored)
-            .collect(Collectors.toUnmodifiableSet());
-    List<LinkFilter.Condition> limits = new ArrayList<>();
-    if (!tags.isEmpty()) {
-      limits.add(new Tagged(tags, false));
+    this.limits = new CallerLimits(credential);
+    this.unlimited = unlimited;
+    this.shortener = unlimited.shortener;
+    LinkService all = unlimited.links;
+    if (limits.isLimitedUser()) {
+      this.directory = unlimited.directory.within(limits.userDomains());
+      all = all.withOwnerRules(OwnerRules.of(directory));
+    } else {
+      this.directory = unlimited.directory;
     }
-    if (seesOnlyOwnLinks()) {
-      limits.add(new OwnedBy(owners()));
-    }
-    if (isLimitedToDomains()) {
-      limits.add(new OfDomain(domains(all).map(NamedDomain::number).collect(Collectors.toSet())));
-    }
-    LinkService visible = limits.isEmpty() ? all : all.restrictedTo(new LinkFilter(limits));
+    LinkService visible = limits.seesAllLinks() ? all : all.restrictedTo(visibleLinks());
     this.withinLimits =
-        changesOnlyOwnLinks()
+        limits.changesOnlyOwnLinks()
             ? visible.withOwnerRules(all.ownerRules().limitedTo(owners()))
             : visible;
     if (allows(Scope.WRITE)) {
@@ -120,6 +115,25 @@ public final class CallerAccess {
     } else {
       this.links = all.restrictedTo(LinkFilter.NONE);
     }
+  }
+
+  private LinkFilter visibleLinks() {
+    List<LinkFilter.Condition> conditions = new ArrayList<>();
+    if (limits.hasTags()) {
+      conditions.add(new Tagged(limits.tags(), false));
+    }
+    if (limits.seesOnlyOwnLinks()) {
+      conditions.add(new OwnedBy(owners()));
+    }
+    if (limits.hasDomains()) {
+      conditions.add(
+          new OfDomain(domains().stream().map(NamedDomain::number).collect(Collectors.toSet())));
+    }
+    return new LinkFilter(conditions);
+  }
+
+  CallerLimits limits() {
+    return limits;
   }
 
   /**
@@ -162,26 +176,20 @@ public final class CallerAccess {
     return credential.limits().creationsPerHour();
   }
 
-  /** Returns the tags that the caller is limited to, or an empty set if it has no such limit. */
-  public Set<TagName> tags() {
-    return tags;
+  public CallerTags tags() {
+    return new CallerTags(this, limits);
   }
 
-  public boolean isLimitedToDomains() {
-    return !credential.limits().domains().isEmpty();
+  public CallerClicks clicks() {
+    return new CallerClicks(this, limits, unlimited.clicks);
   }
 
-  /**
-   * Returns whether the caller is a user who is limited to domains, or their personal key. Such a
-   * caller gets their own part of some lists that are refused to a limited API key.
-   */
-  public boolean isLimitedUser() {
-    return isLimitedToDomains() && user().isUser();
+  public CallerShares shares() {
+    return new CallerShares(this, limits, new Shares(unlimited.links, unlimited.directory));
   }
 
-  /** Returns the domain names of a {@linkplain #isLimitedUser limited user}, or an empty set. */
-  public Set<String> userDomains() {
-    return isLimitedUser() ? credential.limits().domains() : Set.of();
+  public CallerJobs jobs() {
+    return new CallerJobs(this, limits);
   }
 
   /** Returns the users and groups that the caller may find, and may make the owner of a link. */
@@ -189,40 +197,14 @@ public final class CallerAccess {
     return directory;
   }
 
-  public boolean isLimitedToTagsOrDomains() {
-    return !tags.isEmpty() || isLimitedToDomains();
-  }
-
-  public boolean seesOnlyOwnLinks() {
-    return credential.ownership().seesOnlyOwnLinks();
-  }
-
-  public boolean changesOnlyOwnLinks() {
-    return credential.ownership().changesOnlyOwnLinks();
-  }
-
-  /** Returns whether no limit hides a link. Only then are the clicks of deleted links visible. */
-  public boolean seesAllLinks() {
-    return !isLimitedToTagsOrDomains() && !seesOnlyOwnLinks();
-  }
-
-  public boolean changesAllLinks() {
-    return allows(Scope.WRITE) && !isLimitedToTagsOrDomains() && !changesOnlyOwnLinks();
-  }
-
   /** Returns how much of the room for tags, shares and UTM templates the caller may use. */
   public Allowance allowance() {
     if (allows(Scope.ADMIN)) {
       return Allowance.ADMIN;
     }
-    return isLimitedToTagsOrDomains() || changesOnlyOwnLinks()
+    return limits.hasTagsOrDomains() || limits.changesOnlyOwnLinks()
         ? Allowance.RESTRICTED
         : Allowance.EDITOR;
-  }
-
-  /** Returns whether the caller may see this tag. Tags are shared by all domains. */
-  public boolean seesTag(TagName tag) {
-    return !isLimitedToDomains() && (tags.isEmpty() || tags.contains(tag));
   }
 
   /** Requires a scope. Without it, throws 403 if the caller has read access, or else 404. */
@@ -230,45 +212,6 @@ public final class CallerAccess {
     if (!allows(scope)) {
       throw mayRead() ? AccessDenied.forbidden(scope) : AccessDenied.notFound();
     }
-  }
-
-  /** Throws 403 if the caller is a member, for a request that concerns the links of all owners. */
-  public void requireAllOwners() throws ApiException {
-    if (changesOnlyOwnLinks()) {
-      throw new ApiException(
-          Problem.FORBIDDEN,
-          "Only an editor or an admin can do this, because it concerns other people's links too.");
-    }
-  }
-
-  /** Throws 403 if the caller is limited to tags or domains. */
-  public void requireAllTagsAndDomains() throws ApiException {
-    if (isLimitedToTagsOrDomains()) {
-      throw limited();
-    }
-  }
-
-  /** Throws 403 for an API key that is limited to tags or domains, but not for a limited user. */
-  public void refuseLimitedKey() throws ApiException {
-    if (!isLimitedUser()) {
-      requireAllTagsAndDomains();
-    }
-  }
-
-  /** Returns the error for a request that concerns links outside the caller's tags or domains. */
-  public ApiException limited() {
-    return isLimitedUser()
-        ? new ApiException(
-            Problem.FORBIDDEN,
-            "Your account is limited to certain domains, and this request concerns all domains. Ask an admin.")
-        : AccessDenied.limited();
-  }
-
-  /** Returns why a caller who lacks the default domain must name another one. */
-  public String domainRequired() {
-    return isLimitedUser()
-        ? "must be one of your domains"
-        : "must be a domain that this API key can access";
   }
 
   /**
@@ -280,17 +223,39 @@ public final class CallerAccess {
     if (!allows(Scope.WRITE)) {
       throw find(key).isPresent() ? AccessDenied.forbidden(Scope.WRITE) : noSuchLink();
     }
-    if (changesOnlyOwnLinks() && find(key).filter(link -> !links.mayChange(link)).isPresent()) {
+    if (limits.changesOnlyOwnLinks()
+        && find(key).filter(link -> !links.mayChange(link)).isPresent()) {
       throw new ApiException(AccessDenied.notOwner(mayRead()));
     }
   }
 
   public List<NamedDomain> domains() {
-    return domains(links).toList();
+    return unlimited.links.domains().current().all().stream().filter(this::seesDomain).toList();
   }
 
-  private Stream<NamedDomain> domains(LinkService source) {
-    return source.domains().current().all().stream().filter(this::seesDomain);
+  /** Returns the first domain of a limited user, and the default domain for everyone else. */
+  public NamedDomain homeDomain() {
+    return domains().stream()
+        .filter(_ -> limits.isLimitedUser())
+        .findFirst()
+        .orElse(links.domains().current().ofDefault());
+  }
+
+  /** Returns the domain that all of the caller's links must be in, if there is one. */
+  public Optional<NamedDomain> onlyDomain() {
+    List<NamedDomain> domains = limits.hasDomains() ? domains() : List.of();
+    return domains.size() == 1 ? Optional.of(domains.getFirst()) : Optional.empty();
+  }
+
+  /** Returns the error for an omitted domain field, if the caller lacks the default domain. */
+  public Optional<FieldError> checkDefaultDomain(String field) {
+    String reason =
+        limits.isLimitedUser()
+            ? "must be one of your domains"
+            : "must be a domain that this API key can access";
+    return findDomain(DomainKey.DEFAULT_NAME).isPresent()
+        ? Optional.empty()
+        : Optional.of(FieldError.value(field, reason));
   }
 
   public boolean seesDomain(NamedDomain domain) {
@@ -330,7 +295,7 @@ public final class CallerAccess {
 
   /** Returns whether a link that the caller has created is no longer within its limits. */
   public boolean hasLost(Link created) {
-    return !seesAllLinks() && withinLimits.findUncached(created.key()).isEmpty();
+    return !limits.seesAllLinks() && withinLimits.findUncached(created.key()).isEmpty();
   }
 
   private static ApiException noSuchLink() {
@@ -402,9 +367,9 @@ public final class CallerAccess {
   private void checkNewLink(DomainKey domain, LinkContent content) {
     LinkMetadata metadata = content.metadata();
     if (!allows(Scope.CREATE)
-        || (isLimitedToDomains()
-            && domains(links).noneMatch(each -> each.number() == domain.number()))
-        || (!tags.isEmpty() && !metadata.tags().hasAnyOf(tags))
+        || (limits.hasDomains()
+            && domains().stream().noneMatch(each -> each.number() == domain.number()))
+        || tags().check(metadata.tags()).isPresent()
         || !(metadata.owner().equals(user())
             || withinLimits.ownerRules().mayChange(metadata.owner()))) {
       throw new IllegalArgumentException("the new link exceeds the limits of caller " + author());

@@ -32,10 +32,7 @@ final class ExportResource {
 
   private static ExportOptions wanted(RoutedCall call) throws ApiException {
     ExportOptions options = ExportParameter.read(call);
-    call.access().refuseLimitedKey();
-    if (options.isSensitive()) {
-      call.access().require(Scope.ADMIN);
-    }
+    call.access().jobs().requireExport(options);
     return options;
   }
 
@@ -51,10 +48,9 @@ final class ExportResource {
 
   void run(RoutedCall call, StreamingApiRequest stream) throws ApiException, IOException {
     ExportOptions options = wanted(call);
-    ExportTask exporting =
-        transfer
-            .withAudit(audit.by(AuditParty.of(call.credential()), call.clientIp()))
-            .exporting(call.access().links().restrictions(), call.access().userDomains());
+    Transfer audited =
+        transfer.withAudit(audit.by(AuditParty.of(call.credential()), call.clientIp()));
+    ExportTask exporting = call.access().jobs().exporting(audited);
     FieldErrors faults = new FieldErrors();
     exporting
         .obstacle(options)

@@ -1,6 +1,5 @@
 package gotourl.api.job;
 
-import gotourl.access.CredentialLimits;
 import gotourl.access.Scope;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
@@ -28,7 +27,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Serves {@code jobs} and the paths below it. A job is a running or finished import, export,
@@ -66,14 +64,7 @@ final class JobsResource {
   }
 
   static JobCaller caller(RoutedCall call) {
-    CallerAccess access = call.access();
-    return new JobCaller(
-        access.links(),
-        access.author(),
-        access.allows(Scope.ADMIN),
-        access.changesOnlyOwnLinks() ? access.owners() : Set.of(),
-        access.userDomains(),
-        call.caller()::hasAccess);
+    return call.access().jobs().caller(call.caller()::hasAccess);
   }
 
   /** Throws 404 unless the caller is an admin, or asks for replacements and can run them. */
@@ -107,8 +98,8 @@ final class JobsResource {
     List<JobSummary> listed =
         jobs.all().stream()
             .filter(job -> withReplacements || !job.isReplacement())
-            .filter(
-                job -> access.allows(Scope.ADMIN) || (job.isReplacement() && isOwn(job, access)))
+            .filter(job -> access.allows(Scope.ADMIN) || job.isReplacement())
+            .filter(access.jobs()::sees)
             .toList();
     return ApiResponse.json(200, JobJson.LIST, listed);
   }
@@ -176,16 +167,6 @@ final class JobsResource {
     }
   }
 
-  /** A report names links, so the caller must still see all that its job covered. */
-  private static boolean isOwn(JobSummary job, CallerAccess access) {
-    return (job.kind() == JobSummary.Kind.EXPORT || job.isReplacement())
-        && job.author() == access.author()
-        && access.mayRead()
-        && CredentialLimits.ofDomains(access.userDomains()).allowsDomains(job.domains())
-        && (!access.seesOnlyOwnLinks()
-            || (!job.owners().isEmpty() && access.owners().containsAll(job.owners())));
-  }
-
   private JobSummary find(RoutedCall call) throws ApiException {
     return findVisible(call)
         .orElseThrow(() ->
@@ -202,7 +183,7 @@ final class JobsResource {
               && id.length() <= MAX_ID_CHARS
               && id.chars().allMatch(c -> c >= '0' && c <= '9');
       Optional<JobSummary> job = isId ? jobs.find(Long.parseLong(id)) : Optional.empty();
-      return job.filter(each -> call.access().allows(Scope.ADMIN) || isOwn(each, call.access()));
+      return job.filter(call.access().jobs()::sees);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (UnreachableException e) {

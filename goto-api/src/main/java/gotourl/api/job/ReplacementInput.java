@@ -83,10 +83,7 @@ final class ReplacementInput {
   /** Validates the request. Blocks while it looks up the short URLs. */
   LinkReplacement toReplacement(CallerAccess access, LinkFilter filter, ShortUrls urls)
       throws ApiException {
-    LinkFilter selection = filter;
-    if (access.changesOnlyOwnLinks()) {
-      selection = selection.and(LinkFilter.of(new LinkFilter.OwnedBy(access.owners())));
-    }
+    LinkFilter selection = access.jobs().changeable(filter);
     if (!shortUrls.isEmpty()) {
       Set<Long> numbers = numbers(access.links(), urls);
       selection = selection.and(LinkFilter.of(new LinkFilter.WithNumber(numbers::contains)));

@@ -16,6 +16,7 @@ import gotourl.api.endpoint.ApiRoute.Section;
 import gotourl.api.endpoint.ApiRoute.Streaming;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.endpoint.RouteGroup;
+import gotourl.api.endpoint.RouteGuards;
 import gotourl.api.link.QrCodeResource.Picture;
 import gotourl.api.message.ContentTypes;
 import gotourl.api.message.Problem;
@@ -124,28 +125,8 @@ public final class LinkApi {
     private static final Guard<LinkApi> LINK_IS_WRITABLE =
         (_, call) -> call.access().requireWrite(call.link());
 
-    private static final Guard<LinkApi> REFUSES_MEMBERS =
-        (_, call) -> call.access().requireAllOwners();
-
-    /** A caller who is limited to some links must not change what the users of other links see. */
-    private static final Guard<LinkApi> CHANGES_ALL_LINKS =
-        (_, call) -> {
-          call.access().requireAllOwners();
-          call.access().require(WRITE);
-          call.access().requireAllTagsAndDomains();
-        };
-
-    private static final Guard<LinkApi> READS_ALL_LINKS =
-        (_, call) -> {
-          call.access().require(READ);
-          call.access().requireAllTagsAndDomains();
-          if (call.access().seesOnlyOwnLinks()) {
-            call.access().requireAllOwners();
-          }
-        };
-
     private static final Guard<LinkApi> TAG_IS_WRITABLE =
-        (api, call) -> api.tags.requireWritable(call);
+        (_, call) -> call.access().tags().requireChange(call.variable("tag"));
 
     public Routes() {
       links();
@@ -344,7 +325,7 @@ public final class LinkApi {
               caller must be able to read all links.\
               """)
           .needs(READ)
-          .guard(READS_ALL_LINKS)
+          .guard(RouteGuards.readsAllLinks())
           .body(Content.json("SimulationRequest"))
           .returns(200, "SimulationResults")
           .problems(Problem.FORBIDDEN, Problem.REFUSED)
@@ -444,14 +425,14 @@ public final class LinkApi {
               and restricted keys can fill 80%, and only admins the last 10%.\
               """)
           .needs(WRITE)
-          .guard(CHANGES_ALL_LINKS)
+          .guard(RouteGuards.changesAllLinks())
           .body(Content.json("UtmParameters"))
           .returns(200, "UtmTemplate")
           .problems(Problem.NO_ROOM, Problem.REFUSED, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .handler((api, call) -> api.utmTemplates.save(call));
       route("DELETE", "/utm-templates/{name...}", "deleteUtmTemplate", "Delete a UTM template")
           .needs(WRITE)
-          .guard(CHANGES_ALL_LINKS)
+          .guard(RouteGuards.changesAllLinks())
           .returns(204)
           .problems(Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)
           .handler((api, call) -> api.utmTemplates.delete(call));
@@ -461,6 +442,7 @@ public final class LinkApi {
       section = Section.TAGS;
       route("GET", "/tags", "listTags", "List tags with their link counts")
           .needs(READ)
+          .guard(RouteGuards.listsTags())
           .query(
               ListParameter.LIMIT,
               ListParameter.CURSOR,
@@ -492,7 +474,7 @@ public final class LinkApi {
       route("GET", "/owners", "listOwners", "Find users and groups that can own links")
           .describe(
               "This needs the create or write scope. It is refused to an API key that is limited to domains or tags. A user who is limited to domains finds only the people who can work there.")
-          .guard((_, call) -> OwnersResource.requireDirectoryAccess(call.access()))
+          .guard(RouteGuards.listsOwners())
           .query(OwnersResource.PARAMETERS)
           .returns(200, "OwnerList")
           .problems(Problem.FORBIDDEN)
@@ -505,7 +487,7 @@ public final class LinkApi {
               that it can access.\
               """)
           .needs(WRITE)
-          .guard(REFUSES_MEMBERS)
+          .guard(RouteGuards.changesLinksOfOthers())
           .body(Content.json("Handover"))
           .returns(200, "HandoverStep")
           .problems(Problem.REFUSED, Problem.BUSY, Problem.NOT_SAVED, Problem.OUTCOME_UNKNOWN)

@@ -5,7 +5,6 @@ import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.link.LinkJson.Purpose;
 import gotourl.api.message.ApiException;
-import gotourl.api.message.FieldError;
 import gotourl.api.message.FieldError.FieldErrors;
 import gotourl.link.AddOptions;
 import gotourl.link.Aliases;
@@ -55,13 +54,11 @@ final class LinkCreation {
       throws ApiException {
     FieldValidation rules = new FieldValidation(access, passwords);
     LinkInput input = LinkJson.read(body, Purpose.CREATE, rules, new OwnerText(access), faults);
-    if (input.domain == null && access.findDomain(DomainKey.DEFAULT_NAME).isEmpty()) {
-      faults.add(FieldError.value(LinkField.DOMAIN.label(), access.domainRequired()));
+    if (input.domain == null) {
+      access.checkDefaultDomain(LinkField.DOMAIN.label()).ifPresent(faults::add);
     }
-    if (!access.tags().isEmpty() && !input.tags().hasAnyOf(access.tags())) {
-      faults.add(ResultMapper.missingTag(access));
-    }
-    boolean acceptsUnowned = input.owner == null && !access.changesOnlyOwnLinks();
+    access.tags().check(input.tags()).ifPresent(faults::add);
+    boolean acceptsUnowned = input.owner == null && access.checkNewOwner(Owner.NONE).isEmpty();
     assignOwner(input, access, faults);
     faults.throwIfAny();
     return new Validated(

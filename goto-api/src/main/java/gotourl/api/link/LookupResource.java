@@ -46,13 +46,7 @@ record LookupResource(ResultMapper mapper, ShortUrls urls) {
     Optional<NamedDomain> named = ListQuery.domain(given.get(DOMAIN), call.access(), faults);
     faults.throwIfAny();
     String text = given.getOrDefault(TEXT, "");
-    NamedDomain domain =
-        named
-            .or(() ->
-                call.access().domains().stream()
-                    .findFirst()
-                    .filter(_ -> call.access().isLimitedUser()))
-            .orElse(urls.domains().current().ofDefault());
+    NamedDomain domain = named.orElseGet(call.access()::homeDomain);
     LinkLookup lookup = call.access().links().lookup();
     List<Found> matches = lookup.resolveActive(text, named);
     List<Found> similar = matches.isEmpty() ? lookup.similarTo(text, domain) : List.of();

@@ -4,10 +4,8 @@ import static gotourl.json.JsonType.COUNT;
 import static gotourl.json.JsonType.FLAG;
 import static gotourl.json.JsonType.TEXT;
 
-import gotourl.access.Scope;
 import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.RoutedCall;
-import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
 import gotourl.api.message.ApiResponse;
@@ -54,14 +52,6 @@ record OwnersResource(BiFunction<LinkChangeService.Edited, CallerAccess, ApiResp
           "The maximum number of results.",
           JsonType.integer(1, MAX_LIMIT).withDefault(DEFAULT_LIMIT));
   static final List<Spec> PARAMETERS = List.of(SEARCH, LIMIT);
-
-  /** Admits callers who can set an owner, except keys that are limited to domains or tags. */
-  static void requireDirectoryAccess(CallerAccess access) throws ApiException {
-    if (!access.allows(Scope.CREATE) && !access.allows(Scope.WRITE)) {
-      throw AccessDenied.forbidden(Scope.WRITE);
-    }
-    access.refuseLimitedKey();
-  }
 
   ApiResponse list(RoutedCall call) throws ApiException {
     FieldErrors faults = new FieldErrors();

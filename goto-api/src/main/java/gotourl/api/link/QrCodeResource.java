@@ -119,8 +119,9 @@ final class QrCodeResource {
     try {
       rules.code(code, input);
       rules.domainOfCode(input);
-      if (input.domain == null && access.findDomain(DomainKey.DEFAULT_NAME).isEmpty()) {
-        faults.add(FieldError.value(RoutedCall.DOMAIN.name(), access.domainRequired()));
+      Optional<FieldError> lacksDomain = access.checkDefaultDomain(RoutedCall.DOMAIN.name());
+      if (input.domain == null && lacksDomain.isPresent()) {
+        faults.add(lacksDomain.get());
         return Optional.empty();
       }
       DomainKey target = requireNonNullElse(input.domain, access.links().domain());

@@ -39,7 +39,6 @@ import gotourl.link.LinkStore.Unlisted;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.ShortUrls;
 import gotourl.link.Shortener;
-import gotourl.link.TagName;
 import gotourl.link.UrlGuard;
 import gotourl.link.code.LinkKey;
 import gotourl.link.field.LinkField;
@@ -54,7 +53,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Maps the results of domain operations to HTTP responses. */
 final class ResultMapper {
@@ -232,7 +230,7 @@ final class ResultMapper {
       case Unlisted unlisted -> StoreFailures.of(unlisted);
       case LinkChangeService.InTrash _ ->
           Problem.of(Problem.IN_BIN, "The link is in the trash. Restore it before you edit it.");
-      case LinkChangeService.WouldLoseAccess _ -> missingTag(access).response();
+      case LinkChangeService.WouldLoseAccess _ -> access.tags().missingTag().response();
       case LinkChangeService.NotOwner _ -> AccessDenied.notOwner(mayRead);
       case LinkChangeService.OwnerRefused refused ->
           OwnerText.error(LinkField.OWNER.label(), refused.owner(), refused.reason()).response();
@@ -356,14 +354,6 @@ final class ResultMapper {
             + Plural.of(access.creationsPerHour(), "new link")
             + " per hour.",
         wait.plus(Duration.ofSeconds(1)).minusNanos(1).toSeconds());
-  }
-
-  /** Returns the error for a link that has none of the tags that the caller is limited to. */
-  static FieldError missingTag(CallerAccess access) {
-    return FieldError.value(
-        LinkField.TAGS.label(),
-        "must include one of the tags that the API key is limited to: "
-            + access.tags().stream().map(TagName::text).sorted().collect(Collectors.joining(", ")));
   }
 
   private ApiResponse shown(int status, Link link, Optional<ClickDays> days, CallerAccess access) {

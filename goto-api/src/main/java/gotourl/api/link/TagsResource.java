@@ -4,8 +4,8 @@ import static gotourl.json.JsonObject.Order.AS_SENT;
 import static gotourl.json.JsonType.COUNT;
 import static gotourl.json.JsonType.TEXT;
 
-import gotourl.access.Scope;
 import gotourl.api.endpoint.CallerAccess;
+import gotourl.api.endpoint.CallerTags;
 import gotourl.api.endpoint.RoutedCall;
 import gotourl.api.message.AccessDenied;
 import gotourl.api.message.ApiException;
@@ -24,7 +24,6 @@ import gotourl.json.JsonType;
 import gotourl.json.RequestValues;
 import gotourl.link.AccessibleTags;
 import gotourl.link.DocumentStore;
-import gotourl.link.LinkService;
 import gotourl.link.LinkStore.Unsaved;
 import gotourl.link.TagName;
 import gotourl.link.TagStore;
@@ -52,19 +51,15 @@ final class TagsResource {
   }
 
   ApiResponse list(RoutedCall call) throws ApiException {
-    boolean isLimitedUser = call.access().isLimitedUser();
-    if (call.access().isLimitedToDomains() && !isLimitedUser) {
-      throw AccessDenied.notFound();
-    }
     FieldErrors faults = new FieldErrors();
     ListQuery query = ListQuery.read(call, faults);
     String after = decodeCursor(query.cursor, faults);
     faults.throwIfAny();
     TextFilter search = query.search;
-    AccessibleTags.Counted visible = visible(call, query.groupsCodes);
+    AccessibleTags.Counted visible =
+        call.access().tags().list(query.groupsCodes, StepCancellation.ofSearches(call));
     List<Tag> rest =
         visible.tags().stream()
-            .filter(tag -> isLimitedUser || call.access().seesTag(tag.name()))
             .filter(tag -> search == null || search.isIn(tag.name()))
             .filter(tag -> tag.name().folded().compareTo(after) > 0)
             .limit(query.limit + 1L)
@@ -72,21 +67,6 @@ final class TagsResource {
     List<Tag> page = rest.subList(0, Math.min(query.limit, rest.size()));
     String next = rest.size() > query.limit ? encodeCursor(page.getLast()) : null;
     return ApiResponse.json(200, Json.PAGE, new TagPage(page, next, visible.isExact()));
-  }
-
-  private AccessibleTags.Counted visible(RoutedCall call, boolean groupsCodes) throws ApiException {
-    boolean isPartial = call.access().seesOnlyOwnLinks() || call.access().isLimitedUser();
-    if (!isPartial && !groupsCodes) {
-      return new AccessibleTags.Counted(tags.all(), true);
-    }
-    LinkService links = call.access().links();
-    var searches = StepCancellation.ofSearches(call);
-    return switch (isPartial
-        ? AccessibleTags.count(links, groupsCodes, searches)
-        : AccessibleTags.withoutOtherCodes(links, searches)) {
-      case AccessibleTags.Counted counted -> counted;
-      case AccessibleTags.SearchFailed(var why) -> throw new ApiException(StoreFailures.of(why));
-    };
   }
 
   /**
@@ -112,11 +92,11 @@ final class TagsResource {
   }
 
   ApiResponse rename(RoutedCall call) throws ApiException {
-    TagName name = name(call);
+    TagName name = CallerTags.parse(call.variable("tag"));
     Optional<TagName> wanted =
         ContentTypes.read(call, ContentTypes.MERGE_PATCH, Json.CHANGE).find(Json.NAME);
     if (wanted.isEmpty()) {
-      return find(name).map(tag -> shown(tag, call.access())).orElseGet(TagsResource::noSuchTag);
+      return find(name).map(tag -> shown(tag, call.access())).orElseThrow(AccessDenied::noSuchTag);
     }
     return switch (tags.rename(name, wanted.get()).toCompletableFuture().join()) {
       case TagStore.Known(Tag tag) -> {
@@ -135,7 +115,7 @@ final class TagsResource {
               Problem.TAG_TAKEN,
               "A tag named " + holder.name() + " already exists.",
               List.of(FieldError.value(Json.NAME.name(), "is already used by another tag")));
-      case TagStore.NoSuchTag _ -> noSuchTag();
+      case TagStore.NoSuchTag _ -> throw AccessDenied.noSuchTag();
       case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
   }
@@ -163,46 +143,17 @@ final class TagsResource {
   }
 
   ApiResponse delete(RoutedCall call) throws ApiException {
-    TagName name = name(call);
+    TagName name = CallerTags.parse(call.variable("tag"));
     StoreFailures.requireDone(references.release(name));
     return switch (tags.delete(name).toCompletableFuture().join()) {
       case TagStore.Gone _ -> warn(ApiResponse.empty(204).uncached(), references.ofDeleting(name));
-      case TagStore.NoSuchTag _ -> noSuchTag();
+      case TagStore.NoSuchTag _ -> throw AccessDenied.noSuchTag();
       case Unsaved unsaved -> StoreFailures.of(unsaved);
     };
   }
 
-  /** Requires write access to a tag. Without it, throws 403 if the tag is visible, or 404. */
-  void requireWritable(RoutedCall call) throws ApiException {
-    CallerAccess access = call.access();
-    access.requireAllOwners();
-    TagName name = name(call);
-    // A client that is limited to certain tags must not rename or delete those tags, because other
-    // clients' links may use them too.
-    if (access.changesAllLinks()) {
-      return;
-    }
-    // A limited user gets the same response for every name, which reveals no tag of another domain.
-    boolean isVisible = access.isLimitedUser() || (access.seesTag(name) && find(name).isPresent());
-    if (!access.mayRead() || !isVisible) {
-      throw new ApiException(noSuchTag());
-    }
-    throw access.allows(Scope.WRITE) ? access.limited() : AccessDenied.forbidden(Scope.WRITE);
-  }
-
-  private static TagName name(RoutedCall call) throws ApiException {
-    if (!(TagName.parse(call.variable("tag")) instanceof TagName.Valid(TagName name))) {
-      throw new ApiException(noSuchTag());
-    }
-    return name;
-  }
-
   private Optional<Tag> find(TagName name) {
     return tags.all().stream().filter(tag -> tag.name().equals(name)).findFirst();
-  }
-
-  private static ApiResponse noSuchTag() {
-    return Problem.of(Problem.NOT_FOUND, "There is no such tag.");
   }
 
   static final class Json {

@@ -81,6 +81,10 @@ public final class AccessDenied {
     return Problem.of(Problem.NOT_FOUND, "There is no such link.");
   }
 
+  public static ApiException noSuchTag() {
+    return new ApiException(Problem.NOT_FOUND, "There is no such tag.");
+  }
+
   public static ApiResponse notOwner(boolean mayRead) {
     return mayRead ? notOwner().response() : noSuchLink();
   }

@@ -192,7 +192,7 @@ record LinkSearch(LinkFilter filter, Predicate<Link> isKept, LinkFilter dropped)
     if (!dropped.isEmpty()) {
       OptionalLong stored = storedCount(call, filter);
       LinkFilter doubtful = filter.and(dropped);
-      if (stored.isPresent() && call.seesAllLinks()) {
+      if (stored.isPresent() && !call.services().links().countsHiddenAliases()) {
         return Math.max(
             0,
             stored.getAsLong()

@@ -3,6 +3,7 @@ package gotourl.compat.shlink;
 import gotourl.access.Scope;
 import gotourl.api.Api;
 import gotourl.api.Api.Services;
+import gotourl.api.endpoint.CallerTags;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiRequest;
@@ -79,9 +80,10 @@ final class ShlinkCall {
     return client().access().findDomain(name);
   }
 
-  /** Returns whether the caller can read every link. */
-  boolean seesAllLinks() {
-    return allows(Scope.READ) && client().access().seesAllLinks();
+  /** Returns the caller's tags, for a request that reads them. */
+  CallerTags tags() throws ApiException {
+    client().require(Scope.READ);
+    return client().access().tags();
   }
 
   /** Returns whether the server is part of a cluster, where reading many links is slow. */

@@ -6,15 +6,10 @@ import gotourl.api.Api.Services;
 import gotourl.api.message.ApiException;
 import gotourl.api.message.ApiResponse;
 import gotourl.api.message.Problem;
-import gotourl.api.message.StoreFailures;
-import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
-import gotourl.click.LinkGroup;
 import gotourl.compat.NativeReply;
 import gotourl.json.JsonTree;
-import gotourl.link.AccessibleTags;
 import gotourl.link.Link;
-import gotourl.link.LinkService;
 import gotourl.link.TagName;
 import gotourl.link.TagStore.Tag;
 import gotourl.link.TextFilter;
@@ -24,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -85,14 +81,7 @@ record ShlinkTagsResource(ListResponses lists) {
 
   /** Returns the caller's tags that contain the search term, sorted by name. */
   private static List<Tag> matching(ShlinkCall call) throws ApiException {
-    LinkService links = call.services().links();
-    List<Tag> tags =
-        call.seesAllLinks()
-            ? links.tags().all()
-            : switch (AccessibleTags.count(links, false, call::watch)) {
-              case AccessibleTags.Counted(List<Tag> counted, boolean _) -> counted;
-              case AccessibleTags.SearchFailed(var why) -> throw StoreFailures.failure(why);
-            };
+    List<Tag> tags = call.tags().ofLinks(call::watch);
     String term = TextFilter.normalize(call.query().text("searchTerm").orElse(""));
     return tags.stream().filter(tag -> tag.name().folded().contains(term)).toList();
   }
@@ -118,11 +107,10 @@ record ShlinkTagsResource(ListResponses lists) {
   /** Returns each tag's visits: from a cluster's aggregates, or else from the visited links. */
   private static Function<Tag, Count> visits(ShlinkCall call) throws ApiException {
     Services services = call.services();
-    ClickStore clicks = services.clicks().clicks();
     Map<TagName, Count> sums = new HashMap<>();
-    if (call.isCluster() && call.seesAllLinks()) {
-      return tag ->
-          sums.computeIfAbsent(tag.name(), name -> clicks.count(LinkGroup.ofTag(name.folded())));
+    Optional<Function<TagName, Count>> totals = services.visibleClicks().tagTotals();
+    if (totals.isPresent()) {
+      return tag -> sums.computeIfAbsent(tag.name(), totals.get());
     }
     for (LinkSearch search : LinkSearch.visited(call)) {
       search.forEachBatch(
@@ -175,8 +163,8 @@ record ShlinkTagsResource(ListResponses lists) {
   private static NativeReply change(
       ShlinkCall call, String method, String tag, @Nullable Object body) throws ApiException {
     NativeReply reply = call.send(method, List.of("tags", tag), body);
-    boolean isLimited = !call.client().access().changesAllLinks();
-    if (reply.is(Problem.FORBIDDEN) || (reply.is(Problem.NOT_FOUND) && isLimited)) {
+    boolean mayChange = call.client().access().tags().mayChange();
+    if (reply.is(Problem.FORBIDDEN) || (reply.is(Problem.NOT_FOUND) && !mayChange)) {
       throw ShlinkProblem.FORBIDDEN_TAG_OPERATION.exception(
           "Only an API key that can change all links may rename or delete tags.");
     }

@@ -15,7 +15,6 @@ import gotourl.json.JsonTree;
 import gotourl.link.Link;
 import gotourl.link.code.CodeGenerator;
 import gotourl.link.code.LinkKey;
-import gotourl.link.domain.NamedDomain;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -91,12 +90,10 @@ final class ShortUrlCreation {
 
   /** As in Shlink, a key that is limited to one domain overrides the request's domain. */
   private static ShlinkBody inDomainOfKey(CallerAccess access, ShlinkBody body) {
-    List<NamedDomain> domains = access.isLimitedToDomains() ? access.domains() : List.of();
-    if (domains.size() != 1) {
-      return body;
-    }
-    NamedDomain domain = domains.getFirst();
-    return body.with("domain", domain.isDefault() ? null : domain.name());
+    return access
+        .onlyDomain()
+        .map(domain -> body.with("domain", domain.isDefault() ? null : domain.name()))
+        .orElse(body);
   }
 
   private static NativeReply post(ShlinkCall call, Map<String, @Nullable Object> fields) {

@@ -76,14 +76,10 @@ final class ShortUrlFields {
   }
 
   /** Returns the tags that the caller is known to be able to see. */
-  private static List<String> existingTags(ShlinkCall call, List<?> currentTags)
-      throws ApiException {
+  private static List<String> existingTags(ShlinkCall call, List<?> currentTags) {
     List<String> names = new ArrayList<>();
-    call.client().access().tags().forEach(tag -> names.add(tag.text()));
+    call.client().access().tags().known().forEach(tag -> names.add(tag.text()));
     currentTags.forEach(tag -> names.add(String.valueOf(tag)));
-    if (call.seesAllLinks()) {
-      call.services().links().tags().all().forEach(tag -> names.add(tag.name().text()));
-    }
     return names;
   }
 

@@ -32,9 +32,9 @@ final class VisitJson {
   /** Converts clicks, except those on links that the caller can no longer access. */
   static Stream<Object> of(List<Click> clicks, Services services) {
     Map<Long, String> urls = shortUrls(clicks, services);
-    boolean seesAll = services.links().restrictions().isEmpty();
     return clicks.stream()
-        .filter(click -> seesAll || Orphan.isOrphan(click.link()) || urls.containsKey(click.link()))
+        .filter(click ->
+            urls.containsKey(click.link()) || services.visibleClicks().seesWithoutLink(click))
         .map(click ->
             Orphan.isOrphan(click.link())
                 ? orphan(click, services.urls())

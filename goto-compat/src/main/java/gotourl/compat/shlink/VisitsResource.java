@@ -21,7 +21,6 @@ import gotourl.click.Orphan;
 import gotourl.compat.NativeReply;
 import gotourl.json.JsonTree;
 import gotourl.link.LinkFilter;
-import gotourl.link.LinkService;
 import gotourl.link.TagName;
 import gotourl.link.code.DomainKey;
 import gotourl.link.domain.NamedDomain;
@@ -64,12 +63,7 @@ record VisitsResource(ListResponses lists) {
     return list(
         call,
         memory -> {
-          boolean isVisible =
-              call.seesAllLinks()
-                  ? call.services().links().tags().all().stream()
-                      .anyMatch(each -> each.name().equals(tag))
-                  : LinkSearch.outsideTrash(tagged).count(call) > 0;
-          if (!isVisible) {
+          if (!call.tags().exists(tag, call::watch)) {
             throw ShlinkTagsResource.notFound(text);
           }
           return select(call, tagged.and(inDomain(call)), memory);
@@ -90,14 +84,18 @@ record VisitsResource(ListResponses lists) {
 
   @Nullable ApiResponse ofAllLinks(ShlinkCall call) throws ApiException, IOException {
     LinkFilter filter = inDomain(call);
-    boolean isEverything = filter.isEmpty() && call.seesAllLinks() && !call.isCluster();
-    return list(call, memory -> isEverything ? Links.All.ALL : select(call, filter, memory));
+    return list(
+        call,
+        memory ->
+            filter.isEmpty() && !call.isCluster()
+                ? selectAll(call, memory)
+                : select(call, filter, memory));
   }
 
   @Nullable ApiResponse orphans(ShlinkCall call) throws ApiException, IOException {
     Optional<String> type = call.query().oneOf("type", ORPHAN_TYPES);
-    LinkFilter filter = inDomain(call);
-    return list(call, _ -> orphanNumbers(call, filter, type));
+    Optional<LinkFilter.OfDomain> domain = LinkSearch.inDomain(call);
+    return list(call, _ -> orphanNumbers(call, domain, type));
   }
 
   private static LinkFilter inDomain(ShlinkCall call) throws ApiException {
@@ -129,6 +127,11 @@ record VisitsResource(ListResponses lists) {
         });
   }
 
+  private static Links selectAll(ShlinkCall call, Reservation memory) throws ApiException {
+    Optional<Links> all = call.services().visibleClicks().ofAllLinks();
+    return all.isPresent() ? all.get() : select(call, LinkFilter.ALL, memory);
+  }
+
   /** Selects the accessible links outside the trash that pass a filter. */
   private static Links select(ShlinkCall call, LinkFilter filter, Reservation memory)
       throws ApiException {
@@ -143,22 +146,14 @@ record VisitsResource(ListResponses lists) {
     };
   }
 
-  /**
-   * Selects orphan visits. They have a domain but neither tags nor an owner, so a caller with any
-   * other limit sees none.
-   */
   private static LinkNumbers orphanNumbers(
-      ShlinkCall call, LinkFilter filter, Optional<String> type) throws ApiException {
-    LinkService links = call.services().links();
-    List<LinkFilter.Condition> limits = filter.and(links.restrictions()).conditions();
+      ShlinkCall call, Optional<LinkFilter.OfDomain> domain, Optional<String> type)
+      throws ApiException {
     int[] domains =
-        links.domains().current().all().stream()
-            .mapToInt(NamedDomain::number)
-            .filter(number ->
-                limits.stream()
-                    .allMatch(limit ->
-                        limit instanceof LinkFilter.OfDomain(Set<Integer> allowed)
-                            && allowed.contains(number)))
+        call.services()
+            .visibleClicks()
+            .orphanDomains()
+            .filter(number -> domain.isEmpty() || domain.get().domains().contains(number))
             .toArray();
     return LinkNumbers.of(
         Orphan.ofDomains(domains).stream()
@@ -170,10 +165,9 @@ record VisitsResource(ListResponses lists) {
     ClickStore clicks = call.services().clicks().clicks();
     Count ofLinks;
     try (Reservation memory = call.services().queries().reservation(call.request())) {
-      ofLinks =
-          clicks.count(call.seesAllLinks() ? Links.All.ALL : select(call, LinkFilter.ALL, memory));
+      ofLinks = clicks.count(selectAll(call, memory));
     }
-    ClickFilter orphans = ClickFilter.of(orphanNumbers(call, LinkFilter.ALL, Optional.empty()));
+    ClickFilter orphans = ClickFilter.of(orphanNumbers(call, Optional.empty(), Optional.empty()));
     long bots = new VisitListing(orphans.by(Audience.BOTS)).count(call);
     Count ofOrphans =
         new Count(bots + new VisitListing(orphans.by(Audience.PEOPLE)).count(call), bots);

@@ -11,7 +11,6 @@ import gotourl.link.Link;
 import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkService;
-import gotourl.link.TagName;
 import gotourl.link.code.LinkKey;
 import gotourl.link.domain.NamedDomain;
 import gotourl.link.url.UrlPolicy;
@@ -91,7 +90,7 @@ record ShortenAction(YourlsRequest request, NativeClient client, NamedDomain dom
       link.put("shortCode", request.get("keyword"));
     }
     // A key that is limited to tags can only create links that have one of them.
-    link.put("tags", client.access().tags().stream().map(TagName::text).sorted().limit(1).toList());
+    link.put("tags", client.access().tags().defaults());
     List<Parameter> parameters = List.of(new Parameter("reuse", Boolean.toString(reuses)));
     return client.call("POST", List.of("links"), parameters, Map.of(), link);
   }

@@ -2,8 +2,6 @@ package gotourl.compat.yourls;
 
 import gotourl.api.message.ApiException;
 import gotourl.api.message.StoreFailures;
-import gotourl.click.ClickFilter.Links;
-import gotourl.click.LinkGroup;
 import gotourl.click.QueryBudget;
 import gotourl.link.Link;
 import gotourl.link.LinkCount;
@@ -12,7 +10,6 @@ import gotourl.link.LinkStore;
 import gotourl.link.LinkWalk;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -40,7 +37,10 @@ record YourlsTotals(long links, long clicks, boolean isExact) {
             .map(LinkStore.Total::links)
             .orElseThrow();
     long recorded =
-        aggregate(source.services().links().restrictions())
+        source
+            .services()
+            .visibleClicks()
+            .aggregate(Optional.empty(), Optional.empty())
             .map(group -> source.services().clicks().clicks().count(group).total())
             .orElse(0L);
     long clicks = YourlsLink.addClicks(recorded, importedVisits(source, nanos));
@@ -55,22 +55,6 @@ record YourlsTotals(long links, long clicks, boolean isExact) {
       links++;
       clicks = YourlsLink.addClicks(clicks, more);
     }
-  }
-
-  /** Returns the aggregate of a cluster that covers exactly the links that a client can access. */
-  private static Optional<Links> aggregate(LinkFilter restrictions) {
-    if (restrictions.isEmpty()) {
-      return Optional.of(Links.All.ALL);
-    }
-    if (restrictions.conditions().size() == 1
-        && restrictions.conditions().getFirst() instanceof LinkFilter.OfDomain(Set<Integer> domains)
-        && domains.size() == 1) {
-      return Optional.of(LinkGroup.ofDomain(domains.iterator().next()));
-    }
-    return restrictions
-        .and(CountedLinks.NOT_IN_TRASH)
-        .countedTag()
-        .map(tag -> LinkGroup.ofTag(tag.folded()));
   }
 
   private static long importedVisits(CountedLinks source, LongSupplier nanos) throws ApiException {

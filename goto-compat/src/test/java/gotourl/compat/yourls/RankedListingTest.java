@@ -2,8 +2,13 @@ package gotourl.compat.yourls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import gotourl.access.AccessServices;
+import gotourl.access.Credential;
+import gotourl.access.CredentialLimits;
+import gotourl.access.Scope;
 import gotourl.api.Api;
 import gotourl.api.TestCall;
+import gotourl.api.endpoint.CallerAccess;
 import gotourl.api.endpoint.QueryPool;
 import gotourl.api.message.ApiException;
 import gotourl.compat.yourls.RankedListing.Score;
@@ -11,12 +16,16 @@ import gotourl.link.LinkContent;
 import gotourl.link.LinkMetadata;
 import gotourl.link.LinkService;
 import gotourl.link.ShortUrls;
+import gotourl.link.Shortener;
 import gotourl.link.code.LinkKey;
 import gotourl.link.ranking.LinkClicks;
 import gotourl.link.url.BaseUrl;
 import gotourl.link.url.UrlPolicy;
 import gotourl.support.MemoryClicks;
+import gotourl.support.MemoryCredentials;
 import gotourl.support.MemoryStore;
+import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,13 +43,24 @@ class RankedListingTest {
   private static final BaseUrl BASE = BaseUrl.parse("goto.example");
 
   private final MemoryStore store = new MemoryStore();
-  private final LinkService links =
-      new LinkService(store, new UrlPolicy(new UrlPolicy.Options(BASE, Set.of())));
+  private final UrlPolicy policy = new UrlPolicy(new UrlPolicy.Options(BASE, Set.of()));
+  private final LinkService links = new LinkService(store, policy);
+  private final MemoryClicks clicks = new MemoryClicks();
+  private final CallerAccess reader =
+      new CallerAccess.Factory(
+              links,
+              new Shortener(store, policy, new Shortener.Options(7, false)),
+              new AccessServices(
+                      new MemoryCredentials(), InstantSource.system(), new SecureRandom())
+                  .owners(),
+              clicks)
+          .of(new Credential(1, "reader", Set.of(Scope.READ), CredentialLimits.NONE));
   private final CountedLinks source =
       new CountedLinks(
           new Api.Services(
               links,
-              new LinkClicks(links, new MemoryClicks()),
+              new LinkClicks(links, clicks),
+              reader.clicks(),
               new ShortUrls(BASE, links.domains()),
               new QueryPool()));
 

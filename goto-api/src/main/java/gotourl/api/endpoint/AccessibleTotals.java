@@ -1,6 +1,5 @@
-package gotourl.api.click;
+package gotourl.api.endpoint;
 
-import gotourl.api.endpoint.CallerAccess;
 import gotourl.click.ClickStore;
 import gotourl.click.ClickStore.Count;
 import gotourl.click.LinkNumbers;
